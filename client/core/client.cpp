@@ -5,8 +5,20 @@
 
 #include "common/wire/archive.hpp"
 #include "common/wire/limits.hpp"
+#include "common/wire/msgpack.hpp"
 
 namespace gavel::client {
+namespace {
+
+/// Requests with a password (WIRE.md, "Kinds"), which a gateway hashes one after the other, on purpose slowly.
+bool has_password(BytesView body) {
+  constexpr std::uint64_t kFirst = 420;
+  constexpr std::uint64_t kLast = 439;
+  const auto kind = wire::claimed_kind(body);
+  return kind && *kind >= kFirst && *kind <= kLast;
+}
+
+}  // namespace
 
 Client::Client(Options options, Random random)
     : options_(std::move(options)),
@@ -299,7 +311,8 @@ void Client::transmit(TimePoint now, Call& call) {
   ++call.sends;
   ++call.uncertain;
   call.not_before = kLongAgo;
-  call.attempt_deadline = now + std::min(patience, options_.attempt_timeout_max);
+  patience = std::min(patience, options_.attempt_timeout_max);
+  call.attempt_deadline = now + (has_password(call.body) ? std::max(patience, options_.password_timeout) : patience);
   if (call.operation)
     std::visit(
         [&](auto& operation) {

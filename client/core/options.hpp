@@ -36,6 +36,8 @@ struct Options {
   /// the same number. Grows by half with each attempt of a call, up to `attempt_timeout_max`.
   Duration attempt_timeout = 600ms;
   Duration attempt_timeout_max = 2400ms;
+  /// The same for a request with a password: it takes a busy gateway long, and another one would begin anew.
+  Duration password_timeout = 10s;
   /// Pings: while calls are open, while only watching, and otherwise (a gateway forgets a client after a minute).
   Duration ping_busy = 100ms;
   Duration ping_watching = 500ms;

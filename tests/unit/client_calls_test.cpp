@@ -1,4 +1,5 @@
 // A client's calls, whatever happens to its gateways and its session (PROTOCOL.md §7).
+#include "common/wire/shop/desk.hpp"
 #include "tests/unit/client_script.hpp"
 
 namespace gavel::client {
@@ -59,6 +60,24 @@ TEST_CASE("client: a living gateway that does not get a command answered is left
     if (s.connects.size() == 1) s.say(wire::Pong{1});
   }
   REQUIRE(s.connects == std::vector<std::string>{kA, kB});
+}
+
+TEST_CASE("client: a living gateway has more time for a password than for another command") {
+  Script s({kA});
+  s.client.command(s.now, kGroup, wire::encode_any(desk::Request(desk::Enter{"ann", {"secret word"}, {}})), 20s);
+  s.welcome({kB});
+  s.open_session(77);
+  s.expect<wire::Call>();
+  const auto live = [&s](int steps) {
+    for (int i = 0; i < steps; ++i) {
+      s.pass(10ms);
+      if (s.connects.size() == 1) s.say(wire::Pong{1});
+    }
+  };
+  live(900);
+  CHECK(s.connects.size() == 1);
+  live(110);
+  CHECK(s.connects == std::vector<std::string>{kA, kB});
 }
 
 TEST_CASE("client: with one gateway only, an unanswered command is sent to it again under the same number") {
