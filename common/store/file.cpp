@@ -193,7 +193,8 @@ Result<std::uint64_t> File::size() const {
 }
 
 tl::unexpected<Error> File::failure(const char* what, std::uint64_t offset, int error) const {
-  return fail(path_ + ": cannot be " + what + " at offset " + std::to_string(offset) + ": " + reason(error));
+  const std::string where = error == EISDIR ? "" : " at offset " + std::to_string(offset);
+  return fail(path_ + ": cannot be " + what + where + ": " + reason(error));
 }
 
 Result<void> sync_directory(const std::string& path) {
