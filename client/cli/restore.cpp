@@ -136,7 +136,7 @@ wire::Operated hand_over(Connection& connection, const wire::RestorePiece& piece
 
 /// The state to that node, and the last piece again until the auction has its new group.
 directory::Auction restore_on(Cluster& cluster, const Task& task, const directory::NodeRecord& node, bool force) {
-  constexpr std::size_t kPieceBytes = 1U << 20U;
+  constexpr std::size_t kPieceBytes = wire::kMaxRequestBytes;  // a node hangs up on a client's frame of twice as much
   Connection connection(cluster.settings(), node.endpoints.client);
   const Bytes& state = *task.state.state;
   wire::RestorePiece piece;

@@ -5,10 +5,13 @@ import json
 import shutil
 import threading
 
+import desk_test
 from client import EXIT_NOT_FOUND, EXIT_REJECTED
 from harness import ClusterTest
 from local_cluster import LocalCluster
 from processes import Process, wait_until
+
+JOIN = 150
 
 
 class Restore(ClusterTest):
@@ -132,6 +135,19 @@ class Restore(ClusterTest):
         self.say(wait_until(f"{auction} is restored", restored, 20, 0.2))
         result = wait_until("it is closed", lambda: self.client.result(auction), 20, 0.2)
         self.assertEqual((result["winner"], result["bids"]), ("ann", 1))
+
+    def test_large(self) -> None:
+        """an auction whose state is larger than a client's frame is restored"""
+        auction = self.auction()
+        group = next(row["group"] for row in self.client.auctions() if row["id"] == auction)
+        visitor = desk_test.Visitor(self, self.leader(auction))
+        for number in range(1200):
+            visitor.tell(int(group), JOIN, b"%0128d" % number)
+        file = self.directory / "large.gavel"
+        self.gavel("backup", auction, "--to", file)
+        self.assertGreater(file.stat().st_size, 128 << 10)
+        self.gavel("restore", file, auction, "--force")
+        self.assertEqual(self.client.ask("show", auction)["participants"], 1200)
 
     def test_well(self):
         """when an auction was restored and its former members are back, the cluster is healthy, and nobody has to restart a node"""
