@@ -21,12 +21,15 @@ namespace fs = std::filesystem;
 constexpr int kPagesBeforeCheckpoint = 8192;  // of 4 KiB
 constexpr int kMostPages = 262'144;           // 1 GiB: then it is better to wait for the disk than to fill it
 constexpr auto kQuick = std::chrono::milliseconds(10);
-constexpr auto kSoon = std::chrono::milliseconds(50);  // little is written in that time
+constexpr auto kSoon = std::chrono::milliseconds(100);  // until the next transaction ends; little is written
 constexpr int kCacheKib = 64 << 10;
 constexpr int kWaitForOthers = 100;  // ms: for a program of the operator's that writes, which it should not
 constexpr const char* kPart = ".part";
 constexpr const char* kCopy = "-copy";
 constexpr const char* kBackup = "-backup.db";
+
+/// Or each allocation takes a lock, for statistics that nobody reads. It can be said only before SQLite is first used.
+[[maybe_unused]] const int kWithoutStatistics = sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
 
 constexpr const char* kTables = R"(
   CREATE TABLE gavel_place (id INTEGER PRIMARY KEY CHECK (id = 1), first_slot, first_digest, slot, digest);
@@ -175,7 +178,7 @@ Result<void> StateDatabase::open(const Place& place) {
   find_ = std::make_unique<SQLite::Statement>(
       *database_, "SELECT digest, reply, events FROM gavel_answers WHERE slot = ? AND number = ?");
   insert_ = std::make_unique<SQLite::Statement>(*database_, "INSERT INTO gavel_answers VALUES (?, ?, ?, ?, ?)");
-  reach_ = std::make_unique<SQLite::Statement>(*database_, "UPDATE gavel_place SET slot = ?, digest = ?");
+  reach_ = std::make_unique<SQLite::Statement>(*database_, "UPDATE gavel_place SET slot = ?, digest = ? WHERE id = 1");
   place_ = place;
   opened_ = place.slot;
   in_slot_ = 0;
@@ -202,7 +205,7 @@ void StateDatabase::create(std::uint64_t number) {
 
 bool StateDatabase::open(std::uint64_t number, const Place& place) {
   try {
-    database_ = std::make_unique<SQLite::Database>(path(number), SQLite::OPEN_READWRITE);
+    database_ = std::make_unique<SQLite::Database>(path(number), SQLite::OPEN_READWRITE | SQLite::OPEN_NOMUTEX);
     database_->setBusyTimeout(kWaitForOthers);
     database_->exec("PRAGMA journal_mode=WAL");
     database_->exec("PRAGMA synchronous=NORMAL");
@@ -319,7 +322,7 @@ void StateDatabase::commit() {
 // moved here, where nothing is written meanwhile, right after the other thread has seen the disk do as much at once.
 void StateDatabase::cut_log() {
   const bool now = std::chrono::steady_clock::now() - checkpoints_->ended.load() < kSoon;
-  if (!now || (!checkpoints_->quick && pages_ < kMostPages)) return checkpoint();
+  if (pages_ < kMostPages && (!now || !checkpoints_->quick)) return checkpoint();
   if (!move_into_database(database_->getHandle())) fail();
   pages_ = 0;
 }

@@ -40,7 +40,7 @@ Slot Commitment::counted() {
 bool Commitment::advance(Slot hinted) {
   if (core_.log.blank() || core_.diverged) return false;
   const auto upto = std::min(std::max(counted(), std::min(hinted, core_.match)), core_.log.last());
-  if (upto <= core_.commit) return false;
+  if (upto <= core_.commit) return lost_file();  // which may fail between two entries, too
   const Level level = core_.applier.level();
   while (core_.commit < upto && !core_.diverged) apply(core_.commit.next());
   if (!core_.diverged) core_.applier.settle();

@@ -179,9 +179,12 @@ void Node::on_drain(Now machine, NodeEffects& effects) {
 void Node::end_turn(Now machine, NodeEffects& effects) {
   const Now now = parts_->clock.tell(machine);
   parts_->replicas.beat_along(now, effects);
-  if (!parts_->gateway.anything_gathered()) return;
-  parts_->gateway.submit_gathered(now, effects);
-  parts_->settle(now, effects);
+  if (!parts_->gateway.anything_gathered() && !parts_->proposals.anything_gathered()) return;
+  do {
+    parts_->proposals.submit_gathered(now, effects);
+    parts_->gateway.submit_gathered(now, effects);
+    parts_->settle(now, effects);
+  } while (parts_->proposals.anything_gathered());
   parts_->gateway.send_gathered(effects);
 }
 

@@ -239,6 +239,7 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
     replicas.step_all(now, order::SetLoad{load_told}, effects);
   }
   replicas.share_memory(now, effects);
+  for (const auto& [group, hosted] : replicas.all()) hosted.machine().write_out();
   kept_up_until = leader_tasks.next_deadline(now, kUpkeep);
   upkeep_wakes_at = leader_tasks.next_deadline(now, kUpkeep + kUpkeep / 2);
 }

@@ -29,6 +29,9 @@ class UnknownMachine final : public ServiceMachine {
     return known_ ? known_->restore(snapshot) : fail("nobody has said which service this is");
   }
   Digest digest() const override { return known_ ? known_->digest() : digest_of({}); }
+  void write_out() const override {
+    if (known_) known_->write_out();
+  }
   void settle() override {
     if (known_) known_->settle();
   }

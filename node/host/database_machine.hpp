@@ -38,10 +38,12 @@ class DatabaseMachineOf final : public ServiceMachine {
  public:
   DatabaseMachineOf(ServiceKind kind, const MachineSetup& setup)
       : kind_(kind), state_(setup.directory, database_name(setup.group)) {}
+  ~DatabaseMachineOf() override { state_.settle(); }
 
   std::uint16_t kind() const override { return static_cast<std::uint16_t>(kind_); }
   Bytes apply(const order::CommandContext& c, BytesView command, Events& events) override {
     GAVEL_CHECK(service_, "a service applies nothing before it has its state");
+    if (state_.failed()) return {};
     try {
       if (auto known = state_.repeat(c.slot)) {
         events = std::move(known->events);
@@ -74,6 +76,7 @@ class DatabaseMachineOf final : public ServiceMachine {
     const auto place = wire::decode<database::Place>(snapshot);
     if (!place) return tl::unexpected<Error>(place.error());
     service_.reset();
+    state_.settle();
     try {
       if (auto opened = state_.open(*place); !opened) return opened;
       service_.emplace(*state_.connection());
@@ -83,7 +86,8 @@ class DatabaseMachineOf final : public ServiceMachine {
     return {};
   }
   Digest digest() const override { return digest_of(wire::encode(state_.place())); }
-  void settle() override { state_.settle(); }
+  /// Not after each entry: a transaction writes every page that it touched, and the log holds what a crash takes.
+  void write_out() const override { state_.settle(); }
   order::StateFile* file() override { return &state_; }
   bool keeps_file() const override { return true; }
 
@@ -99,6 +103,7 @@ class DatabaseMachineOf final : public ServiceMachine {
       const S service(database);
       return rows::RowsNow{true, service.digest(), service.count_digest(), {}};
     };
+    state_.settle();
     const auto& file = state_.connection()->getFilename();
     return wire::encode_any(rows::Answer(row_count_.ask(std::get<rows::AskRows>(*ask), file, read)));
   }

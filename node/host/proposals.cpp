@@ -17,17 +17,34 @@ void Proposals::raise(Now now, GroupId group, Level level, NodeEffects& effects)
   submit(now, {group, About::level, level}, {wire::RequestKind::raise, {}, RequestNumber{level}, {}}, effects);
 }
 
-void Proposals::submit(Now now, const Key& key, wire::Request request, NodeEffects& effects) {
-  const auto made = made_.find(key);
-  if (made != made_.end() && (made->second.under_way || made->second.at + kInterval > now.at)) return;
-  if (under_way_.size() >= kMost || !replicas_.find(key.group)) return;
-  std::erase_if(made_, [&](const auto& m) { return !m.second.under_way && m.second.at + kInterval <= now.at; });
+void Proposals::gather(Now now, const Key& key, Bytes body) {
+  if (const auto id = begin(now.at, key))
+    gathered_[key.group].push_back({*id, {wire::RequestKind::proposal, {}, {}, std::move(body)}});
+}
 
+void Proposals::submit_gathered(Now now, NodeEffects& effects) {
+  for (auto& [group, all] : std::exchange(gathered_, {}))
+    replicas_.step(now, group, order::Submit{std::move(all)}, effects);
+}
+
+void Proposals::submit(Now now, const Key& key, wire::Request request, NodeEffects& effects) {
+  if (const auto id = begin(now.at, key))
+    replicas_.step(now, key.group, order::Submit{{{*id, std::move(request)}}}, effects);
+}
+
+std::optional<order::SubmitId> Proposals::begin(TimePoint at, const Key& key) {
+  const auto made = made_.find(key);
+  if (made != made_.end() && (made->second.under_way || made->second.at + kInterval > at)) return {};
+  if (under_way_.size() >= kMost || !replicas_.find(key.group)) return {};
+  if (at >= swept_ + kInterval) {
+    swept_ = at;
+    std::erase_if(made_, [&](const auto& m) { return !m.second.under_way && m.second.at + kInterval <= at; });
+  }
   const order::SubmitId id{kProposalBit | ++last_};
-  made_[key] = {now.at, true};
+  made_[key] = {at, true};
   under_way_.emplace(id, key);
   ++counters_.proposals;
-  replicas_.step(now, key.group, order::Submit{{{id, std::move(request)}}}, effects);
+  return id;
 }
 
 bool Proposals::under_way(GroupId group, About about, std::uint64_t subject) const {
@@ -45,6 +62,7 @@ std::optional<Proposals::Key> Proposals::on_answer(const order::Answered& answer
 }
 
 void Proposals::forget(GroupId group) {
+  gathered_.erase(group);
   std::erase_if(under_way_, [&](const auto& entry) { return entry.second.group == group; });
   std::erase_if(made_, [&](const auto& entry) { return entry.first.group == group; });
 }

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <vector>
 
 #include "node/host/replicas.hpp"
 
@@ -46,6 +47,10 @@ class Proposals {
 
   /// Submits `body` to the group, unless a proposal about the same thing is under way or was made within the interval.
   void propose(Now now, GroupId group, About about, std::uint64_t subject, Bytes body, NodeEffects& effects);
+  /// The same for what comes in crowds: it waits for submit_gathered(), and all of a group are one batch.
+  void gather(Now now, const Key& key, Bytes body);
+  bool anything_gathered() const { return !gathered_.empty(); }
+  void submit_gathered(Now now, NodeEffects& effects);
   /// The same for a command to the directory.
   void tell_directory(Now now, About about, std::uint64_t subject, const directory::Command& command,
                       NodeEffects& effects);
@@ -59,6 +64,8 @@ class Proposals {
   void forget(GroupId group);
 
  private:
+  /// Nothing: it is not to be made now.
+  std::optional<order::SubmitId> begin(TimePoint at, const Key& key);
   void submit(Now now, const Key& key, wire::Request request, NodeEffects& effects);
 
   static constexpr Duration kInterval = 100ms;
@@ -73,6 +80,8 @@ class Proposals {
   std::uint64_t last_ = 0;
   std::map<Key, Made> made_;
   std::map<order::SubmitId, Key> under_way_;
+  TimePoint swept_ = kLongAgo;
+  std::map<GroupId, std::vector<order::Submission>> gathered_;
 };
 
 }  // namespace gavel::host

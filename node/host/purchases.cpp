@@ -79,7 +79,7 @@ void Purchases::carry_out(Now now, PurchaseSteps::Due due, NodeEffects& effects)
   std::move(due.payments.begin(), due.payments.end(), std::back_inserter(effects.payments));
   for (auto& one : due.proposals) {
     const GroupId group = one.group == ServiceKind::products ? products_ : customers_;
-    if (group) proposals_.propose(now, group, one.about, one.subject, std::move(one.command), effects);
+    if (group) proposals_.gather(now, {group, one.about, one.subject}, std::move(one.command));
   }
 }
 

@@ -42,6 +42,8 @@ class ServiceMachine : public order::StateMachine {
 
   /// Its snapshots name a state of a file (StateMachine::file()) and do not hold it.
   virtual bool keeps_file() const { return false; }
+  /// Lets others who read that file see what was applied. The host says so some twenty times a second.
+  virtual void write_out() const {}
 
   /// The machine that does the work, if this one stands for another.
   virtual const ServiceMachine* inner() const { return this; }

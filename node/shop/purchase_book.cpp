@@ -9,7 +9,9 @@ namespace {
 constexpr const char* kPurchaseIndexes =
     "CREATE UNIQUE INDEX IF NOT EXISTS purchases_by_key ON purchases (key);"
     "CREATE INDEX IF NOT EXISTS purchases_by_buyer ON purchases (buyer, number);"
-    "CREATE INDEX IF NOT EXISTS purchases_waiting ON purchases (number) WHERE state IN (1, 2, 3);"
+    // Not "state IN (1, 2, 3)", of which SQLite makes a table for each row that is written.
+    "DROP INDEX IF EXISTS purchases_waiting;"
+    "CREATE INDEX IF NOT EXISTS purchases_under_way ON purchases (number) WHERE state BETWEEN 1 AND 3;"
     "CREATE INDEX IF NOT EXISTS purchases_late ON purchases (until, number) WHERE until > 0;";
 constexpr const char* kLineIndexes = "CREATE INDEX IF NOT EXISTS lines_by_seller ON purchase_lines (seller, purchase);";
 static_assert(PurchaseState::reserved == PurchaseState{1} && PurchaseState::cancelling == PurchaseState{2} &&
@@ -38,7 +40,7 @@ PurchaseBook::PurchaseBook(SQLite::Database& database, RowSum& sum)
       lines_(database, sum, kLineIndexes),
       by_key_(database, "WHERE key = ?"),
       by_buyer_(database, "WHERE buyer = ? AND number < ? ORDER BY number DESC LIMIT ?"),
-      waiting_(database, "WHERE state IN (1, 2, 3) AND number > ? ORDER BY number LIMIT ?"),
+      waiting_(database, "WHERE state BETWEEN 1 AND 3 AND number > ? ORDER BY number LIMIT ?"),
       late_(database, "WHERE until > 0 AND until <= ? ORDER BY until, number LIMIT ?"),
       lines_of_(database, "WHERE purchase = ? ORDER BY position"),
       sales_(database,

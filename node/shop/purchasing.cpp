@@ -42,7 +42,7 @@ bool add_to(Money& total, const products::Wanted& wanted) {
 
 void tell(const Purchase& purchase, Events& events) {
   events.push_back({wire::encode_any(products::Event{products::PurchaseChanged{purchase.key, purchase.state}}),
-                    products::topic_of(purchase.key), true});
+                    products::topic_of(purchase.key)});
 }
 
 }  // namespace

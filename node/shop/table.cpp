@@ -16,7 +16,8 @@ const SQLite::Database& with_sum(SQLite::Database& database) {
 }  // namespace
 
 RowSum::RowSum(SQLite::Database& database)
-    : select_(with_sum(database), "SELECT sum FROM row_sum"), update_(database, "UPDATE row_sum SET sum = ?") {}
+    : select_(with_sum(database), "SELECT sum FROM row_sum"),
+      update_(database, "UPDATE row_sum SET sum = ? WHERE id = 1") {}
 
 void RowSum::store() {
   if (now_ != before_) update_.run(now_);

@@ -230,7 +230,7 @@ TEST_CASE("whoever knows its key hears how a purchase goes on") {
   service.charged(purchase, Charge::approved);
   REQUIRE(service.events.size() == 2);
   CHECK(service.events[1].topic == "purchase:key-00001");
-  CHECK(service.events[1].replaces);
+  CHECK_FALSE(service.events[1].replaces);  // those are held back for up to 50 ms
   const auto event = std::get<PurchaseChanged>(wire::decode_any<Event>(service.events[1].body).value());
   CHECK(event.state == PurchaseState::paid);
   service.expect<PurchaseNow>(SettleAuction{std::string(45, 'x'), "A chair", "selma", "ada", eur(1), 1h});
