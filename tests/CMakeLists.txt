@@ -9,13 +9,23 @@ find_package(Catch2 2 REQUIRED)
 include(Catch)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
+# Tests take longer to compile than to run. A failed check says where it stands; sanitizers need more to say so.
+if(NOT GAVEL_SANITIZE)
+  add_compile_options(-g0)
+endif()
+function(gavel_quickest_to_build target)
+  if(NOT GAVEL_SANITIZE)
+    target_compile_options(${target} PRIVATE -Og)
+  endif()
+endfunction()
+
 # gavel_add_test(<name> LABEL <label> SOURCES <file>... [LIBRARIES <library>...] [PROPERTIES <name> <value>...])
 # One Catch2 program; the properties are those of ctest (TIMEOUT, RUN_SERIAL, ...) and hold for each of its test cases.
 function(gavel_add_test name)
   cmake_parse_arguments(PARSE_ARGV 1 test "" "LABEL" "SOURCES;LIBRARIES;PROPERTIES")
   add_executable(${name} ${test_SOURCES})
   target_link_libraries(${name} PRIVATE ${test_LIBRARIES} Catch2::Catch2WithMain)
-  gavel_quick_to_build(${name})
+  gavel_quickest_to_build(${name})
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
   catch_discover_tests(${name} TEST_PREFIX "${name}: " DISCOVERY_MODE PRE_TEST EXTRA_ARGS --warn NoTests
                        PROPERTIES LABELS ${test_LABEL} TIMEOUT 120 ${test_PROPERTIES})

@@ -40,7 +40,7 @@ std::string SaleService::open_next(const Context& context, const Desk& desk) {
   std::optional<LotIndex> next;
   if (!desk.lot.empty()) {
     next = book_->find(desk.lot);
-    if (!next) return "there is no lot " + quoted(desk.lot);
+    if (!next) return "there is no lot " + gavel::quoted(desk.lot);
   } else {
     for (const auto& [number, index] : book_->by_number()) {
       const auto& lot = book_->lot(index).record();

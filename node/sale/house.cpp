@@ -17,7 +17,7 @@ bool is_reason(const std::string& reason) { return is_plain_text(reason, 1, kMax
 constexpr const char* kNoReason = "a reason is needed, of 1 to 256 bytes, which everybody sees";
 constexpr const char* kPausedSale = "the sale is paused: resume it first";
 
-std::string unknown(const std::string& lot) { return "there is no lot " + quoted(lot); }
+std::string unknown(const std::string& lot) { return "there is no lot " + gavel::quoted(lot); }
 
 /// Of something that is still to come.
 bool is_ahead(WallTime time, WallTime now) { return time > now && time <= now + kMaxSpan; }
@@ -191,7 +191,8 @@ Reply SaleService::on(const Context& context, const Respond& response, Events& e
   if (!index) return refused(unknown(response.lot), Verdict::unknown_lot);
   const auto& lot = book_->lot(*index).record();
   const Paddle paddle = book_->paddle_of(response.bidder);
-  if (paddle == 0 || lot.offered_to != paddle) return refused("the lot is not offered to " + quoted(response.bidder));
+  if (paddle == 0 || lot.offered_to != paddle)
+    return refused("the lot is not offered to " + gavel::quoted(response.bidder));
   const Amount limit = book_->limit(paddle);
   if (response.takes && limit != 0 && book_->committed(paddle) + lot.price > limit)
     return refused("lots won and led leave too little of the limit", Verdict::limit_exceeded);

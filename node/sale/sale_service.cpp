@@ -281,7 +281,7 @@ template <class Ask>
 requires requires(const Ask& ask) { ask.lot; }
 Answer answer(const SaleBook& book, const Ask& ask) {
   const auto index = book.find(ask.lot);
-  if (!index) return Refused{"there is no lot " + quoted(ask.lot)};
+  if (!index) return Refused{"there is no lot " + gavel::quoted(ask.lot)};
   return answer_of_lot(book.lot(*index), ask);
 }
 

@@ -30,8 +30,8 @@ class Shop(unittest.TestCase):
         """What a person's shell says to them; they type the same password whenever one is asked for, and are patient
         where other tests leave Argon2id little of a processor."""
         environment = {**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state")}
-        done = subprocess.run(["bash", "-ec", "gavel() { command gavel --timeout 60 \"$@\" <<< 'correct horse'; }\n" + lines], env=environment,
-                              cwd=ROOT, capture_output=True, text=True, timeout=120, check=False)
+        done = subprocess.run(["bash", "-ec", "gavel() { command gavel --timeout 60 \"$@\" <<< 'correct horse'; }\n" + lines],
+                              env=environment, cwd=ROOT, capture_output=True, text=True, timeout=120, check=False)
         self.assertIn(done.returncode, (0, 3), done.stderr)  # 3: the payment was declined
         return done.stdout + done.stderr
 

@@ -5,7 +5,7 @@
     new_files.py --released COMMIT   prints what belongs into released.txt: what was there at COMMIT, by its name of today
 
 Exit code 1 if something was found. Most of the time goes into the headers that files share, so as many as get along are read
-together, wherever they are.
+together.
 """
 
 import json
@@ -22,7 +22,7 @@ from typing import NamedTuple
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 LIST = ROOT / "tests/lint/released.txt"
 SUFFIXES = (".cpp", ".hpp", ".py")
-TOGETHER = 80  # files in one run of clang-tidy
+TOGETHER = 250  # files in one run of clang-tidy
 APART = ("tests/install/",)  # projects of their own, which include the installed headers
 FASTER = "-clang-analyzer-*"  # which takes as long as all others together; `make lint LINT_TIDY=1` has it
 MODULES = ROOT / "tools/cluster"  # where Python programs have their modules
@@ -72,6 +72,12 @@ def opened(name: str) -> set[str]:
     return set(re.findall(r"^using namespace (?!std::)([\w:]+);", (ROOT / name).read_text(), re.M))
 
 
+def side_of(name: str) -> str:
+    """Files of one side include much the same."""
+    top = name.split("/")[0]
+    return {"common": "node", "tools": "client"}.get(top, top)
+
+
 def units(new: list[str]) -> list[list[str]]:
     """The C++ files among them, as many together as get along."""
     found: list[Unit] = []
@@ -80,13 +86,12 @@ def units(new: list[str]) -> list[list[str]]:
             continue
         own, open_here = own_names(name), opened(name)
         unit = next((unit for unit in found if len(unit.files) < TOGETHER and own.isdisjoint(unit.own)
-                     and (not open_here or not unit.opened or open_here == unit.opened)), None)
+                     and open_here == unit.opened and side_of(name) == side_of(unit.files[0])), None)
         if unit is None:
-            unit = Unit([], set(), set())
+            unit = Unit([], set(), open_here)
             found.append(unit)
         unit.files.append(name)
         unit.own.update(own)
-        unit.opened.update(open_here)
     return [unit.files for unit in found]
 
 
@@ -102,8 +107,10 @@ def tidy(files: list[str], flags: list[str]) -> str:
     if said.returncode == 0:
         return ""
     if len(files) > 1 and "clang-diagnostic-error" in said.stdout:  # they do not get along after all
-        half = len(files) // 2
-        return tidy(files[:half], flags) + tidy(files[half:], flags)
+        errors = re.findall(r"^.*clang-diagnostic-error.*$", said.stdout, re.M)
+        print(f"read apart, which takes longer: {errors[0]}", file=sys.stderr)
+        apart = [name for name in files[1:] if any(name in error for error in errors)] or files[len(files) // 2:]
+        return tidy([name for name in files if name not in apart], flags) + tidy(apart, flags)
     return said.stdout or said.stderr
 
 

@@ -20,7 +20,7 @@ struct Difference : std::runtime_error {
 
 Money eur(Amount cents) { return {cents, {}}; }
 
-const std::vector<std::string> everybody{"", "ann", "bob", "cleo", "dan", "sam"};
+const std::vector<std::string> kEverybody{"", "ann", "bob", "cleo", "dan", "sam"};
 constexpr Amount kLimit = 1'400;
 
 Terms winter() {
@@ -58,7 +58,7 @@ std::vector<LotTerms> catalogue() {
 class World {
  public:
   explicit World(std::uint64_t seed) : random_(seed) {
-    for (std::size_t i = 1; i < everybody.size(); ++i) send(Register{everybody[i], i < 3 ? kLimit : 0});
+    for (std::size_t i = 1; i < kEverybody.size(); ++i) send(Register{kEverybody[i], i < 3 ? kLimit : 0});
     for (const auto& terms : catalogue()) {
       send(PutLot{terms, {}});
       lots_.emplace_back().terms = terms;
@@ -187,7 +187,7 @@ class World {
     const auto bidder = static_cast<Paddle>(random_.between(1, random_.chance(0.1) ? 5 : 4));
     Amount amount = least(lot) + 5 * random_.between(-2, random_.chance(0.3) ? 40 : 8);
     if (random_.chance(0.03)) amount = random_.between(1'000, 2 * kMaxAmount);
-    const Bid bid{lot.terms.number, everybody[bidder], eur(amount), random_.chance(0.5), random_.chance(0.2)};
+    const Bid bid{lot.terms.number, kEverybody[bidder], eur(amount), random_.chance(0.5), random_.chance(0.2)};
     Verdict verdict = expected(lot, bid, bidder);
     const auto reply = std::get<BidReply>(send(bid));
     if (verdict == Verdict::accepted) {
@@ -299,7 +299,7 @@ class World {
       for (const auto& each : lots_) all += claim_on_paper(each, steps(), bidder);
       const bool takes = random_.chance(0.6);
       const bool can = !takes || bidder >= 3 || all <= kLimit;
-      house(can, Respond{lot.terms.number, everybody[bidder], takes});
+      house(can, Respond{lot.terms.number, kEverybody[bidder], takes});
       if (!can) return;
       if (!takes) return decline(lot);
       lot.buyer = std::exchange(lot.offered_to, 0);

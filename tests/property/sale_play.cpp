@@ -73,8 +73,8 @@ class Play {
   }
   std::string number() { return std::to_string(random_.between(1, 7)); }
   std::string bidder() {
-    static const std::vector<std::string> names{"ann", "bob", "cleo", "sam", "", "eve\n"};
-    return names[random_.chance(0.1) ? pick(names.size()) : pick(3)];
+    static const std::vector<std::string> kNames{"ann", "bob", "cleo", "sam", "", "eve\n"};
+    return kNames[random_.chance(0.1) ? pick(kNames.size()) : pick(3)];
   }
   std::string reason() { return random_.chance(0.05) ? "" : "a slip"; }
   WallTime later() { return now_ + Duration(random_.between(-1'000'000, 60'000'000)); }

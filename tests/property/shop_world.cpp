@@ -212,7 +212,7 @@ void World::drive(bool may_die) {
   }
   const auto due = products_.service.ask<products::Purchases>(products::AskDue{}).purchases;
   if (due.empty()) return;
-  const Purchase purchase = due[below(static_cast<std::int64_t>(due.size()))];
+  const Purchase& purchase = due[below(static_cast<std::int64_t>(due.size()))];
   if (purchase.state != PurchaseState::paid) return charge(purchase, may_die);
   apply(customers::Command{customers::RecordPurchase{purchase}});
   if (may_die && below(3) == 0) return;

@@ -8,7 +8,7 @@ namespace {
 
 /// Answers everybody with what they said.
 struct Echo final : ServerSink {
-  explicit Echo(ServerOptions options = {}) {
+  explicit Echo(const ServerOptions& options = {}) {
     auto opened = ServerSocket::open(options);
     REQUIRE(opened);
     socket = std::move(*opened);

@@ -159,7 +159,7 @@ TEST_CASE("three members keep one order, through the death and the return of eac
     members.kill(leader);
     members.ask(other, "without" + name);
     members.start(leader);
-    all += (turn > 0 ? ",with" : "with") + name + ",without" + name;
+    all.append(turn > 0 ? ",with" : "with").append(name).append(",without").append(name);
     for (std::size_t i = 0; i < 3; ++i) CHECK(members.list(i) == all);
   }
   CHECK(members.failure.empty());

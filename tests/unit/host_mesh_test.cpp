@@ -20,7 +20,7 @@ TEST_CASE("who starts from an old copy of its data may ask, though the directory
   NodeEffects effects;
   wire::Beacon beacon{kOther, kFormer, "n2", "tcp://127.0.0.1:3", "tcp://127.0.0.1:4", "tcp://127.0.0.1:5",
                       true,   0,       {}};
-  beacon.authenticator = wire::encode_introduction({kLevel, kCluster, true});
+  beacon.authenticator = wire::encode_introduction(wire::Introduction{kLevel, kCluster, true});
 
   mesh.on_beacon(now, beacon, {}, effects);
   REQUIRE(mesh.believes(kOther));

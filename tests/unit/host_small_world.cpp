@@ -10,7 +10,8 @@
 
 namespace gavel::host {
 
-SmallWorld::Member& SmallWorld::start(std::uint64_t uid, bool bootstrap, std::function<void(NodeSetup&)> change) {
+SmallWorld::Member& SmallWorld::start(std::uint64_t uid, bool bootstrap,
+                                      const std::function<void(NodeSetup&)>& change) {
   Member& m = members_[Uid{uid}];
   m.uid = {uid};
   NodeSetup setup;

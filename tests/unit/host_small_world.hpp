@@ -42,7 +42,7 @@ class SmallWorld {
   };
 
   /// Starts a node, or starts it again on what its disk kept.
-  Member& start(std::uint64_t uid, bool bootstrap = false, std::function<void(NodeSetup&)> change = {});
+  Member& start(std::uint64_t uid, bool bootstrap = false, const std::function<void(NodeSetup&)>& change = {});
   /// The process dies: what was not synced is gone, and so is whatever was on its way to it.
   void kill(std::uint64_t uid);
 

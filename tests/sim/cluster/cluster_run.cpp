@@ -162,7 +162,7 @@ void play(ClusterWorld& world, ClusterWorld* other, const RunOptions& options, S
 }
 }  // namespace
 
-Outcome run_cluster(const RunOptions& options, Statistics& statistics, Narrator::Line line) {
+Outcome run_cluster(const RunOptions& options, Statistics& statistics, const Narrator::Line& line) {
   Random random(options.seed * 0x9e3779b97f4a7c15ULL + 54321);
   const auto plan = plan_of(options, random);
   auto cluster = cluster_plan_of(plan, random);
@@ -179,7 +179,7 @@ Outcome run_cluster(const RunOptions& options, Statistics& statistics, Narrator:
 }
 
 Outcome run_seed(const RunOptions& options, Statistics& statistics, Narrator::Line line) {
-  return is_cluster(options.mode.value_or(mode_of(options.seed))) ? run_cluster(options, statistics, std::move(line))
+  return is_cluster(options.mode.value_or(mode_of(options.seed))) ? run_cluster(options, statistics, line)
                                                                   : run_group(options, statistics, std::move(line));
 }
 

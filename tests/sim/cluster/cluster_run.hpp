@@ -5,6 +5,6 @@
 
 namespace gavel::sim {
 
-Outcome run_cluster(const RunOptions& options, Statistics& statistics, Narrator::Line line = {});
+Outcome run_cluster(const RunOptions& options, Statistics& statistics, const Narrator::Line& line = {});
 
 }  // namespace gavel::sim

@@ -97,12 +97,12 @@ host::Catalogue::Entry in_memory(ServiceKind kind) {
 }  // namespace
 
 host::Catalogue services_in_memory() {
-  static const host::Catalogue all = host::all_services();
+  static const host::Catalogue kAll = host::all_services();
   host::Catalogue services;
   for (const auto kind : {ServiceKind::auction, ServiceKind::lobby, ServiceKind::likes})
     services.add(kind,
-                 {[kind](const host::MachineSetup& setup) { return all.blank(kind, setup); },
-                  [kind](const host::MachineSetup& setup, BytesView terms) { return all.founded(kind, setup, terms); },
+                 {[kind](const host::MachineSetup& setup) { return kAll.blank(kind, setup); },
+                  [kind](const host::MachineSetup& setup, BytesView terms) { return kAll.founded(kind, setup, terms); },
                   {}});
   services.add(ServiceKind::products, in_memory<ProductsService>(ServiceKind::products));
   services.add(ServiceKind::customers, in_memory<CustomersService>(ServiceKind::customers));

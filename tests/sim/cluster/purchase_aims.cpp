@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "common/wire/shop/products.hpp"
 #include "tests/sim/cluster/market_machine.hpp"
 
 namespace gavel::sim {

@@ -27,7 +27,7 @@ enum class PurchaseMoment : std::uint8_t {
   GAVEL_PURCHASE_MOMENTS(X)
 #undef X
 };
-#define X(name, text) +1
+#define X(name, text) +1  // NOLINT(bugprone-macro-parentheses): a term of the sum
 inline constexpr std::size_t kPurchaseMoments = 0 GAVEL_PURCHASE_MOMENTS(X);
 #undef X
 

@@ -2,7 +2,7 @@
 // A write is a purchase: one transaction reserves the stock, gavel-payment decides on the charge, as it does for a
 // house, and another transaction records the purchase or puts the stock back. One thread drives all connections.
 #include <grp.h>
-#include <libpq-fe.h>
+#include <postgresql/libpq-fe.h>
 #include <pwd.h>
 #include <sys/eventfd.h>
 #include <sys/prctl.h>
@@ -151,7 +151,7 @@ class PostgreSql final : public Peer, private bus::ClientSink {
     std::vector<pid_t> all = nodes_.pids();
     for (std::size_t i = 0; i < kNodes; ++i) {
       const std::string id = std::to_string(all[i]);
-      std::ifstream children("/proc/" + id + "/task/" + id + "/children");
+      std::ifstream children(std::filesystem::path("/proc") / id / "task" / id / "children");
       for (pid_t child = 0; children >> child;) all.push_back(child);
     }
     return all;

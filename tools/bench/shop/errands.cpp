@@ -57,16 +57,16 @@ Errands::Errands(const ShopGroups& groups, std::vector<Visitor> visitors, ShopLe
   for (std::size_t i = 0; i < states_.size(); ++i) states_[i].hour = i;
 }
 
-Errands::Request Errands::ask(Errand errand, products::Question question) const {
+Errands::Request Errands::ask(Errand errand, const products::Question& question) const {
   return {errand, groups_.products, false, wire::encode_any(question)};
 }
-Errands::Request Errands::ask(Errand errand, customers::Question question) const {
+Errands::Request Errands::ask(Errand errand, const customers::Question& question) const {
   return {errand, groups_.customers, false, wire::encode_any(question)};
 }
-Errands::Request Errands::tell(Errand errand, products::Command command) const {
+Errands::Request Errands::tell(Errand errand, const products::Command& command) const {
   return {errand, groups_.products, true, wire::encode_any(command)};
 }
-Errands::Request Errands::tell(Errand errand, customers::Command command) const {
+Errands::Request Errands::tell(Errand errand, const customers::Command& command) const {
   return {errand, groups_.customers, true, wire::encode_any(command)};
 }
 

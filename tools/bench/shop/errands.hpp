@@ -91,10 +91,10 @@ class Errands {
   };
 
   Errand errand_at_this_hour(std::size_t visitor);
-  Request ask(Errand errand, products::Question question) const;
-  Request ask(Errand errand, customers::Question question) const;
-  Request tell(Errand errand, products::Command command) const;
-  Request tell(Errand errand, customers::Command command) const;
+  Request ask(Errand errand, const products::Question& question) const;
+  Request ask(Errand errand, const customers::Question& question) const;
+  Request tell(Errand errand, const products::Command& command) const;
+  Request tell(Errand errand, const customers::Command& command) const;
   Request of_buyer(std::size_t visitor, Errand errand);
   Request of_seller(std::size_t visitor, Errand errand);
   Request purchase_of(std::size_t visitor);
