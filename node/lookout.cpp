@@ -78,6 +78,8 @@ void Lookout::look(Now now, const host::Node& node, const bus::Bus& bus) {
                                " of them by clients, and the limit of open files allows no more");
 }
 
+bool Lookout::is_alone(TimePoint now) const { return alone_since_ != kNever && now >= alone_since_ + kPatience; }
+
 void Lookout::on_objection(TimePoint now, const std::string& node, std::string why) {
   if (objections_.size() < kMostObjections || objections_.contains(node)) objections_[node] = {std::move(why), now};
 }
@@ -102,7 +104,7 @@ void Lookout::look_for_company(Now now, const host::Node& node, const bus::Bus& 
   } else if (alone_since_ == kNever) {
     alone_since_ = now.at;
   }
-  const bool long_enough = alone_since_ != kNever && now.at >= alone_since_ + kPatience;
+  const bool long_enough = is_alone(now.at);
   conditions_.update(now.at, "this node is alone", long_enough ? std::move(why) : std::string());
   if (!long_enough || !uninvited) return;
   invited_ = true;

@@ -49,6 +49,8 @@ class Lookout {
 
   bool is_time(TimePoint now) const { return now >= next_; }
   void look(Now now, const host::Node& node, const bus::Bus& bus);
+  /// For some seconds now.
+  bool is_alone(TimePoint now) const;
   /// A node is not heeded, and that for a reason that people can end.
   void on_objection(TimePoint now, const std::string& node, std::string why);
   void add_alarms(std::vector<std::string>& alarms) const { conditions_.add_to(alarms); }

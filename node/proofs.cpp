@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/base/time.hpp"
 #include "common/keys/key_text.hpp"
 #include "common/wire/client_messages.hpp"
 #include "common/wire/envelope.hpp"
@@ -68,14 +69,31 @@ Proofs::Objection Proofs::objection(BytesView datagram) const {
       if (keys::is_signed_by(key.open, signed_form, proof.signature)) return {};
   if (!required_ && !introduction.requires_key) return {};
   const std::string theirs = introduction.proofs.empty() ? "none" : keys::short_name(introduction.proofs.front().key);
-  std::string why = "wrong house key (theirs " + theirs + ", ours " + own() + "): node " + beacon->name + " at " +
-                    beacon->client.substr(beacon->client.rfind('/') + 1) +
-                    " and this one do not listen to each other; ";
-  if (theirs == own())
-    why += "it does not have the key that it names";
-  else
-    why += "all nodes of a cluster are started with the same --key FILE";
-  return {beacon->name, why};
+  return {beacon->name,
+          wrong_key(theirs, "node " + beacon->name + " at " + beacon->client.substr(beacon->client.rfind('/') + 1))};
+}
+
+Proofs::Objection Proofs::ask_seeds(std::vector<std::string> gateways) {
+  if (gateways.empty() || (inquiry_.valid() && inquiry_.wait_for(0s) == std::future_status::timeout)) return {};
+  keys::Inquiry said;
+  try {
+    if (inquiry_.valid()) said = inquiry_.get();
+    inquiry_ = std::async(std::launch::async, keys::ask_for_key, cluster_, std::move(gateways));
+  } catch (const std::exception&) {  // no thread, or no descriptor: the next time, perhaps
+    return {};
+  }
+  const auto is_theirs = [&](const keys::Key& key) { return key.open == said.key->open; };
+  const bool fits = said.key ? std::any_of(keys_.begin(), keys_.end(), is_theirs) : !required_;
+  if (said.answered_at.empty() || fits) return {};
+  const std::string node = "the node at " + said.answered_at.substr(said.answered_at.rfind('/') + 1);
+  return {node, wrong_key(said.key ? keys::short_name(keys::fingerprint(said.key->open)) : "none", node)};
+}
+
+std::string Proofs::wrong_key(const std::string& theirs, const std::string& node) const {
+  return "wrong house key (theirs " + theirs + ", ours " + own() + "): " + node +
+         " and this one do not listen to each other; " +
+         (theirs == own() ? "it does not have the key that it names"
+                          : "all nodes of a cluster are started with the same --key FILE");
 }
 
 Bytes Proofs::refusal(BytesView frame) const {

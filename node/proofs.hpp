@@ -3,11 +3,13 @@
 // beacons of nodes that would never listen to it.
 #pragma once
 
+#include <future>
 #include <string>
 #include <vector>
 
 #include "common/base/bytes.hpp"
 #include "common/bus/lock.hpp"
+#include "common/keys/inquiry.hpp"
 #include "common/keys/key.hpp"
 
 namespace gavel::node {
@@ -28,16 +30,21 @@ class Proofs {
     std::string why;  ///< empty: there is none
   };
   Objection objection(BytesView datagram) const;
+  /// For a node that hears nobody, not even beacons: asks which key the nodes have that it is to join. It does not
+  /// wait: what it returns comes of the call before.
+  Objection ask_seeds(std::vector<std::string> gateways);
 
   /// The answer to whatever a client said that came without a key.
   Bytes refusal(BytesView frame) const;
 
  private:
   std::string own() const;
+  std::string wrong_key(const std::string& theirs, const std::string& node) const;
 
   const std::vector<keys::Key> keys_;
   const bool required_;
   const std::string cluster_;
+  std::future<keys::Inquiry> inquiry_;
 };
 
 }  // namespace gavel::node

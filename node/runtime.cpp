@@ -9,6 +9,8 @@
 #include "common/base/check.hpp"
 #include "common/base/print.hpp"
 #include "common/base/version.hpp"
+#include "common/bus/interfaces.hpp"
+#include "common/wire/key_messages.hpp"
 #include "common/wire/limits.hpp"
 #include "node/backup_file.hpp"
 #include "node/card.hpp"
@@ -25,6 +27,14 @@ std::vector<std::optional<bus::Pass>> ways_to_payments(const Settings& settings)
   for (const auto& key : settings.keys) ways.emplace_back(keys::pass_to_payments(key));
   if (!settings.key_required) ways.emplace_back();
   return ways;
+}
+
+std::string host_of(const std::string& endpoint) { return bus::parse_endpoint(endpoint).value_or(bus::Address{}).host; }
+
+bool is_of_this_machine(const std::string& address, const std::string& own_endpoint) {
+  if (bus::is_loopback(address) || address == host_of(own_endpoint)) return true;
+  const auto all = bus::interfaces();
+  return all && std::any_of(all->begin(), all->end(), [&](const auto& one) { return one.address == address; });
 }
 
 }  // namespace
@@ -169,13 +179,23 @@ host::NodeSetup Runtime::setup() const {
     counters.push_back({"bus_malformed", bus.malformed});
     counters.push_back({"disk_syncs", syncs_.count()});
     counters.push_back({"disk_syncs_direct", direct_syncs_});
+    counters.push_back({std::string(wire::kOpenCounter), is_open_to_all() ? 1U : 0U});
   };
   out.client_address = [this] { return bus_->client_address(); };
+  out.client_is_local = [this] { return is_of_this_machine(bus_->client_address(), bus_->bound().client); };
+  if (!settings_.keys.empty()) out.client_key = [this] { return bus_->client_key(); };
+  for (const auto& key : settings_.keys) out.operators.push_back(keys::pass_of(key).own.open);
+  out.key_required = settings_.key_required;
+  out.client_rate = settings_.client_rate.value_or(settings_.key_required ? kUsualClientRate : 0);
   out.more_alarms = [this](std::vector<std::string>& alarms) {
     lookout_.add_alarms(alarms);
     payments_.add_alarms(alarms);
   };
   return out;
+}
+
+bool Runtime::is_open_to_all() const {
+  return !settings_.key_required && !bus::is_loopback(host_of(bus_->bound().client));
 }
 
 /// A founder serves from when what it founded is on the disk; everybody else at once.
@@ -200,10 +220,7 @@ Result<void> Runtime::publish_card() const {
             settings_.cluster + (settings_.durable ? "" : ", durability memory") +
             (metrics.empty() ? "" : ", metrics at " + metrics) +
             (settings_.keys.empty() ? "" : ", key " + keys::fingerprint(settings_.keys.front().open)));
-  if (settings_.keys.empty() && !at.client.starts_with("tcp://127.") && !at.client.starts_with("tcp://[::1]"))
-    log_.info(
-        "this node has no key: whoever reaches it reads what nodes and clients say, and can operate the cluster; "
-        "gavel keygen house.key, and --key for each node, end that");
+  if (is_open_to_all()) log_.info("this node requires no key: " + std::string(wire::kOpenWords));
   return {};
 }
 
@@ -227,6 +244,9 @@ host::Exit Runtime::run() {
 void Runtime::look_around() {
   const Now now = bus::now();
   lookout_.look(now, *node_, *bus_);
+  if (lookout_.is_alone(now.at))
+    if (auto objection = proofs_.ask_seeds(seeds_.gateways(bus_->endpoints().client)); !objection.why.empty())
+      lookout_.on_objection(now.at, objection.node, std::move(objection.why));
   if (const auto time = node_->time(now.at); time && settings_.durable && node_->leaderless(now).empty())
     time_note_.keep(*time);
   if (!node_->ailment(now).empty()) return;

@@ -45,6 +45,7 @@ class Runtime final : private bus::Sink {
   Result<void> start(const Whereabouts& place);
   Result<void> open_bus(const Whereabouts& place);
   host::NodeSetup setup() const;
+  bool is_open_to_all() const;
   void begin_to_serve();
   Result<void> publish_card() const;
 
@@ -78,7 +79,7 @@ class Runtime final : private bus::Sink {
   const Signals& signals_;
   Log& log_;
   const std::string name_;
-  const Proofs proofs_;
+  Proofs proofs_;
   std::uint32_t room_ = 0;  ///< clients at most
   std::unique_ptr<bus::Bus> bus_;
   Neighbours neighbours_;

@@ -39,6 +39,14 @@ std::vector<std::string> Seeds::names() const {
   return out;
 }
 
+std::vector<std::string> Seeds::gateways(const std::string& but) const {
+  std::vector<std::string> out;
+  for (const auto& [typed, seed] : seeds_)
+    for (const auto& address : seed.addresses) out.push_back(bus::to_endpoint({address, seed.port}));
+  std::erase(out, but);
+  return out;
+}
+
 void Seeds::forget_former(bus::Bus& bus) {
   if (!std::exchange(former_wanted_, false)) return;
   for (const auto& endpoint : former_) bus.forget_seed(endpoint);

@@ -20,6 +20,8 @@ class Seeds {
 
   /// All of them, as send() takes them.
   std::vector<std::string> names() const;
+  /// Where those that --join names take clients, as far as that is known.
+  std::vector<std::string> gateways(const std::string& but) const;
   /// The cluster was found: those of the life before are asked no more.
   void forget_former(bus::Bus& bus);
 

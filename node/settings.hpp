@@ -14,6 +14,8 @@
 
 namespace gavel::node {
 
+inline constexpr std::uint32_t kUsualClientRate = 200;
+
 struct Settings {
   std::string data_directory;
   bool bootstrap = false;
@@ -30,6 +32,8 @@ struct Settings {
   std::uint32_t slots = 16;
   std::string processors;     ///< to run on, as bus::parse_processors() takes them; empty: any
   std::uint32_t room = 4096;  ///< clients at most
+  /// Calls a second of one client; 0: any number. Not given: kUsualClientRate where a key is required, else 0.
+  std::optional<std::uint32_t> client_rate;
   Duration heartbeat = 60ms;
   Duration suspicion = 300ms;
   Duration hold_down = 3s;

@@ -169,6 +169,11 @@ void declare_node(Declaration& on, Typed& typed) {
   on.option("--max-clients", s.room, "Clients that this node serves at most", number, "GAVEL_MAX_CLIENTS")
       ->check(CLI::Range(1, 1'000'000))
       ->capture_default_str();
+  on.option("--client-rate", s.client_rate,
+            "Calls a second of a client without the operators' key; 0: any number (not given: 200 with a key, else 0)",
+            number, "GAVEL_CLIENT_RATE")
+      ->check(CLI::Range(0, 100'000));
+  on.unset("200 where a key is required, else 0");
   on.option("--cpus", s.processors, "Processors to run on, such as 0 or 0,2-3", text, "GAVEL_CPUS")
       ->check(check_processors)
       ->type_name("LIST");

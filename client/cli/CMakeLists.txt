@@ -9,7 +9,7 @@ pkg_check_modules(EDIT REQUIRED IMPORTED_TARGET libedit)
 add_library(gavel_cli STATIC
   accounts.cpp amounts.cpp archive_file.cpp auctions.cpp backup.cpp bidders.cpp bids.cpp buyer.cpp
   chat.cpp chat_commands.cpp completion.cpp conversation.cpp find.cpp first_contact.cpp global_options.cpp health.cpp
-  health_findings.cpp items.cpp keygen.cpp likers.cpp likes.cpp line_editor.cpp load_users.cpp log_level.cpp
+  health_findings.cpp house.cpp items.cpp keygen.cpp likers.cpp likes.cpp line_editor.cpp load_users.cpp log_level.cpp
   members.cpp nodes.cpp operator.cpp password.cpp purchases.cpp question.cpp replicas.cpp
   restore.cpp ring.cpp rings.cpp room.cpp say.cpp seller.cpp shell.cpp shell_words.cpp status.cpp
   status_rows.cpp survivor.cpp talkers.cpp unpacked_group.cpp verify.cpp)

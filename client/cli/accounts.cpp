@@ -1,7 +1,8 @@
-// account: create, login, logout, show; the first three of seller and buyer, too.
+// One's own account: create, login, logout, show, alias, password; the first three of seller and buyer, too.
 #include "client/cli/password.hpp"
 #include "client/cli/shopping.hpp"
 #include "client/print/times.hpp"
+#include "client/remote/shop_rows.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli {
@@ -14,7 +15,7 @@ const shop::Caller& Shopping::by() {
   by_ = need(memory_.logged_in(wanted));
   if (!by_)
     fail_with({ErrorKind::not_allowed,
-               (wanted.empty() ? "nobody is" : harmless(wanted) + " is not") + " logged in to the marketplace of " +
+               (wanted.empty() ? "nobody is" : harmless(wanted) + " is not") + " logged in to cluster " +
                    context_.settings.cluster,
                {Remedy::log_in, harmless(wanted)}});
   if (context_.settings.stays) context_.account = by_->account;
@@ -29,13 +30,42 @@ ClusterError Shopping::as_caller(ClusterError error) {
   return error;
 }
 
+void recall_log_in(Settings& settings) {
+  const auto memory = ShopMemory::of_user(settings);
+  auto kept = memory.logged_in(settings.as_given ? settings.as : std::string());
+  if (kept && !*kept && settings.as_given) kept = memory.logged_in();
+  if (!kept || !*kept) return;  // `gavel account` says what is wrong with the file
+  settings.account = (*kept)->account;
+  settings.log_in = (*kept)->session.bytes;
+}
+
 namespace {
+
+/// In a shell, before a log-in or a log-out.
+void leave_rooms_of_account(Context& context) {
+  if (context.rooms && need(context.cluster().house_rules_near()).accounts_required) context.rooms->become_another();
+}
+
+void go_on_as(Context& context, const shop::Caller& caller) {
+  context.account = context.settings.account = caller.account;
+  context.settings.log_in = caller.session.bytes;
+  context.cluster().set_log_in(caller);
+}
+
+void keep_log_in(Context& context, Shopping& shopping, const shop::Caller& session) {
+  if (const auto kept = shopping.memory().keep(session, bus::wall_now()); !kept) {
+    need(shopping.calls().log_out(session, false));
+    fail_with(kept.error());
+  }
+  if (session.account != context.settings.account) leave_rooms_of_account(context);
+  go_on_as(context, session);
+}
 
 void create_account(Context& context, const std::string& name) {
   Shopping shopping(context);
   need(shopping.calls().create(name, ask_new_password(context, name)));
   context.output().record({{"account", name}},
-                          harmless(name) + " has an account now; log in with: gavel account login " + harmless(name));
+                          harmless(name) + " has an account now; log in with: gavel login " + harmless(name));
 }
 
 void log_in(Context& context, const std::string& typed) {
@@ -43,11 +73,7 @@ void log_in(Context& context, const std::string& typed) {
   Shopping shopping(context);
   const auto session =
       need(shopping.calls().log_in(name, ask_password(context, "password for " + harmless(name) + ": ")));
-  context.account = session.account;
-  if (const auto kept = shopping.memory().keep(session, bus::wall_now()); !kept) {
-    need(shopping.calls().log_out(session, false));
-    fail_with(kept.error());
-  }
+  keep_log_in(context, shopping, session);
   context.output().record({{"account", session.account}}, "you are logged in as " + harmless(session.account) +
                                                               ", until you log out or say nothing for " +
                                                               print(customers::kIdle));
@@ -56,9 +82,12 @@ void log_in(Context& context, const std::string& typed) {
 void log_out(Context& context, bool everywhere) {
   Shopping shopping(context);
   const auto by = shopping.by();
+  leave_rooms_of_account(context);
   const auto ended = shopping.done(shopping.calls().log_out(by, everywhere));
   shopping.memory().forget(by);
-  context.account.clear();
+  go_on_as(context, {});
+  if (const auto other = shopping.memory().logged_in(); other && *other)
+    std::cerr << "gavel: " << harmless((*other)->account) << " is still logged in on this machine\n";
   context.output().record({{"account", by.account}, {"sessions", ended}},
                           harmless(by.account) + " is logged out" +
                               (everywhere ? " everywhere: " + std::to_string(ended) +
@@ -70,27 +99,42 @@ void show_account(Context& context) {
   Shopping shopping(context);
   const auto now = shopping.done(shopping.calls().stay(shopping.by()));
   const auto rating = need(shopping.calls().rating(now.account));
-  context.output().record({{"account", now.account},
-                           {"until", iso(now.until)},
-                           {"thumbs_up", rating.thumbs_up},
-                           {"thumbs_down", rating.thumbs_down}},
-                          "you are logged in as " + harmless(now.account) + ", at least until " + moment(now.until));
+  const auto rules = need(context.cluster().house_rules_near());
+  const auto profile = shop::in_effect(now.profile, rules);
+  Row all{{"account", now.account},
+          {"until", iso(now.until)},
+          {"thumbs_up", rating.thumbs_up},
+          {"thumbs_down", rating.thumbs_down}};
+  all.update(profile_row(profile));
+  std::string text = "you are logged in as " + harmless(now.account) + ", at least until " + moment(now.until);
+  if (rules.accounts_required || now.profile != shop::Profile{}) text += "\n" + describe_profile(profile);
+  context.output().record(all, text);
 }
 
-}  // namespace
+void take_alias(Context& context, const std::string& alias) {
+  Shopping shopping(context);
+  const auto now = shopping.done(shopping.calls().take_alias(shopping.by(), alias));
+  go_on_as(context, shopping.by());  // under new sessions
+  const bool counts = need(context.cluster().house_rules_near()).accounts_required;
+  context.output().record({{"account", now.account}, {"alias", alias.empty() ? Row() : Row(alias)}},
+                          "you bid as " + harmless(alias.empty() ? now.account : alias) +
+                              (counts ? " from now on" : " once this house requires accounts"));
+}
 
-void add_log_in_commands(CLI::App& under, Context& context, const std::string& create) {
-  const std::string path = "  gavel " + under.get_name() + " ";
+void change_password(Context& context) {
+  Shopping shopping(context);
+  const std::string name = shopping.by().account;
+  const auto present = ask_password(context, "present password of " + harmless(name) + ": ");
+  const auto next = ask_new_password(context, name);
+  need(check_password(next));
+  keep_log_in(context, shopping, need(shopping.calls().log_in(name, present, next)));
+  context.output().record({{"account", name}},
+                          harmless(name) + " has a new password, and is logged out everywhere else");
+}
+
+/// `path`: what the examples begin with.
+void add_login_and_logout(CLI::App& under, Context& context, const std::string& path) {
   auto name = std::make_shared<std::string>();
-  auto* open = under.add_subcommand(create,
-                                    "Open an account, to buy and to sell with\n\n"
-                                    "Examples:\n" +
-                                        path + create + " ann\n" + path + create +
-                                        " ann < password.txt\n"
-                                        "The password is asked for, or is the next line of the standard input.");
-  open->add_option("NAME", *name, "What it is called, up to 32 characters")->required()->check(given);
-  open->callback([&context, name] { context.action = [&context, name] { create_account(context, *name); }; });
-
   auto* enter = under.add_subcommand("login",
                                      "Log in; the session is kept for you until you log out\n\n"
                                      "Examples:\n" +
@@ -111,14 +155,46 @@ void add_log_in_commands(CLI::App& under, Context& context, const std::string& c
       [&context, everywhere] { context.action = [&context, everywhere] { log_out(context, *everywhere); }; });
 }
 
+void add_alias_command(CLI::App& account, Context& context) {
+  auto* command = account.add_subcommand("alias",
+                                         "Bid under another name, of which only the house knows whose it is\n\n"
+                                         "Examples:\n"
+                                         "  gavel account alias magpie\n"
+                                         "  gavel account alias --off");
+  auto alias = std::make_shared<std::string>();
+  auto* name = command->add_option("ALIAS", *alias, "Up to 32 characters; it stays yours")->check(given);
+  auto* off = command->add_flag("--off")->description("Under your own name again")->excludes(name);
+  command->callback([&context, alias, off] {
+    if (alias->empty() && off->count() == 0) throw CLI::RequiredError("ALIAS or --off");
+    context.action = [&context, alias] { take_alias(context, *alias); };
+  });
+}
+
+}  // namespace
+
+void add_log_in_commands(CLI::App& under, Context& context, const std::string& create) {
+  const std::string path = "  gavel " + under.get_name() + " ";
+  auto name = std::make_shared<std::string>();
+  auto* open = under.add_subcommand(create,
+                                    "Open an account, to buy and to sell with\n\n"
+                                    "Examples:\n" +
+                                        path + create + " ann\n" + path + create +
+                                        " ann < password.txt\n"
+                                        "The password is asked for, or is the next line of the standard input.");
+  open->add_option("NAME", *name, "What it is called, up to 32 characters")->required()->check(given);
+  open->callback([&context, name] { context.action = [&context, name] { create_account(context, *name); }; });
+  add_login_and_logout(under, context, path);
+}
+
 void add_account_commands(CLI::App& app, Context& context) {
   auto* account = app.add_subcommand("account",
-                                     "Your account in the marketplace: create, log in, log out\n\n"
+                                     "Your account; for the house, everybody's roles and limits\n\n"
                                      "Examples:\n"
                                      "  gavel account create ann\n"
                                      "  gavel account login ann\n"
                                      "  gavel account            as whom you are logged in\n"
-                                     "  gavel account logout");
+                                     "  gavel account logout\n"
+                                     "  gavel account set ann --role bidder --limit 5000");
   account->require_subcommand(0, 1);
   account->callback([&context] {
     if (!context.action) context.action = [&context] { show_account(context); };
@@ -127,6 +203,18 @@ void add_account_commands(CLI::App& app, Context& context) {
   account
       ->add_subcommand("show", "As whom you are logged in, and until when\n\nExamples:\n  gavel account show -o json")
       ->callback([&context] { context.action = [&context] { show_account(context); }; });
+  add_alias_command(*account, context);
+  account
+      ->add_subcommand(
+          "password",
+          "Change your password; your other sessions end\n\n"
+          "Examples:\n"
+          "  gavel account password\n"
+          "The present one and the new one are asked for, or are the next two lines of the standard input.")
+      ->callback([&context] { context.action = [&context] { change_password(context); }; });
+  add_account_management(*account, context);
+
+  add_login_and_logout(app, context, "  gavel ");
 }
 
 }  // namespace gavel::cli

@@ -50,7 +50,7 @@ void start(Context& context, const StartOptions& options) {
   context.output().record(all, a.id + " runs until " + until(a.terms.end, need(context.cluster().now())) + " on " +
                                    served_by + ", auctioneer " + harmless(names.of(a.active)) + "\n" + started.safety +
                                    "\nbid with: gavel bid " + a.id + " " + format_amount(a.terms.start_price) +
-                                   " --as NAME");
+                                   (context.settings.account.empty() ? " --as NAME" : ""));
 }
 
 /// The marketplace's groups have names too, and whoever knows them from other commands tries them here.

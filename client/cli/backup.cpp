@@ -124,7 +124,7 @@ wire::ArchivedGroup fetch(Cluster& cluster, const Cluster::Group& group, Archive
       if (out) from.database(state, *out);
       return state;
     } catch (const Failure& failure) {
-      if (failure.code == Exit::interrupted) throw;
+      if (failure.code == Exit::interrupted || failure.code == Exit::not_authorised) throw;
       if (out) out->go_back(*before);
       refusals += "\n" + harmless(one->node.name) + ": " + failure.message;
     }

@@ -3,6 +3,7 @@
 #include "client/cli/question.hpp"
 #include "client/print/rows.hpp"
 #include "client/remote/follower.hpp"
+#include "client/remote/shop_calls.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -12,9 +13,9 @@ struct BidOptions {
 };
 
 /// Somebody who leads already pays more for nothing: asked before, where somebody is there.
-void ask_leader(Context& context, const directory::Auction& auction, const Money& amount) {
+void ask_leader(Context& context, const directory::Auction& auction, const std::string& bidder, const Money& amount) {
   const auto summary = need(context.cluster().show(auction)).value;
-  if (summary.outcome || !summary.leading || summary.leading->bidder != context.settings.as) return;
+  if (summary.outcome || !summary.leading || summary.leading->bidder != bidder) return;
   if (amount.currency != summary.enough.currency || amount.minor < summary.enough.minor) return;  // which is refused
   if (!agrees(context, "you lead " + harmless(auction.id) + " already, with " + format(summary.leading->amount) +
                            "; bid " + format(amount) + " all the same?"))
@@ -22,13 +23,14 @@ void ask_leader(Context& context, const directory::Auction& auction, const Money
 }
 
 /// And told after it, elsewhere.
-void tell_leader(Context& context, const directory::Auction& auction, std::uint64_t ordinal) {
+void tell_leader(Context& context, const directory::Auction& auction, const std::string& bidder,
+                 std::uint64_t ordinal) {
   if (ordinal < 2) return;
   const auto told = context.cluster().history(auction, ordinal - 1);
   if (!told || told->value.empty()) return;  // the bid counts, whatever becomes of this question
   const auto& former = told->value.front();
-  if (former.ordinal == ordinal - 1 && former.bidder == context.settings.as)
-    std::cerr << "gavel: " << harmless(context.settings.as) << " led already, with " << format(former.amount) << '\n';
+  if (former.ordinal == ordinal - 1 && former.bidder == bidder)
+    std::cerr << "gavel: " << harmless(bidder) << " led already, with " << format(former.amount) << '\n';
 }
 
 void bid(Context& context, const BidOptions& options) {
@@ -36,13 +38,17 @@ void bid(Context& context, const BidOptions& options) {
   const auto auction = need(context.cluster().running(options.auction));
   const Money amount = read_amount(options.amount, options.currency, auction.terms.start_price.currency);
   if (context.follower) need(context.follower->follow(auction, false));
+  const auto own = need(own_names(context.cluster()));
+  const std::string& bidder = own.bidder;
+  if (context.settings.as_given && own.name != context.settings.as)
+    std::cerr << "gavel: this house takes bids from who is logged in, and that is " << harmless(own.name) << '\n';
   const bool asks = somebody_is_there(context);
-  if (asks) ask_leader(context, auction, amount);
-  const auto told = need(context.cluster().bid(auction, amount));
+  if (asks) ask_leader(context, auction, bidder, amount);
+  const auto told = need(context.cluster().bid(auction, {bidder, amount}));
   const auto& reply = told.value;
   const bool accepted = reply.verdict == auction::Verdict::accepted;
   Row all{{"auction", auction.id},
-          {"bidder", context.settings.as},
+          {"bidder", bidder},
           {"amount", format(amount)},
           {"verdict", words_for(reply.verdict)},
           {"ordinal", accepted ? Row(reply.ordinal) : Row()},
@@ -65,7 +71,7 @@ void bid(Context& context, const BidOptions& options) {
   if (!accepted)
     fail_with(reply.verdict == auction::Verdict::unknown_auction ? Exit::not_found : Exit::rejected,
               std::string(words_for(reply.verdict)) + ": " + harmless(reply.message));
-  if (!asks) tell_leader(context, auction, reply.ordinal);
+  if (!asks) tell_leader(context, auction, bidder, reply.ordinal);
 }
 
 void tell_presence(Context& context, const directory::Auction& auction, const auction::Presence& presence) {

@@ -63,6 +63,7 @@ void add_say_commands(CLI::App& app, Context& context);
 void add_room_commands(CLI::App& app, Context& context);
 void add_like_commands(CLI::App& app, Context& context);
 void add_account_commands(CLI::App& app, Context& context);
+void add_house_command(CLI::App& app, Context& context);
 void add_seller_commands(CLI::App& app, Context& context);
 void add_buyer_commands(CLI::App& app, Context& context);
 void add_bidders_command(CLI::App& app, Context& context);
@@ -76,6 +77,9 @@ void add_commands(CLI::App& app, Context& context);
 void add_shell_command(CLI::App& app, Context& context);
 void add_completion_command(CLI::App& app, Context& context);
 void add_help_command(CLI::App& app, Context& context);
+
+/// Puts the log-in that was kept into the settings: that of --as if there is one, else the latest.
+void recall_log_in(Settings& settings);
 
 /// An amount as the user typed it, in the currency that is written there or, if none is, that --currency names, or else
 /// in `otherwise`. Throws Failure{usage}.

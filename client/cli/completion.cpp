@@ -91,7 +91,8 @@ std::string bash_completion(CLI::App& app) {
          ") whole+=\" ${COMP_WORDS[i]}\" ;; *) break ;; esac ;;\n"
          "    esac\n"
          "  done\n"
-         "  case $before in\n" +
+         "  case $before in\n"
+         "        --key) COMPREPLY=($(compgen -f -- \"$word\")); return ;;\n" +
          cases_of_values(app) +
          "  esac\n"
          "  case $whole in\n" +

@@ -2,51 +2,11 @@
 
 #include "client/cli/question.hpp"
 #include "client/remote/pass.hpp"
-#include "common/bus/clock.hpp"
+#include "common/keys/inquiry.hpp"
 #include "common/keys/key_file.hpp"
-#include "common/keys/key_text.hpp"
-#include "common/wire/envelope.hpp"
-#include "common/wire/key_messages.hpp"
 
 namespace gavel::cli {
 namespace {
-
-/// What a node says to who comes without a key and asks for it.
-struct Reception final : bus::ClientSink {
-  explicit Reception(const std::string& of) : cluster(of) {}
-
-  void on_message(BytesView payload) override {
-    const auto opened = wire::open(payload, cluster);
-    if (!opened) return;
-    answered = true;
-    if (opened->kind != wire::KeyShown::kKind) return;  // it does not know the question: it serves without a key
-    const auto shown = opened->body<std::variant<wire::KeyShown>>();
-    if (!shown) return;
-    if (auto shows = keys::parse_key(std::get<wire::KeyShown>(*shown).key)) key = *std::move(shows);
-  }
-  void on_lost() override { lost = true; }
-
-  const std::string cluster;
-  bool answered = false;
-  bool lost = false;
-  std::optional<keys::Key> key;
-};
-
-/// Of the first node that answers.
-Reception ask_for_key(const std::string& cluster, const std::vector<std::string>& gateways) {
-  constexpr Duration kPatience = 400ms;
-  Reception reception(cluster);
-  const TimePoint end = bus::steady_now() + kPatience;
-  for (const std::string& gateway : gateways) {
-    bus::ClientSocket socket;
-    reception.lost = false;
-    if (!socket.connect(gateway)) continue;
-    socket.send(wire::seal({cluster, {}, {}, {kLevel}}, wire::Probe{}));
-    while (!reception.answered && !reception.lost && bus::steady_now() < end) socket.poll(end, reception);
-    if (reception.answered || bus::steady_now() >= end) break;
-  }
-  return reception;
-}
 
 std::string name_of(const keys::Key& key) { return keys::short_name(keys::fingerprint(key.open)); }
 
@@ -79,8 +39,9 @@ bool has_met(Context& context, Failure& failure) {
   if (failure.code != Exit::no_quorum || !context.made) return false;
   const auto ours = key_for(context.settings);
   if (!ours) return false;
-  const auto reception = ask_for_key(context.settings.cluster, context.made->connection().client().known_gateways());
-  if (*ours && reception.answered && !(reception.key && reception.key->open == (*ours)->open))
+  const auto reception =
+      keys::ask_for_key(context.settings.cluster, context.made->connection().client().known_gateways());
+  if (*ours && !reception.answered_at.empty() && !(reception.key && reception.key->open == (*ours)->open))
     failure = {Exit::not_authorised, wrong_key(context.settings, reception.key, **ours)};
   if (*ours || !reception.key) return false;
   failure.code = Exit::not_authorised;

@@ -34,6 +34,7 @@ void add_commands(CLI::App& app, Context& context) {
   add_room_commands(app, context);
   add_like_commands(app, context);
   add_account_commands(app, context);
+  add_house_command(app, context);
   add_seller_commands(app, context);
   add_buyer_commands(app, context);
   add_status_command(app, context);
@@ -57,7 +58,8 @@ void add_commands(CLI::App& app, Context& context) {
   };
   gather("Bidding and talking", {"items", "auctions", "start", "show", "result", "history", "bid", "join", "leave",
                                  "watch", "chat", "say", "who", "rooms", "room", "like", "likes"});
-  gather("The marketplace", {"account", "seller", "buyer"});
+  gather("Accounts", {"account", "login", "logout", "whoami", "house"});
+  gather("The marketplace", {"seller", "buyer"});
   gather("Operating a cluster",
          {"status", "health", "ring", "find", "report", "servers", "clients", "drain", "undrain", "remove",
           "transfer-leader", "log-level", "members", "replicas", "verify", "backup", "restore", "keygen"});

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "client/print/rows.hpp"
+#include "common/wire/key_messages.hpp"
 #include "common/wire/standstill.hpp"
 
 namespace gavel::cli {
@@ -44,6 +45,7 @@ class Search {
   void look_at(const NodeAnswer& one);
   void look_at(const GroupView& group);
   void look_at_versions();
+  void look_at_keys();
   std::vector<Finding> take();
 
  private:
@@ -152,6 +154,19 @@ void Search::look_at_versions() {
   add(Health::degraded, "versions", "", "", std::move(what));
 }
 
+/// A cluster may be meant to be open, and is no less healthy for it.
+void Search::look_at_keys() {
+  std::vector<std::string> open;
+  for (const NodeAnswer& one : sight_.nodes) {
+    if (!one.report) continue;
+    for (const auto& counter : one.report->counters)
+      if (counter.name == wire::kOpenCounter && counter.value != 0) open.push_back(one.node.name);
+  }
+  if (!open.empty())
+    add(Health::healthy, "no_key", "", "",
+        "the cluster requires no key at " + joined(open) + ": " + std::string(wire::kOpenWords));
+}
+
 std::vector<Finding> Search::take() {
   std::stable_sort(found_.begin(), found_.end(),
                    [](const Finding& a, const Finding& b) { return a.health > b.health; });
@@ -191,6 +206,7 @@ std::vector<Finding> findings_in(const Sight& sight, const std::vector<GroupView
   for (const NodeAnswer& one : sight.nodes) search.look_at(one);
   for (const GroupView& group : groups) search.look_at(group);
   search.look_at_versions();
+  search.look_at_keys();
   return search.take();
 }
 

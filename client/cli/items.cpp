@@ -3,6 +3,7 @@
 
 #include "client/cli/commands.hpp"
 #include "client/print/rows.hpp"
+#include "client/remote/shop_calls.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -15,9 +16,12 @@ void add_item(Context& context, const AddOptions& options) {
   directory::AddItem item;
   item.id = options.id;
   item.title = options.title;
-  item.seller = options.seller.empty() ? context.settings.as : options.seller;
   item.start_price = read_amount(options.start, options.currency, Currency{});
   item.increment = read_amount(options.increment, options.currency, item.start_price.currency);
+  const auto own = need(own_names(context.cluster()));
+  item.seller = options.seller.empty() ? own.name : options.seller;
+  if (item.seller != own.name && !own.may_name_sellers)
+    fail_with(Exit::not_authorised, "--seller: offering somebody else's item needs a log-in with the role house");
   const auto added = need(context.cluster().add(item));
   context.output().record({{"id", added.id},
                            {"title", item.title},

@@ -41,12 +41,18 @@ keys::Key draw_key(const std::string& after) {
 
 void make_keys(const Context& context, const Wanted& wanted) {
   if (wanted.house.empty() == wanted.from.empty())
-    fail_with(Exit::usage, wanted.house.empty()
-                               ? "name the file to make, e.g. gavel keygen house.key"
-                               : "FILE draws a new key, and --from takes one that is there: give one of them");
+    fail_with(Exit::usage,
+              wanted.house.empty()
+                  ? "name the file to make, e.g. gavel keygen house.key, or the key that is there: --from house.key"
+                  : "FILE draws a new key, and --from takes one that is there: give one of them");
   if (!wanted.after.empty() && wanted.house.empty())
     fail_with(Exit::usage, "--after is for a new key: name the file to make");
-  const auto house = wanted.house.empty() ? nodes_key_in("--from", wanted.from) : draw_key(wanted.after);
+  const bool only_looks = wanted.operators.empty() && wanted.payments.empty() && wanted.everybody.empty();
+  const auto any = keys::read_key(wanted.from);
+  const auto house = !wanted.house.empty() ? draw_key(wanted.after)
+                     : only_looks && any && any->key.holder != keys::Holder::nodes
+                         ? any->key
+                         : nodes_key_in("--from", wanted.from);
   std::vector<std::pair<std::string, keys::Holder>> files;
   if (!wanted.house.empty()) {
     files.emplace_back(wanted.house, keys::Holder::nodes);

@@ -9,7 +9,7 @@ namespace {
 
 struct Asking {
   directory::NodeRecord node;
-  bool answered = false;
+  Exit if_not_done = Exit::no_quorum;
   bool done = false;
   std::string message;
 };
@@ -27,10 +27,11 @@ void ask_one(const Settings& settings, const std::string& level, Asking& asking)
     const auto outcome = need(checked(connection.set_log_level(level)));
     const auto operated = wire::decode<wire::Operated>(outcome.body);
     if (!operated) fail_with(Exit::internal, "its answer is not understood: " + operated.error().message);
-    asking.answered = true;
+    asking.if_not_done = Exit::rejected;
     asking.done = operated->done;
     asking.message = operated->message;
   } catch (const Failure& failure) {
+    if (failure.code == Exit::not_authorised) asking.if_not_done = failure.code;
     asking.message = failure.message;
   }
 }
@@ -42,11 +43,11 @@ void set_level(Context& context, const std::string& whom, const std::string& lev
   if (whom == "all") {
     for (const auto& node : nodes)
       if (node.life == directory::Life::up)
-        all.push_back({node, false, false, {}});
+        all.push_back({node, Exit::no_quorum, false, {}});
       else
         std::cerr << "gavel: " << harmless(node.name) << " is not up, and will log as its options say\n";
   } else {
-    all.push_back({find_node(nodes, whom), false, false, {}});
+    all.push_back({find_node(nodes, whom), Exit::no_quorum, false, {}});
   }
   at_once(all.size(), [&](std::size_t i) { ask_one(context.settings, level, all[i]); });
   if (interrupted()) fail_with(Exit::interrupted, "");
@@ -60,7 +61,7 @@ void set_level(Context& context, const std::string& whom, const std::string& lev
       continue;
     }
     std::cerr << "gavel: " << harmless(one.node.name) << ": " << harmless(one.message) << '\n';
-    if (worst != Exit::no_quorum) worst = one.answered ? Exit::rejected : Exit::no_quorum;
+    if (worst != Exit::no_quorum) worst = one.if_not_done;
   }
   if (!section.rows.empty() || !context.output().for_people()) context.output().list(section);
   if (worst != Exit::ok) fail_with(worst, "");

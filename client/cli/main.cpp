@@ -68,6 +68,7 @@ int main(int argc, char** argv) {
     const auto cluster = gavel::wire::checked_cluster_name(context.settings.cluster);
     if (!cluster) fail_with(Exit::usage, "--cluster: " + cluster.error().message);
     if (const auto checked = check_key(context.settings); !checked) fail_with(checked.error());
+    recall_log_in(context.settings);
     try {
       context.action();
     } catch (Failure& failure) {

@@ -5,6 +5,8 @@
 #include "client/cli/commands.hpp"
 #include "client/print/rows.hpp"
 #include "client/remote/node_answers.hpp"
+#include "client/remote/shop_calls.hpp"
+#include "client/remote/shop_rows.hpp"
 #include "common/base/print.hpp"
 
 namespace gavel::cli {
@@ -40,6 +42,23 @@ Row sessions_row(Cluster& cluster) {
   return all;
 }
 
+/// For programs, null without a log-in; and a line for people, where a log-in matters.
+std::pair<Row, std::string> own_account(Cluster& cluster) {
+  const auto rules = cluster.house_rules_near().value_or(directory::HouseRules{});
+  const std::string& name = cluster.settings().account;
+  if (name.empty())
+    return {Row(), rules.accounts_required ? "\nnot logged in, which this house requires: gavel login NAME" : ""};
+  const auto session = own_session(cluster);
+  if (!session && session.error().kind == ErrorKind::not_allowed)
+    return {Row(), "\nnot logged in any more: gavel login " + harmless(name)};
+  if (!session) return {Row(), "\n" + harmless(name) + ": " + with_advice(session.error())};
+  const auto profile = shop::in_effect(session->profile, rules);
+  Row account{{"name", name}};
+  account.update(profile_row(profile));
+  return {account, "\nlogged in as " + harmless(name) + ": " + describe_profile(profile) +
+                       (rules.accounts_required ? "" : "; names are free here, so bids go by --as")};
+}
+
 void report(Context& context) {
   Cluster& cluster = context.cluster();
   // In a shell what is known is told at once, whether a node is there or not.
@@ -49,7 +68,8 @@ void report(Context& context) {
   const client::Client& client = cluster.connection().client();
   const Settings& settings = context.settings;
   const Row sessions = gateway ? sessions_row(cluster) : Row::array();
-  std::string text = "you are " + harmless(settings.as) + " in cluster " + settings.cluster + ", client " +
+  const auto own = gateway ? own_names(cluster).value_or(OwnNames{settings.as, {}}) : OwnNames{settings.as, {}};
+  std::string text = "you are " + harmless(own.name) + " in cluster " + settings.cluster + ", client " +
                      gavel::print(cluster.connection().id());
   if (gateway)
     text += "\ngateway " + harmless(gateway->name) + ", uid " + gavel::print(gateway->node) + ", at " +
@@ -60,7 +80,10 @@ void report(Context& context) {
   for (const Row& one : sessions)
     text +=
         "\nsession " + cell(one["session"]) + " in " + cell(one["group"]) + ", last number " + cell(one["last_number"]);
-  context.output().record({{"name", settings.as},
+  const auto [account, words] = gateway ? own_account(cluster) : std::pair<Row, std::string>();
+  text += words;
+  context.output().record({{"name", own.name},
+                           {"account", account},
                            {"client", gavel::print(cluster.connection().id())},
                            {"cluster", settings.cluster},
                            {"gateway", gateway ? Row(gateway->name) : Row()},
@@ -127,12 +150,14 @@ struct Asked {
   std::optional<wire::ClientList> list;
   ClientId asker;
   std::string silence;
+  bool forbidden = false;
 };
 
 void ask(const Settings& settings, Asked& asked) {
   Connection connection(settings_for_one_node(settings), asked.node.endpoints.client);
   asked.asker = connection.id();
   const auto outcome = connection.clients();
+  asked.forbidden = outcome.kind == client::OutcomeKind::forbidden;
   if (const auto error = error_in(outcome))
     asked.silence = with_advice(*error);
   else if (auto list = wire::decode<wire::ClientList>(outcome.body))
@@ -154,6 +179,7 @@ void clients(Context& context, const std::string& only) {
   Section section = clients_section();
   std::uint64_t unnamed = 0;
   for (const Asked& one : all) {
+    if (one.forbidden) fail_with(Exit::not_authorised, one.silence);
     if (!one.list) continue;
     unnamed += one.list->total - one.list->clients.size();
     for (const auto& client : one.list->clients) {
@@ -192,12 +218,15 @@ void clients(Context& context, const std::string& only) {
 }  // namespace
 
 void add_node_commands(CLI::App& app, Context& context) {
+  app.add_subcommand(
+         "whoami",
+         "Who you are, with the role and the limit of your account; the same as report\n\nExamples:\n  gavel whoami")
+      ->callback([&context] { context.action = [&context] { report(context); }; });
   app.add_subcommand("report",
                      "Who you are, through which gateway, and under which sessions\n\n"
                      "Examples:\n"
                      "  gavel report --as ann\n"
                      "  gavel report -o json")
-      ->alias("whoami")
       ->callback([&context] { context.action = [&context] { report(context); }; });
   app.add_subcommand("servers",
                      "The nodes: up, down, lost or draining, idle or busy, and which one manages them\n\n"

@@ -9,7 +9,7 @@ namespace {
 
 void open_room(Context& context, const std::string& room) {
   need(check_private_room_name(room));
-  const auto who = need(own_speaker(context.settings));
+  const auto who = need(own_speaker(context.cluster()));
   const auto place = need(find_room(context.cluster(), room, true));
   const auto reply = need(require_in_room(context.cluster(), place, chat::OpenRoom{room, who, draw_secret()}));
   context.output().record({{"room", room}, {"who", who.name}, {"present", reply.present}},
@@ -29,7 +29,7 @@ using MakeCommand = chat::Command (*)(const RoomOptions&, const chat::Speaker&);
 void moderate(Context& context, const RoomOptions& options, MakeCommand make) {
   need(check_room_name(options.room));
   need(check_member_name(options.name));
-  const auto who = need(own_speaker(context.settings));
+  const auto who = need(own_speaker(context.cluster()));
   const auto command = make(options, who);
   const auto place = need(find_room(context.cluster(), options.room, false));
   const auto reply = need(do_within_room(context.cluster(), place, who, command)).value;
@@ -40,7 +40,7 @@ void moderate(Context& context, const RoomOptions& options, MakeCommand make) {
 }
 
 void rules(Context& context, const RoomOptions& options) {
-  const auto who = need(own_speaker(context.settings));
+  const auto who = need(own_speaker(context.cluster()));
   chat::RoomRules changed;
   const bool changes =
       options.keep || options.bytes || options.burst || !options.pace.empty() || !options.lease.empty();

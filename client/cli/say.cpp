@@ -11,7 +11,7 @@ void say(Context& context, const std::string& room, const std::vector<std::strin
   const std::string text = joined(words, " ");
   if (text.find_first_not_of(' ') == std::string::npos)
     fail_with(Exit::usage, "there is nothing to say: TEXT is empty");
-  const auto who = need(own_speaker(context.settings));
+  const auto who = need(own_speaker(context.cluster()));
   const auto place = need(find_room(context.cluster(), room, room == chat::kLobby));
   const auto told = need(do_within_room(context.cluster(), place, who, chat::Say{place.room, who, text}));
   const auto& reply = told.value;
@@ -27,7 +27,7 @@ void say(Context& context, const std::string& room, const std::vector<std::strin
 }
 
 void who_is_in(Context& context, const std::string& room) {
-  const auto who = need(own_speaker(context.settings));
+  const auto who = need(own_speaker(context.cluster()));
   const auto place = need(find_room(context.cluster(), room, false));
   const auto state = need(look_into_room(context.cluster(), place, who, 0)).value;
   const Names names = need(context.cluster().names());
@@ -49,7 +49,7 @@ Row brief_row(const chat::RoomBrief& brief, const std::string& what) {
 
 void list_rooms(Context& context) {
   Cluster& cluster = context.cluster();
-  const auto who = need(own_speaker(context.settings));
+  const auto who = need(own_speaker(context.cluster()));
   Section section{
       "rooms", {{"room", "ROOM"}, {"what", "WHAT"}, {"present", "PRESENT"}, {"last", "LAST LINE", moment_in}}, {}, ""};
   if (const auto lobby = need(cluster.standing(std::string(chat::kLobby)))) {

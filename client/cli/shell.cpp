@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "client/cli/first_contact.hpp"
 #include "client/cli/piped_line.hpp"
 #include "client/remote/auction_ids.hpp"
 #include "client/remote/state_place.hpp"
@@ -20,12 +21,18 @@ Shell::Shell(const Settings& settings) {
 Exit Shell::run() { return ::isatty(STDIN_FILENO) != 0 ? run_terminal() : run_pipe(); }
 
 void Shell::begin() {
-  Cluster& cluster = context_.cluster();
+  if (const auto learnt = learn_names(); !learnt) {
+    Failure failure{exit_for(learnt.error().kind), with_advice(learnt.error())};
+    if (has_met(context_, failure)) {
+      context_.made.reset();  // it came without the key
+      return begin();
+    }
+    if (failure.code == Exit::interrupted || failure.code == Exit::not_authorised)
+      fail_with(failure.code, failure.message);
+    std::cerr << "gavel: " << failure.message << '\n';
+  }
   context_.follower = std::make_unique<Follower>(
-      cluster, [this](const Telling& telling) { on_telling(telling); }, true);
-  const auto learnt = learn_names();
-  if (!learnt && learnt.error().kind == ErrorKind::interrupted) fail_with(learnt.error());
-  if (!learnt) std::cerr << "gavel: " << with_advice(learnt.error()) << '\n';
+      context_.cluster(), [this](const Telling& telling) { on_telling(telling); }, true);
   need(context_.follower->follow_directory());
   begin_rooms();
 }
@@ -92,6 +99,7 @@ Exit Shell::run_pipe() {
   while (const auto line = read_piped()) {
     if (is_exit(*line)) return last;
     if (line->find_first_not_of(" \t") != std::string::npos && line->front() != '#') last = execute(*line);
+    if (interrupted()) break;
   }
   return interrupted() ? Exit::interrupted : last;
 }

@@ -13,7 +13,7 @@ namespace gavel::cli {
 class Shopping {
  public:
   explicit Shopping(Context& context)
-      : context_(context), calls_(context.cluster()), memory_(ShopMemory::of_user(context.settings.cluster)) {}
+      : context_(context), calls_(context.cluster()), memory_(ShopMemory::of_user(context.settings)) {}
 
   ShopCalls& calls() { return calls_; }
   const ShopMemory& memory() const { return memory_; }
@@ -39,6 +39,7 @@ class Shopping {
 
 /// create, login and logout under one of the marketplace's commands; `create` is what the first is called there.
 void add_log_in_commands(CLI::App& under, Context& context, const std::string& create);
+void add_account_management(CLI::App& account, Context& context);
 void add_rating_command(CLI::App& under, Context& context);
 void add_purchase_commands(CLI::App& buyer, Context& context);
 

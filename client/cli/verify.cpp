@@ -28,6 +28,7 @@ struct Shown {
   std::size_t bids = 0;
   bool broken = false;
   std::string verdict;
+  bool forbidden = false;  ///< to who asks
 };
 
 /// The digest that the replica kept at the slot, once it has applied it.
@@ -86,6 +87,7 @@ void ask(const Settings& settings, const Cluster::Group& group, Slot slot, Shown
     if (history.trouble) shown.verdict = harmless(with_advice(*history.trouble));
   } catch (const Failure& failure) {
     shown.verdict = failure.message;
+    shown.forbidden = failure.code == Exit::not_authorised;
   }
 }
 
@@ -148,6 +150,8 @@ void verify(Context& context, const std::string& title) {
   at_once(all.size(), [&](std::size_t i) {
     if (all[i].verdict.empty()) ask(context.settings, group, slot, all[i]);
   });
+  for (const Shown& one : all)
+    if (one.forbidden) fail_with(Exit::not_authorised, one.verdict);
 
   const auto [digest, chain] = most_common(all);
   std::size_t voters = 0;

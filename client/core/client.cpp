@@ -23,6 +23,7 @@ bool has_password(BytesView body) {
 Client::Client(Options options, Random random)
     : options_(std::move(options)),
       envelope_{options_.cluster, {}, Uid{options_.id.value}, Incarnation{kLevel}},
+      credential_{options_.secret},
       gateways_(options_.avoid, options_.avoid_max, options_.max_gateways, random),
       sessions_(options_.window) {
   for (const std::string& endpoint : options_.gateways) gateways_.add(endpoint, true);
@@ -105,6 +106,14 @@ void Client::cancel(TimePoint now, CallId id) {
   pump(now);
 }
 
+void Client::set_log_in(std::string account, Bytes id) {
+  send_gathered();
+  // Everybody sees under which session a bid was made, and would know two names for one.
+  for (const auto& open : sessions_.open()) sessions_.over(open.group, open.session);
+  credential_ = {options_.secret, std::move(account), std::move(id)};
+  send_credential();
+}
+
 void Client::watch(TimePoint now, GroupId group, Slot slot, std::uint32_t index, Bytes topic) {
   watches_.add({group, std::move(topic)}, slot, index);
   tick(now);
@@ -185,6 +194,10 @@ void Client::leave(TimePoint now, NoteKind why, const std::string& text) {
   end_link();
   connect_if_wanted(now);
   if (link_ == Link::none) effects_.emplace_back(Disconnect{});
+}
+
+void Client::send_credential() {
+  if (level() >= wire::Credential::kSince && !credential_.secret.empty()) send(credential_);
 }
 
 void Client::end_link() {
@@ -436,7 +449,7 @@ void Client::on(TimePoint now, const wire::Welcome& welcome) {
     for (const std::string& endpoint : welcome.gateways) gateways_.add(endpoint, false);
   note(NoteKind::welcomed, gateway_name_ + " at " + endpoint_);
   pinged_ = now;
-  if (welcome.level >= wire::Credential::kSince && !options_.secret.empty()) send(wire::Credential{options_.secret});
+  send_credential();
   watches_.refresh(now, options_.watch_refresh, [this](const wire::Watch& watch) { send(watch); });
 }
 
@@ -499,7 +512,10 @@ void Client::on_refusal(TimePoint now, const std::string& reason) {
 
 void Client::on(TimePoint now, wire::Answer& answer) {
   Call* call = calls_.find_wire(answer.id);
-  if (call == nullptr || call->operation) return;
+  if (call == nullptr) return;
+  // What is asked of the gateway itself has an answer of its own, unless it is not taken.
+  if (call->operation && answer.status != wire::AnswerStatus::busy && answer.status != wire::AnswerStatus::forbidden)
+    return;
   const bool latest = call->is_latest(answer.id) && call->in_flight;
   // What was decided is decided, whichever attempt it answers; anything else is about that attempt alone.
   if (answer.status == wire::AnswerStatus::ok) return on_ok(*call, answer);
@@ -531,6 +547,10 @@ void Client::on(TimePoint now, wire::Answer& answer) {
       --call->uncertain;
       if (call->kind == wire::CallKind::open) fail_waiting(call->group, OutcomeKind::malformed, answer.message);
       return fail_with(*call, call->once() && call->uncertain > 0 ? OutcomeKind::unknown : OutcomeKind::malformed,
+                       answer.message);
+    case wire::AnswerStatus::forbidden:
+      --call->uncertain;
+      return fail_with(*call, call->once() && call->uncertain > 0 ? OutcomeKind::unknown : OutcomeKind::forbidden,
                        answer.message);
     case wire::AnswerStatus::lost:
       return again_after(options_.retry_pause);

@@ -55,6 +55,10 @@ class Client {
   /// Completes the call as cancelled if it is still open.
   void cancel(TimePoint now, CallId call);
 
+  /// Calls from now on are by who holds that log-in (wire::Credential), at every gateway; both empty: by nobody. It
+  /// takes Options::secret.
+  void set_log_in(std::string account, Bytes id);
+
   /// Events after (`slot`, `index`), each once and in order. {0, 0}: from now on, where "now" is when the gateway hears
   /// of it. To miss nothing, read the state first and watch from the slot of that answer, with kWholeSlot as index.
   /// A group's topics are the service's to name; the main one is empty.
@@ -137,6 +141,7 @@ class Client {
   void connect_if_wanted(TimePoint now);
   void leave(TimePoint now, NoteKind why, const std::string& text);
   void end_link();
+  void send_credential();
   std::optional<std::string> next_gateway(TimePoint now);
   void check_link(TimePoint now);
   void ping_if_due(TimePoint now);
@@ -165,6 +170,7 @@ class Client {
 
   Options options_;
   wire::Envelope envelope_;
+  wire::Credential credential_;
   Gateways gateways_;
   Calls calls_;
   Sessions sessions_;

@@ -28,7 +28,8 @@ enum class OutcomeKind : std::uint8_t {
   no_answer,      ///< nothing was done, or it was only a question: no leader or no majority answered in time
   unreachable,    ///< nothing was done: no gateway was found
   refused,        ///< nothing was done: the gateways are of another cluster or version, or do not want this client
-  cancelled       ///< by the user; a command may have been executed
+  cancelled,      ///< by the user; a command may have been executed
+  forbidden       ///< nothing was done: it needs a log-in, a role or a key that this client has not
 };
 constexpr std::string_view print(OutcomeKind kind) {
   switch (kind) {
@@ -52,6 +53,8 @@ constexpr std::string_view print(OutcomeKind kind) {
       return "refused";
     case OutcomeKind::cancelled:
       return "cancelled";
+    case OutcomeKind::forbidden:
+      return "forbidden";
   }
   return "?";
 }

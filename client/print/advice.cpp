@@ -56,11 +56,17 @@ std::string advice_of(const ClusterError& error) {
     case Remedy::see_likes:
       return "gavel likes " + about;
     case Remedy::log_in:
-      return "; log in with: gavel account login " + (about.empty() ? "NAME" : about);
+      return "; log in with: gavel login " + (about.empty() ? "NAME" : about);
     case Remedy::create_account:
       return "; whoever has no account yet opens one: gavel account create NAME";
     case Remedy::see_login:
-      return "gavel account login " + about;
+      return "gavel login " + about;
+    case Remedy::see_house:
+      return "gavel house";
+    case Remedy::see_accounts:
+      return "gavel account list";
+    case Remedy::see_account:
+      return "gavel whoami";
     case Remedy::see_own_items:
       return "gavel seller items";
     case Remedy::see_cart:

@@ -51,6 +51,9 @@ enum class Remedy : std::uint8_t {
   log_in,  ///< to the marketplace, as that account if one is known
   create_account,
   see_login,
+  see_house,
+  see_accounts,
+  see_account,
   see_own_items,
   see_cart,
   see_purchases,

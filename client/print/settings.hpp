@@ -28,6 +28,9 @@ struct Settings {
   std::string as;
   /// That was asked for; otherwise it is the user's name.
   bool as_given = false;
+  /// Who is logged in, and the id of that log-in, which nothing prints; empty: nobody.
+  std::string account;
+  std::string log_in;
   Format format = Format::table;
   /// The program will be there for a while, and may be sent to another gateway.
   bool stays = false;

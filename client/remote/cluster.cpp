@@ -28,6 +28,18 @@ Bytes encoded(const directory::Command& c) { return wire::encode_any(c); }
 Bytes question(const auction::Question& q) { return wire::encode_any(q); }
 Bytes encoded(const auction::Command& c) { return wire::encode_any(c); }
 
+/// Before every node runs a program that knows a message, the directory cannot read it.
+bool is_too_new(const client::Outcome& outcome) {
+  const auto reply = wire::decode_any<directory::Reply>(outcome.body);
+  const auto* refused = reply ? std::get_if<directory::Refused>(&*reply) : nullptr;
+  return refused != nullptr && refused->refusal == directory::Refusal::malformed;
+}
+
+ClusterResult<directory::HouseRules> rules_in(const client::Outcome& outcome) {
+  if (is_too_new(outcome)) return directory::HouseRules{};
+  return expect<directory::HouseRulesNow, directory::Answer>(outcome).map([](const auto& now) { return now.rules; });
+}
+
 /// All pages of a list that the directory gives in pages.
 template <class Page, class Element>
 ClusterResult<std::vector<Element>> all_pages(Connection& connection, auto ask, std::vector<Element> Page::*elements) {
@@ -70,6 +82,8 @@ std::optional<ClusterError> error_in(const client::Outcome& outcome, const Help&
       return error(ErrorKind::not_found);
     case client::OutcomeKind::malformed:
       return error(ErrorKind::internal);
+    case client::OutcomeKind::forbidden:
+      return error(ErrorKind::not_allowed);
     case client::OutcomeKind::too_large:
       return error(ErrorKind::misused);
     case client::OutcomeKind::cancelled:
@@ -104,7 +118,30 @@ ClusterResult<WallTime> Cluster::now() {
   return report && report->time != WallTime{} ? report->time : bus::wall_now();
 }
 
+void Cluster::set_log_in(const shop::Caller& caller) {
+  settings_.account = caller.account;
+  settings_.log_in = caller.session.bytes;
+  connection_->set_log_in(caller.account, caller.session.bytes);
+}
+
 // ---- directory ------------------------------------------------------------------------------------------------------
+
+ClusterResult<directory::HouseRules> Cluster::house_rules() {
+  return rules_in(connection_->query(kDirectoryGroup, question(directory::AskHouseRules{})));
+}
+
+ClusterResult<directory::HouseRules> Cluster::house_rules_near() {
+  return rules_in(connection_->local(kDirectoryGroup, question(directory::AskHouseRules{})));
+}
+
+ClusterResult<directory::HouseRules> Cluster::set(const directory::SetHouseRules& rules) {
+  const auto outcome = connection_->command(kDirectoryGroup, encoded(rules));
+  if (is_too_new(outcome))
+    return fail(ErrorKind::rejected, "this cluster has no house rules until all its nodes run the newest program");
+  return expect<directory::HouseRulesNow, directory::Reply>(outcome, {Remedy::see_house}).map([](const auto& now) {
+    return now.rules;
+  });
+}
 
 ClusterResult<std::vector<directory::NodeRecord>> Cluster::nodes() {
   return nodes_told().map([](auto told) { return std::move(told.value); });
@@ -180,10 +217,7 @@ ClusterResult<directory::ItemAdded> Cluster::add(const directory::AddItem& item)
 
 ClusterResult<directory::AuctionStarted> Cluster::start(const directory::StartAuction& start) {
   const auto outcome = connection_->command(kDirectoryGroup, encoded(start));
-  // Before every node runs a program that knows other orders, the directory cannot read one that is asked for.
-  const auto reply = wire::decode_any<directory::Reply>(outcome.body);
-  const auto* refused = reply ? std::get_if<directory::Refused>(&*reply) : nullptr;
-  if (refused != nullptr && refused->refusal == directory::Refusal::malformed && start.order != wire::Policy::sequencer)
+  if (is_too_new(outcome) && start.order != wire::Policy::sequencer)
     return fail(ErrorKind::rejected,
                 "this cluster orders by 'sequencer' only, until all its nodes run the newest program");
   return expect<directory::AuctionStarted, directory::Reply>(outcome, {Remedy::see_auctions});
@@ -325,8 +359,7 @@ ClusterResult<client::Outcome> Cluster::in_its_group(const directory::Auction& i
 
 // ---- one auction ----------------------------------------------------------------------------------------------------
 
-ClusterResult<Told<auction::BidReply>> Cluster::bid(const directory::Auction& in, const Money& amount) {
-  const auction::Bid bid{settings_.as, amount};
+ClusterResult<Told<auction::BidReply>> Cluster::bid(const directory::Auction& in, const auction::Bid& bid) {
   auto outcome = in_its_group(
       in, [&](GroupId group) { return connection_->command(group, encoded(bid), "the bid does not count"); });
   if (!outcome) return fail(std::move(outcome.error()));

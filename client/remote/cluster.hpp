@@ -40,8 +40,14 @@ class Cluster {
   /// The cluster's time, as the gateway knows it; that of this machine if nobody says.
   ClusterResult<WallTime> now();
   const Settings& settings() const { return settings_; }
+  /// Calls from now on are by that caller; an empty one: by nobody.
+  void set_log_in(const shop::Caller& caller);
 
   // Directory.
+  ClusterResult<directory::HouseRules> house_rules();
+  /// As the gateway has them, and applies them.
+  ClusterResult<directory::HouseRules> house_rules_near();
+  ClusterResult<directory::HouseRules> set(const directory::SetHouseRules& rules);
   /// As the gateway has them.
   ClusterResult<std::vector<directory::NodeRecord>> nodes();
   ClusterResult<Told<std::vector<directory::NodeRecord>>> nodes_told();
@@ -96,7 +102,7 @@ class Cluster {
   }
 
   // One auction.
-  ClusterResult<Told<auction::BidReply>> bid(const directory::Auction& in, const Money& amount);
+  ClusterResult<Told<auction::BidReply>> bid(const directory::Auction& in, const auction::Bid& bid);
   ClusterResult<auction::Presence> join(const directory::Auction& in);
   ClusterResult<auction::Presence> leave(const directory::Auction& in);
   ClusterResult<Told<auction::Summary>> show(const directory::Auction& in);

@@ -74,6 +74,12 @@ Connection::Connection(const Settings& settings, const std::string& only_endpoin
 Connection::Connection(const Settings& settings, client::Options options)
     : settings_(settings), id_(options.id), client_(std::move(options), Random(bus::random_seed())) {
   socket_.set_pass(pass_for(settings));
+  client_.set_log_in(settings.account, settings.log_in);
+}
+
+void Connection::set_log_in(const std::string& account, const Bytes& id) {
+  client_.set_log_in(account, id);
+  carry_out();
 }
 
 Connection::~Connection() {

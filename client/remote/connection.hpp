@@ -27,6 +27,9 @@ class Connection final : private bus::ClientSink {
   Connection(const Connection&) = delete;
   Connection& operator=(const Connection&) = delete;
 
+  /// In the place of the one that the settings had.
+  void set_log_in(const std::string& account, const Bytes& id);
+
   /// Each waits for its outcome; on Ctrl-C it is `cancelled`.
   /// `undone` begins what is said if certainly nothing was done.
   client::Outcome command(GroupId group, Bytes body, const std::string& undone = "nothing was done");

@@ -13,9 +13,17 @@ JoinedRooms::~JoinedRooms() {
 
 ClusterResult<chat::Speaker> JoinedRooms::who() {
   if (who_) return *who_;
-  auto speaker = own_speaker(cluster_.settings());
+  auto speaker = own_speaker(cluster_);
   if (speaker) who_ = *speaker;
   return speaker;
+}
+
+void JoinedRooms::become_another() {
+  for (const auto& [name, room] : std::exchange(rooms_, {})) static_cast<void>(room->leave(1s));  // or its lease ends
+  if (invitations_) cluster_.connection().unwatch(*invitations_);
+  invitations_missed_ = std::exchange(invitations_, std::nullopt).has_value();
+  invited_to_.clear();
+  who_.reset();
 }
 
 ClusterResult<ChatRoom*> JoinedRooms::enter(const std::string& room, std::uint32_t history) {

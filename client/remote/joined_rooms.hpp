@@ -29,6 +29,8 @@ class JoinedRooms {
 
   /// Who the user is to the chat.
   ClusterResult<chat::Speaker> who();
+  /// The user is about to be somebody else: leaves all rooms.
+  void become_another();
 
   /// Tells the invitations that there are and those that come, once the lobby is open.
   ClusterResult<void> listen_for_invitations();

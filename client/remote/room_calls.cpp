@@ -1,6 +1,7 @@
 #include "client/remote/room_calls.hpp"
 
 #include "client/remote/chat_secret.hpp"
+#include "client/remote/shop_calls.hpp"
 #include "node/services/room_rules.hpp"
 #include "node/services/text.hpp"
 
@@ -35,9 +36,11 @@ ClusterResult<void> check_member_name(const std::string& name) {
                                       std::string(chat::kAuctioneer));
 }
 
-ClusterResult<chat::Speaker> own_speaker(const Settings& settings) {
-  return check_member_name(settings.as).and_then(own_secret).map([&](chat::Secret secret) {
-    return chat::Speaker{settings.as, std::move(secret)};
+ClusterResult<chat::Speaker> own_speaker(Cluster& cluster) {
+  const auto own = own_names(cluster);
+  if (!own) return fail(own.error());
+  return check_member_name(own->name).and_then(own_secret).map([&](chat::Secret secret) {
+    return chat::Speaker{own->name, std::move(secret)};
   });
 }
 

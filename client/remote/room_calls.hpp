@@ -32,7 +32,7 @@ ErrorKind kind_of(chat::Verdict verdict);
 ClusterError refusal_of(chat::Verdict verdict, const std::string& message);
 
 /// The user of this program. Error: nobody in a room can be called so, or who they are cannot be read.
-ClusterResult<chat::Speaker> own_speaker(const Settings& settings);
+ClusterResult<chat::Speaker> own_speaker(Cluster& cluster);
 
 /// Which room a command is to.
 chat::Command to_room(chat::Command command, const std::string& room);

@@ -22,6 +22,7 @@ ErrorKind kind_of(shop::Refusal refusal) {
     case shop::Refusal::wrong_password:
     case shop::Refusal::wait:
     case shop::Refusal::not_yours:
+    case shop::Refusal::forbidden:
       return ErrorKind::not_allowed;
     case shop::Refusal::unknown_account:
     case shop::Refusal::unknown_item:
@@ -65,6 +66,27 @@ std::string draw_purchase_key() {
     key += hex(value >> 4U) + hex(value & 0xFU);
   }
   return key;
+}
+
+ClusterResult<customers::SessionNow> own_session(Cluster& cluster) {
+  const auto open = cluster.open_standing(kCustomers);
+  if (!open) return fail(open.error());
+  const customers::Question question = customers::AskSession{{cluster.settings().account, {cluster.settings().log_in}}};
+  return expect<customers::SessionNow, customers::Answer>(
+      cluster.connection().local(open->group, wire::encode_any(question)));
+}
+
+ClusterResult<OwnNames> own_names(Cluster& cluster) {
+  const Settings& settings = cluster.settings();
+  const auto rules = settings.account.empty() ? directory::HouseRules{} : cluster.house_rules_near();
+  if (!rules) return fail(rules.error());
+  if (!rules->accounts_required) return OwnNames{settings.as, settings.as};
+  const auto session = own_session(cluster);
+  // Whoever needs the log-in is told by the gateway that it has ended.
+  if (!session && session.error().kind != ErrorKind::not_allowed) return fail(session.error());
+  const shop::Profile profile = session ? session->profile : shop::Profile{};
+  return OwnNames{settings.account, profile.alias.empty() ? settings.account : profile.alias,
+                  profile.role == shop::AccountRole::house};
 }
 
 // ---- how the groups are asked ---------------------------------------------------------------------------------------
@@ -129,10 +151,11 @@ ClusterResult<void> ShopCalls::create(const std::string& name, const desk::Passw
       .map([](const auto& /*done*/) {});
 }
 
-ClusterResult<shop::Caller> ShopCalls::log_in(const std::string& name, const desk::Password& password) {
+ClusterResult<shop::Caller> ShopCalls::log_in(const std::string& name, const desk::Password& password,
+                                              const desk::Password& next) {
   if (auto checked = check_password(password); !checked) return fail(std::move(checked.error()));
   shop::SessionKey id{bus::random_bytes(shop::kSessionKeyBytes)};
-  return at_desk<customers::SessionNow>(desk::Enter{name, password, id}, {Remedy::see_login, harmless(name)})
+  return at_desk<customers::SessionNow>(desk::Enter{name, password, id, next}, {Remedy::see_login, harmless(name)})
       .map([&](auto now) {
         return shop::Caller{std::move(now.account), std::move(id)};
       });
@@ -150,6 +173,42 @@ ClusterResult<customers::SessionNow> ShopCalls::stay(const shop::Caller& by) {
 
 ClusterResult<customers::Rating> ShopCalls::rating(const std::string& seller) {
   return ask<customers::Rating>(customers::AskRating{seller});
+}
+
+ClusterResult<customers::SessionNow> ShopCalls::take_alias(const shop::Caller& by, const std::string& alias) {
+  return tell<customers::SessionNow>(customers::TakeAlias{by, alias}, {Remedy::see_account});
+}
+
+// ---- the house ------------------------------------------------------------------------------------------------------
+
+ClusterResult<void> ShopCalls::add(const desk::AddAccount& account) {
+  if (auto checked = check_password(account.password); !checked) return checked;
+  return at_desk<customers::Done>(account, {Remedy::see_accounts}).map([](const auto& /*done*/) {});
+}
+
+ClusterResult<std::uint32_t> ShopCalls::reset(const desk::ResetPassword& password) {
+  if (auto checked = check_password(password.password); !checked) return fail(std::move(checked.error()));
+  return at_desk<customers::LoggedOut>(password, {Remedy::see_login, harmless(password.name)}).map([](const auto& out) {
+    return out.sessions;
+  });
+}
+
+ClusterResult<customers::Account> ShopCalls::set(const customers::SetRights& rights) {
+  return tell<customers::AccountNow>(rights, {Remedy::see_accounts}).map([](auto now) {
+    return std::move(now.account);
+  });
+}
+
+ClusterResult<std::vector<customers::Account>> ShopCalls::accounts() {
+  std::vector<customers::Account> all;
+  customers::AskAccounts question;
+  for (;;) {
+    auto page = ask<customers::Accounts>(question);
+    if (!page) return fail(std::move(page.error()));
+    std::move(page->accounts.begin(), page->accounts.end(), std::back_inserter(all));
+    if (!page->next) return all;
+    question.after = *page->next;
+  }
 }
 
 // ---- sellers --------------------------------------------------------------------------------------------------------

@@ -23,19 +23,39 @@ bool is_under_way(shop::PurchaseState state);
 /// Of a new purchase; nobody else draws the same.
 std::string draw_purchase_key();
 
+/// Under which names the cluster takes what this user says: by Settings::as, or where accounts are required by the
+/// log-in.
+struct OwnNames {
+  std::string name;
+  std::string bidder;  ///< an alias, or the same
+  bool may_name_sellers = true;
+};
+ClusterResult<OwnNames> own_names(Cluster& cluster);
+/// Of the log-in in the settings, as the gateway has it.
+ClusterResult<customers::SessionNow> own_session(Cluster& cluster);
+
 class ShopCalls {
  public:
   explicit ShopCalls(Cluster& cluster) : cluster_(cluster) {}
 
   // Accounts.
   ClusterResult<void> create(const std::string& name, const desk::Password& password);
-  /// The id of the session is drawn here.
-  ClusterResult<shop::Caller> log_in(const std::string& name, const desk::Password& password);
+  /// The id of the session is drawn here. `next`: the password from now on, if it is to be another.
+  ClusterResult<shop::Caller> log_in(const std::string& name, const desk::Password& password,
+                                     const desk::Password& next = {});
   /// How many sessions ended.
   ClusterResult<std::uint32_t> log_out(const shop::Caller& by, bool everywhere);
   /// Says that the caller is there, and until when that counts.
   ClusterResult<customers::SessionNow> stay(const shop::Caller& by);
   ClusterResult<customers::Rating> rating(const std::string& seller);
+  ClusterResult<customers::SessionNow> take_alias(const shop::Caller& by, const std::string& alias);
+
+  // The house.
+  ClusterResult<void> add(const desk::AddAccount& account);
+  /// How many sessions ended.
+  ClusterResult<std::uint32_t> reset(const desk::ResetPassword& password);
+  ClusterResult<customers::Account> set(const customers::SetRights& rights);
+  ClusterResult<std::vector<customers::Account>> accounts();
 
   // Sellers.
   ClusterResult<products::ShopItem> add(const products::RegisterItem& item);

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <set>
 
+#include "client/remote/pass.hpp"
 #include "client/remote/private_file.hpp"
 #include "client/remote/state_place.hpp"
 #include "common/base/digest.hpp"
@@ -21,7 +22,8 @@ struct KeptSession {
   std::string cluster;
   shop::Caller caller;
   WallTime since;
-  GAVEL_FIELDS(cluster, caller, since);
+  std::string key;
+  GAVEL_FIELDS(cluster, caller, since, key);
 };
 
 bool same_name(const std::string& a, const std::string& b) {
@@ -54,8 +56,10 @@ ClusterError no_place() {
 
 }  // namespace
 
-ShopMemory ShopMemory::of_user(const std::string& cluster) {
-  return {cluster, std::filesystem::path(state_file("session")).parent_path().string()};
+ShopMemory ShopMemory::of_user(const Settings& settings) {
+  const auto key = key_for(settings);
+  return {settings.cluster, std::filesystem::path(state_file("session")).parent_path().string(),
+          key && *key ? keys::fingerprint((*key)->open) : std::string()};
 }
 
 std::string ShopMemory::file(const std::string& kind, const std::string& account) const {
@@ -74,7 +78,7 @@ ClusterResult<std::optional<shop::Caller>> ShopMemory::logged_in(const std::stri
     if (!bytes) return fail(bytes.error());
     if (!*bytes) continue;
     auto kept = wire::decode<KeptSession>(**bytes);
-    if (!kept || kept->cluster != cluster_) continue;
+    if (!kept || kept->cluster != cluster_ || kept->key != key_) continue;
     if (!account.empty() && !same_name(kept->caller.account, account)) continue;
     if (!latest || latest->since < kept->since) latest = *std::move(kept);
   }
@@ -83,7 +87,7 @@ ClusterResult<std::optional<shop::Caller>> ShopMemory::logged_in(const std::stri
 
 ClusterResult<void> ShopMemory::keep(const shop::Caller& session, WallTime now) const {
   if (place_.empty()) return fail(no_place());
-  return write_private(file(kSession, session.account), wire::encode(KeptSession{cluster_, session, now}));
+  return write_private(file(kSession, session.account), wire::encode(KeptSession{cluster_, session, now, key_}));
 }
 
 void ShopMemory::forget(const shop::Caller& session) const { remove(file(kSession, session.account)); }

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "client/print/cluster_error.hpp"
+#include "client/print/settings.hpp"
 #include "common/base/time.hpp"
 #include "common/wire/shop/account.hpp"
 #include "common/wire/shop/products.hpp"
@@ -28,9 +29,11 @@ struct BegunPurchase {
 class ShopMemory {
  public:
   /// Of one cluster; in `place`, a directory. Empty: nothing is kept, and there is nothing.
-  ShopMemory(std::string cluster, std::string place) : cluster_(std::move(cluster)), place_(std::move(place)) {}
+  /// `key`: its fingerprint, if it has one. A log-in is shown to no other cluster of the same name.
+  ShopMemory(std::string cluster, std::string place, std::string key = {})
+      : cluster_(std::move(cluster)), place_(std::move(place)), key_(std::move(key)) {}
   /// Where the program keeps what it knows of its user.
-  static ShopMemory of_user(const std::string& cluster);
+  static ShopMemory of_user(const Settings& settings);
 
   /// The latest log-in; the one as `account`, in upper or lower case, if that is not empty.
   ClusterResult<std::optional<shop::Caller>> logged_in(const std::string& account = {}) const;
@@ -61,6 +64,7 @@ class ShopMemory {
 
   std::string cluster_;
   std::string place_;
+  std::string key_;
 };
 
 }  // namespace gavel::cli

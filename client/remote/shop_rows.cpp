@@ -215,4 +215,21 @@ std::string payout_of(const std::vector<shop::Purchase>& sales, const std::strin
   return sums.in_words();
 }
 
+Row limit_row(const Money& limit) {
+  if (limit.minor == 0) return {{"limit", Row()}};
+  return with_minor_units({{"limit", format(limit)}}, {{"limit", limit}});
+}
+
+Row profile_row(const shop::Profile& profile) {
+  Row all{{"role", words_for(profile.role)}, {"alias", profile.alias.empty() ? Row() : Row(profile.alias)}};
+  all.update(limit_row(profile.limit));
+  return all;
+}
+
+std::string describe_profile(const shop::Profile& profile) {
+  return "role " + std::string(words_for(profile.role)) +
+         (profile.limit.minor == 0 ? ", no limit" : ", limit " + format(profile.limit)) +
+         (profile.alias.empty() ? "" : ", alias " + harmless(profile.alias));
+}
+
 }  // namespace gavel::cli

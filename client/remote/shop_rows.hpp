@@ -43,4 +43,10 @@ std::string total_of(const std::vector<CartRow>& cart);
 Section sales_section(const std::vector<shop::Purchase>& sales, const std::string& seller);
 std::string payout_of(const std::vector<shop::Purchase>& sales, const std::string& seller);
 
+/// "limit", null if there is none.
+Row limit_row(const Money& limit);
+/// Role, limit and alias.
+Row profile_row(const shop::Profile& profile);
+std::string describe_profile(const shop::Profile& profile);
+
 }  // namespace gavel::cli

@@ -39,6 +39,10 @@ struct Endpoints {
 inline bool is_ipv6(const std::string& host) { return host.find(':') != std::string::npos; }
 /// All addresses of the machine.
 inline bool is_any(const std::string& host) { return host == "0.0.0.0" || host == "::"; }
+/// Only this machine reaches it.
+inline bool is_loopback(const std::string& host) {
+  return host.starts_with("127.") || host.starts_with("::ffff:127.") || host == "::1";
+}
 
 /// "a.b.c.d:port", "[2001:db8::7]:port", or either without a port (0); numeric only.
 Result<Address> parse_address(const std::string& text);

@@ -80,7 +80,8 @@ std::string trimmed(const std::string& line) {
   return begin == std::string::npos ? std::string() : line.substr(begin, line.find_last_not_of(kBlank) - begin + 1);
 }
 
-std::vector<std::string> lines_of(const std::string& text) {
+std::vector<std::string> lines_of(std::string text) {
+  std::replace(text.begin(), text.end(), '\r', '\n');
   constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
   std::istringstream in(text.starts_with(kByteOrderMark) ? text.substr(kByteOrderMark.size()) : text);
   std::vector<std::string> out;

@@ -36,13 +36,17 @@ struct Welcome {
   static constexpr std::size_t fields_at(Level at) { return at < 2 ? 3 : 5; }
 };
 /// What makes the sessions that this client opens its own: others know their numbers, and are not to use them. Sent
-/// once on each connection, before the first call; not answered, and shown to nobody.
+/// on each connection before the first call, and again when its user logs in or out; not answered, and shown to nobody.
 struct Credential {
   static constexpr std::uint64_t kKind = 86;
   static constexpr Level kSince = 2;
   Bytes
       secret{};  ///< drawn at random by the client, kept as long as the sessions are; kLeastSecret to kMostSecret bytes
-  GAVEL_FIELDS(secret);
+  /// Who is logged in on this connection, and the id of that log-in (shop::Caller); both empty: nobody.
+  std::string account = {};
+  Bytes log_in = {};
+  GAVEL_FIELDS(secret, account, log_in);
+  static constexpr std::size_t fields_at(Level at) { return at < 2 ? 1 : 3; }
 };
 inline constexpr std::size_t kLeastSecret = 16;
 inline constexpr std::size_t kMostSecret = 64;
@@ -108,9 +112,10 @@ enum class AnswerStatus : std::uint8_t {
   busy = 4,     ///< nothing was done; try again after `retry_after`
   unknown_group = 5,  ///< this node knows of no such group
   malformed = 6,      ///< `message` says what is wrong with the call
-  lost = 7            ///< this gateway cannot tell what became of it: send it again, under the same number
+  lost = 7,           ///< this gateway cannot tell what became of it: send it again, under the same number
+  forbidden = 8       ///< nothing was done; `message` says who may. A client of the first release is told `malformed`
 };
-constexpr bool is_known(AnswerStatus status) { return status >= AnswerStatus::ok && status <= AnswerStatus::lost; }
+constexpr bool is_known(AnswerStatus status) { return status >= AnswerStatus::ok && status <= AnswerStatus::forbidden; }
 
 struct Answer {
   static constexpr std::uint64_t kKind = 64;

@@ -36,4 +36,12 @@ struct KeyShown {
   GAVEL_FIELDS(key);
 };
 
+/// A counter in the status, 1 for a node that other machines reach and that requires no key; and what that means.
+inline constexpr std::string_view kOpenCounter = "open_to_all";
+inline constexpr std::string_view kOpenWords =
+    "whoever reaches it can read all that is said, bid as anybody, join as a node, and operate the cluster. To end "
+    "that: "
+    "gavel keygen house.key, and start each node with --key house.key (a running cluster: first with --key-optional as "
+    "well)";
+
 }  // namespace gavel::wire

@@ -168,6 +168,11 @@ void write_clients(Exposition& out, const Node& node, const wire::StatusReport& 
   out.sample(counters.answers);
   out.counter("gavel_calls_busy_total", "Calls that were told to wait and come again.");
   out.sample(counters.calls_busy);
+  out.counter("gavel_calls_refused_total", "Calls that a client's role forbids, or that were above its rate.");
+  out.sample(counters.calls_forbidden, {{"reason", "forbidden"}});
+  out.sample(counters.calls_limited, {{"reason", "rate"}});
+  out.counter("gavel_frames_unread_total", "Frames of clients that went on sending far above their rate.");
+  out.sample(counters.frames_unread);
   out.counter("gavel_calls_attached_total", "Commands sent again while they were under way.");
   out.sample(counters.calls_attached);
   out.counter("gavel_calls_lost_total", "Calls to a replica that went before it answered.");

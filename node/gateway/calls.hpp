@@ -16,9 +16,21 @@
 
 namespace gavel::gateway {
 
+/// Nothing was done.
+inline wire::Answer declined(const wire::Call& call, wire::AnswerStatus status, std::string why,
+                             Duration retry_after = {}) {
+  wire::Answer answer;
+  answer.id = call.id;
+  answer.status = status;
+  answer.retry_after = retry_after;
+  answer.message = std::move(why);
+  return answer;
+}
+
 struct Waiter {
   Bytes routing_id;
   std::uint64_t call = 0;
+  std::uint64_t visit = 0;  ///< Client::visit
   bool operator==(const Waiter&) const = default;
 };
 

@@ -5,7 +5,10 @@ namespace gavel::gateway {
 Client* Clients::welcome(TimePoint now, BytesView routing_id, const wire::Hello& hello, Level level) {
   Client* client = find(routing_id);
   if (!client && clients_.size() >= kMost) return nullptr;
-  if (!client) client = &clients_.emplace(Bytes(routing_id), Client()).first->second;
+  if (!client) {
+    client = &clients_.emplace(Bytes(routing_id), Client()).first->second;
+    client->visit = ++visits_;
+  }
   client->id = hello.client;
   client->name = hello.name;
   client->stays = hello.stays;

@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,6 +12,8 @@
 #include "common/base/ids.hpp"
 #include "common/base/time.hpp"
 #include "common/wire/client_messages.hpp"
+#include "common/wire/shop/account.hpp"
+#include "node/gateway/allowance.hpp"
 
 namespace gavel::gateway {
 
@@ -23,7 +26,13 @@ struct Client {
   std::uint32_t redirected = 0;  ///< times that it was, before it came here
   std::size_t calls = 0;         ///< under way
   Level level = kFirstLevel;     ///< what it understands
-  Bytes owner;                   ///< the word under which its sessions are kept, made of its secret; empty: it has none
+  Bytes owner;                   ///< the word under which its sessions are kept; empty: it has neither key nor secret
+  std::uint64_t visit = 0;       ///< tells it from who had its routing id before
+  Bytes key;                     ///< that it has shown; empty: none
+  bool is_operator = false;      ///< by that key
+  std::optional<shop::Caller> log_in;  ///< as it says, with the digest of the session's id
+  Allowance allowance;                 ///< of calls
+  Allowance attention;                 ///< of frames that are read, and of refusals
 };
 
 class Clients {
@@ -44,6 +53,7 @@ class Clients {
 
  private:
   std::map<Bytes, Client, std::less<>> clients_;
+  std::uint64_t visits_ = 0;
 };
 
 }  // namespace gavel::gateway

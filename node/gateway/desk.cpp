@@ -1,15 +1,16 @@
 #include "node/gateway/desk.hpp"
 
-#include <sodium.h>
-
 #include <algorithm>
 #include <utility>
 #include <variant>
 
-#include "common/base/check.hpp"
+#include "common/base/digest.hpp"
 #include "common/wire/msgpack.hpp"
 #include "common/wire/shop/products.hpp"
 #include "common/wire/shop/rows.hpp"
+#include "node/access/likeness.hpp"
+#include "node/access/permissions.hpp"
+#include "node/gateway/calls.hpp"
 #include "node/host/node_setup.hpp"
 
 namespace gavel::gateway {
@@ -19,19 +20,9 @@ using shop::Refusal;
 
 /// What Argon2id takes of a processor, about: for who has to wait.
 constexpr Duration kOneHash = 60ms;
-/// How long a client is to wait for a node that is about to hear what others know.
-constexpr Duration kMoment = 20ms;
-/// Tells what the desk submits for itself from calls, whose numbers are lower, and from proposals of the host.
-constexpr std::uint64_t kStayBit = std::uint64_t{1} << 62U;
-constexpr std::string_view kOnlyNodes = "only the cluster's own nodes may say that";
 
-wire::Answer busy(const wire::Call& call, std::string why) {
-  wire::Answer answer;
-  answer.id = call.id;
-  answer.status = wire::AnswerStatus::busy;
-  answer.retry_after = kMoment;
-  answer.message = std::move(why);
-  return answer;
+wire::Answer busy(const wire::Call& call, std::string_view why) {
+  return declined(call, wire::AnswerStatus::busy, std::string(why), LogIns::kMoment);
 }
 
 /// In the words of the service: of a reply to a command, or of an answer to a question, which are the same.
@@ -66,36 +57,27 @@ std::string words_for_wait(Now now, WallTime until) {
          " s";
 }
 
+const std::string& name_in(const desk::Request& request) {
+  return std::visit([](const auto& one) -> const std::string& { return one.name; }, request);
+}
+
+constexpr const char* kReserved = "that name is the auctioneer's: choose another";
+
 std::string wrong_with(const desk::Request& request) {
-  const auto password = password_in(request).size();
-  if (password < desk::kLeastPassword || password > desk::kMostPassword)
-    return "password: " + std::to_string(desk::kLeastPassword) + " to " + std::to_string(desk::kMostPassword) +
-           " bytes are expected, not " + std::to_string(password);
   const auto* enter = std::get_if<desk::Enter>(&request);
+  const auto next = enter && !enter->next.bytes.empty() ? enter->next.bytes.size() : desk::kLeastPassword;
+  for (const auto password : {password_in(request).size(), next})
+    if (password < desk::kLeastPassword || password > desk::kMostPassword)
+      return "password: " + std::to_string(desk::kLeastPassword) + " to " + std::to_string(desk::kMostPassword) +
+             " bytes are expected, not " + std::to_string(password);
+  if (!enter && access::is_reserved(name_in(request))) return kReserved;
   if (enter && enter->session.bytes.size() != shop::kSessionKeyBytes)
     return "session: " + std::to_string(shop::kSessionKeyBytes) + " bytes drawn at random are expected, not " +
            std::to_string(enter->session.bytes.size());
   return {};
 }
 
-const std::string& name_in(const desk::Request& request) {
-  return std::visit([](const auto& one) -> const std::string& { return one.name; }, request);
-}
-
-void forget_old(std::map<shop::SessionKey, TimePoint>& times, TimePoint before) {
-  std::erase_if(times, [&](const auto& each) { return each.second < before; });
-}
-
 }  // namespace
-
-shop::SessionKey digest_of_session(const shop::SessionKey& id) {
-  shop::SessionKey key{Bytes(shop::kSessionKeyBytes, '\0')};
-  const auto in = reinterpret_cast<const unsigned char*>(id.bytes.data());
-  const auto out = reinterpret_cast<unsigned char*>(key.bytes.data());
-  GAVEL_CHECK(crypto_generichash(out, key.bytes.size(), in, id.bytes.size(), nullptr, 0) == 0,
-              "a session's id can be digested");
-  return key;
-}
 
 // ---- which calls ------------------------------------------------------------------------------------------------
 
@@ -113,21 +95,24 @@ bool Desk::serves(GroupId group) const {
   return service == ServiceKind::products || service == ServiceKind::customers;
 }
 
-Desk::Seen Desk::look_at(Now now, wire::Call& call, Place place, Gathered& gathered, host::NodeEffects& effects) {
+Desk::Seen Desk::look_at(Now now, wire::Call& call, Place place, host::NodeEffects& effects) {
   if (call.kind == wire::CallKind::local && wire::claims_to_be<rows::Question>(call.body)) return {};
   if (call.kind != wire::CallKind::command && !is_question(call)) {
     call.body.clear();  // which says nothing, and would be ordered
     return {};
   }
-  return service_of(call.group) == ServiceKind::customers ? look_at_customers(now, call, place)
-                                                          : look_at_products(now, call, place, gathered, effects);
+  return service_of(call.group) == ServiceKind::customers ? look_at_customers(now, call, place, effects)
+                                                          : look_at_products(now, call, place, effects);
 }
 
-Desk::Seen Desk::look_at_customers(Now now, wire::Call& call, Place place) {
-  if (place == Place::at_the_replica) return {};
+Desk::Seen Desk::look_at_customers(Now now, wire::Call& call, Place place, host::NodeEffects& effects) {
+  if (place == Place::at_the_replica) {
+    // A node asks that about whoever is connected to it, and so is active.
+    if (const auto question = wire::decode_any<customers::Question>(call.body))
+      if (const auto* ask = std::get_if<customers::AskSession>(&*question)) log_ins_.find(now, ask->by, effects);
+    return {};
+  }
   const auto pass_on = [&](auto message) -> Seen {
-    if (!clients_may(message))
-      return {refused<customers::Refused>(call, Refusal::malformed, std::string(kOnlyNodes)), {}};
     if (auto* by = shop::caller_of(message)) by->session = digest_of_session(by->session);
     call.body = wire::encode_any(message);
     return {};
@@ -135,22 +120,25 @@ Desk::Seen Desk::look_at_customers(Now now, wire::Call& call, Place place) {
   if (is_question(call)) {
     if (auto question = wire::decode_any<customers::Question>(call.body)) return pass_on(*std::move(question));
   } else {
-    if (auto command = wire::decode_any<customers::Command>(call.body)) return pass_on(*std::move(command));
+    if (auto command = wire::decode_any<customers::Command>(call.body)) {
+      auto* take = std::get_if<customers::TakeAlias>(&*command);
+      if (take && access::is_reserved(take->alias))
+        return {refused<customers::Refused>(call, Refusal::bad_field, kReserved)};
+      if (take) take->likeness = access::likeness_of(take->alias);
+      return pass_on(*std::move(command));
+    }
     if (auto request = wire::decode_any<desk::Request>(call.body))
       return look_at_request(now, call, *std::move(request), place);
   }
   return {refused<customers::Refused>(call, Refusal::malformed, not_understood(call)), {}};
 }
 
-Desk::Seen Desk::look_at_products(Now now, wire::Call& call, Place place, Gathered& gathered,
-                                  host::NodeEffects& effects) {
+Desk::Seen Desk::look_at_products(Now now, wire::Call& call, Place place, host::NodeEffects& effects) {
   const auto pass_on = [&](auto message) -> Seen {
-    if (!clients_may(message))
-      return {refused<products::Refused>(call, Refusal::malformed, std::string(kOnlyNodes)), {}};
     auto* by = shop::caller_of(message);
     if (!by) return {};
     if (place != Place::at_the_replica) by->session = digest_of_session(by->session);
-    auto seen = place == Place::at_the_client ? Seen() : check(now, call, *by, gathered, effects);
+    auto seen = place == Place::at_the_client ? Seen() : check(now, call, *by, effects);
     if (!seen.answer) call.body = wire::encode_any(message);
     return seen;
   };
@@ -164,53 +152,19 @@ Desk::Seen Desk::look_at_products(Now now, wire::Call& call, Place place, Gather
 
 // ---- who is logged in -------------------------------------------------------------------------------------------
 
-Desk::Seen Desk::check(Now now, const wire::Call& call, shop::Caller& by, Gathered& gathered,
-                       host::NodeEffects& effects) {
-  const auto no_session = [&]() -> Seen {
+Desk::Seen Desk::check(Now now, const wire::Call& call, shop::Caller& by, host::NodeEffects& effects) {
+  const auto [session, doubt] = log_ins_.find(now, by, effects);
+  if (!doubt.empty()) return {busy(call, doubt)};
+  if (!session)
     return {refused<products::Refused>(call, Refusal::no_session,
                                        "you are not logged in: a session ends with the log-out or after " +
                                            std::to_string(customers::kIdle / std::chrono::minutes(1)) +
                                            " minutes of silence")};
-  };
-  const auto* directory = placement_.directory();
-  if (!directory) return {busy(call, "this node does not know yet where the customers are")};
-  const auto listed = host::listed_group(*directory, std::string("shop/customers"));
-  if (!listed) return no_session();
-  const auto reach = placement_.reach(now, listed->group, effects);
-  if (reach == host::Placement::Reach::elsewhere) return {.elsewhere = true};
-  const auto* hosted = reach == host::Placement::Reach::here ? replicas_.find(listed->group) : nullptr;
-  if (!hosted || hosted->replica->blank() || !hosted->machine().has_state())
-    return {busy(call, "the customers' state has not arrived here yet")};
-
-  const auto said = hosted->machine().query(wire::encode_any(customers::Question(customers::AskSession{by})));
-  const auto answer = wire::decode_any<customers::Answer>(said);
-  const auto* session = answer ? std::get_if<customers::SessionNow>(&*answer) : nullptr;
-  if (!session || session->until <= now.wall) {
-    if (!hosted->replica->leader(now.at) || may_be_unheard(now.at, by.session))
-      return {busy(call, "this node may not have heard of the log-in yet")};
-    return no_session();
-  }
-  keep_alive(now, listed->group, by, session->until, gathered);
+  const auto& permission = access::permission_for(wire::claimed_kind(call.body).value_or(0));
+  auto objection = access::objection_to(permission, {.log_in = session}, placement_.directory()->state().rules);
+  if (!objection.empty()) return {refused<products::Refused>(call, Refusal::forbidden, std::move(objection))};
   by.session = {};
   return {};
-}
-
-bool Desk::may_be_unheard(TimePoint at, const shop::SessionKey& key) {
-  if (missed_.size() >= kMostRemembered) forget_old(missed_, at - 4 * kUnheard);
-  if (missed_.size() >= kMostRemembered && !missed_.contains(key)) return false;
-  return at < missed_.try_emplace(key, at).first->second + kUnheard;
-}
-
-void Desk::keep_alive(Now now, GroupId group, const shop::Caller& by, WallTime until, Gathered& gathered) {
-  if (until + (kStay - customers::kIdle) > now.wall) return;  // somebody heard of it within the minute
-  if (kept_alive_.size() >= kMostRemembered) forget_old(kept_alive_, now.at - kStay);
-  if (kept_alive_.size() >= kMostRemembered && !kept_alive_.contains(by.session)) return;  // the next call will
-  const auto [last, first] = kept_alive_.try_emplace(by.session, now.at);
-  if (!first && last->second + kStay > now.at) return;
-  last->second = now.at;
-  gathered.add(group,
-               {order::SubmitId{kStayBit | ++last_stay_},
-                {wire::RequestKind::proposal, {}, {}, wire::encode_any(customers::Command(customers::Stay{by}))}});
 }
 
 // ---- passwords --------------------------------------------------------------------------------------------------
@@ -292,21 +246,40 @@ void Desk::compare(order::SubmitId id, Waiting& waiting, const customers::Passwo
   effects.hashing.push_back({id.value, password_in(waiting.request), waiting.compared_with});
 }
 
+bool Desk::hashes_again(order::SubmitId id, Waiting& waiting, bool matched, host::NodeEffects& effects) const {
+  const auto& enter = std::get<desk::Enter>(waiting.request);
+  waiting.matched = matched;
+  if (matched) {
+    if (!enter.next.bytes.empty()) effects.hashing.push_back({id.value, enter.next.bytes, {}});
+    return !enter.next.bytes.empty();
+  }
+  // The account may have been opened a moment before, and this node has heard of it only now.
+  const auto known = password_of(waiting.group, enter.name, waiting.place);
+  if (!known.hash || known.hash->bytes == waiting.compared_with) return false;
+  compare(id, waiting, known, effects);
+  return true;
+}
+
 std::optional<Desk::Ready> Desk::on_hashed(host::Hashed hashed, host::NodeEffects& effects) {
   const auto found = waiting_.find(order::SubmitId{hashed.id});
   if (found == waiting_.end()) return {};
   auto& waiting = found->second;
+  const std::string& name = name_in(waiting.request);
   customers::Command command;
   if (const auto* enter = std::get_if<desk::Enter>(&waiting.request)) {
-    // The account may have been opened a moment before, and this node has heard of it only now.
-    const auto known = password_of(waiting.group, enter->name, waiting.place);
-    if (!hashed.matched && known.hash && known.hash->bytes != waiting.compared_with) {
-      ask(found->first, waiting, effects);
-      return {};
-    }
-    command = customers::LogIn{enter->name, digest_of_session(enter->session), hashed.matched, waiting.place};
+    if (!waiting.matched && hashes_again(found->first, waiting, hashed.matched, effects)) return {};
+    command = customers::LogIn{name,
+                               digest_of_session(enter->session),
+                               waiting.matched,
+                               waiting.place,
+                               digest_of(waiting.compared_with),
+                               {waiting.matched && !enter->next.bytes.empty() ? std::move(hashed.hash) : Bytes()}};
+  } else if (std::holds_alternative<desk::ResetPassword>(waiting.request)) {
+    command = customers::ReplacePassword{name, {std::move(hashed.hash)}};
   } else {
-    command = customers::CreateAccount{name_in(waiting.request), {std::move(hashed.hash)}};
+    const auto* added = std::get_if<desk::AddAccount>(&waiting.request);
+    command = customers::CreateAccount{
+        name, {std::move(hashed.hash)}, access::likeness_of(name), added ? added->role : shop::AccountRole::usual};
   }
   Ready ready{waiting.group,
               {found->first, {wire::RequestKind::command, waiting.session, waiting.number, wire::encode_any(command)}},

@@ -1,9 +1,9 @@
 // The marketplace's front desk. A client says its password and its session's id to a gateway, and to nobody else: what
-// is ordered holds an Argon2id hash, or the verdict on one, and the session's digest. The desk also knows what only
-// nodes may say, and who is logged in, by this node's replica of the customers. Argon2id takes long, and is asked of
-// the world (NodeEffects::hashing). A call that is passed on to a replica elsewhere goes over two desks: the one at the
-// client keeps what is secret, the one at the replica knows who is logged in. Bounded (invariant 10). Calls to other
-// groups do not come here.
+// is ordered holds an Argon2id hash, or the verdict on one, and the session's digest. For the products the desk
+// looks whether the caller is logged in (log_ins.hpp), and has the role that it takes. Argon2id takes long, and is
+// asked of the world (NodeEffects::hashing). A call that is passed on to a replica elsewhere goes over two desks: the
+// one at the client keeps what is secret, the one at the replica knows who is logged in. Bounded (invariant 10). Calls
+// to other groups do not come here.
 #pragma once
 
 #include <map>
@@ -15,25 +15,18 @@
 #include "common/wire/services/kinds.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "common/wire/shop/desk.hpp"
-#include "node/gateway/gathered.hpp"
+#include "node/gateway/log_ins.hpp"
 #include "node/host/placement.hpp"
 
 namespace gavel::gateway {
-
-/// What stands for a session wherever its id must not: 32 bytes of BLAKE2b.
-shop::SessionKey digest_of_session(const shop::SessionKey& id);
 
 class Desk {
  public:
   static constexpr std::size_t kMostHashing = 32;      ///< passwords that wait, of all clients
   static constexpr std::size_t kMostHashingOfOne = 4;  ///< of one client
-  /// A session is kept alive so often at most.
-  static constexpr Duration kStay = std::chrono::minutes(1);
-  /// For so long a session that is not known here may be one that this node has not heard of yet.
-  static constexpr Duration kUnheard = 250ms;
 
-  Desk(const host::NodeSetup& setup, host::Replicas& replicas, host::Placement& placement)
-      : setup_(setup), replicas_(replicas), placement_(placement) {}
+  Desk(const host::NodeSetup& setup, host::Replicas& replicas, host::Placement& placement, LogIns& log_ins)
+      : setup_(setup), replicas_(replicas), placement_(placement), log_ins_(log_ins) {}
 
   /// Whether calls to the group come here first.
   bool serves(GroupId group) const;
@@ -45,11 +38,9 @@ class Desk {
     std::optional<wire::Answer> answer = {};
     /// It has a password: begin() takes it.
     std::optional<desk::Request> request = {};
-    /// The products are here, and the customers are not: both are needed.
-    bool elsewhere = false;
   };
   /// Looks at a call to a group that it serves, and takes out of it what must not be ordered.
-  Seen look_at(Now now, wire::Call& call, Place place, Gathered& gathered, host::NodeEffects& effects);
+  Seen look_at(Now now, wire::Call& call, Place place, host::NodeEffects& effects);
 
   /// How long a client is to wait whose password cannot be taken now; nothing: it can.
   std::optional<Duration> wait_for(BytesView routing_id) const;
@@ -82,31 +73,27 @@ class Desk {
     Bytes owner;
     Bytes compared_with;
     bool asks = false;  ///< a replica elsewhere what to compare it with
+    bool matched = false;
   };
 
   ServiceKind service_of(GroupId group) const;
-  Seen look_at_customers(Now now, wire::Call& call, Place place);
-  Seen look_at_products(Now now, wire::Call& call, Place place, Gathered& gathered, host::NodeEffects& effects);
+  Seen look_at_customers(Now now, wire::Call& call, Place place, host::NodeEffects& effects);
+  Seen look_at_products(Now now, wire::Call& call, Place place, host::NodeEffects& effects);
   Seen look_at_request(Now now, const wire::Call& call, desk::Request request, Place place) const;
   /// Whether the caller is logged in, by what this node knows. Then the session is kept alive, and its key emptied.
-  Seen check(Now now, const wire::Call& call, shop::Caller& by, Gathered& gathered, host::NodeEffects& effects);
-  void keep_alive(Now now, GroupId group, const shop::Caller& by, WallTime until, Gathered& gathered);
-  /// It was asked for the first time only a moment ago.
-  bool may_be_unheard(TimePoint at, const shop::SessionKey& key);
+  Seen check(Now now, const wire::Call& call, shop::Caller& by, host::NodeEffects& effects);
   customers::Password password_of(GroupId group, const std::string& name, const std::string& place) const;
   void ask(order::SubmitId id, Waiting& waiting, host::NodeEffects& effects) const;
+  /// A password was compared: whether it has to be again, or the next one is hashed now.
+  bool hashes_again(order::SubmitId id, Waiting& waiting, bool matched, host::NodeEffects& effects) const;
   static void compare(order::SubmitId id, Waiting& waiting, const customers::Password& known,
                       host::NodeEffects& effects);
-
-  static constexpr std::size_t kMostRemembered = 4096;
 
   const host::NodeSetup& setup_;
   host::Replicas& replicas_;
   host::Placement& placement_;
+  LogIns& log_ins_;
   std::map<order::SubmitId, Waiting> waiting_;
-  std::map<shop::SessionKey, TimePoint> kept_alive_;
-  std::map<shop::SessionKey, TimePoint> missed_;  ///< sessions that were not known here, since when
-  std::uint64_t last_stay_ = 0;
 };
 
 }  // namespace gavel::gateway

@@ -7,7 +7,6 @@
 #include "common/order/sessions.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/limits.hpp"
-#include "node/gateway/owner.hpp"
 #include "node/host/cut_off.hpp"
 #include "node/host/node_setup.hpp"
 
@@ -49,15 +48,12 @@ std::optional<wire::Member> node_named(BytesView name) {
   return wire::Member{{number_at(1)}, {number_at(9)}};
 }
 
-/// Nothing was done.
-wire::Answer declined(const wire::Call& call, wire::AnswerStatus status, std::string why, Duration retry_after = {}) {
-  wire::Answer answer;
-  answer.id = call.id;
-  answer.status = status;
-  answer.retry_after = retry_after;
-  answer.message = std::move(why);
-  return answer;
-}
+/// What the gateway itself answers, but for the sign of life.
+template <class Message>
+concept RequestToGateway =
+    !std::same_as<Message, wire::Call> && !std::same_as<Message, wire::Ping> && requires(Message message) {
+  message.id;
+};
 
 wire::RequestKind kind_for(wire::CallKind kind) {
   switch (kind) {
@@ -87,12 +83,24 @@ Gateway::Gateway(const host::NodeSetup& setup, host::Replicas& replicas, host::P
       operations_(setup, replicas, placement, faults, backup_export, group_restore),
       report_(std::move(report)),
       calls_(setup.seed ^ 0xca115),
-      desk_(setup, replicas, placement),
-      passing_(setup, placement, mesh) {}
+      passing_(setup, placement, mesh),
+      log_ins_(replicas, placement, passing_, gathered_),
+      guard_(setup, replicas, placement, log_ins_, counters),
+      desk_(setup, replicas, placement, log_ins_) {}
 
 // ---- frames -----------------------------------------------------------------------------------------------------
 
 void Gateway::on_frame(Now now, BytesView routing_id, BytesView frame, host::NodeEffects& effects) {
+  if (node_named(routing_id)) {  // a client can choose its routing id, and is not to be taken for a node by it
+    ++counters_.clients_refused;
+    return;
+  }
+  if (auto* known = clients_.find(routing_id)) {
+    if (!guard_.comes_from(*known))
+      on_unreachable(routing_id);
+    else if (!guard_.heeds(now.at, *known, frame.size()))
+      return;
+  }
   const auto opened = wire::open(frame, setup_.cluster);
   if (!opened) {
     counters_.count(opened.error().kind);
@@ -112,26 +120,34 @@ void Gateway::on_frame(Now now, BytesView routing_id, BytesView frame, host::Nod
                   "this gateway does not know the client (any more): say hello first", effects, level);
   client->heard = now.at;
   std::visit(
-      [&](auto& m) {
+      [&]<class Message>(Message& m) {
+        if constexpr (RequestToGateway<Message>) {
+          if (auto refusal = guard_.check(now.at, *client, Message::kKind, m.id))
+            return answer(routing_id, *std::move(refusal));
+        }
         if constexpr (requires { operations_.on(now, routing_id, m, effects); })
           send(routing_id, operations_.on(now, routing_id, m, effects), effects, client->level);
-        else if constexpr (!std::same_as<std::remove_cvref_t<decltype(m)>, wire::Hello>)
+        else if constexpr (!std::same_as<Message, wire::Hello>)
           on(now, routing_id, m, effects);
       },
       *message);
 }
 
 void Gateway::greet(Now now, BytesView routing_id, const wire::Hello& hello, Level level, host::NodeEffects& effects) {
-  if (!clients_.find(routing_id)) {
+  if (const auto* former = clients_.find(routing_id); former && former->id != hello.client) on_unreachable(routing_id);
+  const bool is_new = !clients_.find(routing_id);
+  if (is_new) {
     if (const auto elsewhere = balancer_.judge(now.at, own(), hello, neighbours(now))) {
       ++counters_.clients_sent_on;
       return send(routing_id, *elsewhere, effects);
     }
   }
-  if (!clients_.welcome(now.at, routing_id, hello, level))
+  auto* client = clients_.welcome(now.at, routing_id, hello, level);
+  if (!client)
     return refuse(routing_id, wire::RefusedFor::full,
                   "this gateway serves " + std::to_string(Clients::kMost) + " clients and takes no more", effects,
                   level);
+  if (is_new) guard_.identify(*client);
   ++counters_.clients_welcomed;
   send(routing_id, welcome(now), effects, level);
 }
@@ -147,13 +163,13 @@ void Gateway::greet_again(Now now, host::NodeEffects& effects) {
     if (client.level > kFirstLevel) send(routing_id, welcome(now), effects, client.level);
 }
 
-void Gateway::on(Now /*now*/, BytesView routing_id, const wire::Credential& credential, host::NodeEffects& effects) {
+void Gateway::on(Now now, BytesView routing_id, const wire::Credential& credential, host::NodeEffects& effects) {
   if (credential.secret.size() < wire::kLeastSecret || credential.secret.size() > wire::kMostSecret)
     return refuse(routing_id, wire::RefusedFor::too_much,
                   "a client's secret has " + std::to_string(wire::kLeastSecret) + " to " +
                       std::to_string(wire::kMostSecret) + " bytes",
                   effects);
-  clients_.find(routing_id)->owner = owner_word(credential.secret);
+  guard_.on_credential(now, *clients_.find(routing_id), credential, effects);
 }
 
 void Gateway::on(Now now, BytesView routing_id, wire::Call& call, host::NodeEffects& effects) {
@@ -174,9 +190,11 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
   if (auto objection = objection_to(call); !objection.empty())
     return answer(routing_id, declined(call, wire::AnswerStatus::malformed, std::move(objection)));
   const bool passed_here = node_named(routing_id).has_value();
+  if (!passed_here)
+    if (auto refusal = guard_.check(now, client, call, effects)) return answer(routing_id, *std::move(refusal));
   const auto reach = placement_.reach(now, call.group, effects);
-  const auto no_state = [&] { return declined(call, wire::AnswerStatus::unknown_group, "its state is not here"); };
-  if (passed_here && (reach != host::Placement::Reach::here || ends_)) return answer(routing_id, no_state());
+  if (passed_here && (reach != host::Placement::Reach::here || ends_))
+    return answer(routing_id, declined(call, wire::AnswerStatus::unknown_group, "its state is not here"));
   bool elsewhere = false;
   switch (reach) {
     case host::Placement::Reach::here:
@@ -197,14 +215,12 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
     const auto place = passed_here ? Desk::Place::at_the_replica
                        : elsewhere ? Desk::Place::at_the_client
                                    : Desk::Place::both;
-    seen = desk_.look_at(now, call, place, gathered_, effects);
+    seen = desk_.look_at(now, call, place, effects);
   }
   if (seen.answer) {
     if (seen.answer->status == wire::AnswerStatus::busy) ++counters_.calls_busy;
     return answer(routing_id, *std::move(seen.answer));
   }
-  if (seen.elsewhere && passed_here) return answer(routing_id, no_state());
-  elsewhere = elsewhere || seen.elsewhere;
   if (!elsewhere) {
     if (call.kind == wire::CallKind::local) return answer_locally(now, routing_id, call);
     if (auto objection = objection_to_session(now.at, client, call)) return answer(routing_id, *std::move(objection));
@@ -283,7 +299,7 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
   const auto* replica = elsewhere ? nullptr : replicas_.find(call.group)->replica.get();
   if (call.kind == wire::CallKind::open)
     call.body = replica && replica->level() < wire::Credential::kSince ? Bytes() : client.owner;
-  Waiter waiter{Bytes(routing_id), call.id};
+  Waiter waiter{Bytes(routing_id), call.id, client.visit};
   const auto attached = calls_.attach(waiter, call, elsewhere);
   if (attached == Calls::Attached::already) return;
   if (attached == Calls::Attached::yes) {
@@ -357,6 +373,7 @@ void Gateway::on(Now now, const wire::Member& from, wire::PassedAnswers& passed,
 }
 
 void Gateway::on_passed_answer(Now now, wire::Answer answer, host::NodeEffects& effects) {
+  if (log_ins_.on_answer(answer)) return;
   const order::SubmitId id{answer.id};
   if (desk_.asks(id)) {
     auto refusal = desk_.on_known(now, id, std::move(answer), effects);
@@ -442,7 +459,7 @@ void Gateway::finish(Now now, order::SubmitId id, wire::Answer message) {
 
 void Gateway::answer_waiter(const Waiter& waiter, wire::Answer message) {
   auto* client = find(waiter.routing_id);
-  if (!client) return;
+  if (!client || client->visit != waiter.visit) return;
   if (client->calls > 0) --client->calls;
   message.id = waiter.call;
   answer(waiter.routing_id, std::move(message));
@@ -511,6 +528,7 @@ void Gateway::run(Now now, host::NodeEffects& effects) {
   if (placement_.settled(now.at)) led_ = now.at;
   end_watches(effects);
   passing_.run(now.at);
+  guard_.run(now, clients_, effects);
   nodes_.forget_idle(now.at);
   for (const GroupId group : watches_.groups()) placement_.reach(now, group, effects);
   for (const auto& routing_id : clients_.forget_idle(now.at)) {

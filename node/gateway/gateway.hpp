@@ -3,7 +3,7 @@
 // any time, and its clients go on elsewhere under the same request numbers. A client can harm only itself: whatever it
 // sends is refused or bounded. clients.hpp, calls.hpp and watches.hpp hold the state, balancer.hpp says who goes
 // elsewhere, passing.hpp takes calls to nodes that have the replica; here it is decided what becomes of a frame. What
-// operators ask is for operations.hpp.
+// operators ask is for operations.hpp, who may do what for guard.hpp.
 #pragma once
 
 #include <functional>
@@ -14,6 +14,7 @@
 #include "node/gateway/clients.hpp"
 #include "node/gateway/desk.hpp"
 #include "node/gateway/gathered.hpp"
+#include "node/gateway/guard.hpp"
 #include "node/gateway/operations.hpp"
 #include "node/gateway/passing.hpp"
 #include "node/gateway/watches.hpp"
@@ -144,13 +145,15 @@ class Gateway {
   Clients nodes_;  ///< that pass on what their clients ask, under names that no client's connection has
   Balancer balancer_;
   Calls calls_;
-  Desk desk_;
+  Gathered gathered_;
   Passing passing_;
+  LogIns log_ins_;
+  Guard guard_;
+  Desk desk_;
   bool ends_ = false;         ///< the node does
   TimePoint led_ = kLongAgo;  ///< when it last heard the directory's leader
   /// A call counts as waited for as long as one who made it is here.
   Calls::IsHere is_here_ = [this](const Bytes& routing_id) { return find(routing_id) != nullptr; };
-  Gathered gathered_;
   Watches watches_;
 };
 

@@ -24,13 +24,17 @@ add_library(gavel_host STATIC
   restart_check.cpp
   row_count.cpp
   upgrades.cpp
+  ../access/attribution.cpp
+  ../access/likeness.cpp
+  ../access/permissions.cpp
   ../gateway/calls.cpp
   ../gateway/clients.cpp
   ../gateway/balancer.cpp
   ../gateway/desk.cpp
   ../gateway/gateway.cpp
   ../gateway/operations.cpp
-  ../gateway/owner.cpp
+  ../gateway/guard.cpp
+  ../gateway/log_ins.cpp
   ../gateway/passing.cpp
   ../gateway/watches.cpp
   ../core/metrics.cpp
@@ -40,4 +44,4 @@ add_library(gavel_host STATIC
   ../core/services.cpp)
 add_library(gavel::host ALIAS gavel_host)
 gavel_unity(gavel_host)
-target_link_libraries(gavel_host PUBLIC gavel_hosting gavel_order gavel_services gavel_shop gavel_database gavel_store gavel_wire gavel_base PRIVATE sodium)
+target_link_libraries(gavel_host PUBLIC gavel_hosting gavel_order gavel_services gavel_shop gavel_database gavel_store gavel_wire gavel_base PRIVATE sodium icui18n icuuc)

@@ -19,7 +19,7 @@
 namespace gavel::host {
 
 inline constexpr std::size_t kNoteKinds = static_cast<std::size_t>(order::NoteKind::storage_failed) + 1;
-inline constexpr std::size_t kAnswerStatuses = static_cast<std::size_t>(wire::AnswerStatus::lost) + 1;
+inline constexpr std::size_t kAnswerStatuses = static_cast<std::size_t>(wire::AnswerStatus::forbidden) + 1;
 
 /// What the metrics tell besides: what the core said (by kind), how commands were judged, how long commits and commands
 /// took. To count costs a few increments.
@@ -74,7 +74,7 @@ class CommitTimes {
   X(refused_own_uid) X(refused_behind) X(refused_strangers) X(for_unhosted_group) X(beacons) X(peers_lost) X(disk_writes)        \
   X(clients_welcomed) X(clients_refused) X(clients_lost) X(clients_idle) X(clients_sent_on) \
   X(calls) X(calls_busy) X(calls_attached) X(calls_lost) X(answers) X(pushes) X(push_gaps) \
-  X(proposals) X(observers_started) X(observers_dropped)
+  X(proposals) X(observers_started) X(observers_dropped) X(calls_forbidden) X(calls_limited) X(frames_unread)
 // clang-format on
 
 struct Counters {

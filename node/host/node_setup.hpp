@@ -59,6 +59,13 @@ struct NodeSetup {
 
   /// The address, without its port, of the client whose frame is being handled. May be empty: it is not known.
   std::function<std::string()> client_address;
+  /// Whether that client is on this machine. May be empty: nobody is.
+  std::function<bool()> client_is_local;
+  /// The open key that it has shown, empty if none. May be empty: this node has no key.
+  std::function<Bytes()> client_key;
+  std::vector<Bytes> operators;   ///< their open keys
+  bool key_required = false;      ///< otherwise everybody operates
+  std::uint32_t client_rate = 0;  ///< calls a second of a client that is no operator; 0: any number
 
   /// For the machine of a group that this node keeps.
   MachineSetup machine_of(GroupId group) const { return {group, data_directory}; }

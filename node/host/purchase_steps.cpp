@@ -4,6 +4,7 @@
 #include <limits>
 #include <utility>
 
+#include "node/access/likeness.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel::host {
@@ -172,7 +173,8 @@ void PurchaseSteps::look_at(TimePoint now, std::uint64_t number, const Shop& sho
 
 void PurchaseSteps::on_answer(TimePoint now, About about, std::uint64_t subject, BytesView reply, const Shop& shop,
                               Due& due) {
-  if (about == About::charged || about == About::recorded) return look_at(now, subject, shop, due);
+  if (about == About::charged) return look_at(now, subject, shop, due);
+  if (about == About::recorded) return drop(subject);  // if it is not done after all, look_again() finds it
   if (about == About::record) {
     const auto answer = wire::decode_any<customers::Reply>(reply);
     const auto open = open_.find(subject);
@@ -236,15 +238,20 @@ bool PurchaseSteps::is_settled(WallTime time, const directory::Auction& auction,
   const auto& outcome = *auction.outcome;
   const Duration left = outcome.closed_at + kTimeToPay - time;
   if (!outcome.winner || left <= Duration{}) return true;
-  const auto account = ask_customers<customers::Password>(shop, customers::AskPassword{*outcome.winner, {}});
-  if (!account) return false;
-  if (!account->hash) return time > outcome.closed_at + kAccountWait;
-  const std::string& winner = account->name;  // who bid as "alice" may be "Alice" to the shop
+  const auto holder = ask_customers<customers::Holder>(shop, customers::AskHolder{*outcome.winner});
+  if (!holder) return false;
+  if (!holder->account) return time > outcome.closed_at + kAccountWait;
+  const std::string& winner = *holder->account;  // who bid as "alice", or under an alias, may be "Alice" to the shop
   const std::string key = std::string(shop::kAuctionKey) + auction.id;
   if (ask_products<products::PurchaseNow>(shop, products::AskPurchase{{winner, {}}, key})) return true;
-  due.proposals.push_back(to_products(About::settlement, auction.group.value,
-                                      products::SettleAuction{auction.id, auction.terms.title, auction.terms.seller,
-                                                              winner, outcome.price, std::min(left, kTimeToPay)}));
+  const std::string& as_typed = auction.terms.seller;
+  const auto seller =
+      ask_customers<customers::Holder>(shop, customers::AskHolder{as_typed, access::likeness_of(as_typed)});
+  if (!seller) return false;
+  due.proposals.push_back(
+      to_products(About::settlement, auction.group.value,
+                  products::SettleAuction{auction.id, auction.terms.title, seller->account.value_or(as_typed), winner,
+                                          outcome.price, std::min(left, kTimeToPay)}));
   return false;
 }
 

@@ -265,6 +265,15 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::Identify
   return Done{true};
 }
 
+Reply DirectoryService::on(const Context& /*context*/, const directory::SetHouseRules& set, Events& /*events*/) {
+  if (set.limit && (set.limit->minor < 0 || set.limit->minor > auction::kMaxAmount))
+    return Refused{Refusal::bad_price, "a limit is 0 (none) to " + format({auction::kMaxAmount, set.limit->currency})};
+  auto& rules = state_.rules;
+  rules = {set.accounts_required.value_or(rules.accounts_required),
+           set.bidders_approved.value_or(rules.bidders_approved), set.limit.value_or(rules.limit)};
+  return directory::HouseRulesNow{rules};
+}
+
 // ---- questions --------------------------------------------------------------------------------------------------
 
 namespace {
@@ -319,6 +328,10 @@ Answer answer(const DirectoryState& state, const directory::AskAuction& ask) {
   if (state.items.contains(ask.auction))
     return Refused{Refusal::unknown_auction, "item " + ask.auction + " is on offer, its auction has not been started"};
   return Refused{Refusal::unknown_auction, "there is no auction " + quoted(ask.auction)};
+}
+
+Answer answer(const DirectoryState& state, const directory::AskHouseRules& /*ask*/) {
+  return directory::HouseRulesNow{state.rules};
 }
 
 Answer answer(const DirectoryState& state, const directory::AskStanding& /*ask*/) {

@@ -64,6 +64,7 @@ class DirectoryService {
   directory::Reply on(const Context&, const directory::RestoreAuction& restore, Events& events);
   directory::Reply on(const Context&, const directory::OpenStanding& open, Events& events);
   directory::Reply on(const Context&, const directory::IdentifyCluster& identity, Events& events);
+  directory::Reply on(const Context&, const directory::SetHouseRules& set, Events& events);
   std::string next_lot();
   void forget(Uid uid, Events& events);
   /// Moves the seats that are due, and tells of it.

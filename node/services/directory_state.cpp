@@ -26,8 +26,9 @@ struct StateHeader {
   std::vector<LevelRise> rises;
   ClusterId cluster;
   std::uint32_t seats = 0;
-  GAVEL_FIELDS(nodes, items, auctions, standing, joined, lots, groups, rises, cluster, seats);
-  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 7 : 10; }
+  directory::HouseRules rules;
+  GAVEL_FIELDS(nodes, items, auctions, standing, joined, lots, groups, rises, cluster, seats, rules);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 7 : 11; }
 };
 
 template <class Key, class T>
@@ -135,7 +136,7 @@ void append_auctions(Bytes& snapshot, const std::map<std::string, directory::Auc
 
 void DirectoryState::append_to(Bytes& snapshot) const {
   append_record(snapshot, wire::encode(StateHeader{nodes.size(), items.size(), auctions.size(), standing.size(), joined,
-                                                   lots, groups, rises, cluster, seats}));
+                                                   lots, groups, rises, cluster, seats, rules}));
   append_all(snapshot, nodes);
   append_all(snapshot, items);
   append_auctions(snapshot, auctions);
@@ -155,6 +156,7 @@ Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {
   state->rises = header->rises;
   state->cluster = header->cluster;
   state->seats = header->seats;
+  state->rules = header->rules;
   auto read = read_all(reader, header->nodes, &directory::NodeRecord::uid, state->nodes);
   if (read) read = read_all(reader, header->items, &directory::Item::id, state->items);
   if (read) read = read_all(reader, header->auctions, &directory::Auction::id, state->auctions);

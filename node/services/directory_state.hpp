@@ -41,6 +41,7 @@ struct DirectoryState {
   /// Whoever is lost holds a seat only where there is nobody else for it. 0 before feature level 2, when the lost kept
   /// theirs.
   std::uint32_t seats = 0;
+  directory::HouseRules rules;
 
   // Kept in step with `auctions`, so that nobody scans those that ended long ago: the ids of the running ones, and the
   // id of each group's.

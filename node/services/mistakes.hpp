@@ -37,9 +37,16 @@ namespace gavel::cluster {
   X(silence_declines, "a payment service that cannot answer now is taken to have declined")                  \
   X(expires_unrefunded, "a purchase that took too long is over, and nobody asked for a refund")
 
+// Of who may do what: tests/property/access_model.cpp looks for them.
+#define GAVEL_ACCESS_MISTAKES(X)                                            \
+  X(any_role_will_do, "whoever is logged in may do what needs a role")      \
+  X(believes_names, "a bid is ordered under the name that the client sent") \
+  X(knows_no_limit, "a bid above the account's limit is ordered")           \
+  X(asks_once, "a gateway keeps to what it first heard of a log-in")
+
 enum class Mistake {
 #define X(name, text) name,
-  GAVEL_CLUSTER_MISTAKES(X)
+  GAVEL_CLUSTER_MISTAKES(X) GAVEL_ACCESS_MISTAKES(X)
 #undef X
       none
 };

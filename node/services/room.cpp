@@ -47,7 +47,7 @@ MaybeRefused check_target(const RoomBook& room, const std::string& name) {
 
 MaybeRefused check_moderator(const RoomBook& room, const Context& context, const chat::Speaker& who) {
   if (auto objection = check_present(room, context, who)) return objection;
-  if (room.standing.moderates(who.person)) return {};
+  if (who.of_house || room.standing.moderates(who.person)) return {};
   return RoomObjection{chat::Verdict::not_moderator, who.name + " does not moderate " + room.name};
 }
 
@@ -64,8 +64,8 @@ RoomObjection limit_exceeded(const RoomBook& room, const std::string& whom) {
 
 /// Whether this person could come in again under a free name, or one that is theirs.
 bool may_come_in(const RoomBook& room, const chat::Speaker& who) {
-  return !room.by_invitation || room.standing.is_invited(who.name) || room.standing.moderates(who.person) ||
-         room.members.has(who.person);
+  return !room.by_invitation || who.of_house || room.standing.is_invited(who.name) ||
+         room.standing.moderates(who.person) || room.members.has(who.person);
 }
 
 MaybeRefused check_text(const RoomBook& room, const std::string& text) {

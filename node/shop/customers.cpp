@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "node/services/text.hpp"
 #include "node/shop/text.hpp"
 
 namespace gavel {
@@ -11,6 +12,9 @@ using namespace customers;
 using shop::SessionRow;
 
 Refused refused(const shop::Objection& objection) { return {objection->refusal, objection->message}; }
+Refused no_account(const std::string& name) {
+  return {Refusal::unknown_account, "there is no account " + gavel::quoted(name)};
+}
 Refused no_session() {
   return {Refusal::no_session, "you are not logged in: a session ends with the log-out or after " +
                                    std::to_string(kIdle / std::chrono::minutes(1)) + " minutes of silence"};
@@ -26,6 +30,7 @@ concept FromCaller = requires(T message) {
 CustomersService::CustomersService(SQLite::Database& database)
     : sum_(database),
       sessions_(database, sum_),
+      profiles_(database, sum_),
       carts_(database, sum_),
       ratings_(database, sum_),
       book_(database, sum_) {}
@@ -54,8 +59,39 @@ Reply CustomersService::execute(const Context& context, BytesView bytes) {
 }
 
 Reply CustomersService::on(const Context& context, const CreateAccount& create) {
+  if (!sessions_.account(create.name))  // which is refused in plainer words
+    if (const auto wrong = profiles_.check_free(create.name, create.likeness)) return refused(wrong);
   if (const auto wrong = sessions_.create(context, create)) return refused(wrong);
+  profiles_.reserve(create.name, create.likeness);
+  profiles_.set(create.name, {create.role});
   return Done{true};
+}
+
+Reply CustomersService::on(const Context& /*context*/, const SetRights& set) {
+  const auto account = sessions_.account(set.name);
+  if (!account) return no_account(set.name);
+  if (set.limit && (set.limit->minor < 0 || set.limit->minor > shop::kMaxAmount))
+    return Refused{Refusal::bad_field,
+                   "a limit is 0 (the usual one) to " + format({shop::kMaxAmount, set.limit->currency})};
+  const auto before = profiles_.of(account->name);
+  profiles_.set(account->name, {set.role.value_or(before.role), set.limit.value_or(before.limit), before.alias});
+  return AccountNow{told(*account)};
+}
+
+Reply CustomersService::on(const Context& /*context*/, const ReplacePassword& replace) {
+  const auto account = sessions_.account(replace.name);
+  if (!account) return no_account(replace.name);
+  const auto ended = sessions_.replace_password(*account, replace.password);
+  for (const auto& session : ended) carts_.clear(session);
+  return LoggedOut{static_cast<std::uint32_t>(ended.size())};
+}
+
+SessionNow CustomersService::told(const SessionRow& session) const {
+  return {session.account, session.until, profiles_.of(session.account)};
+}
+
+Account CustomersService::told(const shop::AccountRow& account) const {
+  return {account.name, account.made, profiles_.of(account.name), profiles_.aliases_of(account.name)};
 }
 
 Reply CustomersService::on(const Context& context, const LogIn& log_in) {
@@ -63,7 +99,7 @@ Reply CustomersService::on(const Context& context, const LogIn& log_in) {
   if (begun.objection) return refused(begun.objection);
   for (const auto& ended : begun.ended) carts_.clear(ended);
   if (begun.is_new) carts_.begin(begun.session->session, begun.session->account);
-  return SessionNow{begun.session->account, begun.session->until};
+  return told(*begun.session);
 }
 
 Reply CustomersService::on(const Context& context, const Sweep& /*sweep*/) {
@@ -103,8 +139,13 @@ Reply CustomersService::on(const SessionRow& session, const LogOut& log_out) {
   return LoggedOut{static_cast<std::uint32_t>(all.size())};
 }
 
-Reply CustomersService::on(const SessionRow& session, const Stay& /*stay*/) {
-  return SessionNow{session.account, session.until};
+Reply CustomersService::on(const SessionRow& session, const Stay& /*stay*/) { return told(session); }
+
+Reply CustomersService::on(const SessionRow& session, const TakeAlias& take) {
+  if (sessions_.account(take.alias))
+    return Refused{Refusal::name_taken, gavel::quoted(take.alias) + " is the name of an account: choose another alias"};
+  if (const auto wrong = profiles_.take_alias(session.account, take.alias, take.likeness)) return refused(wrong);
+  return told(session);
 }
 
 Reply CustomersService::on(const SessionRow& session, const AddToCart& add) {
@@ -143,7 +184,7 @@ Bytes CustomersService::query(BytesView question) const {
 Answer CustomersService::on(const AskSession& ask) const {
   const auto session = sessions_.find(ask.by);
   if (!session) return no_session();
-  return SessionNow{session->account, session->until};
+  return told(*session);
 }
 
 Answer CustomersService::on(const AskCart& ask) const {
@@ -167,12 +208,25 @@ Answer CustomersService::on(const AskRating& ask) const { return ratings_.of(ask
 
 Answer CustomersService::on(const AskPassword& ask) const { return sessions_.password(ask.name, ask.place); }
 
+Answer CustomersService::on(const AskHolder& ask) const {
+  for (const auto& name : {ask.name, profiles_.name_like(ask.likeness).value_or(ask.name)})
+    if (const auto account = sessions_.account(name)) return Holder{account->name};
+  return Holder{profiles_.account_behind(ask.name)};
+}
+
+Answer CustomersService::on(const AskAccounts& ask) const {
+  Accounts page;
+  for (const auto& account : sessions_.accounts_after(ask.after, kPage)) page.accounts.push_back(told(account));
+  if (page.accounts.size() == kPage) page.next = page.accounts.back().name;
+  return page;
+}
+
 Answer CustomersService::on(const AskUncounted& /*ask*/) const { return Uncounted{ratings_.uncounted(kPage)}; }
 
 Digest CustomersService::digest() const { return shop::digest_from(sum_.stored()); }
 
 Digest CustomersService::count_digest() const {
-  return shop::digest_from(sessions_.count() + carts_.count() + ratings_.count() + book_.count());
+  return shop::digest_from(sessions_.count() + profiles_.count() + carts_.count() + ratings_.count() + book_.count());
 }
 
 }  // namespace gavel

@@ -11,6 +11,7 @@
 #include "common/wire/shop/customers.hpp"
 #include "node/services/service.hpp"
 #include "node/shop/carts.hpp"
+#include "node/shop/profiles.hpp"
 #include "node/shop/purchase_book.hpp"
 #include "node/shop/ratings.hpp"
 #include "node/shop/sessions.hpp"
@@ -46,6 +47,8 @@ class CustomersService {
   customers::Reply on(const Context& context, const customers::RecordPurchase& record);
   customers::Reply on(const Context& context, const customers::FeedbackCounted& counted);
   customers::Reply on(const Context& context, const customers::Sweep& sweep);
+  customers::Reply on(const Context& context, const customers::SetRights& set);
+  customers::Reply on(const Context& context, const customers::ReplacePassword& replace);
   /// Those with a caller: the session is there.
   customers::Reply on(const shop::SessionRow& session, const customers::LogOut& log_out);
   customers::Reply on(const shop::SessionRow& session, const customers::Stay& stay);
@@ -54,6 +57,7 @@ class CustomersService {
   customers::Reply on(const shop::SessionRow& session, const customers::SaveCart& save);
   customers::Reply on(const shop::SessionRow& session, const customers::ClearCart& clear);
   customers::Reply on(const shop::SessionRow& session, const customers::GiveFeedback& give);
+  customers::Reply on(const shop::SessionRow& session, const customers::TakeAlias& take);
 
   customers::Answer on(const customers::AskSession& ask) const;
   customers::Answer on(const customers::AskCart& ask) const;
@@ -61,12 +65,17 @@ class CustomersService {
   customers::Answer on(const customers::AskRating& ask) const;
   customers::Answer on(const customers::AskPassword& ask) const;
   customers::Answer on(const customers::AskUncounted& ask) const;
+  customers::Answer on(const customers::AskAccounts& ask) const;
+  customers::Answer on(const customers::AskHolder& ask) const;
 
   void end(const shop::SessionRow& session);
+  customers::SessionNow told(const shop::SessionRow& session) const;
+  customers::Account told(const shop::AccountRow& account) const;
   customers::CartNow cart_of(const shop::SessionRow& session) const { return {carts_.of(session.session)}; }
 
   shop::RowSum sum_;
   shop::Sessions sessions_;
+  shop::Profiles profiles_;
   shop::Carts carts_;
   shop::Ratings ratings_;
   shop::PurchaseBook book_;

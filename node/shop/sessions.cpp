@@ -28,6 +28,7 @@ Sessions::Sessions(SQLite::Database& database, RowSum& sum)
                 "CREATE INDEX IF NOT EXISTS sessions_by_account ON sessions (account, until);"
                 "CREATE INDEX IF NOT EXISTS sessions_by_end ON sessions (until);"),
       wrong_(database, sum, "CREATE INDEX IF NOT EXISTS wrong_passwords_by_end ON wrong_passwords (until);"),
+      after_(database, "WHERE folded_name > ? ORDER BY folded_name LIMIT ?"),
       of_account_(database, "WHERE account = ? ORDER BY until, session"),
       over_(database, "WHERE until <= ? ORDER BY until, session LIMIT ?"),
       forgotten_(database, "WHERE until <= ? ORDER BY until, account, place LIMIT ?"),
@@ -61,14 +62,17 @@ Sessions::Begun Sessions::log_in(const Context& context, const customers::LogIn&
     return refused(
         {Refusal::wait, "too many wrong passwords: try again in " + seconds_until(before->wait, context.time)});
   if (!log_in.matched) return refused(wrong(context, account->name, before, place));
+  if (log_in.compared && log_in.compared != digest_of(account->password.bytes)) return refused(not_matched());
   if (before) wrong_.remove(*before);
 
   const SessionRow session{log_in.session, account->name, context.time + customers::kIdle};
   if (const auto known = sessions_.find(log_in.session)) {
-    if (known->account == account->name && known->until > context.time) return {known, false, {}, {}};
+    if (known->account == account->name && known->until > context.time && log_in.next.bytes.empty())
+      return {known, false, {}, {}};
     return refused({Refusal::conflict, "another session has that key: draw a new one"});
   }
   Begun begun{session, true, {}, {}};
+  if (!log_in.next.bytes.empty()) begun.ended = replace_password(*account, log_in.next);
   const auto others = of(account->name);
   for (std::size_t i = 0; i + customers::kMaxSessions <= others.size(); ++i) {
     end(others[i]);
@@ -76,6 +80,18 @@ Sessions::Begun Sessions::log_in(const Context& context, const customers::LogIn&
   }
   sessions_.insert(session);
   return begun;
+}
+
+std::vector<SessionKey> Sessions::replace_password(const AccountRow& account, const PasswordHash& password) {
+  AccountRow now = account;
+  now.password = password;
+  accounts_.update(account, now);
+  std::vector<SessionKey> ended;
+  for (const auto& session : of(account.name)) {
+    end(session);
+    ended.push_back(session.session);
+  }
+  return ended;
 }
 
 Reason Sessions::wrong(const Context& context, const std::string& account, const std::optional<WrongRow>& before,

@@ -54,6 +54,13 @@ class Sessions {
   Sessions(SQLite::Database& database, RowSum& sum);
 
   Objection create(const Context& context, const customers::CreateAccount& create);
+  /// In upper or lower case.
+  std::optional<AccountRow> account(const std::string& name) const { return accounts_.find(folded(name)); }
+  std::vector<AccountRow> accounts_after(const std::string& name, std::size_t most) const {
+    return after_.all(folded(name), most);
+  }
+  /// Ends all sessions of the account, and names them.
+  std::vector<SessionKey> replace_password(const AccountRow& account, const PasswordHash& password);
   /// What began, and which sessions had to end for it; or why not.
   struct Begun {
     std::optional<SessionRow> session;
@@ -83,6 +90,7 @@ class Sessions {
   Table<AccountRow> accounts_;
   Table<SessionRow> sessions_;
   Table<WrongRow> wrong_;
+  Selection<AccountRow> after_;
   Selection<SessionRow> of_account_;
   Selection<SessionRow> over_;
   Selection<WrongRow> forgotten_;

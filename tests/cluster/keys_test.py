@@ -89,6 +89,12 @@ class Keys(KeyedClusterTest):
         names = {row["node"] for row in self.client.ask("servers")}
         self.assertEqual(names, {"n1", "n2", "n3"})
 
+    def test_strange_node_without_beacons(self) -> None:
+        """a node that hears no beacons is told of its wrong key by the node that it is to join"""
+        self.cluster.options = [*self.cluster.options[:-1], str(self.path("other.key"))]
+        node = self.cluster.add_node(["--no-beacon", "--join", self.cluster.nodes[0].address()])
+        wait_until(f"{node.name} is told", lambda: "wrong house key (theirs …" in node.log.read_text(), 20)
+
     def test_first_contact(self) -> None:
         """who comes without a file is shown the key and asked once, and is warned when the key is another one later"""
         state = {"XDG_STATE_HOME": str(self.path("state"))}
@@ -99,6 +105,12 @@ class Keys(KeyedClusterTest):
         terminal.type("y\n")
         terminal.wait_for("n3")
         self.assertEqual(terminal.wait_for_end(), 0)
+        shell = Terminal(self.with_key(None).command("shell"), XDG_STATE_HOME=str(self.path("another")))
+        shell.wait_for("[y/N]")
+        shell.type("y\n")
+        shell.wait_for("gavel> ")
+        shell.type("servers\nexit\n")
+        self.assertEqual(shell.wait_for_end(), 0)
 
         def again() -> subprocess.CompletedProcess[str]:
             return subprocess.run(command, capture_output=True, text=True, timeout=30, check=False, stdin=subprocess.DEVNULL,
@@ -113,7 +125,7 @@ class Keys(KeyedClusterTest):
     def test_who_listens(self) -> None:
         """nodes let operators listen, and a bidder's key opens nothing there"""
         command = [str(self.cluster.programs / "gavel-sniff"), "--cluster", self.cluster.name, "--beacon-port",
-                   str(self.cluster.beacon_port), "--timeout", "5", "--for", "1s", "lane=beat", "--key"]
+                   str(self.cluster.beacon_port), "--timeout", "4", "--for", "2s", "lane=beat", "--key"]
 
         def sniff(key: str) -> subprocess.CompletedProcess[str]:
             return subprocess.run([*command, str(self.path(key))], capture_output=True, text=True, timeout=30, check=False,
@@ -122,6 +134,8 @@ class Keys(KeyedClusterTest):
         bidder = sniff("house.pub")
         self.assertEqual(bidder.returncode, EXIT_NOT_AUTHORISED, bidder.stderr)
         self.assertIn("operators alone", bidder.stderr)
+        stranger = subprocess.run(command[:-1], capture_output=True, text=True, timeout=30, check=False, env=plain_environment())
+        self.assertEqual(stranger.returncode, EXIT_NOT_AUTHORISED, stranger.stderr)
 
 
 class KeyedPayment(KeyedClusterTest):

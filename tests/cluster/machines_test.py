@@ -37,6 +37,19 @@ class MachinesTest(unittest.TestCase):
         self.machines.wait_for_log(1, "ready")
 
 
+class OpenToAll(MachinesTest):
+    def test_no_key(self) -> None:
+        """a node without a key that others reach says what they could do, and lets none of them make the house rules"""
+        self.found()
+        self.machines.wait_for_log(1, "gavel keygen house.key")
+        client = self.machines.client(self.at(1))
+        health = client.ask("health", "--wait", "10s")
+        self.assertEqual((health["health"], [one["finding"] for one in health["findings"]]), ("healthy", ["no_key"]))
+        code, _, message = client.run("house", "--accounts", "required")
+        self.assertEqual(code, 7)
+        self.assertIn("the node's own machine", message)
+
+
 class OneName(MachinesTest):
     def test_strangers(self) -> None:
         """two clusters of one name, founded apart, stay apart and say so when they come to hear each other"""

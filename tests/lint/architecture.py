@@ -21,11 +21,12 @@ MESSAGES = "common/wire/services"  # what clients say to services: bytes to ever
 SHOP_MESSAGES, SHOP = "common/wire/shop", "node/shop"  # the marketplace, whose services keep their state in a database
 SERVICES, HOST, GATEWAY, WHOLE, MAIN = "node/services", "node/host", "node/gateway", "node/core", "node"
 SALE_RULES, SALE = "common/sale", "node/sale"  # what a sale is, for all who show or verify one; and the service
+ACCESS = "node/access"  # who may send which message, and under which name
 SURVIVOR = "node/survivor"  # what a stopped node held: for clients, as a node would read it
 CORE, PRINT, REMOTE, CLI = "client/core", "client/print", "client/remote", "client/cli"
 SIM, TOOLS = "tools/sim", "tools"
 
-NODE = [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, HOSTING, SERVICES, SALE_RULES, SALE, SHOP, HOST, GATEWAY, WHOLE]
+NODE = [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, HOSTING, SERVICES, SALE_RULES, SALE, SHOP, ACCESS, HOST, GATEWAY, WHOLE]
 EVERYTHING = NODE + [BUS, KEYS, DATABASE, GROUP, SURVIVOR, MAIN, CORE, PRINT, REMOTE, CLI, TOOLS]
 
 # Directory: what it may include, itself apart. The longest name that fits a file is the file's.
@@ -37,7 +38,7 @@ MAY_INCLUDE = {
     ORDER: [BASE, WIRE],
     STORE: [BASE],
     BUS: [BASE],
-    KEYS: [BASE, BUS],
+    KEYS: [BASE, WIRE, BUS],
     DATABASE: [BASE, WIRE, ORDER, STORE],
     HOSTING: [BASE, WIRE, ORDER, STORE],
     GROUP: [BASE, WIRE, ORDER, STORE, BUS, HOSTING],
@@ -46,8 +47,9 @@ MAY_INCLUDE = {
     SHOP: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SERVICES],
     SALE_RULES: [BASE, WIRE, MESSAGES],
     SALE: [BASE, WIRE, MESSAGES, SERVICES, SALE_RULES],
-    HOST: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, DATABASE, HOSTING, SERVICES],
-    GATEWAY: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, HOSTING, SERVICES, HOST],
+    HOST: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, DATABASE, HOSTING, SERVICES, ACCESS],
+    ACCESS: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SERVICES],
+    GATEWAY: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, HOSTING, SERVICES, ACCESS, HOST],
     WHOLE: NODE,
     SURVIVOR: [BASE, WIRE, ORDER, STORE, HOSTING, HOST, WHOLE],
     MAIN: NODE + [BUS, KEYS, DATABASE, SURVIVOR],
@@ -65,7 +67,7 @@ MAY_INCLUDE = {
 }
 
 # A function of (state, now, event): no socket, no clock, no thread, no randomness of their own.
-PURE = [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, HOSTING, SERVICES, SALE_RULES, SALE, SHOP, HOST, GATEWAY, WHOLE,
+PURE = [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, HOSTING, SERVICES, SALE_RULES, SALE, SHOP, ACCESS, HOST, GATEWAY, WHOLE,
         SURVIVOR, CORE]
 BANNED_IN_PURE = {
     "thread": (r"#\s*include\s*<(thread|mutex|shared_mutex|condition_variable|future|semaphore)>|\bsleep_(for|until)\b",

@@ -12,3 +12,7 @@ file(GLOB sale_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/common/sale/*.cpp
 gavel_add_test(property_sale LABEL property SOURCES sale_model.cpp sale_play.cpp ${sale_sources} LIBRARIES gavel_services sodium)
 target_compile_definitions(property_sale PRIVATE GAVEL_MUTANTS)
 gavel_unity(property_sale)
+# Who may do what, on whole nodes with mistakes that can be switched on.
+gavel_add_test(property_access LABEL property LIBRARIES gavel_mutants
+               SOURCES access_cases.cpp access_model.cpp ../unit/host_cluster.cpp ../unit/host_small_world.cpp)
+gavel_unity(property_access)

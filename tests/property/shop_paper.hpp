@@ -200,7 +200,10 @@ class PaperCustomers {
   customers::Reply apply(WallTime now, const customers::Command& command) {
     return std::visit(
         [&]<class T>(const T& one) -> customers::Reply {
-          if constexpr (requires { one.by; }) {
+          if constexpr (std::same_as<T, customers::TakeAlias> || std::same_as<T, customers::SetRights> ||
+                        std::same_as<T, customers::ReplacePassword>) {
+            return no(Refusal::malformed);  // they are played in access_model.cpp, and not here
+          } else if constexpr (requires { one.by; }) {
             const auto at = sessions.find(one.by.session);
             if (at == sessions.end() || at->second.account != one.by.account || at->second.until <= now)
               return no(Refusal::no_session);

@@ -36,7 +36,7 @@ add_library(gavel_mutants STATIC ${mutated_sources})
 # Their messages have the same names.
 set_source_files_properties(${PROJECT_SOURCE_DIR}/node/shop/customers.cpp ${PROJECT_SOURCE_DIR}/node/shop/products.cpp
                             PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-target_link_libraries(gavel_mutants PUBLIC gavel_wire gavel_store gavel_base SQLiteCpp PRIVATE sodium sqlite3)
+target_link_libraries(gavel_mutants PUBLIC gavel_wire gavel_store gavel_base SQLiteCpp PRIVATE sodium sqlite3 icui18n icuuc)
 target_compile_definitions(gavel_mutants PUBLIC GAVEL_MUTANTS)
 gavel_unity(gavel_mutants)
 add_library(gavel_simulator_mutants STATIC

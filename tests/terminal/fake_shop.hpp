@@ -110,14 +110,16 @@ class FakeShop final : private bus::Sink {
     }
     answer.body = call.group == kProducts    ? (commands ? sell(call.body) : at_products(call.body))
                   : call.group == kCustomers ? (commands ? serve(call.body) : customers_.machine.query(call.body))
-                                             : standing();
+                                             : at_directory(call.body);
     if (commands && call.group == kProducts && !late_.empty()) products_.bytes(std::exchange(late_, {}));
     if (commands && call.group == kProducts && swallows.exchange(false)) return;
     if (commands && call.group == kProducts && garbles.exchange(false)) answer.body = "?";
     say(answer);
   }
 
-  static Bytes standing() {
+  static Bytes at_directory(BytesView question) {
+    if (wire::claimed_kind(question) == directory::AskHouseRules::kKind)
+      return wire::encode_any(directory::Answer(directory::HouseRulesNow{}));
     directory::StandingGroup products;
     products.name = "shop/products";
     products.service = ServiceKind::products;

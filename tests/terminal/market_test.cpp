@@ -15,6 +15,7 @@
 #include "client/remote/shop_calls.hpp"
 #include "client/remote/shop_memory.hpp"
 #include "client/remote/shop_rows.hpp"
+#include "client/remote/state_place.hpp"
 #include "tests/terminal/fake_shop.hpp"
 
 namespace {
@@ -162,13 +163,13 @@ TEST_CASE("market: what is refused has its exit code, and says what would be rig
     CHECK(said.code == code);
     CHECK(said.err.find(says) != std::string::npos);
   };
-  refused({"buyer", "cart"}, Exit::not_authorised, "gavel account login NAME");
+  refused({"buyer", "cart"}, Exit::not_authorised, "gavel login NAME");
   refused({"account", "create", "ann"}, Exit::usage, "8 to 256 bytes", "short");
   refused({"account", "create", "ann"}, Exit::usage, "standard input");
   market.open();
   refused({"account", "create", "ann"}, Exit::rejected, "already", "another password");
   refused({"account", "login", "ann"}, Exit::not_authorised, "gavel account create", "a wrong password");
-  refused({"buyer", "cart", "--as", "bob"}, Exit::not_authorised, "gavel account login bob");
+  refused({"buyer", "cart", "--as", "bob"}, Exit::not_authorised, "gavel login bob");
   refused({"buyer", "item", "9"}, Exit::not_found, "no item 9");
   refused({"buyer", "cart", "add", "1", "4"}, Exit::rejected, "3 units left");
   refused({"buyer", "purchase"}, Exit::not_found, "cart is empty");
@@ -196,7 +197,7 @@ TEST_CASE("market: a purchase whose end nobody heard goes on when it is said aga
   Market market;
   market.open();
   market.typed_well({"buyer", "cart", "add", "1", "2"});
-  const shop::Caller ann = (*ShopMemory::of_user(shop::FakeShop::kCluster).logged_in("ann")).value();
+  const shop::Caller ann = (*ShopMemory(shop::FakeShop::kCluster, state_file("")).logged_in("ann")).value();
   market.gateway.swallows = true;
   const auto cut_off = market.type({"buyer", "purchase", "--timeout", "0.3"});
   CHECK(cut_off.code == Exit::unknown);
@@ -205,7 +206,7 @@ TEST_CASE("market: a purchase whose end nobody heard goes on when it is said aga
   CHECK(again.err.find("goes on") != std::string::npos);
   CHECK(market.data({"buyer", "purchases"}).size() == 1);
   CHECK(market.data({"buyer", "item", "1"})["units"] == 1);
-  CHECK_FALSE(ShopMemory::of_user(shop::FakeShop::kCluster).begun(ann.account, {}).value());
+  CHECK_FALSE(ShopMemory(shop::FakeShop::kCluster, state_file("")).begun(ann.account, {}).value());
 }
 
 TEST_CASE("market: a purchase whose end nobody heard goes on after others were made, in whatever order it is typed") {
@@ -304,7 +305,7 @@ TEST_CASE("market: once a purchase has begun, whatever fails leaves its outcome 
   INFO(said.err);
   CHECK(said.code == Exit::unknown);
   CHECK(said.err.find("outcome unknown: purchase 1 ") != std::string::npos);
-  CHECK(said.err.find("gavel account login ann") != std::string::npos);
+  CHECK(said.err.find("gavel login ann") != std::string::npos);
   CHECK(said.err.find("to find out: gavel buyer purchases") != std::string::npos);
   market.gateway.hides_ends = false;
   market.typed_well({"account", "login", "ann"}, "a good password");
@@ -362,7 +363,7 @@ TEST_CASE("market: the session ends with the log-out or in silence, and is forgo
   market.open();
   CHECK(market.data({"account"})["account"] == "ann");
   market.gateway.silent_minutes = 6;
-  CHECK(market.type({"buyer", "cart"}).err.find("gavel account login ann") != std::string::npos);
+  CHECK(market.type({"buyer", "cart"}).err.find("gavel login ann") != std::string::npos);
   market.typed_well({"buyer", "login", "ann"}, "a good password");
   market.typed_well({"buyer", "login", "ann"}, "a good password");
   CHECK(market.data({"buyer", "logout", "--everywhere"})["sessions"] == 2);
@@ -380,6 +381,7 @@ TEST_CASE("market: a session is kept where only its owner reads it, for each clu
   CHECK((*here.logged_in())->account == "sue");
   CHECK((*here.logged_in("ANN"))->session == ann.session);
   CHECK_FALSE(*ShopMemory("there", home.place()).logged_in());
+  CHECK_FALSE(*ShopMemory("here", home.place(), "another key").logged_in());
   for (const auto& entry : std::filesystem::directory_iterator(home.place())) {
     struct stat about {};
     REQUIRE(::stat(entry.path().c_str(), &about) == 0);

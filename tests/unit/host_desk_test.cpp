@@ -97,22 +97,22 @@ TEST_CASE("what only nodes may say to the marketplace is refused, and so is what
   Market market;
   market.greet(1, "eve");
   const auto before = market.world.node(1).replica(market.people)->digest();
-  const auto refused_by_customers = [&](const Bytes& body) {
-    return refusal_in<customers::Refused>(market.tell_customers(1, "eve", body)) == shop::Refusal::malformed;
+  const auto is_refused = [&](wire::Call call) {
+    const auto answer = market.world.call(1, "eve", std::move(call));
+    return answer.status == wire::AnswerStatus::malformed && answer.body.empty() &&
+           answer.message == "speaking for a node needs one of the cluster's own nodes";
   };
-  CHECK(refused_by_customers(said(customers::CreateAccount{"eve", {"hash"}})));
-  CHECK(refused_by_customers(said(customers::LogIn{"ann", id_of('e'), true, {}})));
-  CHECK(refused_by_customers(said(customers::Sweep{})));
-  CHECK(refused_by_customers(Bytes("nonsense ") + kPassword));
-  CHECK(market.world.node(1).replica(market.people)->digest() == before);
-  CHECK(refusal_in<products::Refused>(market.tell_products(1, "eve", said(products::Charged{1, 1, {}}))) ==
+  for (const Bytes& body :
+       {said(customers::CreateAccount{"eve", {"hash"}}), said(customers::LogIn{"ann", id_of('e'), true, {}}),
+        said(customers::ReplacePassword{"ann", {"hash"}}), said(customers::Sweep{})})
+    CHECK(is_refused(market.order("eve", market.people, body)));
+  CHECK(refusal_in<customers::Refused>(market.tell_customers(1, "eve", Bytes("nonsense ") + kPassword)) ==
         shop::Refusal::malformed);
+  CHECK(market.world.node(1).replica(market.people)->digest() == before);
+  CHECK(is_refused(market.order("eve", market.wares, said(products::Charged{1, 1, {}}))));
   for (const auto kind : {wire::CallKind::query, wire::CallKind::local}) {
-    const auto hash =
-        market.ask<customers::Answer>(1, "eve", market.people, asked(customers::AskPassword{"ann", {}}), kind);
-    CHECK(std::get<customers::Refused>(hash).message == "only the cluster's own nodes may say that");
-    const auto due = market.ask<products::Answer>(1, "eve", market.wares, asked(products::AskDue{}), kind);
-    CHECK(refusal_in<products::Refused>(due) == shop::Refusal::malformed);
+    CHECK(is_refused(host::asking(market.people, kind, asked(customers::AskPassword{"ann", {}}))));
+    CHECK(is_refused(host::asking(market.wares, kind, asked(products::AskDue{}))));
   }
 }
 
@@ -129,7 +129,7 @@ TEST_CASE("the products hear nobody who is not logged in, and a session that is 
   const auto early = call();
   CHECK(early.status == wire::AnswerStatus::busy);
   CHECK(early.retry_after > 0us);
-  market.world.run(Desk::kUnheard);
+  market.world.run(LogIns::kUnheard);
   const auto late = call();
   REQUIRE(late.status == wire::AnswerStatus::ok);
   CHECK(refusal_in<products::Refused>(wire::decode_any<products::Reply>(late.body).value()) ==

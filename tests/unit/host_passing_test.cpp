@@ -70,8 +70,8 @@ TEST_CASE("a node without the marketplace serves its clients all of it, copies n
         market.ask<products::Answer>(kFront, "ann", market.wares, asked(products::AskItem{item.id}), kind)));
   }
   CHECK(market.world.call(kFront, "ann", host::asking(market.wares, wire::CallKind::mark, {})).slot);
-  CHECK(refusal_in<customers::Refused>(market.tell_customers(kFront, "ann", said(customers::Sweep{}))) ==
-        shop::Refusal::malformed);
+  CHECK_THAT(market.world.call(kFront, "ann", market.order("ann", market.people, said(customers::Sweep{}))).message,
+             Contains("own nodes"));
   CHECK(leaks == 0);
   for (const GroupId group : {market.wares, market.people}) CHECK_FALSE(market.world.node(kFront).replica(group));
 }

@@ -254,24 +254,11 @@ TEST_CASE("a buyer gives feedback once for each item, and it makes the seller's 
   CHECK(service.sums_up());
 }
 
-TEST_CASE("no secret is printed, and clients ask for none") {
+TEST_CASE("no secret is printed") {
   const Command create = CreateAccount{"Ada", {"$argon2id$v=19$m=65536"}};
   CHECK(wire::describe(create).find("argon2id") == std::string::npos);
   const Command stay = Stay{{"Ada", {"abcdefgh"}}};
   CHECK(wire::describe(stay).find("abcdefgh") == std::string::npos);
-  CHECK_FALSE(clients_may(create));
-  CHECK(clients_may(stay));
-  CHECK_FALSE(clients_may(Command{LogIn{}}));
-  CHECK_FALSE(clients_may(Question{AskPassword{}}));
-  CHECK(clients_may(Question{AskCart{}}));
-  CHECK(clients_may(products::Command{products::Buy{}}));
-  CHECK_FALSE(clients_may(products::Command{products::Charged{}}));
-  products::Command buy = products::Buy{{"Ada", {"abcdefgh"}}, {}, {}};
-  REQUIRE(caller_of(buy));
-  caller_of(buy)->session = {};
-  CHECK(std::get<products::Buy>(buy).by.session.bytes.empty());
-  products::Command expire = products::Expire{};
-  CHECK(caller_of(expire) == nullptr);
 }
 
 TEST_CASE("what is no command or question of the customers is refused in words") {

@@ -17,7 +17,9 @@
 #include "client/remote/pass.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
+#include "common/bus/endpoint.hpp"
 #include "common/bus/standard_streams.hpp"
+#include "common/keys/inquiry.hpp"
 #include "common/keys/key_text.hpp"
 #include "tools/sniffer/capture/keeping.hpp"
 #include "tools/sniffer/capture/live.hpp"
@@ -132,7 +134,6 @@ void require(const Result<void>& written) {
     cli::fail_with(cli::interrupted() ? cli::Exit::interrupted : cli::Exit::internal, written.error().message);
 }
 
-/// `waited`: for as long as the options say, and not only until somebody wanted an end.
 /// Nodes do not let others listen.
 void check_operators_key(const cli::Settings& settings) {
   const auto key = cli::need(cli::key_for(settings));
@@ -142,8 +143,25 @@ void check_operators_key(const cli::Settings& settings) {
                        ", and nodes let operators alone listen: gavel keygen --from house.key --operator FILE");
 }
 
+/// Whether it is for want of their key that nothing came from these publishers.
+void check_key_of_nodes(const cli::Settings& settings, const std::vector<std::string>& publishers) {
+  constexpr int kPortsBefore = 2;
+  std::vector<std::string> gateways;
+  for (const auto& endpoint : publishers)
+    if (const auto at = bus::parse_endpoint(endpoint))
+      gateways.push_back(bus::to_endpoint({at->host, static_cast<std::uint16_t>(at->port - kPortsBefore)}));
+  const auto theirs = keys::ask_for_key(settings.cluster, gateways).key;
+  const auto ours = cli::need(cli::key_for(settings));
+  if (theirs && !(ours && ours->open == theirs->open))
+    cli::fail_with(cli::Exit::not_authorised, "cluster '" + settings.cluster + "' has the key " +
+                                                  keys::fingerprint(theirs->open) +
+                                                  ", and lets its operators alone listen: --key ops.key");
+}
+
+/// `waited`: for as long as the options say, and not only until somebody wanted an end.
 [[noreturn]] void say_nobody_is_there(const SniffOptions& options, const Live& live, bool waited) {
   const auto tried = live.endpoints();
+  check_key_of_nodes(options.settings, {tried.begin(), tried.end()});
   std::string said = tried.empty() ? "no node of cluster '" + options.settings.cluster + "' was heard"
                                    : "nothing of cluster '" + options.settings.cluster + "' came from " +
                                          cli::joined({tried.begin(), tried.end()});

@@ -47,7 +47,7 @@ constexpr const char* kFooter =
     "  client             the first digits of its id\n\n"
     "Exit codes: 0 ok, also after Ctrl-C, 1 a violation was seen with --check, or the file is damaged, 2 usage,\n"
     "4 no such file, or what --follow or --ladder look for was not seen, 5 no node was heard, or nothing that --check\n"
-    "could check, 130 interrupted before --follow or --ladder had seen anything.";
+    "could check, 7 not the operators' key, 130 interrupted before --follow or --ladder had seen anything.";
 
 /// Says what is wrong and where to read what would be right; the exit code.
 int refuse(const std::string& what) {

@@ -6,6 +6,7 @@
 #include "client/print/output.hpp"
 #include "common/wire/envelope.hpp"
 #include "tools/sniffer/capture/header.hpp"
+#include "tools/sniffer/capture/secrets.hpp"
 #include "tools/sniffer/view/lines.hpp"
 
 namespace gavel::sniffer {
@@ -43,6 +44,12 @@ Sniffing::Sniffing(SniffingOptions options, Filter filter, std::ostream& message
       watch_(names_) {}
 
 Result<void> Sniffing::take(const Capture& capture) {
+  auto blanked = capture.channel == Channel::published ? without_secrets(capture.payload) : std::nullopt;
+  return blanked ? take_harmless({capture.at, capture.channel, capture.topic, *std::move(blanked)})
+                 : take_harmless(capture);
+}
+
+Result<void> Sniffing::take_harmless(const Capture& capture) {
   const auto header = capture.channel == Channel::names ? std::nullopt : peek(capture.payload);
   const auto before = seen_;
   if (capture.channel == Channel::names) {

@@ -68,6 +68,7 @@ class Sniffing {
   std::size_t nodes_heard() const { return losses_.missed().size(); }
 
  private:
+  Result<void> take_harmless(const Capture& capture);
   void learn(const Capture& names);
   void notice(const Capture& capture, const Header& header);
   void count(const Capture& capture, const std::optional<Header>& header);

@@ -54,7 +54,10 @@ inline std::string shown(const Secret& /*secret*/) { return "(secret)"; }
 struct Speaker {
   std::string name;
   Secret person;
-  GAVEL_FIELDS(name, person);
+  /// Moderates every room. The gateway says so, whatever the client sent.
+  bool of_house = false;
+  GAVEL_FIELDS(name, person, of_house);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 2 : 3; }
 };
 
 /// How a room is kept.

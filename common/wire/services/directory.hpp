@@ -121,14 +121,23 @@ struct IdentifyCluster {
   ClusterId cluster;
   GAVEL_FIELDS(cluster);
 };
+/// Changes those of the house rules that are given.
+struct SetHouseRules {
+  static constexpr std::uint64_t kKind = 117;
+  static constexpr Level kSince = 2;
+  std::optional<bool> accounts_required = {};
+  std::optional<bool> bidders_approved = {};
+  std::optional<Money> limit = {};
+  GAVEL_FIELDS(accounts_required, bidders_approved, limit);
+};
 using Command = std::variant<RegisterNode, NodeState, LeaveNode, AddItem, StartAuction, AuctionClosed, AuctionLed,
-                             DrainNode, RemoveNode, RestoreAuction, OpenStanding, IdentifyCluster>;
+                             DrainNode, RemoveNode, RestoreAuction, OpenStanding, IdentifyCluster, SetHouseRules>;
 
 /// What a client may ask for; everything else is for the nodes of the cluster to say.
 inline bool clients_may(const Command& command) {
   return std::holds_alternative<AddItem>(command) || std::holds_alternative<StartAuction>(command) ||
          std::holds_alternative<DrainNode>(command) || std::holds_alternative<RemoveNode>(command) ||
-         std::holds_alternative<OpenStanding>(command);
+         std::holds_alternative<OpenStanding>(command) || std::holds_alternative<SetHouseRules>(command);
 }
 
 // Replies to commands.
@@ -197,7 +206,14 @@ struct StandingOpened {
   StandingGroup standing;
   GAVEL_FIELDS(standing);
 };
-using Reply = std::variant<Refused, Done, ItemAdded, AuctionStarted, StandingOpened>;
+/// To SetHouseRules, and to AskHouseRules.
+struct HouseRulesNow {
+  static constexpr std::uint64_t kKind = 118;
+  static constexpr Level kSince = 2;
+  HouseRules rules;
+  GAVEL_FIELDS(rules);
+};
+using Reply = std::variant<Refused, Done, ItemAdded, AuctionStarted, StandingOpened, HouseRulesNow>;
 
 // Questions.
 
@@ -231,7 +247,12 @@ struct AskStanding {
   static constexpr std::uint64_t kKind = 124;
   GAVEL_FIELDS();
 };
-using Question = std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding>;
+struct AskHouseRules {
+  static constexpr std::uint64_t kKind = 125;
+  static constexpr Level kSince = 2;
+  GAVEL_FIELDS();
+};
+using Question = std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding, AskHouseRules>;
 
 /// Items or auctions in one answer.
 inline constexpr std::size_t kPage = 256;
@@ -269,7 +290,7 @@ struct Standing {
   std::vector<StandingGroup> groups;
   GAVEL_FIELDS(groups);
 };
-using Answer = std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing>;
+using Answer = std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing, HouseRulesNow>;
 
 // Events, pushed to those who watch, in the order in which they came about.
 

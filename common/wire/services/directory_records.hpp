@@ -144,4 +144,16 @@ struct StandingGroup {
   static constexpr std::size_t fields_at(Level level) { return level < 2 ? 5 : 6; }
 };
 
+/// Who may take part in what the house sells. Gateways see to it (node/ACCOUNTS.md).
+struct HouseRules {
+  /// Bids, texts and likes come from who is logged in. Otherwise names are free, and the other rules rest.
+  bool accounts_required = false;
+  /// An account is a guest until the house gives it a role; otherwise it is a bidder.
+  bool bidders_approved = false;
+  /// The highest bid of an account without a limit of its own; 0: any.
+  Money limit;
+  bool operator==(const HouseRules&) const = default;
+  GAVEL_FIELDS(accounts_required, bidders_approved, limit);
+};
+
 }  // namespace gavel::directory

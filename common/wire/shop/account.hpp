@@ -7,9 +7,12 @@
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 #include "common/base/bytes.hpp"
+#include "common/base/money.hpp"
 #include "common/wire/codec.hpp"
+#include "common/wire/money_field.hpp"
 
 namespace gavel::shop {
 
@@ -60,6 +63,45 @@ Caller* caller_of(std::variant<T...>& message) {
       message);
 }
 
+/// Each may do what those before it may.
+enum class AccountRole : std::uint8_t {
+  usual = 0,  ///< the house gave it none: a guest or a bidder, by the house rules
+  guest = 1,
+  bidder = 2,
+  seller = 3,
+  house = 4
+};
+constexpr bool is_known(AccountRole role) { return role <= AccountRole::house; }
+/// For a person to read, and to type.
+constexpr std::string_view words_for(AccountRole role) {
+  constexpr std::array<std::string_view, 5> kWords{"usual", "guest", "bidder", "seller", "house"};
+  return kWords[static_cast<std::size_t>(role)];
+}
+
+/// How an account takes part where accounts are required.
+struct Profile {
+  AccountRole role = AccountRole::usual;
+  /// Its highest bid; 0: as the house rules say.
+  Money limit = {};
+  /// Under which it bids; empty: its name.
+  std::string alias = {};
+  bool operator==(const Profile&) const = default;
+  GAVEL_FIELDS(role, limit, alias);
+};
+
+/// With the house rules (directory::HouseRules) in the place of what was left to them.
+template <class HouseRules>
+Profile in_effect(Profile profile, const HouseRules& rules) {
+  if (profile.role == AccountRole::usual)
+    profile.role = rules.bidders_approved ? AccountRole::guest : AccountRole::bidder;
+  if (profile.limit.minor == 0) profile.limit = rules.limit;
+  return profile;
+}
+
+/// Digests of what a name looks like: two names that share one are the same to a reader. A gateway computes them, so
+/// that replicas agree whichever tables of Unicode their machines have.
+using Likeness = std::vector<std::uint64_t>;
+
 /// Why a command or a question was refused. The message beside it says what was wrong and what would be right.
 enum class Refusal : std::uint8_t {
   malformed = 0,
@@ -80,15 +122,17 @@ enum class Refusal : std::uint8_t {
   given_already = 15,  ///< one feedback for each item that was bought
   conflict = 16,
   limit_exceeded = 17,
+  forbidden = 18,  ///< to an account of that role
 };
-inline constexpr std::size_t kRefusals = 18;
+inline constexpr std::size_t kRefusals = 19;
 constexpr bool is_known(Refusal refusal) { return static_cast<std::size_t>(refusal) < kRefusals; }
 /// For a person to read.
 constexpr std::string_view words_for(Refusal refusal) {
   constexpr std::array<std::string_view, kRefusals> kWords{
       "malformed",        "bad field",      "no session", "name taken",    "wrong password",  "wait",
       "unknown account",  "unknown item",   "not yours",  "own item",      "not enough left", "price changed",
-      "unknown purchase", "nothing to pay", "not bought", "given already", "conflict",        "limit exceeded"};
+      "unknown purchase", "nothing to pay", "not bought", "given already", "conflict",        "limit exceeded",
+      "forbidden"};
   return kWords[static_cast<std::size_t>(refusal)];
 }
 

@@ -30,7 +30,9 @@ inline constexpr std::uint32_t kMaxWrong = 5;
 inline constexpr Duration kWrongWait = std::chrono::seconds(30);
 /// Longest name of the place from which somebody logs in, in bytes.
 inline constexpr std::size_t kMaxPlace = 64;
-/// Purchases or feedback in one answer.
+/// Aliases that one account can take. Each stays its own, for the bids that were made under it stay too.
+inline constexpr std::size_t kMaxAliases = 16;
+/// Purchases, feedback or accounts in one answer.
 inline constexpr std::size_t kPage = 50;
 
 /// So many units of an item.
@@ -47,7 +49,10 @@ struct CreateAccount {
   static constexpr std::uint64_t kKind = 360;
   std::string name;
   PasswordHash password;
-  GAVEL_FIELDS(name, password);
+  shop::Likeness likeness = {};
+  shop::AccountRole role = shop::AccountRole::usual;
+  GAVEL_FIELDS(name, password, likeness, role);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 2 : 4; }
 };
 /// The gateway's verdict on a password, and the session that begins if it was right.
 struct LogIn {
@@ -57,7 +62,12 @@ struct LogIn {
   bool matched = false;
   /// From where, as the gateway sees it: the client's address without its port.
   std::string place;
-  GAVEL_FIELDS(name, session, matched, place);
+  /// Of the hash that it was compared with: the password may have been changed meanwhile. 0: not said.
+  Digest compared = {};
+  /// The password from now on; all other sessions end. Empty: it stays.
+  PasswordHash next = {};
+  GAVEL_FIELDS(name, session, matched, place, compared, next);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 4 : 6; }
 };
 /// Ends this session, or all of the account.
 struct LogOut {
@@ -104,6 +114,32 @@ struct GiveFeedback {
   bool up = true;
   GAVEL_FIELDS(by, item, up);
 };
+/// The caller bids under that name from now on; empty: under the account's own. The gateway fills in `likeness`.
+struct TakeAlias {
+  static constexpr std::uint64_t kKind = 369;
+  Caller by;
+  std::string alias;
+  shop::Likeness likeness = {};
+  GAVEL_FIELDS(by, alias, likeness);
+};
+
+// Commands of the house.
+
+/// Changes what is given.
+struct SetRights {
+  static constexpr std::uint64_t kKind = 373;
+  std::string name;
+  std::optional<shop::AccountRole> role = {};
+  std::optional<Money> limit = {};
+  GAVEL_FIELDS(name, role, limit);
+};
+/// All sessions of the account end. From the gateway, which has seen the password.
+struct ReplacePassword {
+  static constexpr std::uint64_t kKind = 374;
+  std::string name;
+  PasswordHash password;
+  GAVEL_FIELDS(name, password);
+};
 
 // Commands of nodes: each may be said again, and changes nothing then.
 
@@ -125,18 +161,9 @@ struct Sweep {
   static constexpr std::uint64_t kKind = 372;
   GAVEL_FIELDS();
 };
-using Command = std::variant<CreateAccount, LogIn, LogOut, Stay, AddToCart, RemoveFromCart, SaveCart, ClearCart,
-                             GiveFeedback, RecordPurchase, FeedbackCounted, Sweep>;
-
-/// What a client may ask for; everything else is for the nodes of the cluster to say. (Accounts and log-ins come from
-/// the gateway, which has seen the password.)
-inline bool clients_may(const Command& command) {
-  return std::visit(
-      [](const auto& one) {
-        return requires { one.by; };
-      },
-      command);
-}
+using Command =
+    std::variant<CreateAccount, LogIn, LogOut, Stay, AddToCart, RemoveFromCart, SaveCart, ClearCart, GiveFeedback,
+                 RecordPurchase, FeedbackCounted, Sweep, TakeAlias, SetRights, ReplacePassword>;
 
 // Replies to commands.
 
@@ -159,7 +186,9 @@ struct SessionNow {
   std::string account;
   /// When it is over if nobody hears of it before.
   WallTime until;
-  GAVEL_FIELDS(account, until);
+  shop::Profile profile = {};
+  GAVEL_FIELDS(account, until, profile);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 2 : 3; }
 };
 struct LoggedOut {
   static constexpr std::uint64_t kKind = 378;
@@ -173,7 +202,22 @@ struct CartNow {
   std::vector<CartLine> lines;
   GAVEL_FIELDS(lines);
 };
-using Reply = std::variant<Refused, Done, SessionNow, LoggedOut, CartNow>;
+/// An account, as the house sees it.
+struct Account {
+  std::string name;
+  WallTime made;
+  shop::Profile profile;
+  /// All that it ever had.
+  std::vector<std::string> aliases;
+  GAVEL_FIELDS(name, made, profile, aliases);
+};
+/// To SetRights.
+struct AccountNow {
+  static constexpr std::uint64_t kKind = 394;
+  Account account;
+  GAVEL_FIELDS(account);
+};
+using Reply = std::variant<Refused, Done, SessionNow, LoggedOut, CartNow, AccountNow>;
 
 // Questions. One asks nothing of a session's age: it is there until it is swept.
 
@@ -211,11 +255,21 @@ struct AskUncounted {
   static constexpr std::uint64_t kKind = 385;
   GAVEL_FIELDS();
 };
-using Question = std::variant<AskSession, AskCart, AskHistory, AskRating, AskPassword, AskUncounted>;
-
-inline bool clients_may(const Question& question) {
-  return !std::holds_alternative<AskPassword>(question) && !std::holds_alternative<AskUncounted>(question);
-}
+/// For the house: accounts by name, after that one; empty: from the first.
+struct AskAccounts {
+  static constexpr std::uint64_t kKind = 386;
+  std::string after;
+  GAVEL_FIELDS(after);
+};
+/// For nodes: the account that has this name or alias, or else a name of that likeness.
+struct AskHolder {
+  static constexpr std::uint64_t kKind = 387;
+  std::string name;
+  shop::Likeness likeness = {};
+  GAVEL_FIELDS(name, likeness);
+};
+using Question =
+    std::variant<AskSession, AskCart, AskHistory, AskRating, AskPassword, AskUncounted, AskAccounts, AskHolder>;
 
 // Answers; a question that was not understood, or asks for what is not there, is answered with Refused.
 
@@ -256,6 +310,18 @@ struct Uncounted {
   std::vector<Feedback> feedback;
   GAVEL_FIELDS(feedback);
 };
-using Answer = std::variant<Refused, SessionNow, CartNow, History, Rating, Password, Uncounted>;
+struct Accounts {
+  static constexpr std::uint64_t kKind = 395;
+  std::vector<Account> accounts;
+  /// Where to go on asking, when there is more.
+  std::optional<std::string> next;
+  GAVEL_FIELDS(accounts, next);
+};
+struct Holder {
+  static constexpr std::uint64_t kKind = 396;
+  std::optional<std::string> account;
+  GAVEL_FIELDS(account);
+};
+using Answer = std::variant<Refused, SessionNow, CartNow, History, Rating, Password, Uncounted, Accounts, Holder>;
 
 }  // namespace gavel::customers

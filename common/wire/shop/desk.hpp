@@ -16,6 +16,7 @@ inline constexpr std::size_t kMostPassword = 256;
 
 struct Password {
   Bytes bytes;
+  bool operator==(const Password&) const = default;
   GAVEL_FIELDS(bytes);
 };
 inline std::string shown(const Password& /*password*/) { return "(secret)"; }
@@ -35,8 +36,26 @@ struct Enter {
   std::string name;
   Password password;
   shop::SessionKey session;
-  GAVEL_FIELDS(name, password, session);
+  /// The password from now on; all other sessions end. Empty: it stays.
+  Password next = {};
+  GAVEL_FIELDS(name, password, session, next);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 3 : 4; }
 };
-using Request = std::variant<Enrol, Enter>;
+/// The house opens an account with a role. Answered as CreateAccount is.
+struct AddAccount {
+  static constexpr std::uint64_t kKind = 422;
+  std::string name;
+  Password password;
+  shop::AccountRole role = shop::AccountRole::usual;
+  GAVEL_FIELDS(name, password, role);
+};
+/// For who has lost theirs. Answered as ReplacePassword is.
+struct ResetPassword {
+  static constexpr std::uint64_t kKind = 423;
+  std::string name;
+  Password password;
+  GAVEL_FIELDS(name, password);
+};
+using Request = std::variant<Enrol, Enter, AddAccount, ResetPassword>;
 
 }  // namespace gavel::desk

@@ -158,15 +158,6 @@ struct Expire {
 using Command = std::variant<RegisterItem, ChangePrice, ChangeUnits, Buy, Pay, SettleAuction, Charged, Recorded,
                              CountFeedback, Expire>;
 
-/// What a client may ask for; everything else is for the nodes of the cluster to say.
-inline bool clients_may(const Command& command) {
-  return std::visit(
-      [](const auto& one) {
-        return requires { one.by; };
-      },
-      command);
-}
-
 // Replies to commands.
 
 struct Refused {
@@ -269,8 +260,6 @@ struct AskDue {
 using Question =
     std::variant<AskItem, AskItems, AskItemsOf, Search, AskCategories, AskPurchase, AskPurchases, AskSales, AskDue>;
 
-inline bool clients_may(const Question& question) { return !std::holds_alternative<AskDue>(question); }
-
 // Answers; a question that was not understood, or asks for what is not there, is answered with Refused.
 
 struct Items {
@@ -307,7 +296,7 @@ using Answer = std::variant<Refused, ItemNow, PurchaseNow, Items, Found, Categor
 
 // Events.
 
-/// To the purchase's topic, each standing for those before it: so that a buyer hears how it ended.
+/// To the purchase's topic, so that a buyer hears at once how it ended.
 struct PurchaseChanged {
   static constexpr std::uint64_t kKind = 350;
   std::string key;

@@ -1,0 +1,51 @@
+#include "common/keys/inquiry.hpp"
+
+#include <utility>
+
+#include "common/bus/client_socket.hpp"
+#include "common/bus/clock.hpp"
+#include "common/keys/key_text.hpp"
+#include "common/wire/envelope.hpp"
+#include "common/wire/key_messages.hpp"
+
+namespace gavel::keys {
+namespace {
+
+struct Reception final : bus::ClientSink {
+  explicit Reception(const std::string& of) : cluster(of) {}
+
+  void on_message(BytesView payload) override {
+    const auto opened = wire::open(payload, cluster);
+    if (!opened) return;
+    answered = true;
+    if (opened->kind != wire::KeyShown::kKind) return;  // it does not know the question: it serves without a key
+    const auto shown = opened->body<std::variant<wire::KeyShown>>();
+    if (!shown) return;
+    if (auto shows = parse_key(std::get<wire::KeyShown>(*shown).key)) key = *std::move(shows);
+  }
+  void on_lost() override { lost = true; }
+
+  const std::string& cluster;
+  bool answered = false;
+  bool lost = false;
+  std::optional<Key> key;
+};
+
+}  // namespace
+
+Inquiry ask_for_key(const std::string& cluster, const std::vector<std::string>& gateways) {
+  constexpr Duration kPatience = 400ms;
+  const TimePoint end = bus::steady_now() + kPatience;
+  for (const std::string& gateway : gateways) {
+    Reception reception(cluster);
+    bus::ClientSocket socket;
+    if (!socket.connect(gateway)) continue;
+    socket.send(wire::seal({cluster, {}, {}, {kLevel}}, wire::Probe{}));
+    while (!reception.answered && !reception.lost && bus::steady_now() < end) socket.poll(end, reception);
+    if (reception.answered) return {gateway, std::move(reception.key)};
+    if (bus::steady_now() >= end) break;
+  }
+  return {};
+}
+
+}  // namespace gavel::keys

@@ -1,0 +1,49 @@
+// Which message needs which least role: one table for all that a client can send, to a gateway or through it to a
+// service. Every gateway asks it before anything is ordered or read. node/ACCOUNTS.md tells it in a house's words.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "common/wire/services/directory_records.hpp"
+#include "common/wire/shop/customers.hpp"
+
+namespace gavel::access {
+
+enum class Least : std::uint8_t {
+  everybody,
+  // An account of that role where accounts are required; elsewhere everybody.
+  guest,
+  bidder,
+  seller,
+  house,
+  managers,   ///< an account of the house, or its owners
+  operators,  ///< the operators' key; everybody, where no key is required
+  owners,     ///< the operators' key; where no key is required, whoever is on the node's own machine
+  nodes       ///< no client
+};
+
+struct Permission {
+  Least least = Least::operators;
+  std::string_view deed;  ///< "bidding"; empty: the table does not know the message
+  /// The message names who it is from (shop::Caller): that account counts, and not the connection's.
+  bool names_caller = false;
+
+  bool depends_on_rules() const { return least >= Least::guest && least <= Least::house; }
+};
+
+/// What the table does not know is for operators.
+const Permission& permission_for(std::uint64_t kind);
+
+/// Who sends a message, as far as a gateway can tell.
+struct Sender {
+  bool operates = false;
+  bool owns = false;
+  const customers::SessionNow* log_in = nullptr;
+};
+
+/// Why that sender may not, and who may; empty if they may.
+std::string objection_to(const Permission& permission, const Sender& sender, const directory::HouseRules& rules);
+
+}  // namespace gavel::access

@@ -1,0 +1,157 @@
+#include "node/gateway/guard.hpp"
+
+#include <sodium.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "node/gateway/calls.hpp"
+#include "node/host/node_setup.hpp"
+
+namespace gavel::gateway {
+namespace {
+
+/// Under which word a client's sessions are kept: made of the key that it has shown and of its secret, either of which
+/// may be empty. It stands in the log and in every replica's state, and gives neither away.
+Bytes owner_of(BytesView key, BytesView secret) {
+  const auto raw = [](BytesView bytes) { return reinterpret_cast<const unsigned char*>(bytes.data()); };
+  Bytes word(crypto_generichash_BYTES_MIN, '\0');
+  crypto_generichash(reinterpret_cast<unsigned char*>(word.data()), word.size(), raw(secret), secret.size(), raw(key),
+                     key.size());
+  return word;
+}
+
+/// One, and one more for each KiB.
+std::size_t weight_of(std::size_t bytes) { return 1 + bytes / 1024; }
+
+}  // namespace
+
+// ---- who it is --------------------------------------------------------------------------------------------------
+
+void Guard::identify(Client& client) const {
+  if (setup_.client_key) client.key = setup_.client_key();
+  if (!client.key.empty()) client.owner = owner_of(client.key, {});
+  client.is_operator = std::count(setup_.operators.begin(), setup_.operators.end(), client.key) > 0;
+}
+
+bool Guard::comes_from(const Client& client) const { return !setup_.client_key || setup_.client_key() == client.key; }
+
+void Guard::on_credential(Now now, Client& client, const wire::Credential& credential, host::NodeEffects& effects) {
+  client.owner = owner_of(client.key, credential.secret);
+  client.log_in.reset();
+  if (credential.account.empty() || credential.account.size() > shop::kMaxAccountBytes) return;
+  client.log_in = {credential.account, digest_of_session({credential.log_in})};
+  if (!charge(now.at, client, {})) log_ins_.expect(now, *client.log_in, effects);
+}
+
+access::Sender Guard::sender_of(const Client& client) const {
+  return {client.is_operator || !setup_.key_required, client.is_operator};
+}
+
+void Guard::run(Now now, const Clients& clients, host::NodeEffects& effects) {
+  knows_rules(now.at);
+  if (now.at < round_at_) return;
+  round_at_ = now.at + kRound;
+  for (const auto& [routing_id, client] : clients.all())
+    if (client.log_in) log_ins_.find(now, *client.log_in, effects);
+  log_ins_.forget_idle(now.at);
+  std::erase_if(keys_, [&](const auto& each) { return each.second.is_whole(now.at); });
+}
+
+// ---- how much ---------------------------------------------------------------------------------------------------
+
+bool Guard::is_limited(const Client& client) const { return setup_.client_rate != 0 && !client.is_operator; }
+
+/// Who waits as told stays below it, with all calls refused that a client may have open.
+std::uint32_t Guard::heeded_rate() const {
+  return 2 * setup_.client_rate + 4 * static_cast<std::uint32_t>(Calls::kMostOfOne);
+}
+
+bool Guard::heeds(TimePoint at, Client& client, std::size_t bytes) {
+  if (!is_limited(client)) return true;
+  if (client.attention.is_spent(at)) {
+    ++counters_.frames_unread;
+    return false;
+  }
+  client.attention.spend(at, weight_of(bytes), heeded_rate());
+  return true;
+}
+
+std::optional<wire::Answer> Guard::charge(TimePoint at, Client& client, const wire::Call& call) {
+  constexpr std::uint32_t kClientsOfKey = 5;
+  if (!is_limited(client)) return {};
+  Allowance* of_key = client.key.empty() ? nullptr : &keys_[client.key];
+  const std::uint32_t key_rate = kClientsOfKey * setup_.client_rate;
+  const bool own_is_spent = client.allowance.is_spent(at);
+  if (!own_is_spent && !(of_key && of_key->is_spent(at))) {
+    client.allowance.spend(at, weight_of(call.body.size()), setup_.client_rate);
+    if (of_key) of_key->spend(at, weight_of(call.body.size()), key_rate);
+    return {};
+  }
+  ++counters_.calls_limited;
+  client.attention.spend(at, 1, heeded_rate());
+  const std::string limit = own_is_spent ? "a client may make " + std::to_string(setup_.client_rate)
+                                         : "the clients of one key may make " + std::to_string(key_rate);
+  return declined(call, wire::AnswerStatus::busy,
+                  limit + " calls a second here, each KiB counting as one more; come again in 1 s", 1s);
+}
+
+// ---- what -------------------------------------------------------------------------------------------------------
+
+std::optional<wire::Answer> Guard::forbid(const Client& client, const wire::Call& call, std::string why) {
+  if (why.empty()) return {};
+  ++counters_.calls_forbidden;
+  return declined(call, client.level > kFirstLevel ? wire::AnswerStatus::forbidden : wire::AnswerStatus::malformed,
+                  std::move(why));
+}
+
+bool Guard::knows_rules(TimePoint at) {
+  if (knows_rules_ || !setup_.key_required) return true;
+  if (!placement_.settled(at) || !placement_.current()) return false;
+  const auto& replica = *replicas_.find(kDirectoryGroup)->replica;
+  return knows_rules_ = replica.commit() >= replica.heard_of();
+}
+
+std::optional<wire::Answer> Guard::check(TimePoint at, Client& client, std::uint64_t kind, std::uint64_t id) {
+  wire::Call call;
+  call.id = id;
+  if (auto refusal = charge(at, client, call)) return refusal;
+  return forbid(client, call, access::objection_to(access::permission_for(kind), sender_of(client), {}));
+}
+
+std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& call, host::NodeEffects& effects) {
+  if (auto refusal = charge(now.at, client, call)) return refusal;
+  // These say nothing to a service. An empty question shows whether a group orders.
+  if (call.kind == wire::CallKind::open || call.kind == wire::CallKind::mark || call.body.empty()) return {};
+  const auto wait = [&](std::string_view why) {
+    ++counters_.calls_busy;
+    return declined(call, wire::AnswerStatus::busy, std::string(why), LogIns::kMoment);
+  };
+  const std::uint64_t kind = wire::claimed_kind(call.body).value_or(0);
+  const auto& permission = access::permission_for(kind);
+  const bool by_rules = permission.depends_on_rules() || access::Attribution::depends_on_log_in(call.body);
+  if (by_rules && !knows_rules(now.at)) return wait("this node has not heard the house rules yet");
+  if (permission.names_caller) return {};  // the desk asks the table about that account
+
+  static const DirectoryState kNoDirectory;
+  const auto* directory = placement_.directory();
+  const DirectoryState& state = directory ? directory->state() : kNoDirectory;
+  const bool for_managers = permission.least == access::Least::managers;
+  auto sender = sender_of(client);
+  if (!sender.owns && !setup_.key_required && (for_managers || permission.least == access::Least::owners))
+    sender.owns = setup_.client_is_local && setup_.client_is_local();
+  if (client.log_in && ((by_rules && state.rules.accounts_required) || (for_managers && !sender.owns))) {
+    const auto [session, doubt] = log_ins_.find(now, *client.log_in, effects);
+    if (!doubt.empty()) return wait(doubt);
+    sender.log_in = session;
+  }
+  if (auto refusal = forbid(client, call, access::objection_to(permission, sender, state.rules))) return refusal;
+  if (!by_rules) return {};
+  // Rooms of the first release know nobody who is of the house.
+  const bool moderates =
+      client.is_operator && directory && replicas_.find(kDirectoryGroup)->replica->level() > kFirstLevel;
+  return forbid(client, call,
+                attribution_.attribute(kind, call.body, call.group, {sender.log_in, client.key, moderates}, state));
+}
+
+}  // namespace gavel::gateway

@@ -1,0 +1,61 @@
+// What a client may do, and how much of it. The guard knows who a connection is (its key, its log-in), holds it to the
+// rates, asks the table of permissions, and has names put in (node/access). What it lets pass is believed by everything
+// behind it, on other nodes too.
+#pragma once
+
+#include <map>
+#include <optional>
+
+#include "node/access/attribution.hpp"
+#include "node/gateway/clients.hpp"
+#include "node/gateway/log_ins.hpp"
+
+namespace gavel::gateway {
+
+class Guard {
+ public:
+  Guard(const host::NodeSetup& setup, const host::Replicas& replicas, host::Placement& placement, LogIns& log_ins,
+        host::Counters& counters)
+      : setup_(setup), replicas_(replicas), placement_(placement), log_ins_(log_ins), counters_(counters) {}
+
+  // Of the frame that is being handled.
+  /// Notes by which key a new client has come.
+  void identify(Client& client) const;
+  /// False: it has the client's routing id, and another key.
+  bool comes_from(const Client& client) const;
+  /// False: the client sends far more than it was told it may, and the frame is not worth reading.
+  bool heeds(TimePoint at, Client& client, std::size_t bytes);
+
+  void on_credential(Now now, Client& client, const wire::Credential& credential, host::NodeEffects& effects);
+
+  /// Each returns what the client is told instead; nothing: it passes. Of a request to the gateway itself:
+  std::optional<wire::Answer> check(TimePoint at, Client& client, std::uint64_t kind, std::uint64_t id);
+  /// Of a call to a group, which may be rewritten.
+  std::optional<wire::Answer> check(Now now, Client& client, wire::Call& call, host::NodeEffects& effects);
+
+  /// Keeps the log-ins of those alive who are connected. Now and then.
+  void run(Now now, const Clients& clients, host::NodeEffects& effects);
+
+ private:
+  static constexpr Duration kRound = 20s;
+
+  access::Sender sender_of(const Client& client) const;
+  bool is_limited(const Client& client) const;
+  std::uint32_t heeded_rate() const;
+  std::optional<wire::Answer> charge(TimePoint at, Client& client, const wire::Call& call);
+  std::optional<wire::Answer> forbid(const Client& client, const wire::Call& call, std::string why);
+  /// A node that has just started may not have applied yet that accounts are required.
+  bool knows_rules(TimePoint at);
+
+  const host::NodeSetup& setup_;
+  const host::Replicas& replicas_;
+  host::Placement& placement_;
+  LogIns& log_ins_;
+  host::Counters& counters_;
+  access::Attribution attribution_;
+  std::map<Bytes, Allowance> keys_;  ///< that were used in the last round
+  bool knows_rules_ = false;
+  TimePoint round_at_ = kLongAgo;
+};
+
+}  // namespace gavel::gateway

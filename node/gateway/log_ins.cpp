@@ -1,0 +1,120 @@
+#include "node/gateway/log_ins.hpp"
+
+#include <sodium.h>
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+#include "common/base/check.hpp"
+#include "node/services/mistakes.hpp"
+
+namespace gavel::gateway {
+namespace {
+
+Bytes question_about(const shop::Caller& by) {
+  return wire::encode_any(customers::Question(customers::AskSession{by}));
+}
+
+std::optional<customers::SessionNow> session_in(BytesView said) {
+  auto answer = wire::decode_any<customers::Answer>(said);
+  auto* session = answer ? std::get_if<customers::SessionNow>(&*answer) : nullptr;
+  return session ? std::optional(std::move(*session)) : std::nullopt;
+}
+
+}  // namespace
+
+shop::SessionKey digest_of_session(const shop::SessionKey& id) {
+  shop::SessionKey key{Bytes(shop::kSessionKeyBytes, '\0')};
+  const auto in = reinterpret_cast<const unsigned char*>(id.bytes.data());
+  const auto out = reinterpret_cast<unsigned char*>(key.bytes.data());
+  GAVEL_CHECK(crypto_generichash(out, key.bytes.size(), in, id.bytes.size(), nullptr, 0) == 0,
+              "a session's id can be digested");
+  return key;
+}
+
+LogIns::Found LogIns::find(Now now, const shop::Caller& by, host::NodeEffects& effects) {
+  const auto* directory = placement_.directory();
+  if (!directory) return {nullptr, "this node does not know yet where the customers are"};
+  const auto listed = directory->state().standing.find("shop/customers");
+  if (listed == directory->state().standing.end() || by.account.size() > shop::kMaxAccountBytes) return {};
+  const GroupId group = listed->second.group;
+
+  if (known_.size() >= kMost && !known_.contains(by.session)) known_.erase(known_.begin());
+  Known& known = known_[by.session];
+  if (known.account != by.account) (known = {}).account = by.account;
+  known.used = now.at;
+  if (known.session && cluster::broken(cluster::Mistake::asks_once)) return {&*known.session};
+
+  const auto reach = placement_.reach(now, group, effects);
+  if (reach == host::Placement::Reach::elsewhere) return find_elsewhere(now, group, by, known);
+  const auto* hosted = reach == host::Placement::Reach::here ? replicas_.find(group) : nullptr;
+  if (!hosted || hosted->replica->blank() || !hosted->machine().has_state())
+    return {nullptr, "the customers' state has not arrived here yet"};
+  return find_here(now, *hosted, by, known);
+}
+
+LogIns::Found LogIns::find_here(Now now, const host::Hosted& hosted, const shop::Caller& by, Known& known) {
+  const auto& replica = *hosted.replica;
+  if (std::exchange(known.slot, replica.commit()) != replica.commit() || !known.session)
+    known.session = session_in(hosted.machine().query(question_about(by)));
+  if (!known.session || known.session->until <= now.wall) {
+    if (!replica.leader(now.at)) {
+      known.missed = kNever;
+    } else if (known.missed == kNever) {
+      known.missed = now.at;
+      known.awaited = replica.heard_of();
+    } else if (now.at >= known.missed + kUnheard && replica.commit() >= std::min(known.awaited, replica.heard_of())) {
+      return {};
+    }
+    return {nullptr, "this node may not have heard of the log-in yet"};
+  }
+  known.missed = kNever;
+  const bool heard_of_lately = known.session->until + (kStay - customers::kIdle) > now.wall;
+  if (!heard_of_lately && now.at >= known.kept_alive + kStay) {
+    known.kept_alive = now.at;
+    gathered_.add(
+        hosted.group,
+        {next_id(), {wire::RequestKind::proposal, {}, {}, wire::encode_any(customers::Command(customers::Stay{by}))}});
+  }
+  return {&*known.session};
+}
+
+/// The node that is asked keeps the session alive.
+LogIns::Found LogIns::find_elsewhere(Now now, GroupId group, const shop::Caller& by, Known& known) {
+  if (known.asked == kNever && now.at >= known.said + kBelieved / 2 && passing_.has_room()) {
+    const auto id = next_id();
+    known.asked = now.at;
+    questions_[id] = {by.session, now.at};
+    passing_.take(now.at, id, {0, group, wire::CallKind::query, {}, {}, question_about(by)}, {});
+  }
+  if (now.at >= known.said + kBelieved) return {nullptr, "this node asks another one who is logged in"};
+  return {known.session && known.session->until > now.wall ? &*known.session : nullptr};
+}
+
+void LogIns::expect(Now now, const shop::Caller& by, host::NodeEffects& effects) {
+  if (const auto known = known_.find(by.session); known != known_.end()) known->second.said = kLongAgo;
+  find(now, by, effects);
+}
+
+bool LogIns::on_answer(const wire::Answer& answer) {
+  const auto question = questions_.extract(order::SubmitId{answer.id});
+  if (!question) return false;
+  const auto found = known_.find(question.mapped().session);
+  if (found == known_.end() || found->second.asked != question.mapped().at) return true;
+  Known& known = found->second;
+  known.asked = kNever;
+  if (answer.status != wire::AnswerStatus::ok) return true;
+  known.said = question.mapped().at;
+  known.session = session_in(answer.body);
+  return true;
+}
+
+void LogIns::forget_idle(TimePoint at) {
+  std::erase_if(known_, [&](const auto& each) { return at > each.second.used + kStay; });
+}
+
+/// Calls have lower numbers, and the host's proposals a higher bit.
+order::SubmitId LogIns::next_id() { return {std::uint64_t{1} << 62U | ++last_id_}; }
+
+}  // namespace gavel::gateway

@@ -1,0 +1,151 @@
+"""A house with a key that requires accounts, as its people type it; and where their secrets end up."""
+
+import json
+import pathlib
+import re
+import sqlite3
+import subprocess
+from contextlib import closing
+from typing import Any
+
+import keys_test
+from processes import plain_environment, wait_until
+from zmtp import unpack
+
+PASSWORD, NEXT_PASSWORD = "planted-horse-battery", "planted-staple-again"
+USAGE, REJECTED, NOT_FOUND, NOT_AUTHORISED = 2, 3, 4, 7
+
+
+class Accounts(keys_test.KeyedClusterTest):
+    LANE = "patient"
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.printed = ""
+        self.typed("ops", "account add office --role house")
+        self.typed("office", "login office")
+        self.typed("office", "house --accounts required --bidders approved --limit 100")
+        self.typed("office", "account add sue --role seller")
+        self.typed("ann", "account create ann")
+        for who in ("sue", "ann"):
+            self.typed(who, f"login {who}")
+
+    def run_as(self, who: str, line: str, code: int = 0, stdin: str = PASSWORD) -> subprocess.CompletedProcess[str]:
+        command = self.with_key("ops.key" if who == "ops" else "house.pub").command("--timeout", "20", *line.split())
+        done = subprocess.run(command, input=stdin + "\n", capture_output=True, text=True, timeout=60, check=False,
+                              env={**plain_environment(), "XDG_STATE_HOME": str(self.path("people") / who)})
+        self.say(f"{who}$ gavel {line}\n{(done.stdout + done.stderr)[:400]}")
+        self.printed += done.stdout + done.stderr
+        self.assertEqual(done.returncode, code)
+        return done
+
+    def typed(self, who: str, line: str, code: int = 0, stdin: str = PASSWORD) -> str:
+        done = self.run_as(who, line, code, stdin)
+        return done.stdout + done.stderr
+
+    def data(self, who: str, line: str) -> Any:
+        return json.loads(self.run_as(who, "-o json " + line).stdout)
+
+    def test_roles(self) -> None:
+        """where accounts are required each does what the role allows, under the own name, through a node's death"""
+        self.assertIn("gavel login", self.typed("eve", "items add vase --start 20", NOT_AUTHORISED))
+        self.assertEqual(self.data("sue", "items add lamp --start 20 --id lamp")["seller"], "sue")
+        self.typed("ann", "start lamp --for 5m", NOT_AUTHORISED)
+        self.typed("sue", "start lamp --for 5m")
+        for line in ("bid lamp 25 --as ann", "like lamp", "say lamp hello", "house --accounts free", "account list"):
+            self.typed("eve", line, NOT_AUTHORISED)
+        self.typed("eve", "watch lamp")
+        self.typed("eve", "health --wait 20s")
+        self.assertIn("ann is a guest", self.typed("ann", "bid lamp 25", NOT_AUTHORISED))
+        self.typed("ann", "account set ann --role house", NOT_AUTHORISED)
+        self.typed("office", "account set anne --role bidder", NOT_FOUND)
+        self.typed("office", "account set ann --limit 0", USAGE)
+        self.typed("office", "account set ann --role bidder")
+        self.assertEqual(self.data("ann", "bid lamp 25 --as ben")["leader"], "ann")
+        self.assertIn("limit of ann is 100.00 EUR", self.typed("ann", "bid lamp 101", NOT_AUTHORISED))
+        self.assertIn("own item", self.typed("sue", "bid lamp 30 --as ben", REJECTED))
+        self.assertIn("looks like 'ann'", self.typed("eve", "account create \u0430nn", REJECTED))
+        self.typed("ann", "room rules lobby --pace 1h", NOT_AUTHORISED)
+        self.typed("office", "room rules lobby --pace 2s")
+        for line in ("drain n1", "remove n1", "log-level n1 debug", "clients", "verify shop/customers",
+                     f"backup --to {self.path('stolen.gavel')}"):
+            self.assertIn("operators' key", self.typed("office", line, NOT_AUTHORISED))
+
+        self.kill(self.leader("lamp"))
+        self.typed("office", "account set ann --limit 500")
+        self.assertEqual(self.data("ann", "whoami")["account"]["limit_minor"], 50000)
+        self.typed("ann", "bid lamp 101")
+        self.typed("ann", "logout")
+        self.typed("ann", "bid lamp 110", NOT_AUTHORISED)
+        shell = self.typed("ann", "shell", NOT_AUTHORISED, f"login ann\n{PASSWORD}\nchat lobby\nbid lamp 120\nlogout\nbid lamp 130")
+        self.assertIn("accepted: 120.00 EUR", shell)
+        self.typed("ann", "shell", stdin=f"login ann\n{PASSWORD}\nbid lamp 140\naccount alias crow\nbid lamp 150")
+        own, aliased = self.data("eve", "history lamp")[-2:]
+        self.assertEqual((own["bidder"], aliased["bidder"]), ("ann", "crow"))
+        self.assertNotEqual(own["session"], aliased["session"])
+
+    def test_alias(self) -> None:
+        """who wins under an alias gets the order, and only the house can tell who it is"""
+        self.typed("office", "account set ann --role bidder")
+        self.typed("ann", "account alias magpie")
+        self.typed("ann", "buyer purchases")
+        self.typed("office", "items add lamp --start 20 --id lamp --seller S-ue")
+        self.typed("sue", "start lamp --for 4s")
+        self.assertEqual(self.data("ann", "bid lamp 25")["bidder"], "magpie")
+        watched = self.typed("eve", "watch lamp -f")
+        self.assertIn("magpie", watched)
+        self.assertNotRegex(watched, r"\bann\b")
+        self.assertEqual([row["aliases"] for row in self.data("office", "account list --role bidder")], [["magpie"]])
+        wait_until("ann has an order", lambda: "lamp" in self.typed("ann", "buyer purchases"), 15)
+        self.assertIn("ann", self.typed("sue", "seller sales"))
+
+    def test_secrets(self) -> None:
+        """passwords, tokens and keys are in no log, recording, listing, event or error"""
+        self.typed("ops", "log-level all trace")
+        self.typed("office", "account set ann --role bidder")
+        self.typed("ann", "account password", stdin=f"{PASSWORD}\n{NEXT_PASSWORD}")
+        self.typed("eve", "login ann", NOT_AUTHORISED)
+        self.typed("ops", "account reset sue", stdin=NEXT_PASSWORD)
+        self.assertIn("not logged in", self.typed("sue", "whoami"))
+        self.typed("sue", "login sue", stdin=NEXT_PASSWORD)
+        for line in ("items add lamp --start 20 --id lamp", "start lamp --for 5m", "seller register vase --category vases --price 5"):
+            self.typed("sue", line)
+        for line in ("bid lamp 25 -v", "room open @friends", "say lamp hello", "buyer cart add 1", "watch lamp", "report", "who lamp"):
+            self.typed("ann", line)
+        self.cluster.add_node(self.options_of(4))  # which is sent all that there is
+        self.cluster.wait_joined()
+        for line in ("clients", "status -o json", "account list -o json", f"backup --to {self.path('house.gavel')}"):
+            self.typed("ops", line)
+        self.assertEqual(self.recorder.end(), "")
+        recording, self.recorder = self.recorder.file, None
+        self.assertIn(b"@friends", recording.read_bytes())
+
+        nowhere = [PASSWORD.encode(), NEXT_PASSWORD.encode()]
+        for file in self.path("people").glob("*/gavel/*"):
+            if file.name.startswith("session-"):
+                nowhere.append(unpack(file.read_bytes())[1][1][0])
+            elif file.name == "key-pair":
+                nowhere.append(file.read_bytes())
+        for name in ("house.key", "ops.key"):
+            nowhere += set(re.findall(rb"\S{40,}", self.path(name).read_bytes())) - set(self.path("house.pub").read_bytes().split())
+        kept = [b"$argon2id$", *self.keys_of_sessions()]
+        self.assertGreaterEqual(len(nowhere), 10)
+        self.assertGreaterEqual(len(kept), 4)
+
+        self.path("printed").write_text(self.printed)
+        for file in self.directory.rglob("*"):
+            if not file.is_file() or file.suffix == ".key" or self.path("people") in file.parents:
+                continue
+            is_data = file.parent != self.directory or file.suffix == ".gavel"
+            self.assert_without(file, nowhere if is_data else nowhere + kept)
+
+    def keys_of_sessions(self) -> list[bytes]:
+        for file in self.cluster.nodes[0].data.glob("group-*.db"):
+            with closing(sqlite3.connect(f"file:{file}?mode=ro", uri=True)) as database:
+                if database.execute("SELECT 1 FROM sqlite_schema WHERE name = 'sessions'").fetchone():
+                    return [row[0] for row in database.execute("SELECT session FROM sessions")]
+        return []
+
+    def assert_without(self, file: pathlib.Path, secrets: list[bytes]) -> None:
+        content = file.read_bytes().rstrip(b"\0")
+        self.assertEqual([secret for secret in secrets if secret in content or secret.hex().encode() in content], [], file)

@@ -1,0 +1,256 @@
+// Who may do what at a gateway, case by case.
+#include "node/access/likeness.hpp"
+#include "node/access/permissions.hpp"
+#include "tests/property/access_house.hpp"
+
+namespace gavel::access {
+namespace {
+
+using Catch::Matchers::Contains;
+using shop::AccountRole;
+
+/// Empty if it was not forbidden.
+std::string forbidden(const wire::Answer& answer) {
+  return answer.status == wire::AnswerStatus::forbidden ? answer.message : "";
+}
+chat::Verdict room_verdict(const wire::Answer& answer) { return GuardedHouse::reply<chat::RoomReply>(answer).verdict; }
+chat::Speaker claiming(const std::string& name) { return {name, {Bytes(chat::kSecretBytes, 'p')}, true}; }
+bool alike(const char* one, const char* other) { return look_alike(likeness_of(one), likeness_of(other)); }
+
+}  // namespace
+
+TEST_CASE("the table of permissions knows each message that a client can send") {
+  wire::for_each_message([]<class Message>(std::string_view family, wire::Form, std::type_identity<Message>) {
+    if constexpr (wire::Kinded<Message>) {
+      const bool sent = family == "from-client" || family == "desk-request" || family.ends_with("-command") ||
+                        family.ends_with("-question");
+      if (sent == permission_for(Message::kKind).deed.empty()) FAIL_CHECK(Message::kKind);
+    }
+  });
+  CHECK(permission_for(4711).least == Least::operators);
+}
+
+TEST_CASE("names that look alike are one, and others are not") {
+  for (const char* name : {"ANN-MARIE", "annmarie", "Ann Marie", "ann\u2011marie", "ann_marie", "\u0430nn-m\u0430rie",
+                           "ANN-\u041cARIE", "\uff41nn-marie", "an\u200dn-marie", "ann-rnarie"}) {
+    INFO(name);
+    CHECK(alike("ann-marie", name));
+  }
+  CHECK(alike("ben", "\u0412en"));
+  CHECK(alike("paul", "pauI"));
+  CHECK(alike("bob", "b0b"));
+  CHECK(alike("Jos\u00e9", "jose\u0301"));
+  CHECK_FALSE(alike("ali", "all"));
+  CHECK_FALSE(alike("ann", "anna"));
+  CHECK_FALSE(alike("lot-1-11", "lot-11-1"));
+  CHECK_FALSE(alike("ann", "\xff\xfe"));
+}
+
+TEST_CASE("a name is given out once, whatever its spelling, as an account's or as an alias") {
+  GuardedHouse house;
+  const auto ann = house.account("ann");
+  const auto ben = house.account("ben");
+  const auto refusal = [&](const auto& message) {
+    return house.reply<customers::Refused>(house.tell(house.ops, house.people, message)).message;
+  };
+  CHECK_THAT(refusal(desk::Enrol{"\u0430nn", {kRightPassword}}), Contains("looks like 'ann'"));
+  CHECK_THAT(refusal(customers::TakeAlias{ben, "A-nn"}), Contains("looks like 'ann'"));
+  house.tell(house.ops, house.people, customers::TakeAlias{ann, "magpie"});
+  house.tell(house.ops, house.people, customers::TakeAlias{ann, ""});
+  CHECK_THAT(refusal(customers::TakeAlias{ben, "magpie"}), Contains("taken") && !Contains("ann"));
+  CHECK_THAT(refusal(desk::Enrol{"Magpie", {kRightPassword}}), Contains("taken") && !Contains("ann"));
+  CHECK_THAT(refusal(desk::Enrol{"Aucti0neer", {kRightPassword}}), Contains("auctioneer's"));
+  house.world.on_effects = [](const auto& /*member*/, const host::NodeEffects& effects) {
+    for (const auto& [id, password, compared_with] : effects.hashing)
+      CHECK(compared_with == "");  // or it could be guessed without a limit
+  };
+  CHECK_THAT(refusal(desk::Enter{"magpie", {kRightPassword}, {Bytes(32, 'x')}}), Contains("no account"));
+}
+
+TEST_CASE("the seller is the seller under another spelling, and under an alias") {
+  GuardedHouse house;
+  CHECK(host::verdict_of(house.bid(house.ops, "S\u0456d")).verdict == auction::Verdict::own_item);
+  house.require_accounts();
+  const auto sid = house.account("SID");
+  auto visitor = house.visit(1, 'a', sid);
+  house.tell(visitor, house.people, customers::TakeAlias{sid, "magpie"});
+  CHECK(host::verdict_of(house.bid(visitor)).verdict == auction::Verdict::own_item);
+}
+
+TEST_CASE("only the operators' key operates a cluster with a key") {
+  GuardedHouse house;
+  auto boss = house.visit(1, 'a', house.account("boss", AccountRole::house));
+  for (const auto& message : std::vector<wire::FromClient>{
+           wire::SetLogLevel{1, "trace"}, wire::SetFaults{}, wire::ClientsQuery{}, wire::BackupQuery{},
+           wire::TransferLead{}, wire::RestorePiece{1, {}, false, 0, 0, {}, std::make_shared<const Bytes>()}}) {
+    house.send(boss, message);
+    CHECK_THAT(forbidden(house.world.next<wire::Answer>(boss.routing_id).value()), Contains("operators' key"));
+  }
+  CHECK(house.world.node(1).log_level() == LogLevel::info);
+  CHECK(forbidden(house.tell(boss, kDirectoryGroup, directory::DrainNode{{1}})) != "");
+  CHECK(forbidden(house.tell(boss, house.people, desk::ResetPassword{"boss", {kRightPassword}})) != "");
+  CHECK(forbidden(house.tell(boss, kDirectoryGroup, directory::SetHouseRules{true})) == "");
+  house.send(house.ops, wire::SetLogLevel{1, "warn"});
+  CHECK(house.world.node(1).log_level() == LogLevel::warn);
+}
+
+TEST_CASE("without a key accounts are managed by the house, or from the node's own machine") {
+  GuardedHouse house(1, false);
+  auto boss = house.visit(1, 'a', house.account("boss", AccountRole::house));
+  auto ann = house.visit(1, 'a', house.account("ann", AccountRole::seller));
+  house.local = false;
+  CHECK_THAT(forbidden(house.tell(ann, house.people, desk::ResetPassword{"boss", {"my own word"}})),
+             Contains("own machine"));
+  CHECK_THAT(forbidden(house.tell(ann, house.people, customers::SetRights{"ann", AccountRole::house})),
+             Contains("role house"));
+  CHECK(forbidden(house.tell(boss, house.people, customers::SetRights{"ann", AccountRole::guest})) == "");
+}
+
+TEST_CASE("sellers offer and start their own items, the house everybody's, and bidders none") {
+  GuardedHouse house;
+  house.require_accounts();
+  const auto as_ann = house.account("ann");
+  auto ann = house.visit(1, 'a', as_ann);
+  auto sue = house.visit(1, 'b', house.account("sue", AccountRole::seller));
+  auto boss = house.visit(1, 'c', house.account("boss", AccountRole::house));
+  const auto add = [&](Visitor& who, const char* id) {
+    return forbidden(house.tell(who, kDirectoryGroup, directory::AddItem{id, "A vase", "tom", {100, {}}, {1, {}}}));
+  };
+  const auto start = [&](Visitor& who, const char* id) {
+    return forbidden(house.tell(who, kDirectoryGroup, directory::StartAuction{id, 1h, {}, "tom"}));
+  };
+  CHECK(add(ann, "a") == "selling needs the role seller, and ann is a bidder: ask the house");
+  CHECK(add(sue, "b") == "");
+  CHECK(add(boss, "c") == "");
+  CHECK(house.world.node(1).directory()->items().at("b").seller == "sue");
+  CHECK(house.world.node(1).directory()->items().at("c").seller == "tom");
+  CHECK_THAT(start(sue, "c"), Contains("no item of sue"));
+  CHECK(start(sue, "b") == "");
+  CHECK(start(boss, "c") == "");
+  // In the shop the caller's role counts, on whose connection ever.
+  CHECK(house.reply<products::Refused>(house.tell(boss, house.wares, products::ChangeUnits{as_ann, 1, 1})).refusal ==
+        shop::Refusal::forbidden);
+}
+
+TEST_CASE("the house keeps the public rooms, bidders talk there as themselves, and guests listen") {
+  GuardedHouse house;
+  house.require_accounts();
+  auto ann = house.visit(1, 'a', house.account("ann"));
+  auto gus = house.visit(1, 'b', house.account("gus", AccountRole::guest));
+  auto boss = house.visit(1, 'c', house.account("boss", AccountRole::house));
+  const auto who = claiming("boss");
+  for (Visitor* one : {&ann, &gus, &boss})
+    CHECK(room_verdict(house.tell(*one, house.lobby, chat::Enter{"lobby", who})) == chat::Verdict::done);
+  CHECK_THAT(forbidden(house.tell(gus, house.lobby, chat::Say{"lobby", who, "hello"})), Contains("gus is a guest"));
+  CHECK_THAT(forbidden(house.tell(ann, house.lobby, chat::SetRules{"lobby", who, {}})), Contains("role house"));
+  CHECK_THAT(forbidden(house.tell(ann, house.lot, chat::Appoint{"", who, "ann"})), Contains("role house"));
+  CHECK(room_verdict(house.tell(ann, house.lobby, chat::Mute{"lobby", who, "gus", 1h})) ==
+        chat::Verdict::not_moderator);
+  CHECK(room_verdict(house.tell(boss, house.lobby, chat::Mute{"lobby", who, "ann", 1h})) == chat::Verdict::done);
+  auto elsewhere = house.visit(1, 'd', house.log_in("ann"));
+  CHECK(room_verdict(house.tell(elsewhere, house.lobby, chat::Say{"lobby", who, "hello"})) == chat::Verdict::muted);
+}
+
+TEST_CASE("a session, a place in a room and a routing id are of no use with another key") {
+  GuardedHouse house;
+  auto ann = house.visit(1, 'a');
+  auto eve = house.visit(1, 'e');
+  CHECK(room_verdict(house.tell(ann, house.lobby, chat::Enter{"lobby", claiming("ann")})) == chat::Verdict::done);
+  CHECK(room_verdict(house.tell(eve, house.lobby, chat::Leave{"lobby", claiming("ann")})) == chat::Verdict::name_taken);
+  eve.sessions = ann.sessions;
+  CHECK_THAT(house.tell(eve, house.lobby, chat::Leave{"lobby", claiming("ann")}).message,
+             Contains("another client opened"));
+
+  house.send(house.ops, host::asking(house.people, wire::CallKind::query,
+                                     wire::encode_any(customers::Question(customers::AskAccounts{}))));
+  eve.routing_id = house.ops.routing_id;
+  house.send(eve, wire::SetLogLevel{1, "trace"});
+  CHECK(house.world.next<wire::Refused>(eve.routing_id).value().why == wire::RefusedFor::unknown_client);
+  house.send(eve, wire::Hello{{1}, "eve"});
+  CHECK_FALSE(house.world.next<wire::Answer>(eve.routing_id));
+}
+
+TEST_CASE("a client is not taken for a node by its routing id") {
+  GuardedHouse house;
+  house.account("ann");
+  const Visitor eve{1, Bytes(17, '\0'), Bytes(32, 'e')};
+  const auto calls = house.world.node(1).counters().calls;
+  house.send(eve, wire::Hello{{1}, "eve"});
+  house.send(eve, host::asking(house.people, wire::CallKind::local,
+                               wire::encode_any(customers::Question(customers::AskPassword{"ann", {}}))));
+  CHECK(house.world.node(1).counters().calls == calls);
+}
+
+TEST_CASE("an open connection keeps a log-in alive, at a node without the customers too") {
+  GuardedHouse house(8);
+  house.require_accounts();
+  std::vector<Visitor> there{house.visit(2, 'a', house.account("ann")), house.visit(8, 'b', house.account("ben"))};
+  const auto away = house.account("cy");
+  for (Duration passed{}; passed < customers::kIdle + 1min; passed += 15s) {
+    house.world.run(15s);
+    for (const Visitor& one : there) house.send(one, wire::Ping{});
+  }
+  for (Visitor& one : there) CHECK(host::verdict_of(house.bid(one)).verdict == auction::Verdict::accepted);
+  auto back = house.visit(8, 'c', away);
+  CHECK_THAT(forbidden(house.bid(back)), Contains("gavel login"));
+}
+
+TEST_CASE("a node that has just started takes no bid before it knows the house rules") {
+  GuardedHouse house(3);
+  auto eve = house.visit(2, 'e');
+  house.bid(eve);
+  house.world.kill(2);
+  house.require_accounts();
+  house.start(2);
+  auto again = house.visit(2, 'e');
+  again.sessions = eve.sessions;
+  house.send(again, host::command(house.lot, eve.sessions.at(house.lot), 99, host::bid_of(5000)));
+  CHECK_THAT(house.world.next<wire::Answer>(again.routing_id).value().message, Contains("house rules"));
+  CHECK(forbidden(house.bid(again)) != "");
+}
+
+TEST_CASE("a new password ends the other log-ins, and one that was being compared with the old") {
+  GuardedHouse house;
+  house.require_accounts();
+  auto before = house.visit(1, 'a', house.account("ann"));
+  auto after = house.visit(1, 'a', house.log_in("ann", kRightPassword, "another horse"));
+  CHECK(forbidden(house.bid(before)) != "");
+  CHECK(forbidden(house.bid(after)) == "");
+  house.tell(before, house.people, customers::Stay{});  // which opens its session
+  const desk::Request reset = desk::ResetPassword{"ann", {"a third horse"}};
+  house.send(house.ops, host::command(house.people, house.ops.sessions.at(house.people), 50, wire::encode_any(reset)));
+  const auto late = house.tell(before, house.people, desk::Enter{"ann", {"another horse"}, {Bytes(32, 'x')}});
+  CHECK(house.reply<customers::Refused>(late).refusal == shop::Refusal::wrong_password);
+}
+
+TEST_CASE("who sends too much is told the limit and when to come again, and others go on") {
+  GuardedHouse house(1, true, 10);
+  const auto look =
+      host::asking(house.lot, wire::CallKind::local, wire::encode_any(auction::Question(auction::AskResult{})));
+  wire::Answer last;
+  const auto taken = [&](const Visitor& visitor, std::size_t calls) {
+    house.send(visitor, wire::Calls{std::vector(calls, look)});
+    int count = 0;
+    for (const auto& message : house.world.received(visitor.routing_id))
+      if (const auto* answer = std::get_if<wire::Answer>(&message))
+        count += (last = *answer).status == wire::AnswerStatus::ok ? 1 : 0;
+    return count;
+  };
+  const auto eve = house.visit(1, 'e');
+  CHECK(taken(eve, 100) == 50);
+  CHECK_THAT(last.message, Contains("a client may make 10 calls a second"));
+  house.world.run(last.retry_after);
+  CHECK(taken(eve, 100) == 10);
+
+  int of_key = 0;
+  for (int i = 0; i < 8; ++i) of_key += taken(house.visit(1, 'k'), 50);
+  CHECK(of_key == 250);
+  CHECK_THAT(last.message, Contains("one key may make 50 calls a second"));
+
+  for (int i = 0; i < 100; ++i) taken(eve, 500);
+  CHECK(house.world.node(1).counters().frames_unread > 70);
+  CHECK(taken(house.visit(1, 'a'), 50) == 50);
+  CHECK(taken(house.ops, 500) == 500);
+}
+
+}  // namespace gavel::access
