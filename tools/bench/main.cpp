@@ -28,6 +28,7 @@ constexpr const char* kAbout =
     "  gavel-bench limits                             bids beside raw messages and syncs\n"
     "  gavel-bench failover                           kills leaders, and measures until the next bid\n"
     "  gavel-bench shop                               sellers and buyers, while nodes die\n"
+    "  gavel-bench keys                               with a house key and without\n"
     "  gavel-bench goals                              everything, briefly, beside what is wanted of it\n\n"
     "Exit codes: 0 ok, 1 internal, 2 usage, 3 a limit was passed, or with --strict a goal missed,\n"
     "4 not found, 5 no leader, no majority or no "
@@ -100,6 +101,7 @@ int main(int argc, char** argv) {
   add_soak_command(app, context);
   add_growth_command(app, context);
   add_shop_command(app, context);
+  add_keys_command(app, context);
   add_goals_command(app, context);
   try {
     gavel::take_words_as_typed(app);

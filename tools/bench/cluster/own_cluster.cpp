@@ -18,6 +18,7 @@
 #include "client/remote/connection.hpp"
 #include "common/base/random.hpp"
 #include "common/bus/clock.hpp"
+#include "common/keys/key_file.hpp"
 
 namespace gavel::bench {
 namespace {
@@ -25,7 +26,6 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr Duration kToServe = 15s;
-constexpr std::string_view kKeyOption = "--key=";
 constexpr Duration kToEnd = 3s;
 
 /// A UDP port below the ephemeral ones on which nobody listens now.
@@ -56,6 +56,11 @@ std::string node_program(const std::string& given) {
   if (::access(path.c_str(), X_OK) != 0)
     cli::fail_with(cli::Exit::usage, "there is no program " + path.string() + "; --node-program FILE names gavel-node");
   return path;
+}
+
+std::string written(const fs::path& file, const keys::Key& key) {
+  if (const auto done = keys::write_key(file, key); !done) cli::fail_with(cli::Exit::internal, done.error().message);
+  return file;
 }
 
 void wait_until(const std::string& what, Duration patience, const std::function<bool()>& condition) {
@@ -94,6 +99,8 @@ OwnCluster::OwnCluster(OwnClusterOptions options) : options_(std::move(options))
   beacon_port_ = free_beacon_port(random);
   directory_ = fresh_directory(options_.place);
   try {
+    if (options_.draws_key)
+      options_.key = written(directory_ / "house.key", keys::key_from(bus::random_bytes(keys::kKeyBytes)));
     if (options_.pays) options_.extra.insert(options_.extra.end(), {"--payment", launch_payment()});
     for (std::size_t i = 1; i <= options_.nodes; ++i) {
       const std::string name = "n" + std::to_string(i);
@@ -114,9 +121,10 @@ std::string OwnCluster::launch_payment() {
   if (::access(program.c_str(), X_OK) != 0)
     cli::fail_with(cli::Exit::usage, "there is no program " + program.string() + "; `make build` builds it");
   const fs::path data = directory_ / "payment";
-  payment_ = std::make_unique<NodeProcess>(
-      std::vector<std::string>{program, "--data-dir", data, "--cluster", name_, "--listen", "127.0.0.1"},
-      directory_ / "payment.log");
+  std::vector<std::string> command{program, "--data-dir", data, "--cluster", name_, "--listen", "127.0.0.1"};
+  if (const auto house = keys::read_key(options_.key); house && house->key.holder == keys::Holder::nodes)
+    command.push_back("--key=" + written(directory_ / "pay.key", keys::share_of(house->key, keys::Holder::payments)));
+  payment_ = std::make_unique<NodeProcess>(command, directory_ / "payment.log");
   nlohmann::json card;
   wait_until("the payment service listens", kToServe, [&] {
     if (!payment_->alive()) cli::fail_with(cli::Exit::internal, "gavel-payment ended:" + last_lines("payment"));
@@ -144,6 +152,7 @@ void OwnCluster::launch(Node& node, bool founds) {
                                    std::to_string(options_.slots),
                                    "--durability",
                                    options_.durability};
+  if (!options_.key.empty()) command.push_back("--key=" + options_.key);
   if (founds) command.emplace_back("--bootstrap");
   if (const auto share = share_of_processors(node); !share.empty())
     command.insert(command.end(), {"--cpus", bus::print(share)});
@@ -178,11 +187,7 @@ void OwnCluster::wait_serving(Node& node) {
 }
 
 void OwnCluster::wait_joined() {
-  cli::Settings first;
-  first.cluster = name_;
-  for (const auto& option : options_.extra)  // whoever asks nodes with a key needs it too
-    if (option.starts_with(kKeyOption)) first.key = option.substr(kKeyOption.size());
-  cli::Connection connection(first, "tcp://" + nodes_.front().address);
+  cli::Connection connection(settings({}), "tcp://" + nodes_.front().address);
   wait_until("all nodes vote in the directory", kToServe, [&] {
     const auto outcome = connection.status();
     const auto report = outcome.kind == client::OutcomeKind::ok ? wire::decode<wire::StatusReport>(outcome.body)
@@ -197,6 +202,7 @@ void OwnCluster::wait_joined() {
 cli::Settings OwnCluster::settings(cli::Settings settings) const {
   settings.cluster = name_;
   settings.beacon_port = beacon_port_;
+  settings.key = options_.key;
   settings.nodes.clear();
   for (const Node& node : nodes_)
     if (!node.address.empty()) settings.nodes.push_back(node.address);

@@ -29,6 +29,9 @@ struct OwnClusterOptions {
   bool spread = true;
   /// A payment service, of which all nodes are told: gavel-payment, beside their program.
   bool pays = false;
+  /// A file with the house key that its nodes get; empty: none, unless one is drawn for it.
+  std::string key;
+  bool draws_key = false;
   /// Further options of gavel-node.
   std::vector<std::string> extra;
   bool keep = false;

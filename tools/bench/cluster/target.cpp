@@ -31,7 +31,7 @@ Target::Target(const TargetOptions& options)
     : settings_(prepared(options.settings)), policy_(options.policy), pids_(options.pids) {
   if (!options.given) {
     auto own = options.own;
-    if (!settings_.key.empty()) own.extra.push_back("--key=" + settings_.key);
+    own.key = settings_.key;
     own_ = std::make_unique<OwnCluster>(std::move(own));
     settings_ = own_->settings(settings_);
   }
