@@ -56,6 +56,14 @@ endif()
 add_compile_options(${sanitizers})
 add_link_options(${sanitizers})
 
+# GCC spends a seventh of its time on collecting its garbage. Where each core has 3 GiB, it begins with that at 1 GiB.
+cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
+cmake_host_system_information(RESULT memory QUERY TOTAL_PHYSICAL_MEMORY)
+math(EXPR plenty "3072 * ${cores}")
+if(GAVEL_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND memory GREATER plenty)
+  add_compile_options(--param=ggc-min-heapsize=1048576)
+endif()
+
 # For targets whose files get along in one translation unit.
 function(gavel_unity)
   if(GAVEL_UNITY)
@@ -70,6 +78,13 @@ function(gavel_quick_to_build)
       target_compile_options(${target} PRIVATE -O1)
     endif()
   endforeach()
+endfunction()
+
+# For what takes longer to compile than it ever runs: commands, and tests.
+function(gavel_quickest_to_build target)
+  if(NOT GAVEL_SANITIZE)
+    target_compile_options(${target} PRIVATE -Og)
+  endif()
 endfunction()
 
 # Has every target below a directory begin with the standard headers, which are read once. Sources include what they need all

@@ -9,16 +9,6 @@ find_package(Catch2 2 REQUIRED)
 include(Catch)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
-# Tests take longer to compile than to run. A failed check says where it stands; sanitizers need more to say so.
-if(NOT GAVEL_SANITIZE)
-  add_compile_options(-g0)
-endif()
-function(gavel_quickest_to_build target)
-  if(NOT GAVEL_SANITIZE)
-    target_compile_options(${target} PRIVATE -Og)
-  endif()
-endfunction()
-
 # gavel_add_test(<name> LABEL <label> SOURCES <file>... [LIBRARIES <library>...] [PROPERTIES <name> <value>...])
 # One Catch2 program; the properties are those of ctest (TIMEOUT, RUN_SERIAL, ...) and hold for each of its test cases.
 function(gavel_add_test name)

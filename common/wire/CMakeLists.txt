@@ -3,3 +3,4 @@ add_library(gavel_wire STATIC
   services/auction.cpp services/auction_chain.cpp services/chat.cpp services/directory.cpp services/likes.cpp)
 target_link_libraries(gavel_wire PUBLIC gavel_base)
 add_library(gavel::wire ALIAS gavel_wire)
+gavel_unity(gavel_wire)
