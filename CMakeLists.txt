@@ -71,6 +71,12 @@ function(gavel_unity)
   endif()
 endfunction()
 
+# The same with all files at once, where each unit would compile the same large templates again.
+function(gavel_one_unit target)
+  gavel_unity(${target})
+  set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+endfunction()
+
 # For programs that people wait for, and not the other way round: they are compiled a fifth sooner.
 function(gavel_quick_to_build)
   foreach(target IN LISTS ARGN)

@@ -1,1 +1,2 @@
-gavel_add_directories(core print remote cli)
+# What takes longest to compile begins first.
+gavel_add_directories(cli remote print core)

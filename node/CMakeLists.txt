@@ -16,7 +16,7 @@ find_package(Threads REQUIRED)
 target_link_libraries(gavel-node PRIVATE gavel_settings gavel_survivor gavel_host gavel_services gavel_order gavel_store gavel_bus gavel_keys spdlog::spdlog
                                          Threads::Threads)
 gavel_fast_malloc(gavel-node)
-gavel_unity(gavel-node)
+gavel_one_unit(gavel-node)
 # Alone with its large library (Boost.Beast): who changes something else need not wait for it. It is asked every few seconds.
 set_source_files_properties(metrics_server.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
                                                           COMPILE_OPTIONS $<$<NOT:$<BOOL:${GAVEL_SANITIZE}>>:-O1>)

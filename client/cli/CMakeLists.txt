@@ -14,7 +14,7 @@ add_library(gavel_cli STATIC
   restore.cpp ring.cpp rings.cpp room.cpp say.cpp seller.cpp shell.cpp shell_words.cpp status.cpp
   status_rows.cpp survivor.cpp talkers.cpp unpacked_group.cpp verify.cpp)
 target_link_libraries(gavel_cli PUBLIC gavel_remote gavel_order gavel_survivor PkgConfig::EDIT)
-gavel_unity(gavel_cli)
+gavel_one_unit(gavel_cli)
 gavel_quickest_to_build(gavel_cli)
 add_executable(gavel main.cpp)
 target_link_libraries(gavel PRIVATE gavel_cli)

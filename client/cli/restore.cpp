@@ -14,7 +14,7 @@
 namespace gavel::cli {
 namespace {
 
-constexpr Duration kAskAgain = 100ms;
+constexpr Duration kHandOverAgain = 100ms;
 
 struct RestoreOptions {
   std::string file, to;
@@ -156,7 +156,7 @@ directory::Auction restore_on(Cluster& cluster, const Task& task, const director
     hand_over(connection, piece);
     if (bus::steady_now() > deadline)
       fail_with(Exit::unknown, "outcome unknown: the directory has not taken it in time\nto find out: gavel status");
-    cluster.connection().turn(bus::steady_now() + kAskAgain);
+    cluster.connection().turn(bus::steady_now() + kHandOverAgain);
   }
 }
 

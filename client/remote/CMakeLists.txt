@@ -7,5 +7,5 @@ add_library(gavel_remote STATIC
   outbox.cpp pass.cpp private_file.cpp replica_history.cpp room_and_likes.cpp room_calls.cpp shop_calls.cpp
   shop_memory.cpp shop_rows.cpp state_place.cpp)
 target_link_libraries(gavel_remote PUBLIC gavel_print gavel_client gavel_services gavel_bus gavel_keys Threads::Threads)
-gavel_unity(gavel_remote)
+gavel_one_unit(gavel_remote)
 gavel_quick_to_build(gavel_remote)

@@ -4,4 +4,4 @@ add_library(gavel_order STATIC
   replica.cpp ring_election.cpp rotation.cpp sequencer.cpp sessions.cpp streams.cpp token_ring.cpp transfer.cpp vote_election.cpp)
 add_library(gavel::order ALIAS gavel_order)
 target_link_libraries(gavel_order PUBLIC gavel_wire)
-gavel_unity(gavel_order)
+gavel_one_unit(gavel_order)

@@ -43,5 +43,5 @@ add_library(gavel_host STATIC
   payment_calls.cpp
   ../core/services.cpp)
 add_library(gavel::host ALIAS gavel_host)
-gavel_unity(gavel_host)
+gavel_one_unit(gavel_host)
 target_link_libraries(gavel_host PUBLIC gavel_hosting gavel_order gavel_services gavel_shop gavel_database gavel_store gavel_wire gavel_base PRIVATE sodium icui18n icuuc)
