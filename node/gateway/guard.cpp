@@ -106,10 +106,8 @@ std::optional<wire::Answer> Guard::forbid(const Client& client, const wire::Call
 }
 
 bool Guard::knows_rules(TimePoint at) {
-  if (knows_rules_ || !setup_.key_required) return true;
-  if (!placement_.settled(at) || !placement_.current()) return false;
-  const auto& replica = *replicas_.find(kDirectoryGroup)->replica;
-  return knows_rules_ = replica.commit() >= replica.heard_of();
+  knows_rules_ = knows_rules_ || !setup_.key_required || placement_.caught_up(at);
+  return knows_rules_;
 }
 
 std::optional<wire::Answer> Guard::check(TimePoint at, Client& client, std::uint64_t kind, std::uint64_t id) {

@@ -35,9 +35,11 @@ shop::SessionKey digest_of_session(const shop::SessionKey& id) {
 
 LogIns::Found LogIns::find(Now now, const shop::Caller& by, host::NodeEffects& effects) {
   const auto* directory = placement_.directory();
-  if (!directory) return {nullptr, "this node does not know yet where the customers are"};
+  constexpr Found kTooEarly{nullptr, "this node does not know yet where the customers are"};
+  if (!directory) return kTooEarly;
+  if (by.account.size() > shop::kMaxAccountBytes) return {};
   const auto listed = directory->state().standing.find("shop/customers");
-  if (listed == directory->state().standing.end() || by.account.size() > shop::kMaxAccountBytes) return {};
+  if (listed == directory->state().standing.end()) return placement_.caught_up(now.at) ? Found{} : kTooEarly;
   const GroupId group = listed->second.group;
 
   if (known_.size() >= kMost && !known_.contains(by.session)) known_.erase(known_.begin());

@@ -45,6 +45,12 @@ bool Placement::settled(TimePoint at) const {
   return hosted && !hosted->replica->blank() && hosted->replica->leader(at);
 }
 
+bool Placement::caught_up(TimePoint at) {
+  if (!settled(at) || !current()) return false;
+  const auto& replica = *replicas_.find(kDirectoryGroup)->replica;
+  return replica.commit() >= replica.heard_of();
+}
+
 Placement::Reach Placement::reach(Now now, GroupId group, NodeEffects& effects) {
   auto* hosted = replicas_.find(group);
   if (hosted) hosted->used = now.at;

@@ -30,6 +30,8 @@ class Placement {
   bool given_up(GroupId group) const;
   /// This node holds the directory's state and hears its leader.
   bool settled(TimePoint at) const;
+  /// Settled and current, and it has applied all of the directory that it has heard of.
+  bool caught_up(TimePoint at);
 
   enum class Reach { here, elsewhere, unknown, not_yet };
   /// Makes the group reachable for a client of this node, by observing it if it lives elsewhere. `elsewhere`: it is not
