@@ -138,7 +138,8 @@ class MarketBackup(ClusterTest):
         left = self.cluster.nodes[0]
         self.cluster.stop()
         survivor = self.directory / "survivor.gavel"
-        self.assertIn("a database of", self.gavel("backup", "--data-dir", left.data, "--to", survivor))
+        self.gavel("backup", "--data-dir", left.data, "--to", survivor)
+        self.assertIn("a database of", self.gavel("verify", "--file", survivor))
         self.gavel("verify", "--data-dir", left.data)
         shopper = self.found_from(survivor, "again")
         self.assert_right(products, customers, self.over(products, len(states) + 1))

@@ -22,7 +22,7 @@ class Shop(unittest.TestCase):
     def cluster(self, *arguments: str) -> str:
         environment = {**plain_environment(), **{key: value for key, value in os.environ.items() if key == "GAVEL_BIN"}}
         done = subprocess.run([sys.executable, "-B", str(ROOT / "tools/cluster/cluster"), "--dir", str(self.directory / "cluster"),
-                               *arguments], env=environment, capture_output=True, text=True, timeout=60, check=False)
+                               *arguments], env=environment, cwd=ROOT, capture_output=True, text=True, timeout=60, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         return done.stdout + done.stderr
 
