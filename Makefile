@@ -88,7 +88,7 @@ chaos soak: house ## break a cluster at random for MINUTES (default 10; SEED=), 
 field: house ## silence networks of real nodes for up to a minute, under load, and kill a node after that (ten minutes; root)
 	@GAVEL_BIN=build/bin python3 tests/cluster/run.py --field
 
-bench: bench-programs ## measure this house here and now, beside what is wanted of it (RUNS, default 2: a minute and a half)
+bench: bench-programs ## measure Gavel here and now, beside what is wanted of it (RUNS, default 2: a minute and a half)
 	@build/bin/gavel-bench goals --runs $(RUNS)
 
 bench-limits: bench-programs ## measure bids beside raw ZeroMQ messages and raw syncs of this machine

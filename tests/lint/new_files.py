@@ -24,7 +24,8 @@ LIST = ROOT / "tests/lint/released.txt"
 SUFFIXES = (".cpp", ".hpp", ".py")
 TOGETHER = 250  # files in one run of clang-tidy
 APART = ("tests/install/",)  # projects of their own, which include the installed headers
-FASTER = "-clang-analyzer-*"  # which takes as long as all others together; `make lint LINT_TIDY=1` has it
+# Each takes about as long as all others together; `make lint LINT_TIDY=1` has them.
+FASTER = "-clang-analyzer-*,-performance-unnecessary-value-param"
 MODULES = ROOT / "tools/cluster"  # where Python programs have their modules
 
 
