@@ -38,7 +38,7 @@ class ManagerDeath(ClusterTest):
         account = Account(self.cluster)
         for sale in sold:
             account.check_sale(sale)
-        account.check_cluster([f"item-1-{i + 1}" for i in range(trade.items)])
+        account.check_directory([f"item-1-{i + 1}" for i in range(trade.items)])
         for line in account.lines():
             self.say(line)
         self.say(str(account))
