@@ -92,7 +92,7 @@ std::vector<auction::BidRecord> bids_of_survivor(const HistoryOptions& options) 
   return found.auction->bids;
 }
 
-void history(Context& context, const HistoryOptions& options) {
+void list_history(Context& context, const HistoryOptions& options) {
   std::vector<auction::BidRecord> bids;
   std::string as_of;
   if (options.file.empty() && options.data_dir.empty()) {
@@ -203,7 +203,7 @@ void add_auction_commands(CLI::App& app, Context& context) {
   past->callback([&context, options] {
     if (options->auction.empty() && options->file.empty() && options->data_dir.empty())
       throw CLI::RequiredError("AUCTION");
-    context.action = [&context, options] { history(context, *options); };
+    context.action = [&context, options] { list_history(context, *options); };
   });
 }
 

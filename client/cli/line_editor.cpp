@@ -29,7 +29,7 @@ class LineEditor::Impl {
     el_set(editor_, EL_PROMPT, &Impl::prompt);
     el_set(editor_, EL_EDITOR, "emacs");
     el_set(editor_, EL_SIGNAL, 0);
-    el_set(editor_, EL_HIST, history, history_);
+    el_set(editor_, EL_HIST, ::history, history_);  // variadic: it would take any function of that name
     el_set(editor_, EL_GETCFN, &Impl::next_key);
     el_set(editor_, EL_ADDFN, "gavel-complete", "complete the word", &Impl::complete);
     el_set(editor_, EL_BIND, "^I", "gavel-complete", nullptr);
