@@ -2,7 +2,6 @@
 // states taken apart by the very services that made them.
 #pragma once
 
-#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,7 +10,6 @@
 #include "common/wire/archive_stream.hpp"
 #include "common/wire/services/auction.hpp"
 #include "common/wire/services/directory.hpp"
-#include "node/sale/sale_service.hpp"
 
 namespace gavel::cli {
 
@@ -62,7 +60,6 @@ struct UnpackedDirectory {
   std::vector<directory::Item> items;
   std::vector<directory::Auction> auctions;
   std::vector<directory::StandingGroup> standing;
-  std::vector<directory::Sale> sales = {};
 };
 struct UnpackedRooms {
   std::size_t rooms = 0;
@@ -89,9 +86,8 @@ struct UnpackedGroup {
   std::optional<UnpackedRooms> rooms;
   std::optional<UnpackedLikes> likes;
   std::optional<UnpackedDatabase> database;
-  std::shared_ptr<const sale::SaleService> sale = {};
 
-  /// "directory", "lobby", "likes", "shop/products", "shop/customers", or the id of the auction or sale.
+  /// "directory", "lobby", "likes", "shop/products", "shop/customers", or the auction's id.
   std::string title() const;
 };
 /// Error: in words, to be put after the file's name.

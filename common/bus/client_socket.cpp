@@ -14,6 +14,11 @@
 #include "common/bus/socket.hpp"
 
 namespace gavel::bus {
+namespace {
+
+constexpr int kPollBudget = 1024;
+
+}  // namespace
 
 class ClientSocket::Impl {
  public:

@@ -29,8 +29,7 @@ class ClusterClock {
   /// See Node::skip.
   void skip(Duration time) {
     time_ += time;
-    heard_.clear();  // it is of the time before, and so may be the answers that are on their way
-    skipped_at_ = ran_at_;
+    heard_.clear();  // it is of the time before
   }
 
   /// A stamp of an earlier life: the time is not before it.
@@ -108,7 +107,6 @@ class ClusterClock {
   Uid keeper_;
   TimePoint keeper_since_ = kLongAgo;
   TimePoint ran_at_;
-  TimePoint skipped_at_ = kLongAgo;
 };
 
 }  // namespace gavel::host

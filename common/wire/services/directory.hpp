@@ -102,7 +102,7 @@ struct RemoveNode {
 /// by that node alone. Refused (conflict) if its group is not `former` any more: said again, it changes nothing.
 struct RestoreAuction {
   static constexpr std::uint64_t kKind = 109;
-  std::string auction;  ///< or a sale
+  std::string auction;
   Uid uid;
   GroupId former;
   GAVEL_FIELDS(auction, uid, former);
@@ -128,33 +128,16 @@ struct SetHouseRules {
   std::optional<bool> accounts_required = {};
   std::optional<bool> bidders_approved = {};
   std::optional<Money> limit = {};
-  std::optional<std::string> zone = {};
-  GAVEL_FIELDS(accounts_required, bidders_approved, limit, zone);
+  GAVEL_FIELDS(accounts_required, bidders_approved, limit);
 };
-/// Gives a sale its group. The gateway puts the secret and the endorsement into its terms.
-struct AddSale {
-  static constexpr std::uint64_t kKind = 144;
-  static constexpr Level kSince = 2;
-  Bytes terms;  ///< an encoded sale::Terms
-  GAVEL_FIELDS(terms);
-};
-/// Said by the host of the sale's leader until it is answered; said again, it changes nothing.
-struct SaleArchived {
-  static constexpr std::uint64_t kKind = 145;
-  static constexpr Level kSince = 2;
-  GroupId group;
-  GAVEL_FIELDS(group);
-};
-using Command =
-    std::variant<RegisterNode, NodeState, LeaveNode, AddItem, StartAuction, AuctionClosed, AuctionLed, DrainNode,
-                 RemoveNode, RestoreAuction, OpenStanding, IdentifyCluster, SetHouseRules, AddSale, SaleArchived>;
+using Command = std::variant<RegisterNode, NodeState, LeaveNode, AddItem, StartAuction, AuctionClosed, AuctionLed,
+                             DrainNode, RemoveNode, RestoreAuction, OpenStanding, IdentifyCluster, SetHouseRules>;
 
 /// What a client may ask for; everything else is for the nodes of the cluster to say.
 inline bool clients_may(const Command& command) {
   return std::holds_alternative<AddItem>(command) || std::holds_alternative<StartAuction>(command) ||
          std::holds_alternative<DrainNode>(command) || std::holds_alternative<RemoveNode>(command) ||
-         std::holds_alternative<OpenStanding>(command) || std::holds_alternative<SetHouseRules>(command) ||
-         std::holds_alternative<AddSale>(command);
+         std::holds_alternative<OpenStanding>(command) || std::holds_alternative<SetHouseRules>(command);
 }
 
 // Replies to commands.
@@ -230,14 +213,7 @@ struct HouseRulesNow {
   HouseRules rules;
   GAVEL_FIELDS(rules);
 };
-/// To AddSale, and to AskSales.
-struct Sales {
-  static constexpr std::uint64_t kKind = 135;
-  static constexpr Level kSince = 2;
-  std::vector<Sale> sales;
-  GAVEL_FIELDS(sales);
-};
-using Reply = std::variant<Refused, Done, ItemAdded, AuctionStarted, StandingOpened, HouseRulesNow, Sales>;
+using Reply = std::variant<Refused, Done, ItemAdded, AuctionStarted, StandingOpened, HouseRulesNow>;
 
 // Questions.
 
@@ -276,13 +252,7 @@ struct AskHouseRules {
   static constexpr Level kSince = 2;
   GAVEL_FIELDS();
 };
-struct AskSales {
-  static constexpr std::uint64_t kKind = 126;
-  static constexpr Level kSince = 2;
-  std::string sale;  ///< empty: all
-  GAVEL_FIELDS(sale);
-};
-using Question = std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding, AskHouseRules, AskSales>;
+using Question = std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding, AskHouseRules>;
 
 /// Items or auctions in one answer.
 inline constexpr std::size_t kPage = 256;
@@ -320,7 +290,7 @@ struct Standing {
   std::vector<StandingGroup> groups;
   GAVEL_FIELDS(groups);
 };
-using Answer = std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing, HouseRulesNow, Sales>;
+using Answer = std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing, HouseRulesNow>;
 
 // Events, pushed to those who watch, in the order in which they came about.
 

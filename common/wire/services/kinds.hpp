@@ -18,10 +18,9 @@ enum class ServiceKind : std::uint16_t {
   lobby = 3,
   likes = 4,
   products = 5,
-  customers = 6,
-  sale = 7
+  customers = 6
 };
-constexpr bool is_known(ServiceKind kind) { return kind >= ServiceKind::directory && kind <= ServiceKind::sale; }
+constexpr bool is_known(ServiceKind kind) { return kind >= ServiceKind::directory && kind <= ServiceKind::customers; }
 
 /// Services of which a cluster has one each, for as long as it stands. Its group is opened when it is first wanted.
 struct StandingService {

@@ -1,0 +1,3 @@
+#include "common/sale/messages.hpp"
+
+GAVEL_SERVICE_CODECS(, sale);

@@ -1,3 +1,0 @@
-#include "common/wire/sale/messages.hpp"
-
-GAVEL_SERVICE_CODECS(, sale);
