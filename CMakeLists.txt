@@ -28,8 +28,8 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 
 find_program(GAVEL_CCACHE ccache)
 if(GAVEL_CCACHE)
-  # What it wants to be told before it caches what was compiled with a precompiled header.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros ${GAVEL_CCACHE})
+  # What it wants to be told before it caches what was compiled with a precompiled header. Huge pages spare the compiler page faults.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros GLIBC_TUNABLES=glibc.malloc.hugetlb=1 ${GAVEL_CCACHE})
 endif()
 
 # Who takes the library alone may want it in a shared library of theirs. The programs are faster without.
@@ -56,12 +56,13 @@ endif()
 add_compile_options(${sanitizers})
 add_link_options(${sanitizers})
 
-# GCC spends a seventh of its time on collecting its garbage. Where each core has 3 GiB, it begins with that at 1 GiB.
+# GCC spends a seventh of its time on collecting its garbage. Where each core has 3 GiB, it begins with that at a third of what it has.
 cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
 cmake_host_system_information(RESULT memory QUERY TOTAL_PHYSICAL_MEMORY)
 math(EXPR plenty "3072 * ${cores}")
 if(GAVEL_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND memory GREATER plenty)
-  add_compile_options(--param=ggc-min-heapsize=1048576)
+  math(EXPR third "${memory} / ${plenty} * 1048576")
+  add_compile_options(--param=ggc-min-heapsize=${third})
 endif()
 
 # For targets whose files get along in one translation unit.

@@ -185,6 +185,8 @@ host::NodeSetup Runtime::setup() const {
   out.client_is_local = [this] { return is_of_this_machine(bus_->client_address(), bus_->bound().client); };
   if (!settings_.keys.empty()) out.client_key = [this] { return bus_->client_key(); };
   for (const auto& key : settings_.keys) out.operators.push_back(keys::pass_of(key).own.open);
+  out.draw_secret = [] { return bus::random_bytes(keys::kKeyBytes); };
+  if (!settings_.keys.empty()) out.sign = [this](BytesView words) { return keys::sign(settings_.keys.front(), words); };
   out.key_required = settings_.key_required;
   out.client_rate = settings_.client_rate.value_or(settings_.key_required ? kUsualClientRate : 0);
   out.more_alarms = [this](std::vector<std::string>& alarms) {

@@ -34,6 +34,7 @@ inline std::string refusal_in(BytesView body) {
   look(std::type_identity<auction::Reply>{});
   look(std::type_identity<chat::Reply>{});
   look(std::type_identity<likes::Reply>{});
+  look(std::type_identity<sale::Reply>{});
   return refusal;
 }
 

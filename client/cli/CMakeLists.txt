@@ -10,10 +10,13 @@ add_library(gavel_cli STATIC
   accounts.cpp amounts.cpp archive_file.cpp auctions.cpp backup.cpp bidders.cpp bids.cpp buyer.cpp
   chat.cpp chat_commands.cpp completion.cpp conversation.cpp find.cpp first_contact.cpp global_options.cpp health.cpp
   health_findings.cpp house.cpp items.cpp keygen.cpp likers.cpp likes.cpp line_editor.cpp load_users.cpp log_level.cpp
-  members.cpp nodes.cpp operator.cpp password.cpp purchases.cpp question.cpp replicas.cpp
+  members.cpp nodes.cpp operator.cpp password.cpp program.cpp purchases.cpp question.cpp replicas.cpp
   restore.cpp ring.cpp rings.cpp room.cpp say.cpp seller.cpp shell.cpp shell_words.cpp status.cpp
-  status_rows.cpp survivor.cpp talkers.cpp unpacked_group.cpp verify.cpp)
-target_link_libraries(gavel_cli PUBLIC gavel_remote gavel_order gavel_survivor PkgConfig::EDIT)
+  status_rows.cpp survivor.cpp talkers.cpp unpacked_group.cpp verify.cpp
+  sale/audit.cpp sale/bidding.cpp sale/catalogue.cpp sale/clerk.cpp sale/command.cpp sale/corrections.cpp sale/export.cpp
+  sale/invoices.cpp sale/keyboard.cpp sale/printed_page.cpp sale/receipts.cpp sale/rows.cpp sale/setup.cpp sale/view.cpp
+  sale/watching.cpp)
+target_link_libraries(gavel_cli PUBLIC gavel_remote gavel_sheet gavel_order gavel_survivor PkgConfig::EDIT PRIVATE sodium)
 gavel_one_unit(gavel_cli)
 gavel_quickest_to_build(gavel_cli)
 add_executable(gavel main.cpp)

@@ -47,6 +47,7 @@ void leave_rooms_of_account(Context& context) {
 }
 
 void go_on_as(Context& context, const shop::Caller& caller) {
+  context.notices.reset();
   context.account = context.settings.account = caller.account;
   context.settings.log_in = caller.session.bytes;
   context.cluster().set_log_in(caller);

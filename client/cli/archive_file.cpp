@@ -32,6 +32,13 @@ Result<Digest> read_auction(BytesView machine, UnpackedGroup& out) {
   return service->digest();
 }
 
+Result<Digest> read_sale(BytesView machine, UnpackedGroup& out) {
+  auto service = sale::SaleService::read(machine);
+  if (!service) return tl::unexpected<Error>(service.error());
+  out.sale = std::make_shared<sale::SaleService>(*std::move(service));
+  return out.sale->digest();
+}
+
 Result<Digest> read_directory(BytesView machine, UnpackedGroup& out) {
   DirectoryService service;
   if (auto restored = service.restore(machine); !restored) return tl::unexpected<Error>(restored.error());
@@ -39,6 +46,7 @@ Result<Digest> read_directory(BytesView machine, UnpackedGroup& out) {
   for (const auto& [uid, node] : service.nodes()) unpacked.nodes.push_back(node);
   for (const auto& [id, item] : service.items()) unpacked.items.push_back(item);
   for (const auto& [id, auction] : service.auctions()) unpacked.auctions.push_back(auction);
+  for (const auto& [id, one] : service.state().sales) unpacked.sales.push_back(one);
   const auto asked = wire::decode_any<directory::Answer>(
       service.query(wire::encode_any(directory::Question(directory::AskStanding{}))));
   if (const auto* open = asked ? std::get_if<directory::Standing>(&*asked) : nullptr) unpacked.standing = open->groups;
@@ -82,6 +90,8 @@ Result<Digest> read_service(const wire::SnapshotRecord& snapshot, BytesView mach
   switch (static_cast<ServiceKind>(snapshot.service)) {
     case ServiceKind::auction:
       return read_auction(machine, out);
+    case ServiceKind::sale:
+      return read_sale(machine, out);
     case ServiceKind::lobby:
       return read_rooms(machine, out);
     case ServiceKind::likes:
@@ -198,6 +208,7 @@ std::string UnpackedGroup::title() const {
   if (directory) return "directory";
   if (rooms) return "lobby";
   if (likes) return "likes";
+  if (sale) return sale->book().terms().sale;
   if (database) return database->service;
   return auction ? auction->terms.auction : "group " + std::to_string(group.value);
 }

@@ -2,6 +2,7 @@
 // states taken apart by the very services that made them.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -10,6 +11,7 @@
 #include "common/wire/archive_stream.hpp"
 #include "common/wire/services/auction.hpp"
 #include "common/wire/services/directory.hpp"
+#include "node/sale/sale_service.hpp"
 
 namespace gavel::cli {
 
@@ -60,6 +62,7 @@ struct UnpackedDirectory {
   std::vector<directory::Item> items;
   std::vector<directory::Auction> auctions;
   std::vector<directory::StandingGroup> standing;
+  std::vector<directory::Sale> sales = {};
 };
 struct UnpackedRooms {
   std::size_t rooms = 0;
@@ -86,8 +89,9 @@ struct UnpackedGroup {
   std::optional<UnpackedRooms> rooms;
   std::optional<UnpackedLikes> likes;
   std::optional<UnpackedDatabase> database;
+  std::shared_ptr<const sale::SaleService> sale = {};
 
-  /// "directory", "lobby", "likes", "shop/products", "shop/customers", or the auction's id.
+  /// "directory", "lobby", "likes", "shop/products", "shop/customers", or the id of the auction or sale.
   std::string title() const;
 };
 /// Error: in words, to be put after the file's name.

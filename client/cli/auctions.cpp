@@ -6,6 +6,7 @@
 #include <limits>
 
 #include "client/cli/commands.hpp"
+#include "client/cli/sale/lots.hpp"
 #include "client/cli/survivor.hpp"
 #include "client/cli/unpacked_group.hpp"
 #include "client/print/rows.hpp"
@@ -66,6 +67,7 @@ void refuse_group(const std::string& name) {
 
 void show(Context& context, const std::string& id) {
   refuse_group(id);
+  if (is_of_sale(context, id)) return show_of_sale(context, id, false);
   const auto found = need(context.cluster().running(id));
   const auto summary = need(context.cluster().show(found)).value;
   context.output().record(row(summary), describe(summary, need(context.cluster().now())));
@@ -92,7 +94,17 @@ std::vector<auction::BidRecord> bids_of_survivor(const HistoryOptions& options) 
   return found.auction->bids;
 }
 
+void list_history_of_lot(Context& context, const HistoryOptions& options) {
+  if (!options.data_dir.empty() || options.session != 0 || options.number != 0)
+    fail_with(Exit::usage,
+              "--data-dir, --session and --number are for auctions; gavel mine shows whether a bid for a lot counts");
+  Section section = history_of_lot(context, options.auction, options.file);
+  std::erase_if(section.rows, [&](const Row& one) { return one["ordinal"].get<std::uint64_t>() < options.from; });
+  context.output().list(section);
+}
+
 void list_history(Context& context, const HistoryOptions& options) {
+  if (names_lot(options.auction)) return list_history_of_lot(context, options);
   std::vector<auction::BidRecord> bids;
   std::string as_of;
   if (options.file.empty() && options.data_dir.empty()) {
@@ -127,6 +139,7 @@ std::string hint_at_former(const std::string& auction) {
 }
 
 void result(Context& context, const std::string& id) {
+  if (is_of_sale(context, id)) return show_of_sale(context, id, true);
   const auto auction = need(context.cluster().auction(id));
   auto outcome = auction.outcome;
   if (!outcome) {

@@ -197,6 +197,8 @@ void take_all(Cluster& cluster, Backup& backup) {
   // What the directory's state says, so that the file fits together.
   for (const auto& auction : directory.auctions)
     if (!auction.outcome) backup.take({auction.group, auction.id, auction});
+  for (const auto& one : directory.sales)
+    if (!one.archived) backup.take({one.group, one.id, {}});
   for (const auto& open : directory.standing) backup.take({open.group, open.name, {}});
 }
 
@@ -295,9 +297,9 @@ void add_backup_commands(CLI::App& app, Context& context) {
       "  gavel backup --data-dir /var/lib/gavel --to house.gavel    what a stopped node has, if all others are lost\n"
       "It holds all that was acknowledged before. A file of that name is replaced.");
   auto options = std::make_shared<BackupOptions>();
-  make->add_option(
-      "GROUP", options->groups,
-      "Auctions' ids, directory, lobby, likes, shop/products or shop/customers (default: the whole cluster)");
+  make->add_option("GROUP", options->groups,
+                   "Ids of auctions or sales, directory, lobby, likes, shop/products or shop/customers (default: the "
+                   "whole cluster)");
   make->add_option("--to", options->file, "The file")->required()->type_name("FILE");
   make->add_option("--data-dir", options->data_dir, "The data of a stopped node instead of the cluster")
       ->type_name("DIRECTORY");

@@ -2,6 +2,9 @@
 // every answer with what an auditor needs to find the bid again in the replicas. For demonstrations and tests.
 #include "client/cli/commands.hpp"
 #include "client/cli/load_users.hpp"
+#include "client/cli/sale/command.hpp"
+#include "client/cli/sale/lots.hpp"
+#include "client/cli/sale/rows.hpp"
 #include "client/print/rows.hpp"
 #include "common/bus/clock.hpp"
 
@@ -82,9 +85,56 @@ class Bidder {
   bool closed_ = false;
 };
 
+/// Registers, and bids for any of the lots that have not ended: exactly, or with a maximum.
+void bid_in_sale(const Settings& settings, const BiddersOptions& options, std::size_t index) {
+  Cluster cluster = need(Cluster::at(settings));
+  const LotAddress address(options.auction);
+  auto calls = need(SaleCalls::open(cluster, address.sale));
+  need(calls.tell(sale::Enrol{settings.as, need(calls.view()).revision}));
+  auto lots = address.lot.empty() ? need(calls.lots())
+                                  : std::vector{need(calls.ask<sale::Story>(sale::AskStory{address.lot})).lot};
+  Random random(options.seed * 1000 + index);
+  for (const TimePoint end = bus::steady_now() + *parse_duration(options.duration);
+       bus::steady_now() < end && !lots.empty() && !interrupted();) {
+    const auto lot = lots.begin() + random.between(0, std::ssize(lots) - 1);
+    const Currency currency = lot->view.price.currency;
+    const sale::Amount more = random.between(0, lot->view.enough / currency.scale() / 2 + 1) * currency.scale();
+    const sale::Bid bid{lot->terms.number, settings.as, {lot->view.enough + more, currency}, random.chance(0.3)};
+    const TimePoint sent = bus::steady_now();
+    const auto reply = calls.bid(bid);
+    const std::string verdict(reply ? words_for(reply->verdict) : client::print(calls.outcome().kind));
+    Row line = SaleRow(currency)
+                   .text("sale", calls.id())
+                   .text("lot", bid.lot)
+                   .text("bidder", bid.bidder)
+                   .money("amount", bid.amount.minor)
+                   .flag("maximum", bid.maximum)
+                   .text("verdict", verdict)
+                   .flag("acknowledged", reply.has_value())
+                   .number("ordinal", reply ? reply->ordinal : 0)
+                   .row;
+    line.update(audit_row(calls.outcome(), sent, bus::steady_now()));
+    print_line(settings.format == Format::table
+                   ? joined({bid.bidder, "lot", bid.lot, format(bid.amount) + ":", verdict}, " ")
+                   : on_one_line(line));
+    if (reply && reply->lot) lot->view = *reply->lot;
+    if (has_ended(lot->view.state)) lots.erase(lot);
+    const TimePoint rested =
+        std::min(end, bus::steady_now() + random.between(Duration(0), *parse_duration(options.pause)));
+    while (bus::steady_now() < rested && !interrupted()) cluster.connection().turn(rested);
+  }
+}
+
 void bidders(Context& context, const BiddersOptions& options) {
   duration_option("--for", options.duration);
   duration_option("--pause", options.pause);
+  if (is_of_sale(context, options.auction)) {
+    const Exit code = run_users(options.bidders, "bidder", [&](std::size_t i) {
+      bid_in_sale(settings_of_user(context.settings, "bidder", i), options, i);
+    });
+    if (code != Exit::ok) fail_with(code, "");
+    return;
+  }
   const auto auction = need(context.cluster().running(options.auction));
   static_cast<void>(run_users(options.bidders, "bidder",
                               [&](std::size_t i) { Bidder(context.settings, auction, options, i).run(); }));
@@ -98,7 +148,7 @@ void add_bidders_command(CLI::App& app, Context& context) {
                                      "Examples:\n"
                                      "  gavel bidders lot-7 --bidders 3 --for 10s -o jsonl");
   auto options = std::make_shared<BiddersOptions>();
-  command->add_option("AUCTION", options->auction, "Its id, e.g. lot-7")->required();
+  command->add_option("AUCTION", options->auction, "Its id, e.g. lot-7; or a sale, or one of its lots")->required();
   command->add_option("--bidders", options->bidders, "How many")->check(CLI::Range(1, 64))->capture_default_str();
   command->add_option("--for", options->duration, "How long")->capture_default_str();
   command->add_option("--pause", options->pause, "Longest rest after a bid")->capture_default_str();

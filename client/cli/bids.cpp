@@ -1,16 +1,13 @@
 // bid, join, leave, watch.
 #include "client/cli/commands.hpp"
 #include "client/cli/question.hpp"
+#include "client/cli/sale/lots.hpp"
 #include "client/print/rows.hpp"
 #include "client/remote/follower.hpp"
 #include "client/remote/shop_calls.hpp"
 
 namespace gavel::cli {
 namespace {
-
-struct BidOptions {
-  std::string auction, amount, currency;
-};
 
 /// Somebody who leads already pays more for nothing: asked before, where somebody is there.
 void ask_leader(Context& context, const directory::Auction& auction, const std::string& bidder, const Money& amount) {
@@ -34,6 +31,9 @@ void tell_leader(Context& context, const directory::Auction& auction, const std:
 }
 
 void bid(Context& context, const BidOptions& options) {
+  if (names_lot(options.auction)) return bid_for_lot(context, options);
+  if (!options.maximum.empty() || !options.absentee.empty())
+    fail_with(Exit::usage, "--max and --for are for lots of sales, like winter/12A");
   check_amount(options.amount, options.currency);
   const auto auction = need(context.cluster().running(options.auction));
   const Money amount = read_amount(options.amount, options.currency, auction.terms.start_price.currency);
@@ -42,7 +42,7 @@ void bid(Context& context, const BidOptions& options) {
   const std::string& bidder = own.bidder;
   if (context.settings.as_given && own.name != context.settings.as)
     std::cerr << "gavel: this house takes bids from who is logged in, and that is " << harmless(own.name) << '\n';
-  const bool asks = somebody_is_there(context);
+  const bool asks = !options.meant && somebody_is_there(context);
   if (asks) ask_leader(context, auction, bidder, amount);
   const auto told = need(context.cluster().bid(auction, {bidder, amount}));
   const auto& reply = told.value;
@@ -90,16 +90,19 @@ struct WatchOptions {
   std::string auction;
   bool go_on = false;
   bool no_chat = false;
+  bool mine = false;
 };
 
 void watch(Context& context, const WatchOptions& options) {
   const std::string& id = options.auction;
   const bool go_on = options.go_on || id.empty();
+  if (options.mine) return watch_mine(context, id);
+  if (!context.follower) context.settings.stays = go_on;
+  if (is_of_sale(context, id)) return watch_sale(context, id, go_on);
   if (context.follower) {
     if (!id.empty()) need(context.follower->follow(need(context.cluster().running(id)), true, !options.no_chat));
     return;
   }
-  context.settings.stays = go_on;
   Output output = context.output();
   Follower follower(
       context.cluster(), [&output](const Telling& telling) { output.line(telling.row, telling.sentence); },
@@ -130,13 +133,23 @@ void watch(Context& context, const WatchOptions& options) {
 
 void add_bid_commands(CLI::App& app, Context& context) {
   auto* make = app.add_subcommand("bid",
-                                  "Bid in an auction\n\n"
+                                  "Bid in an auction, or for a lot of a sale\n\n"
                                   "Examples:\n"
                                   "  gavel bid lot-7 120.00\n"
-                                  "  gavel bid lot-7 \"120.00 USD\" --as ann");
+                                  "  gavel bid lot-7 \"120.00 USD\" --as ann\n"
+                                  "  gavel bid winter/12A --max 400");
   auto options = std::make_shared<BidOptions>();
-  make->add_option("AUCTION", options->auction, "Its id, e.g. lot-7")->required();
-  make->add_option("AMOUNT", options->amount, "How much, e.g. 120.00")->required();
+  make->add_option("AUCTION", options->auction, "Its id, e.g. lot-7; or a lot, e.g. winter/12A")->required();
+  auto* amount = make->add_option("AMOUNT", options->amount, "How much, e.g. 120.00")->required();
+  make->add_option("--max", options->maximum, "Instead, for a lot: bid up to so much, as others make it necessary")
+      ->type_name("AMOUNT")
+      ->check(given)
+      ->excludes(amount)
+      ->each([amount](const std::string& /*maximum*/) { amount->required(false); });
+  make->add_option("--for", options->absentee, "For the house: an absentee bid of that bidder")
+      ->type_name("NAME")
+      ->check(given);
+  make->add_flag("--yes", options->meant, "It is meant, even if it is far above the price or you lead already");
   make->add_option("--currency", options->currency, "If the amount names none (default: the auction's)");
   make->callback([&context, options] { context.action = [&context, options] { bid(context, *options); }; });
 
@@ -172,11 +185,14 @@ void add_bid_commands(CLI::App& app, Context& context) {
                                   "  gavel watch lot-7        the bids up to now, and how it stands\n"
                                   "  gavel watch lot-7 -f     and those to come, until it closes, what is said in its "
                                   "room, and its likes\n"
-                                  "  gavel watch -f           nodes, items and auctions as they come and go");
+                                  "  gavel watch -f           nodes, items and auctions as they come and go\n"
+                                  "  gavel watch winter -f    the lots of a sale, or with winter/12A one of them\n"
+                                  "  gavel watch --mine       your notices in sales: outbid, won, extended, withdrawn");
   auto watched = std::make_shared<WatchOptions>();
   look->add_option("AUCTION", watched->auction, "Its id, e.g. lot-7");
   look->add_flag("-f,--follow", watched->go_on, "Go on until the close");
   look->add_flag("--no-chat", watched->no_chat, "Only the auction, not what is said in its room and how it is liked");
+  look->add_flag("--mine", watched->mine, "Your notices as they come, in that sale or in all");
   look->callback([&context, watched] { context.action = [&context, watched] { watch(context, *watched); }; });
 }
 

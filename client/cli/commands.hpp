@@ -15,12 +15,13 @@
 #include "client/remote/cluster.hpp"
 #include "client/remote/follower.hpp"
 #include "client/remote/joined_rooms.hpp"
+#include "client/remote/sale_notices.hpp"
 
 namespace gavel::cli {
 
 /// Help for an option that takes the name of a group.
 inline constexpr const char* kNamesOfGroup =
-    "An auction's id, directory, lobby, likes, shop/products or shop/customers";
+    "The id of an auction or a sale, directory, lobby, likes, shop/products or shop/customers";
 
 struct Context {
   Settings settings;
@@ -31,6 +32,8 @@ struct Context {
   std::unique_ptr<Follower> follower;
   /// In a shell: the rooms that one is in.
   std::unique_ptr<JoinedRooms> rooms;
+  /// In a shell: what sales have to tell its user.
+  std::unique_ptr<SaleNotices> notices;
   /// In a shell: as whom it deals with the marketplace, whoever logs in elsewhere.
   std::string account;
   /// In a shell that reads from a pipe: the line after the command. Nothing at the end.
@@ -46,6 +49,7 @@ struct Context {
 void add_item_commands(CLI::App& app, Context& context);
 void add_auction_commands(CLI::App& app, Context& context);
 void add_bid_commands(CLI::App& app, Context& context);
+void add_sale_commands(CLI::App& app, Context& context);
 void add_status_command(CLI::App& app, Context& context);
 void add_health_command(CLI::App& app, Context& context);
 void add_ring_command(CLI::App& app, Context& context);

@@ -54,6 +54,9 @@ void learn(const CLI::App& command, const std::string& name, Known& out) {
   if (const auto known = cases_of_values(command); !known.empty())
     out.values += "    \"" + name + "\")\n      case $before in\n" + known + "      esac ;;\n";
   auto words = options_of(command);
+  for (const CLI::Option* option : command.get_options())
+    if (option->get_positional())
+      for (const std::string& word : choices_of(*option)) words.push_back(word);
   const auto under = command.get_subcommands([](const CLI::App* /*any*/) { return true; });
   for (const CLI::App* one : under) {
     words.push_back(one->get_name());
@@ -69,6 +72,25 @@ std::string standing_groups(bool with_databases) {
     if (with_databases || !is_database(service.name)) names += " " + std::string(service.name);
   return names;
 }
+
+/// Sales, their lots once there is a slash, and files where a command about sales takes one.
+constexpr const char* kWordsOfSales = R"bash(  case $whole in
+    "sale pay"|"sale paid")
+      for i in $(gavel --timeout 1 sale list -o jsonl 2>/dev/null | cut -d'"' -f4); do
+        [[ $i == "$word"* || $word == "$i"* ]] && words+=" $(gavel --timeout 1 sale invoices "$i" -o jsonl 2>/dev/null | cut -d'"' -f4)"
+      done ;;
+    "sale "*|"lot "*|"receipt get"|view|clerk|mine|audit|bid|show|history|watch|result|bidders|members|verify|backup|transfer-leader|ring)
+      if [[ $word == */* ]]; then
+        words+=" $(gavel --timeout 1 view "${word%%/*}" -o jsonl 2>/dev/null | sed -n 's|^{"sale":"\([^"]*\)","lot":"\([^"]*\)".*|\1/\2|p')"
+      elif [[ $command != sale && $command != lot || $before == "${whole#* }" ]]; then
+        local slash=; case $command in lot|receipt|bid|history) slash=/ ;; esac
+        values=$(gavel --timeout 1 sale list -o jsonl 2>/dev/null | sed -n 's|^{"sale":"\([^"]*\)".*|\1'$slash'|p')
+        [[ -n $slash && -n $(compgen -W "$values" -- "$word") ]] && compopt -o nospace 2>/dev/null
+        words+=" $values"
+      fi ;;
+  esac
+  case $command in sale|lot|receipt|audit) compopt -o default 2>/dev/null ;; esac
+)bash";
 
 /// Commands and options from their declarations; ids of items and auctions from the cluster, if one answers quickly.
 std::string bash_completion(CLI::App& app) {
@@ -131,7 +153,8 @@ std::string bash_completion(CLI::App& app) {
          "      words+=\" $(gavel --timeout 1 servers -o jsonl 2>/dev/null | sed -n "
          "'s/^{\"node\":\"\\([^\"]*\\)\".*/\\1/p')\" ;;\n"
          "  esac\n"
-         "  case $command in log-level) words+=\" all trace debug info warn error\" ;; esac\n"
+         "  case $command in log-level) words+=\" all trace debug info warn error\" ;; esac\n" +
+         kWordsOfSales +
          "  COMPREPLY=($(compgen -W \"$words\" -- \"$word\"))\n"
          "}\n"
          "complete -F _gavel gavel\n";

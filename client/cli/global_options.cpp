@@ -33,6 +33,7 @@ void add_commands(CLI::App& app, Context& context) {
   add_say_commands(app, context);
   add_room_commands(app, context);
   add_like_commands(app, context);
+  add_sale_commands(app, context);
   add_account_commands(app, context);
   add_house_command(app, context);
   add_seller_commands(app, context);
@@ -58,6 +59,7 @@ void add_commands(CLI::App& app, Context& context) {
   };
   gather("Bidding and talking", {"items", "auctions", "start", "show", "result", "history", "bid", "join", "leave",
                                  "watch", "chat", "say", "who", "rooms", "room", "like", "likes"});
+  gather("Sales", {"sale", "lot", "mine", "view", "clerk", "audit", "receipt"});
   gather("Accounts", {"account", "login", "logout", "whoami", "house"});
   gather("The marketplace", {"seller", "buyer"});
   gather("Operating a cluster",

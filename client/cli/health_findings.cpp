@@ -16,7 +16,7 @@ std::size_t members_possible(const Sight& sight, const GroupView& group) {
   std::size_t count = 0;
   for (const NodeAnswer& one : sight.nodes) {
     const bool belongs = group.config.is_voter(one.node.uid);
-    const bool free = group.has_voters_of_directory() || one.node.used < one.node.slots;
+    const bool free = group.has_voters_of_directory() || group.sale != nullptr || one.node.used < one.node.slots;
     if (one.node.is_fit() && (belongs || free)) ++count;
   }
   return std::min(count, group.has_voters_of_directory() ? directory::kMaxVoters : directory::kMaxMembers);

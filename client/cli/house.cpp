@@ -2,13 +2,14 @@
 #include "client/cli/password.hpp"
 #include "client/cli/shopping.hpp"
 #include "client/print/times.hpp"
+#include "client/print/zones.hpp"
 #include "client/remote/shop_rows.hpp"
 
 namespace gavel::cli {
 namespace {
 
 struct HouseOptions {
-  std::string name, role, limit, accounts, bidders;
+  std::string name, role, limit, accounts, bidders, zone;
 };
 
 /// Nothing if none was typed; 0 for the word that takes a limit away.
@@ -31,7 +32,11 @@ void house_rules(Context& context, const HouseOptions& options) {
   directory::SetHouseRules change{.limit = typed_limit(options.limit, "none")};
   if (!options.accounts.empty()) change.accounts_required = options.accounts == "required";
   if (!options.bidders.empty()) change.bidders_approved = options.bidders == "approved";
-  const bool changes = change.accounts_required || change.bidders_approved || change.limit;
+  if (!options.zone.empty()) {
+    if (const auto known = check_zone(options.zone); !known) fail_with(Exit::usage, "--zone: " + known.error().message);
+    change.zone = options.zone;
+  }
+  const bool changes = change.accounts_required || change.bidders_approved || change.limit || change.zone;
   const auto rules = need(changes ? context.cluster().set(change) : context.cluster().house_rules());
   Row all{{"accounts", rules.accounts_required ? "required" : "free"},
           {"bidders", rules.bidders_approved ? "approved" : "everybody"}};
@@ -43,6 +48,8 @@ void house_rules(Context& context, const HouseOptions& options) {
                                  : "\nbidders   everybody who has an account";
   text += "\nlimit     " + (rules.limit.minor == 0 ? "none" : format(rules.limit) + " a bid") +
           ", unless an account has its own";
+  all["zone"] = rules.zone.empty() ? Row() : Row(rules.zone);
+  if (!rules.zone.empty()) text += "\nzone      " + harmless(rules.zone);
   context.output().record(all, text);
 }
 
@@ -126,6 +133,8 @@ void add_house_command(CLI::App& app, Context& context) {
       ->check(CLI::IsMember({"required", "free"}));
   house.app->add_option("--bidders", house.options->bidders, "Which accounts may bid")
       ->check(CLI::IsMember({"everybody", "approved"}));
+  house.app->add_option("--zone", house.options->zone, "In which the times of new sales are meant, e.g. Europe/Berlin")
+      ->check(given);
   house.takes_limit("The highest bid of an account without a limit of its own, or 'none'");
 }
 

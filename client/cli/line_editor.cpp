@@ -139,7 +139,7 @@ class LineEditor::Impl {
       common.resize(same);
     }
     std::string more = common.substr(word.size());
-    if (found.size() == 1) more += " ";
+    if (found.size() == 1 && !common.ends_with('/')) more += " ";
     if (!more.empty()) {
       el_insertstr(editor, more.c_str());
       return CC_REFRESH;

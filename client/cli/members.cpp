@@ -45,6 +45,8 @@ void members(Context& context, const std::string& title) {
     for (const auto& open : need(cluster.standing_near())) groups.emplace_back(open.group, open.name);
     for (const auto& auction : need(cluster.auctions(directory::Which::running)))
       groups.emplace_back(auction.group, auction.id);
+    for (const auto& sale : need(cluster.sales()))
+      if (!sale.archived) groups.emplace_back(sale.group, sale.id);
   } else {
     const auto group = need(cluster.group(title));
     groups.emplace_back(group.id, group.title);

@@ -26,18 +26,18 @@ wire::StatusReport gateways_report(Cluster& cluster) {
 
 // ---- report ---------------------------------------------------------------------------------------------------------
 
+std::string title_among(const std::map<GroupId, std::string>& titles, GroupId group) {
+  return titles.contains(group) ? titles.at(group) : "group " + std::to_string(group.value);
+}
+
 Row sessions_row(Cluster& cluster) {
   Row all = Row::array();
   const auto open = cluster.connection().client().sessions();
   if (open.empty()) return all;
-  const auto auctions = need(cluster.auctions_near());
+  const auto titles = need(cluster.titles_near());
   for (const auto& one : open) {
-    const auto at = auctions.find(one.group);
-    all.push_back({{"group", one.group == kDirectoryGroup ? "directory"
-                             : at == auctions.end()       ? "group " + std::to_string(one.group.value)
-                                                          : at->second.id},
-                   {"session", one.session.value},
-                   {"last_number", one.last.value}});
+    all.push_back(
+        {{"group", title_among(titles, one.group)}, {"session", one.session.value}, {"last_number", one.last.value}});
   }
   return all;
 }
@@ -167,7 +167,7 @@ void ask(const Settings& settings, Asked& asked) {
 void clients(Context& context, const std::string& only) {
   Cluster& cluster = context.cluster();
   const auto nodes = need(cluster.nodes());
-  const auto auctions = need(cluster.auctions_near());
+  const auto titles = need(cluster.titles_near());
   std::vector<Asked> all;
   if (!only.empty())
     all.push_back({find_node(nodes, only), {}, {}, {}});
@@ -185,12 +185,7 @@ void clients(Context& context, const std::string& only) {
     for (const auto& client : one.list->clients) {
       if (client.client == one.asker) continue;
       Row watches = Row::array();
-      for (const GroupId group : client.watches) {
-        const auto at = auctions.find(group);
-        watches.push_back(group == kDirectoryGroup ? "directory"
-                          : at == auctions.end()   ? "group " + std::to_string(group.value)
-                                                   : at->second.id);
-      }
+      for (const GroupId group : client.watches) watches.push_back(title_among(titles, group));
       section.rows.push_back({{"name", client.name},
                               {"id", gavel::print(client.client)},
                               {"node", one.node.name},

@@ -45,14 +45,17 @@ Seats seats_of(Cluster& cluster, Uid node) {
   std::vector<directory::NodeRecord> records;
   for (const NodeAnswer& one : nodes) records.push_back(one.node);
   Seats seats;
-  for (const auto& auction : running) {
-    if (std::binary_search(auction.members.begin(), auction.members.end(), node)) {
-      seats.staying.push_back(auction.id);
-    } else if (is_listed(nodes, auction.group, node)) {
-      const auto steps = healing(auction, leaders_word(nodes, auction.group), records);
-      seats.moving.push_back(auction.id + (steps.empty() ? "" : ": " + joined(steps)));
+  const auto look_at = [&](const std::string& id, GroupId group, const std::vector<Uid>& members) {
+    if (std::binary_search(members.begin(), members.end(), node)) {
+      seats.staying.push_back(id);
+    } else if (is_listed(nodes, group, node)) {
+      const auto steps = healing(members, leaders_word(nodes, group), records);
+      seats.moving.push_back(id + (steps.empty() ? "" : ": " + joined(steps)));
     }
-  }
+  };
+  for (const auto& auction : running) look_at(auction.id, auction.group, auction.members);
+  for (const auto& sale : need(cluster.sales()))
+    if (!sale.archived) look_at(sale.id, sale.group, sale.members);
   return seats;
 }
 

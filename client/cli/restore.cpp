@@ -37,9 +37,9 @@ void explain(Context& context, const std::string& file) {
   context.output().text(file + ": of cluster " + harmless(archive.cluster) + ", made " + moment(archive.made));
   context.output().list(section);
   const auto holds = [&](const auto& what) { return std::any_of(all.begin(), all.end(), what); };
-  if (holds([](const UnpackedGroup& one) { return one.auction && !one.auction->outcome; }))
+  if (holds([](const UnpackedGroup& one) { return one.sale || (one.auction && !one.auction->outcome); }))
     context.output().text(
-        "\nAn auction whose nodes are lost for good goes on from it, in the cluster that runs:\n\n"
+        "\nAn auction or a sale whose nodes are lost for good goes on from it, in the cluster that runs:\n\n"
         "  gavel restore " +
         file + " AUCTION");
   if (holds([](const UnpackedGroup& one) { return one.auction.has_value(); }))
@@ -62,11 +62,28 @@ void explain(Context& context, const std::string& file) {
 
 // ---- one auction ----------------------------------------------------------------------------------------------------
 
-/// An auction of the file, and as the directory has it.
+/// What the directory has of an auction and of a sale alike.
+struct Listed {
+  std::string id;
+  GroupId group;
+  std::vector<Uid> genesis;
+  std::vector<Uid> members;
+};
+
+Listed listed_now(Cluster& cluster, const UnpackedGroup& filed) {
+  const auto seats = [](const auto& one) { return Listed{one.id, one.group, one.genesis, one.members}; };
+  if (!filed.sale) return seats(need(cluster.auction(filed.title())));
+  const auto found = need(cluster.sales(filed.title()));
+  if (found.empty()) fail_with(Exit::not_found, "this cluster has no sale " + harmless(filed.title()));
+  if (found.front().archived) fail_with(Exit::rejected, filed.title() + " is archived; that is final");
+  return seats(found.front());
+}
+
+/// A group of the file, and as the directory has it.
 struct Task {
   wire::ArchivedGroup state;
   UnpackedGroup unpacked;
-  directory::Auction auction;
+  Listed listed;
 };
 
 Task task_for(Cluster& cluster, const wire::Archive& archive, const RestoreOptions& options, const std::string& id) {
@@ -80,9 +97,10 @@ Task task_for(Cluster& cluster, const wire::Archive& archive, const RestoreOptio
   for (const auto& group : archive.groups) {
     auto parts = take_apart(group);
     if (!parts) fail_with(Exit::internal, options.file + ": " + parts.error().message);
-    if (!parts->auction) continue;
+    if (!parts->auction && !parts->sale) continue;
     ids += (ids.empty() ? "" : ", ") + harmless(parts->title());
     if (parts->title() != title) continue;
+    if (parts->sale) return {group, *parts, listed_now(cluster, *parts)};
     auto now = need(meant);
     if (now.outcome)
       fail_with(Exit::rejected, now.id + " ended at " + moment(now.outcome->closed_at) + "; that is final");
@@ -90,37 +108,37 @@ Task task_for(Cluster& cluster, const wire::Archive& archive, const RestoreOptio
       fail_with(Exit::rejected, options.file + " is of another auction " + now.id + ": started " +
                                     exact_moment(parts->auction->terms.start) + ", this one " +
                                     exact_moment(now.terms.start));
-    return {group, *std::move(parts), std::move(now)};
+    return {group, *parts, listed_now(cluster, *parts)};
   }
   fail_with(Exit::not_found, options.file + " holds no auction '" + harmless(title.substr(0, 64)) + "'" +
                                  (ids.empty() ? "" : "; there are " + ids));
 }
 
 /// Whoever leads the group, or hears somebody lead it, is named: then it is not lost.
-void require_lost(const std::vector<NodeAnswer>& nodes, const directory::Auction& auction, const Names& names) {
+void require_lost(const std::vector<NodeAnswer>& nodes, const Listed& listed, const Names& names) {
   for (const NodeAnswer& one : nodes) {
-    const auto* word = own_word(one, auction.group);
+    const auto* word = own_word(one, listed.group);
     if (word == nullptr || !word->leader) continue;
-    fail_with(Exit::rejected, auction.id + " is not lost: " + harmless(names.of(word->leader)) + " leads it, says " +
+    fail_with(Exit::rejected, listed.id + " is not lost: " + harmless(names.of(word->leader)) + " leads it, says " +
                                   harmless(one.node.name) +
                                   ". --force gives up what it has accepted since the backup all the same");
   }
 }
 
 /// The one that is wanted; else a member of the auction that is up, else the fit node with the fewest auctions.
-directory::NodeRecord target_for(const std::vector<NodeAnswer>& nodes, const directory::Auction& auction,
-                                 const std::string& wanted) {
+directory::NodeRecord target_for(const std::vector<NodeAnswer>& nodes, const Listed& listed, const std::string& wanted,
+                                 bool takes_slot) {
   const auto is_seated = [&](const directory::NodeRecord& node) {
-    return std::binary_search(auction.members.begin(), auction.members.end(), node.uid);
+    return std::binary_search(listed.members.begin(), listed.members.end(), node.uid);
   };
   std::vector<directory::NodeRecord> all, fit;
   for (const NodeAnswer& one : nodes) {
     all.push_back(one.node);
-    if (one.report && one.node.is_fit() && (is_seated(one.node) || one.node.used < one.node.slots))
+    if (one.report && one.node.is_fit() && (!takes_slot || is_seated(one.node) || one.node.used < one.node.slots))
       fit.push_back(one.node);
   }
   if (!wanted.empty()) return find_node(all, wanted);
-  if (fit.empty()) fail_with(Exit::no_quorum, "no node that is up has a slot free for " + auction.id);
+  if (fit.empty()) fail_with(Exit::no_quorum, "no node that is up has a slot free for " + listed.id);
   return *std::min_element(fit.begin(), fit.end(), [&](const auto& a, const auto& b) {
     return std::tuple(!is_seated(a), a.used, b.uid) < std::tuple(!is_seated(b), b.used, a.uid);
   });
@@ -135,12 +153,12 @@ wire::Operated hand_over(Connection& connection, const wire::RestorePiece& piece
 }
 
 /// The state to that node, and the last piece again until the auction has its new group.
-directory::Auction restore_on(Cluster& cluster, const Task& task, const directory::NodeRecord& node, bool force) {
+Listed restore_on(Cluster& cluster, const Task& task, const directory::NodeRecord& node, bool force) {
   constexpr std::size_t kPieceBytes = wire::kMaxRequestBytes;  // a node hangs up on a client's frame of twice as much
   Connection connection(cluster.settings(), node.endpoints.client);
   const Bytes& state = *task.state.state;
   wire::RestorePiece piece;
-  piece.group = task.auction.group;
+  piece.group = task.listed.group;
   piece.force = force;
   piece.size = state.size();
   piece.digest = digest_of(state);
@@ -151,8 +169,8 @@ directory::Auction restore_on(Cluster& cluster, const Task& task, const director
   }
   const TimePoint deadline = bus::steady_now() + std::max<Duration>(cluster.settings().timeout, 6s);
   for (;;) {
-    auto now = need(cluster.auction(task.auction.id));
-    if (now.group != task.auction.group && now.genesis == std::vector<Uid>{node.uid}) return now;
+    auto now = listed_now(cluster, task.unpacked);
+    if (now.group != task.listed.group && now.genesis == std::vector<Uid>{node.uid}) return now;
     hand_over(connection, piece);
     if (bus::steady_now() > deadline)
       fail_with(Exit::unknown, "outcome unknown: the directory has not taken it in time\nto find out: gavel status");
@@ -164,19 +182,28 @@ void restore_one(Context& context, const Task& task, const RestoreOptions& optio
   Cluster& cluster = context.cluster();
   const auto nodes = need(ask_nodes(cluster));
   const Names names = need(cluster.names());
-  if (!options.force) require_lost(nodes, task.auction, names);
-  const auto node = target_for(nodes, task.auction, options.to);
-  const std::string id = harmless(task.auction.id);
+  if (!options.force) require_lost(nodes, task.listed, names);
+  const auto node = target_for(nodes, task.listed, options.to, !task.unpacked.sale);
+  const std::string id = harmless(task.listed.id);
   std::cerr << "gavel: " << id << ": " << task.state.state->size() << " bytes to " << harmless(node.name) << '\n';
   const auto now = restore_on(cluster, task, node, options.force);
-  const auto shown = need(cluster.show(now));
+  if (task.unpacked.sale)
+    return context.output().record({{"sale", now.id},
+                                    {"node", node.name},
+                                    {"group", now.group.value},
+                                    {"former", task.listed.group.value},
+                                    {"time", iso(task.unpacked.stamp)}},
+                                   id + " goes on, on " + harmless(node.name) + ", as it was at " +
+                                       exact_moment(task.unpacked.stamp) +
+                                       "; bids, invoices and payments after that are gone");
+  need(cluster.show(need(cluster.auction(now.id))));
   const auto& unpacked = *task.unpacked.auction;
   const bool over = need(context.cluster().now()) >= unpacked.terms.end;
   Row all{{"auction", now.id},
           {"node", node.name},
           {"uid", gavel::print(node.uid)},
           {"group", now.group.value},
-          {"former", task.auction.group.value},
+          {"former", task.listed.group.value},
           {"slot", task.unpacked.slot.value},
           {"time", iso(task.unpacked.stamp)},
           {"bids", unpacked.bids.size()},
@@ -204,7 +231,7 @@ void restore(Context& context, const RestoreOptions& options) {
   const auto archive = read_archive(options.file);
   std::vector<Task> tasks;
   for (const std::string& id : options.auctions)
-    if (std::none_of(tasks.begin(), tasks.end(), [&](const Task& task) { return task.auction.id == id; }))
+    if (std::none_of(tasks.begin(), tasks.end(), [&](const Task& task) { return task.listed.id == id; }))
       tasks.push_back(task_for(context.cluster(), archive, options, id));
   for (const Task& task : tasks) restore_one(context, task, options);
 }
@@ -214,7 +241,7 @@ void restore(Context& context, const RestoreOptions& options) {
 void add_restore_command(CLI::App& app, Context& context) {
   auto* use = app.add_subcommand(
       "restore",
-      "Bring an auction back from a backup, when the nodes that served it are lost for good\n\n"
+      "Bring an auction or a sale back from a backup, when the nodes that served it are lost for good\n\n"
       "Examples:\n"
       "  gavel restore house.gavel                  what it holds, and how a cluster is founded from it\n"
       "  gavel restore house.gavel lot-7            lot-7 goes on, in the cluster that runs\n"
@@ -223,7 +250,7 @@ void add_restore_command(CLI::App& app, Context& context) {
       "Exit code 1: the file is damaged. 3: the auction is led, or has ended.");
   auto options = std::make_shared<RestoreOptions>();
   use->add_option("FILE", options->file, "What gavel backup wrote")->required();
-  use->add_option("AUCTION", options->auctions, "Auctions' ids (default: change nothing)");
+  use->add_option("AUCTION", options->auctions, "Ids of auctions or sales (default: change nothing)");
   use->add_option("--to", options->to, "The node that founds it anew (default: a member that is left, or an idle one)")
       ->type_name("NODE");
   use->add_flag("--force", options->force, "Even if somebody leads it: what it has accepted since the backup is lost");

@@ -6,6 +6,7 @@
 
 #include "client/cli/first_contact.hpp"
 #include "client/cli/piped_line.hpp"
+#include "client/cli/sale/lots.hpp"
 #include "client/remote/auction_ids.hpp"
 #include "client/remote/state_place.hpp"
 #include "common/base/print.hpp"
@@ -130,6 +131,7 @@ bool Shell::wait_for_input() {
     try {
       need(context_.follower->catch_up());
       context_.rooms->tick();
+      for (const Telling& notice : own_notices(context_)) on_telling(notice);
       const bool may_ask = context_.cluster().connection().client().welcomed();
       if (may_ask && bus::steady_now() >= look_for_invitations_) listen_for_invitations();
     } catch (const Failure& failure) {

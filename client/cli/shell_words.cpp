@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/cli/sale/command.hpp"
 #include "client/cli/shell.hpp"
 #include "common/wire/log_levels.hpp"
 
@@ -65,6 +66,24 @@ std::vector<std::string> commands_under(const std::vector<std::string>& words) {
 
 namespace {
 
+/// The sales, or after a slash the lots of one; none if the command takes neither.
+std::vector<std::string> words_of_sales(Cluster& cluster, const std::string& command, const std::string& word) {
+  static const std::set<std::string> kOfSales{"sale",   "view",    "clerk",   "mine",   "audit",  "show", "watch",
+                                              "result", "bidders", "members", "verify", "backup", "ring"};
+  const bool needs_lot = command == "lot" || command == "receipt" || command == "bid" || command == "history";
+  std::vector<std::string> all;
+  if (!cluster.connection().client().welcomed() || !(needs_lot || kOfSales.contains(command))) return all;
+  for (const auto& listed : cluster.sales_near().value_or(std::vector<directory::Sale>())) {
+    if (listed.archived) continue;
+    const std::string prefix = listed.id + "/";
+    if (!word.starts_with(prefix))
+      all.push_back(needs_lot ? prefix : listed.id);
+    else if (const auto lots = SaleCalls(cluster, listed).lots())
+      for (const auto& lot : *lots) all.push_back(prefix + lot.terms.number);
+  }
+  return all;
+}
+
 bool is_of_marketplace(const std::string& command) {
   return command == "account" || command == "seller" || command == "buyer";
 }
@@ -99,6 +118,7 @@ std::vector<std::string> Shell::complete(const std::string& before, const std::s
         kOfNodes.contains(words->front()) || (words->front() == "transfer-leader" && words->size() == 2);
     const auto& known = wants_node ? nodes_ : ids_;
     all.assign(known.begin(), known.end());
+    for (const std::string& one : words_of_sales(context_.cluster(), words->front(), word)) all.push_back(one);
     if (words->front() == "log-level") all.emplace_back("all");
     if (!wants_node && kOfGroups.contains(words->front())) {
       all.emplace_back("directory");

@@ -107,12 +107,16 @@ std::map<std::string, std::string> Survivor::missing_auctions() const {
   const auto* known = directory_group();
   if (known == nullptr) return missing;
   const Names names(known->directory->nodes);
-  for (const auto& auction : known->directory->auctions) {
-    if (auction.outcome || archive.find(auction.group) != nullptr) continue;
-    const auto why = unread.find(auction.group);
-    missing[auction.id] = (why == unread.end() ? "this node held nothing of it" : why->second) + "; it ran on " +
-                          harmless(joined(names.of(auction.members)));
-  }
+  const auto look_for = [&](const std::string& id, GroupId group, const std::vector<Uid>& members) {
+    if (archive.find(group) != nullptr) return;
+    const auto why = unread.find(group);
+    missing[id] = (why == unread.end() ? "this node held nothing of it" : why->second) + "; it ran on " +
+                  harmless(joined(names.of(members)));
+  };
+  for (const auto& auction : known->directory->auctions)
+    if (!auction.outcome) look_for(auction.id, auction.group, auction.members);
+  for (const auto& one : known->directory->sales)
+    if (!one.archived) look_for(one.id, one.group, one.members);
   return missing;
 }
 

@@ -49,6 +49,11 @@ Row row(const UnpackedGroup& one) {
     all["what"] = one.database->size > 0
                       ? "a database of " + in_megabytes(one.database->size)
                       : "a database, which is not in it: each of its nodes has it in its data directory";
+  } else if (one.sale) {
+    const auto& book = one.sale->book();
+    all["bids"] = book.offers();
+    all["what"] = "a sale: " + counted_things(book.size(), "lot") + ", " + counted_things(book.bidders(), "bidder") +
+                  ", " + counted_things(book.billing().invoices().size(), "invoice");
   } else if (one.auction) {
     const auto& a = *one.auction;
     all["bids"] = a.bids.size();

@@ -75,6 +75,16 @@ std::string advice_of(const ClusterError& error) {
       return "gavel buyer purchases";
     case Remedy::give_again:
       return "say it again, it counts once: gavel buyer feedback " + about;
+    case Remedy::list_sales:
+      return "; `gavel sale list` lists what there is";
+    case Remedy::see_sales:
+      return "gavel sale list";
+    case Remedy::see_sale:
+      return "gavel sale show " + about;
+    case Remedy::see_mine:
+      return "gavel mine " + about;
+    case Remedy::see_invoices:
+      return "gavel sale invoices " + about;
     case Remedy::fill_shop:
       return "; whoever sells something opens it: gavel seller register \"A lamp\" --category Lamps --price 25";
   }

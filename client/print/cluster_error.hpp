@@ -58,7 +58,12 @@ enum class Remedy : std::uint8_t {
   see_cart,
   see_purchases,
   give_again,  ///< the feedback: it counts once
-  fill_shop
+  fill_shop,
+  list_sales,
+  see_sales,
+  see_sale,
+  see_mine,
+  see_invoices
 };
 
 /// What helps, and the auction, the room or the thing that it is about.

@@ -223,6 +223,37 @@ ClusterResult<directory::AuctionStarted> Cluster::start(const directory::StartAu
   return expect<directory::AuctionStarted, directory::Reply>(outcome, {Remedy::see_auctions});
 }
 
+ClusterResult<std::vector<directory::Sale>> Cluster::sales(const std::string& id) {
+  const auto outcome = connection_->query(kDirectoryGroup, question(directory::AskSales{id}));
+  if (is_too_new(outcome)) return std::vector<directory::Sale>();
+  return expect<directory::Sales, directory::Answer>(outcome).map([](auto answer) { return std::move(answer.sales); });
+}
+
+ClusterResult<std::vector<directory::Sale>> Cluster::sales_near(const std::string& id) {
+  return told_near<directory::Sales>(*connection_, directory::AskSales{id}).map([](const auto& told) {
+    return told.value_or(directory::Sales{}).sales;
+  });
+}
+
+ClusterResult<directory::Sale> Cluster::add(const directory::AddSale& sale) {
+  const auto outcome = connection_->command(kDirectoryGroup, encoded(sale));
+  if (is_too_new(outcome))
+    return fail(ErrorKind::rejected, "this cluster has no sales until all its nodes run the newest program");
+  return expect<directory::Sales, directory::Reply>(outcome, {Remedy::see_sales}).map([](const auto& added) {
+    return added.sales.at(0);
+  });
+}
+
+ClusterResult<std::map<GroupId, std::string>> Cluster::titles_near() {
+  const auto auctions = auctions_near();
+  const auto sales = auctions ? sales_near() : fail(auctions.error());
+  if (!sales) return fail(sales.error());
+  std::map<GroupId, std::string> titles{{kDirectoryGroup, "directory"}};
+  for (const auto& [group, auction] : *auctions) titles[group] = auction.id;
+  for (const auto& sale : *sales) titles[sale.group] = sale.id;
+  return titles;
+}
+
 ClusterResult<bool> Cluster::drain(Uid node, bool draining) {
   return expect<directory::Done, directory::Reply>(
              connection_->command(kDirectoryGroup, encoded(directory::DrainNode{node, draining})), {Remedy::see_nodes})
@@ -283,7 +314,11 @@ ClusterResult<Cluster::Group> Cluster::group(const std::string& title) {
                : fail(ErrorKind::not_found, "nothing has been liked yet, and so there is no group that counts",
                       {Remedy::like_something});
   }
-  return auction(title).map([](auto found) { return Group{found.group, found.id, std::move(found)}; });
+  const auto found = auction(title);
+  if (found) return Group{found->group, found->id, *found};
+  if (found.error().kind == ErrorKind::not_found && !title.empty())
+    if (const auto sale = sales(title); sale && !sale->empty()) return Group{sale->front().group, title, {}};
+  return fail(found.error());
 }
 
 ClusterResult<Slot> Cluster::mark(const Group& group) {

@@ -63,6 +63,8 @@ class Cluster {
   ClusterResult<std::map<std::string, WallTime>> put_off(const std::vector<directory::Auction>& auctions);
   /// By group, as the gateway has them; none if nobody says.
   ClusterResult<std::map<GroupId, directory::Auction>> auctions_near();
+  /// What the groups of the directory, of auctions and of sales are called.
+  ClusterResult<std::map<GroupId, std::string>> titles_near();
   /// As the directory has it now.
   ClusterResult<directory::Auction> auction(const std::string& id);
   /// Good enough to command a running auction, and had without waiting for the directory's leader where possible.
@@ -73,6 +75,12 @@ class Cluster {
   ClusterResult<bool> drain(Uid node, bool draining);
   ClusterResult<bool> remove(Uid node, bool shrink);
 
+  /// All, or the one of that id if there is one; none in a cluster that knows no sales yet.
+  ClusterResult<std::vector<directory::Sale>> sales(const std::string& id = {});
+  /// As the gateway has them; none if nobody says.
+  ClusterResult<std::vector<directory::Sale>> sales_near(const std::string& id = {});
+  ClusterResult<directory::Sale> add(const directory::AddSale& sale);
+
   /// The standing services that are open, as the gateway has them.
   ClusterResult<std::vector<directory::StandingGroup>> standing_near();
   /// Nothing if it is not open.
@@ -80,7 +88,7 @@ class Cluster {
   /// Opens it if it is not open yet.
   ClusterResult<directory::StandingGroup> open_standing(const std::string& name);
 
-  /// "directory", "lobby", "likes", or an auction.
+  /// "directory", "lobby", "likes", a sale, or an auction.
   struct Group {
     GroupId id;
     std::string title;

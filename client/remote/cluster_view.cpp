@@ -12,6 +12,7 @@ namespace {
 std::string title_in(const Sight& sight, GroupId group) {
   if (group == kDirectoryGroup) return "directory";
   if (const auto open = sight.standing.find(group); open != sight.standing.end()) return open->second.name;
+  if (const auto sale = sight.sales.find(group); sale != sight.sales.end()) return sale->second.id;
   const auto at = sight.auctions.find(group);
   return at == sight.auctions.end() ? "group " + std::to_string(group.value) : at->second.id;
 }
@@ -119,7 +120,8 @@ GroupView group_in(const Sight& sight, GroupId id, const Names& names,
   const auto auction = sight.auctions.find(id);
   if (auction != sight.auctions.end()) view.auction = &auction->second;
   if (const auto open = sight.standing.find(id); open != sight.standing.end()) view.standing = &open->second;
-  view.ended = view.auction != nullptr && view.auction->outcome.has_value();
+  if (const auto sale = sight.sales.find(id); sale != sight.sales.end()) view.sale = &sale->second;
+  view.ended = (view.auction != nullptr && view.auction->outcome) || (view.sale != nullptr && view.sale->archived);
   view.word = leaders_word(sight.nodes, id, &view.leader);
   const wire::GroupStatus* newest = view.word;
   for (const NodeAnswer& one : sight.nodes) {
@@ -130,6 +132,8 @@ GroupView group_in(const Sight& sight, GroupId id, const Names& names,
     view.config = newest->config;
   else if (view.auction != nullptr)
     view.config.voters = view.auction->members;
+  else if (view.sale != nullptr)
+    view.config.voters = view.sale->members;
   else if (view.standing != nullptr)
     view.config.voters = view.standing->genesis;
   if (view.word == nullptr) view.leader = followed_by_most(sight, view);
@@ -146,6 +150,7 @@ GroupView group_in(const Sight& sight, GroupId id, const Names& names,
       ++view.heard;
   }
   if (view.auction != nullptr) view.healing = healing(*view.auction, view.word, records);
+  if (view.sale != nullptr && !view.ended) view.healing = healing(view.sale->members, view.word, records);
   return view;
 }
 
@@ -170,6 +175,8 @@ std::vector<GroupView> groups_in(const Sight& sight) {
   for (const auto& [id, auction] : sight.auctions)
     if (!auction.outcome) ids.insert(id);
   for (const auto& [id, open] : sight.standing) ids.insert(id);
+  for (const auto& [id, sale] : sight.sales)
+    if (!sale.archived) ids.insert(id);
   const Names names = names_in(sight);
   std::vector<directory::NodeRecord> records;
   for (const NodeAnswer& one : sight.nodes) records.push_back(one.node);
@@ -200,6 +207,9 @@ ClusterResult<void> read_directory(Cluster& cluster, std::vector<directory::Node
   auto standing = cluster.standing_near();
   if (!standing) return fail(std::move(standing.error()));
   for (auto& open : *standing) sight.standing[open.group] = std::move(open);
+  const auto sales = cluster.sales_near();
+  if (!sales) return fail(sales.error());
+  for (const auto& sale : *sales) sight.sales[sale.group] = sale;
   return {};
 }
 
@@ -216,6 +226,7 @@ ClusterResult<Sight> look_around(Cluster& cluster, const Sight* before) {
   }
   if (sight.standing.empty() && before != nullptr) sight.standing = before->standing;
   if (sight.auctions.empty() && before != nullptr) sight.auctions = before->auctions;
+  if (sight.sales.empty() && before != nullptr) sight.sales = before->sales;
   sight.nodes = ask_nodes(cluster, std::move(known));
   if (interrupted()) return fail(ErrorKind::interrupted, "");
   return sight;

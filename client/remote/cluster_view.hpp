@@ -23,6 +23,7 @@ struct Sight {
   std::map<GroupId, directory::StandingGroup> standing;
   /// Empty if nobody asked.
   GroupProbes probes;
+  std::map<GroupId, directory::Sale> sales = {};
 
   /// At least one node answered.
   bool any_answer() const;
@@ -58,6 +59,8 @@ struct GroupView {
   const directory::Auction* auction = nullptr;
   /// Null unless it is of a standing service.
   const directory::StandingGroup* standing = nullptr;
+  /// Null unless it is of a sale.
+  const directory::Sale* sale = nullptr;
   /// Its auction was closed: what is left of it only answers questions.
   bool ended = false;
   /// 0 if nobody says that it leads and no majority follows one.

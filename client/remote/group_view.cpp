@@ -62,11 +62,15 @@ std::string role_of(const wire::GroupStatus& group, Uid node) {
 
 std::vector<std::string> healing(const directory::Auction& auction, const wire::GroupStatus* word,
                                  const std::vector<directory::NodeRecord>& nodes) {
+  return auction.outcome ? std::vector<std::string>() : healing(auction.members, word, nodes);
+}
+
+std::vector<std::string> healing(const std::vector<Uid>& members, const wire::GroupStatus* word,
+                                 const std::vector<directory::NodeRecord>& nodes) {
   std::vector<std::string> lines;
-  if (auction.outcome) return lines;
   const Names names(nodes);
   const auto name = [&](Uid uid) { return harmless(names.of(uid)); };
-  for (const Uid uid : auction.members) {
+  for (const Uid uid : members) {
     const auto* record = record_of(nodes, uid);
     if (record == nullptr || record->life == directory::Life::lost || record->draining)
       lines.push_back("nobody free for " + name(uid) + "'s seat (" +
@@ -78,11 +82,11 @@ std::vector<std::string> healing(const directory::Auction& auction, const wire::
   }
   std::vector<Uid> coming;
   std::vector<Uid> going;
-  for (const Uid uid : auction.members)
+  for (const Uid uid : members)
     if (!word->config.is_voter(uid)) coming.push_back(uid);
   for (const auto* list : {&word->config.voters, &word->config.learners})
     for (const Uid uid : *list)
-      if (!std::binary_search(auction.members.begin(), auction.members.end(), uid)) going.push_back(uid);
+      if (!std::binary_search(members.begin(), members.end(), uid)) going.push_back(uid);
   for (std::size_t i = 0; i < std::max(coming.size(), going.size()); ++i) {
     if (i >= coming.size()) {
       lines.push_back("promoted; " + name(going[i]) + " leaves");

@@ -23,5 +23,7 @@ std::string role_of(const wire::GroupStatus& group, Uid node);
 /// One line each: "n5 replaces n2: catching up, 63 %".
 std::vector<std::string> healing(const directory::Auction& auction, const wire::GroupStatus* word,
                                  const std::vector<directory::NodeRecord>& nodes);
+std::vector<std::string> healing(const std::vector<Uid>& members, const wire::GroupStatus* word,
+                                 const std::vector<directory::NodeRecord>& nodes);
 
 }  // namespace gavel::cli

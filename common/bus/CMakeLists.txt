@@ -22,6 +22,9 @@ add_library(gavel_bus STATIC
 )
 add_library(gavel::bus ALIAS gavel_bus)
 target_link_libraries(gavel_bus PUBLIC gavel_base PRIVATE zmq)
+gavel_one_unit(gavel_bus)
+# They have names that others have too.
+set_source_files_properties(beacon.cpp listener.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 if(GAVEL_PROGRAMS)
   add_subdirectory(bench)
 endif()

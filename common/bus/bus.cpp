@@ -21,7 +21,6 @@ namespace {
 
 /// Messages from one socket before the next one has its turn, and from all of them in one poll().
 constexpr int kBurst = 64;
-constexpr int kPollBudget = 1024;
 
 /// Who a DEALER says it is: this node in this incarnation. ZeroMQ keeps names that begin with a zero byte to itself.
 Bytes routing_id_of(Uid uid, Incarnation incarnation) {

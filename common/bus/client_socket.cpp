@@ -14,11 +14,6 @@
 #include "common/bus/socket.hpp"
 
 namespace gavel::bus {
-namespace {
-
-constexpr int kPollBudget = 1024;
-
-}  // namespace
 
 class ClientSocket::Impl {
  public:

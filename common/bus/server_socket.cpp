@@ -16,11 +16,6 @@
 #include "common/bus/socket.hpp"
 
 namespace gavel::bus {
-namespace {
-
-constexpr int kPollBudget = 1024;
-
-}  // namespace
 
 class ServerSocket::Impl {
  public:

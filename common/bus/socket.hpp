@@ -13,6 +13,9 @@
 
 namespace gavel::bus {
 
+/// Messages that one poll takes from a socket.
+inline constexpr int kPollBudget = 1024;
+
 /// What every socket has in common.
 struct SocketLimits {
   int queue = 1000;                     ///< messages, each way, for each connection

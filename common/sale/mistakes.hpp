@@ -22,9 +22,14 @@ namespace gavel::sale {
   X(pause_costs_time, "a paused lot ends as if it had gone on")                                   \
   X(outage_costs_time, "lots end while nobody can bid")
 
+// The simulator looks for these.
+#define GAVEL_BILLING_MISTAKES(X)                                \
+  X(never_credits, "a lot stays billed to who no longer has it") \
+  X(charges_twice, "an invoice is charged again while the payment service has not answered")
+
 enum class Mistake {
 #define X(name, text) name,
-  GAVEL_SALE_MISTAKES(X)
+  GAVEL_SALE_MISTAKES(X) GAVEL_BILLING_MISTAKES(X)
 #undef X
       none
 };

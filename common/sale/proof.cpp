@@ -7,6 +7,7 @@
 #include <initializer_list>
 
 #include "common/base/check.hpp"
+#include "common/sale/reckoning.hpp"
 
 namespace gavel::sale {
 namespace {
@@ -16,6 +17,7 @@ static_assert(kHashBytes >= crypto_generichash_KEYBYTES_MIN && kHashBytes <= cry
 /// Of parts whose lengths cannot be mistaken: all but the last are hashes, or stand alone.
 Bytes hash(BytesView key, std::initializer_list<BytesView> parts) {
   const auto bytes = [](BytesView part) { return reinterpret_cast<const unsigned char*>(part.data()); };
+  [[maybe_unused]] static const int kReady = sodium_init();  // picks the fastest code for this processor
   crypto_generichash_state state;
   Bytes out(kHashBytes, '\0');
   const bool good = crypto_generichash_init(&state, bytes(key), key.size(), kHashBytes) == 0;
@@ -45,27 +47,34 @@ Result<void> verify_outcome(const Outcome& outcome, const std::vector<Offer>& of
 
 }  // namespace
 
+Bytes hash_of(BytesView bytes, BytesView key) { return hash(key, {bytes}); }
+
 Bytes proof_key(BytesView secret, std::string_view lot, std::uint32_t round) {
   return hash(secret, {std::to_string(round), " ", lot});
 }
 Bytes chain_begin(BytesView key, std::string_view lot) { return hash(key, {lot}); }
+Bytes chain_next(BytesView key, BytesView before, BytesView encoded) { return hash({}, {key, before, encoded}); }
 Bytes chain_next(BytesView key, BytesView before, const Offer& offer) {
-  return hash(key, {before, wire::encode(offer)});
+  return chain_next(key, before, wire::encode(offer));
 }
-Bytes chain_next(BytesView key, BytesView before, const Note& note) { return hash(key, {before, wire::encode(note)}); }
+Bytes chain_next(BytesView key, BytesView before, const Note& note) {
+  return chain_next(key, before, wire::encode(note));
+}
 Bytes outcome_hash(BytesView key, const Outcome& outcome) { return hash(key, {wire::encode(outcome)}); }
 
-Result<void> verify_lot(const Story& story, const std::vector<Offer>& offers, const Steps& steps) {
+Result<void> walk_chain(const Story& story, const std::vector<Offer>& offers,
+                        const std::function<void(const Bytes&)>& on_bid) {
   const auto is_key = [](const Bytes& key) { return key.size() == kHashBytes; };
   if (story.keys.empty() || !std::all_of(story.keys.begin(), story.keys.end(), is_key))
     return fail("the keys of the proof are missing: they are told when the lot has ended");
-  if (!story.outcome || story.notes.empty()) return fail("the lot has not ended");
-  if (check_steps(steps).has_value() == false) return fail("no increment table");
   std::uint32_t round = 0;
   std::size_t next = 0;
   Bytes chain = chain_begin(story.keys[0], story.number);
   const auto take_until = [&](std::size_t bids) {
-    for (; next < bids; ++next) chain = chain_next(story.keys[round], chain, offers[next]);
+    for (; next < bids; ++next) {
+      chain = chain_next(story.keys[round], chain, offers[next]);
+      on_bid(chain);
+    }
   };
   for (const auto& note : story.notes) {
     if (note.bids < next || note.bids > offers.size() || note.round < round || note.round >= story.keys.size())
@@ -76,7 +85,19 @@ Result<void> verify_lot(const Story& story, const std::vector<Offer>& offers, co
   }
   take_until(offers.size());
   if (chain != story.chain) return fail("the chain breaks: something was left out, added or changed");
-  if (story.notes.back().outcome != outcome_hash(story.keys[round], *story.outcome))
+  return {};
+}
+
+Result<void> verify_lot(const Story& story, const std::vector<Offer>& offers, const Steps& steps) {
+  if (auto held = walk_chain(story, offers, [](const Bytes& /*chain*/) {}); !held) return held;
+  if (!story.outcome || story.notes.empty()) return fail("the lot has not ended");
+  Terms sale;
+  sale.limit = story.outcome->terms.start_price;
+  const auto is_bid = [](const Offer& offer) { return offer.amount > 0 && offer.amount <= kMaxAmount; };
+  if (!check_steps(steps) || !check_lot(story.outcome->terms, sale) ||
+      !std::all_of(offers.begin(), offers.end(), is_bid))
+    return fail("no lot has such terms or bids");
+  if (story.notes.back().outcome != outcome_hash(story.keys[story.notes.back().round], *story.outcome))
     return fail("the outcome is not the one that was recorded");
   return verify_outcome(*story.outcome, offers, steps);
 }

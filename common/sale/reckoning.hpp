@@ -12,25 +12,6 @@
 
 namespace gavel::sale {
 
-/// A bidder's number in the sale, from 1 on; 0: somebody on the floor whose number is asked at the hammer.
-using Paddle = std::uint32_t;
-
-/// A bid that was accepted. Session and request let an audit match it with what a client was told.
-struct Offer {
-  /// Its place among the lot's bids: 1, 2, 3, …
-  std::uint64_t ordinal = 0;
-  Slot slot;
-  WallTime time;
-  Paddle paddle = 0;
-  Amount amount = 0;
-  /// English: bids up to the amount, as others make it necessary, and not exactly the amount.
-  bool maximum = false;
-  SessionId session;
-  RequestNumber request;
-  GAVEL_FIELDS(ordinal, slot, time, paddle, amount, maximum, session, request);
-  bool operator==(const Offer&) const = default;
-};
-
 /// How a lot stands.
 struct Standing {
   /// The leading bid; 0: none, and all else as before the first.

@@ -14,7 +14,13 @@ namespace {
 
 struct Appender {
   Bytes& out;
-  void write(const char* bytes, std::size_t size) { out.append(bytes, size); }
+  /// Most values are one byte, which takes no call.
+  void write(const char* bytes, std::size_t size) {
+    if (size == 1)
+      out.push_back(*bytes);
+    else
+      out.append(bytes, size);
+  }
 };
 
 msgpack::packer<Appender> packer(Appender& appender) { return msgpack::packer<Appender>(appender); }

@@ -79,6 +79,8 @@ struct Refund {
   std::string key;
   GAVEL_FIELDS(key);
 };
+/// What a cluster asks for.
+using Call = std::variant<Charge, Refund>;
 /// Faults from now on, all others end; only for a service that was started with --allow-faults.
 struct SetFaults {
   static constexpr std::uint64_t kKind = 402;
@@ -107,6 +109,7 @@ struct Refunded {
   std::string message;
   GAVEL_FIELDS(key, verdict, amount, message);
 };
+using Outcome = std::variant<Charged, Refunded>;
 struct FaultsSet {
   static constexpr std::uint64_t kKind = 412;
   bool done = false;

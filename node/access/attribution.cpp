@@ -8,6 +8,7 @@
 #include "common/wire/services/auction.hpp"
 #include "common/wire/services/chat.hpp"
 #include "node/access/likeness.hpp"
+#include "node/access/sale_attribution.hpp"
 #include "node/services/mistakes.hpp"
 #include "node/services/text.hpp"
 
@@ -81,7 +82,7 @@ std::string Attribution::attribute(std::uint64_t kind, Bytes& body, GroupId grou
   }
   if (wire::claims_to_be<chat::Command>(body)) return of_room<chat::Command>(body, author, directory.rules);
   if (wire::claims_to_be<chat::Question>(body)) return of_room<chat::Question>(body, author, directory.rules);
-  return {};
+  return attribute_in_sale(body, author.log_in, directory.rules);
 }
 
 std::string Attribution::of_auction(Bytes& body, GroupId group, const Author& author, const DirectoryState& directory) {

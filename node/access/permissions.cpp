@@ -18,7 +18,7 @@ struct PermissionTable {
   constexpr void allow(Least least, std::string_view deed) {
     ((by_kind[Message::kKind] = {least, deed, NamesCaller<Message>}), ...);
   }
-  std::array<Permission, 450> by_kind{};
+  std::array<Permission, 600> by_kind{};
 };
 
 constexpr PermissionTable all_permissions() {
@@ -56,6 +56,17 @@ constexpr PermissionTable all_permissions() {
   table.allow<products::RegisterItem, products::ChangePrice, products::ChangeUnits>(seller, "selling");
 
   table.allow<auction::Close, chat::Call, chat::Sweep>(house, "closing");
+
+  table.allow<directory::AskSales, sale::AskSale, sale::AskLots, sale::AskBids, sale::AskStory, sale::AskPicture>(
+      everybody, "looking");
+  // In their own name; the house, in everybody's (sale_attribution.cpp).
+  table.allow<sale::AskMine, sale::AskNotices, sale::AskInvoices, sale::AskReceipt, sale::Pay>(guest,
+                                                                                               "using an account");
+  table.allow<sale::Enrol, sale::Bid, sale::Respond>(bidder, "bidding");
+  table.allow<directory::AddSale, sale::SetTerms, sale::PutLot, sale::Import, sale::PutPicture, sale::Register,
+              sale::Schedule, sale::Intervene, sale::VoidBid, sale::Desk, sale::IssueInvoices, sale::EnterPayment,
+              sale::Archive, sale::AskBidders, sale::AskCatalogue, sale::AskBook>(house, "running a sale");
+  table.allow<directory::SaleArchived, sale::Tick, sale::Charged>(nodes, "speaking for a node");
 
   table.allow<directory::SetHouseRules>(managers, "changing the house rules");
   table.allow<desk::AddAccount, customers::SetRights, customers::AskAccounts>(managers, "managing accounts");

@@ -8,6 +8,7 @@
 
 #include "common/base/print.hpp"
 #include "common/wire/describe.hpp"
+#include "common/wire/sale/messages.hpp"
 #include "node/core/services.hpp"
 #include "node/host/exposition.hpp"
 
@@ -191,6 +192,10 @@ void write_clients(Exposition& out, const Node& node, const wire::StatusReport& 
     out.sample(counts.judged(static_cast<std::uint16_t>(ServiceKind::auction), static_cast<std::uint8_t>(i)),
                {{"verdict", label_of(words_for(verdict))}});
   }
+  out.counter("gavel_sale_bids_total", "Bids for lots of sales, counted as gavel_bids_total counts those in auctions.");
+  for (std::uint8_t i = 0; is_known(sale::Verdict{i}); ++i)
+    out.sample(counts.judged(static_cast<std::uint16_t>(ServiceKind::sale), i),
+               {{"verdict", label_of(words_for(sale::Verdict{i}))}});
   out.counter("gavel_pushes_total", "Events pushed to watchers.");
   out.sample(counters.pushes);
   out.counter("gavel_push_gaps_total", "Times that a watcher was told to read the state anew.");

@@ -191,6 +191,7 @@ void Node::end_turn(Now machine, NodeEffects& effects) {
 void Node::on_payment(Now machine, const PaymentCalls::Outcome& outcome, NodeEffects& effects) {
   const Now now = parts_->clock.tell(machine);
   parts_->purchases.on_payment(now, outcome, effects);
+  parts_->charges.on_payment(now, outcome, effects);
   parts_->settle(now, effects);
 }
 

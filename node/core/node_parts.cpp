@@ -222,6 +222,7 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
     registration.run(now, *directory, effects);
     leader_tasks.run(now, *directory, effects);
     purchases.run(now, *directory, effects);
+    charges.run(now, effects);
     upgrades.run(now, *directory, effects);
     group_restore.run(now, effects);
     is_registered = registration.registered(*directory);
@@ -367,6 +368,7 @@ wire::StatusReport Node::Parts::overview(Now now) const {
   if (auto waiting = restart_check.trouble(now.at); !waiting.empty()) out.alarms.push_back(std::move(waiting));
   if (setup.more_alarms) setup.more_alarms(out.alarms);
   if (auto waiting = purchases.trouble(); !waiting.empty()) out.alarms.push_back(std::move(waiting));
+  if (auto waiting = charges.trouble(); !waiting.empty()) out.alarms.push_back(std::move(waiting));
   if (auto trouble = clock.trouble(); !trouble.empty()) out.alarms.push_back(std::move(trouble));
   if (auto injected = faults.summary(); !injected.empty()) out.alarms.push_back(std::move(injected));
   out.counters = counters.list();

@@ -12,6 +12,7 @@
 #include "node/gateway/gateway.hpp"
 #include "node/host/backup_export.hpp"
 #include "node/host/backup_import.hpp"
+#include "node/host/charges.hpp"
 #include "node/host/cluster_clock.hpp"
 #include "node/host/faults.hpp"
 #include "node/host/group_restore.hpp"
@@ -38,6 +39,7 @@ struct Node::Parts {
         registration(setup, replicas, proposals),
         leader_tasks(setup, replicas, mesh, proposals),
         purchases(setup, replicas, proposals),
+        charges(setup, replicas, proposals),
         node_deaths(mesh),
         upgrades(setup, replicas, mesh, proposals),
         faults(setup.allow_faults, setup.seed ^ 0xfa0175),
@@ -93,6 +95,7 @@ struct Node::Parts {
   Registration registration;
   LeaderTasks leader_tasks;
   Purchases purchases;
+  Charges charges;
   NodeDeaths node_deaths;
   Upgrades upgrades;
   Faults faults;

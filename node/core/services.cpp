@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "node/host/database_machine.hpp"
+#include "node/sale/sale_service.hpp"
 #include "node/services/floor.hpp"
 #include "node/services/likes_service.hpp"
 #include "node/services/rooms.hpp"
@@ -33,6 +34,46 @@ class AuctionMachine final : public MachineOf<FloorService> {
   }
 };
 
+class SaleMachine final : public MachineOf<sale::SaleService> {
+ public:
+  SaleMachine() : MachineOf(ServiceKind::sale) {}
+  explicit SaleMachine(sale::Terms terms) : MachineOf(ServiceKind::sale, sale::SaleService(std::move(terms))) {}
+
+  bool keeps_pace() const override { return true; }
+  std::string title() const override { return service() ? service()->book().terms().sale : std::string(); }
+  Bytes terms() const override { return service() ? service()->book().record().founded : Bytes(); }
+  std::optional<directory::Command> ending(GroupId group) const override {
+    if (!service() || service()->book().record().archived == WallTime{}) return {};
+    return directory::SaleArchived{group};
+  }
+  std::optional<std::uint8_t> verdict_of(BytesView reply) const override {
+    wire::Cursor cursor(reply);
+    std::size_t fields = 0;
+    std::uint64_t kind = 0;
+    std::uint64_t verdict = 0;
+    const bool judges = cursor.array(fields) && cursor.number(kind) && kind == sale::BidReply::kKind &&
+                        cursor.array(fields) && cursor.number(verdict);
+    return judges ? std::optional(static_cast<std::uint8_t>(verdict)) : std::nullopt;
+  }
+  std::vector<payment::Call> charges_due() const override {
+    if (!service()) return {};
+    return service()->book().billing().charges(service()->book().terms().limit.currency);
+  }
+  Bytes charged(const payment::Outcome& answer) const override {
+    using enum sale::PaymentState;
+    const auto* charge = std::get_if<payment::Charged>(&answer);
+    return wire::encode_any(sale::Command{
+        charge ? sale::Charged{charge->key, charge->verdict == payment::Verdict::approved ? made : declined}
+               : sale::Charged{std::get<payment::Refunded>(answer).key, cancelled}});
+  }
+};
+
+Catalogue::Machine founded_sale(const MachineSetup& /*setup*/, BytesView terms) {
+  auto read = sale::read_terms(terms);
+  GAVEL_CHECK(read, "the directory holds terms that it has checked");
+  return std::make_unique<SaleMachine>(*std::move(read));
+}
+
 /// How an encoded reply to a bid begins; the byte after it is the verdict (a small number is one byte in msgpack).
 Bytes beginning_of_bid_reply() {
   auction::BidReply one;
@@ -56,6 +97,7 @@ Catalogue all_services() {
   Catalogue out;
   out.add(ServiceKind::auction,
           {[](const MachineSetup&) { return std::make_unique<AuctionMachine>(); }, founded_auction, {}});
+  out.add(ServiceKind::sale, {[](const MachineSetup&) { return std::make_unique<SaleMachine>(); }, founded_sale, {}});
   out.add<RoomsService>(ServiceKind::lobby);
   out.add<LikesService>(ServiceKind::likes);
   out.add(ServiceKind::products, database_service<ProductsService>(ServiceKind::products));

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/wire/sale/messages.hpp"
+#include "node/access/sale_attribution.hpp"
 #include "node/gateway/calls.hpp"
 #include "node/host/node_setup.hpp"
 
@@ -145,6 +147,10 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   }
   if (auto refusal = forbid(client, call, access::objection_to(permission, sender, state.rules))) return refusal;
   if (!by_rules) return {};
+  if (kind == sale::Pay::kKind && !setup_.takes_payments)
+    return forbid(client, call, "this house has no payment service: pay by bank or in cash");
+  if (kind == directory::AddSale::kKind && setup_.draw_secret)
+    access::give_secret(call.body, setup_.draw_secret(), setup_.sign);
   // Rooms of the first release know nobody who is of the house.
   const bool moderates =
       client.is_operator && directory && replicas_.find(kDirectoryGroup)->replica->level() > kFirstLevel;

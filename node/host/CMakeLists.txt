@@ -3,6 +3,7 @@ add_library(gavel_host STATIC
   backup_export.cpp
   backup_import.cpp
   catalogue.cpp
+  charges.cpp
   cluster_clock.cpp
   counters.cpp
   cut_off.cpp
@@ -27,6 +28,7 @@ add_library(gavel_host STATIC
   ../access/attribution.cpp
   ../access/likeness.cpp
   ../access/permissions.cpp
+  ../access/sale_attribution.cpp
   ../gateway/calls.cpp
   ../gateway/clients.cpp
   ../gateway/balancer.cpp
@@ -44,4 +46,4 @@ add_library(gavel_host STATIC
   ../core/services.cpp)
 add_library(gavel::host ALIAS gavel_host)
 gavel_one_unit(gavel_host)
-target_link_libraries(gavel_host PUBLIC gavel_hosting gavel_order gavel_services gavel_shop gavel_database gavel_store gavel_wire gavel_base PRIVATE sodium icui18n icuuc)
+target_link_libraries(gavel_host PUBLIC gavel_hosting gavel_order gavel_sale_service gavel_services gavel_shop gavel_database gavel_store gavel_wire gavel_base PRIVATE sodium icui18n icuuc)

@@ -153,10 +153,13 @@ Result<RestoredCluster> restored_cluster(const Catalogue& services, const wire::
     if (!opened_group) return tl::unexpected<Error>(opened_group.error());
     kept_groups.insert(group.group);
     out.groups.push_back(alone(group.group, *std::move(opened_group), self, now));
-    out.notes.push_back((listed->standing ? "" : "auction ") + listed->title + " goes on from slot " +
-                        print(group.slot) + " of the backup");
+    out.notes.push_back((listed->service == ServiceKind::auction ? "auction " : "") + listed->title +
+                        " goes on from slot " + print(group.slot) + " of the backup");
   }
   if (opened->state.level >= directory::IdentifyCluster::kSince) out.cluster = cluster;
+  for (const auto& [id, sale] : directory.state().sales)
+    if (!sale.archived && !kept_groups.contains(sale.group))
+      out.notes.push_back("sale " + id + " is gone: it is not in the backup");
   for (const auto& item : directory.found_anew(self, kept_groups, out.cluster))
     out.notes.push_back("item " + item + " is on offer again: its auction ran, but is not in the backup");
   opened->state.machine = directory.snapshot();

@@ -49,6 +49,10 @@ class UnknownMachine final : public ServiceMachine {
   std::optional<std::uint8_t> verdict_of(BytesView reply) const override {
     return known_ ? known_->verdict_of(reply) : std::nullopt;
   }
+  std::vector<payment::Call> charges_due() const override {
+    return known_ ? known_->charges_due() : std::vector<payment::Call>();
+  }
+  Bytes charged(const payment::Outcome& answer) const override { return known_ ? known_->charged(answer) : Bytes(); }
   const ServiceMachine* inner() const override { return known_.get(); }
 
  private:

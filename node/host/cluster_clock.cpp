@@ -94,7 +94,7 @@ void ClusterClock::on(TimePoint now, Uid from, const wire::AskTime& ask, NodeEff
 void ClusterClock::on(TimePoint now, Uid from, const wire::TellTime& told) {
   const auto it = heard_.find(from);
   const Duration at = now.time_since_epoch();
-  const bool fresh = told.asked <= at && told.asked >= at - kWorstRoundTrip;
+  const bool fresh = told.asked <= at && told.asked >= at - kWorstRoundTrip && TimePoint(told.asked) > skipped_at_;
   if (it == heard_.end() || !fresh || !is_plausible(told.machine) || !is_plausible(told.house)) return;
   const Duration way = at - told.asked;
   auto& heard = it->second;

@@ -29,7 +29,8 @@ class ClusterClock {
   /// See Node::skip.
   void skip(Duration time) {
     time_ += time;
-    heard_.clear();  // it is of the time before
+    heard_.clear();  // it is of the time before, and so may be the answers that are on their way
+    skipped_at_ = ran_at_;
   }
 
   /// A stamp of an earlier life: the time is not before it.
@@ -107,6 +108,7 @@ class ClusterClock {
   Uid keeper_;
   TimePoint keeper_since_ = kLongAgo;
   TimePoint ran_at_;
+  TimePoint skipped_at_ = kLongAgo;
 };
 
 }  // namespace gavel::host

@@ -45,6 +45,21 @@ ListedGroup listed(const DirectoryService& directory, const directory::StandingG
   return out;
 }
 
+ListedGroup listed(const DirectoryService& directory, const directory::Sale& sale) {
+  ListedGroup out;
+  out.group = sale.group;
+  out.service = ServiceKind::sale;
+  out.title = sale.id;
+  out.terms = sale.terms;
+  out.founders = sale.genesis;
+  out.members = sale.members;
+  out.begins = sale.added;
+  out.level = directory.state().level_of_new(sale.group);
+  out.restored = sale.restored;
+  out.ended = sale.archived;
+  return out;
+}
+
 bool is_founded_late_by(const directory::Auction& auction, Uid uid) {
   return contains(auction.genesis, uid) &&
          !(broken(Mistake::late_founder_stays_away) && !contains(auction.members, uid));
@@ -59,6 +74,7 @@ bool ListedGroup::belongs_to(Uid uid) const { return !ended && (contains(members
 std::optional<ListedGroup> listed_group(const DirectoryService& directory, GroupId group) {
   if (const auto* standing = directory.standing_of(group)) return listed(directory, *standing);
   if (const auto* auction = directory.auction_of(group)) return listed(directory, *auction);
+  if (const auto* sale = sale_of(directory.state(), group)) return listed(directory, *sale);
   return {};
 }
 
@@ -67,6 +83,8 @@ std::optional<ListedGroup> listed_group(const DirectoryService& directory, const
   if (auction != directory.auctions().end()) return listed(directory, auction->second);
   const auto standing = directory.state().standing.find(title);
   if (standing != directory.state().standing.end()) return listed(directory, standing->second);
+  const auto sale = directory.state().sales.find(title);
+  if (sale != directory.state().sales.end()) return listed(directory, sale->second);
   return {};
 }
 
@@ -76,6 +94,8 @@ std::vector<GroupId> groups_of(const DirectoryService& directory, Uid uid) {
     const auto& auction = directory.auctions().at(id);
     if (contains(auction.members, uid) || is_founded_late_by(auction, uid)) out.push_back(auction.group);
   }
+  for (const auto& [id, sale] : directory.state().sales)
+    if (!sale.archived && (contains(sale.members, uid) || contains(sale.genesis, uid))) out.push_back(sale.group);
   const auto& standing = directory.state().standing;
   const bool votes = !standing.empty() && contains(directory.voters_wanted(), uid);
   for (const auto& [name, group] : standing)
@@ -85,10 +105,13 @@ std::vector<GroupId> groups_of(const DirectoryService& directory, Uid uid) {
 
 bool is_given_up(const DirectoryService& directory, GroupId group) {
   return group != kDirectoryGroup && group.value <= directory.state().groups && !directory.auction_of(group) &&
-         !directory.standing_of(group);
+         !directory.standing_of(group) && !sale_of(directory.state(), group);
 }
 
-bool anything_ends(const DirectoryService& directory) { return !directory.running().empty(); }
+bool anything_ends(const DirectoryService& directory) {
+  return !directory.running().empty() ||
+         std::ranges::any_of(directory.state().sales, [](const auto& entry) { return !entry.second.archived; });
+}
 
 directory::Command leadership(const ListedGroup& listed, Uid leader, Slot since) {
   return directory::AuctionLed{listed.title, leader, since, listed.group};

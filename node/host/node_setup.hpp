@@ -63,6 +63,10 @@ struct NodeSetup {
   std::function<bool()> client_is_local;
   /// The open key that it has shown, empty if none. May be empty: this node has no key.
   std::function<Bytes()> client_key;
+  /// 32 bytes that nobody can guess. May be empty: a new sale keeps the secret that it came with.
+  std::function<Bytes()> draw_secret;
+  /// With the house key. May be empty: this node has none.
+  std::function<Bytes(BytesView)> sign;
   std::vector<Bytes> operators;   ///< their open keys
   bool key_required = false;      ///< otherwise everybody operates
   std::uint32_t client_rate = 0;  ///< calls a second of a client that is no operator; 0: any number

@@ -27,8 +27,8 @@ struct PaymentOptions {
 
 class PaymentCalls {
  public:
-  using Call = std::variant<payment::Charge, payment::Refund>;
-  using Outcome = std::variant<payment::Charged, payment::Refunded>;
+  using Call = payment::Call;
+  using Outcome = payment::Outcome;
 
   PaymentCalls(PaymentOptions options, Random random) : options_(options), random_(random) {}
 

@@ -8,10 +8,12 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "common/base/check.hpp"
 #include "common/base/digest.hpp"
 #include "common/order/state_machine.hpp"
+#include "common/wire/payment.hpp"
 #include "common/wire/services/directory.hpp"
 #include "common/wire/services/kinds.hpp"
 #include "node/services/service.hpp"
@@ -39,6 +41,10 @@ class ServiceMachine : public order::StateMachine {
   virtual std::optional<directory::Command> ending(GroupId /*group*/) const { return {}; }
   /// How this reply judges a command, as a number of the service's own, for the metrics; nothing: it judges none.
   virtual std::optional<std::uint8_t> verdict_of(BytesView /*reply*/) const { return {}; }
+
+  /// What its leader is to ask of the payment service, until the group was told `charged()`.
+  virtual std::vector<payment::Call> charges_due() const { return {}; }
+  virtual Bytes charged(const payment::Outcome& /*answer*/) const { return {}; }
 
   /// Its snapshots name a state of a file (StateMachine::file()) and do not hold it.
   virtual bool keeps_file() const { return false; }

@@ -7,6 +7,24 @@
 #include "node/services/text.hpp"
 
 namespace gavel::sale {
+namespace {
+
+/// A later bid ends the calls, and the house may have voided a bid.
+bool still_stands(const SaleBook& book, const DeskStep& step) {
+  const Lot& lot = book.lot(step.lot);
+  if (step.call == Call::going) return book.record().live == step.lot && lot.record().calls > 0;
+  return step.call != Call::ask || !lot.is_voided(step.offers);
+}
+
+std::string words_for(const DeskStep& step) {
+  if (step.call == Call::ask) return "bid " + std::to_string(step.offers);
+  return step.call == Call::next    ? "opening"
+         : step.call == Call::going ? "call"
+         : step.call == Call::pass  ? "pass"
+                                    : "hammer";
+}
+
+}  // namespace
 
 /// Why it cannot be, or empty, is what the functions here return.
 Reply SaleService::on(const Context& context, const Desk& desk, Events& events) {
@@ -16,48 +34,60 @@ Reply SaleService::on(const Context& context, const Desk& desk, Events& events) 
   if (book_->is_paused()) return refused("the sale is paused: resume it first");
   std::optional<LotIndex> lot = record.live;
   std::string why;
+  std::string undone;
   if (desk.call == Call::undo) {
+    while (!record.steps.empty() && !still_stands(*book_, record.steps.back())) record.steps.pop_back();
     if (record.steps.empty()) return refused("there is nothing to undo");
     lot = record.steps.back().lot;
-    why = undo(context);
+    undone = words_for(record.steps.back());
+    why = book_->lot(*lot).record().notes.size() < kMaxNotes ? undo(context, record.steps.back())
+                                                             : "too much was undone at this lot";
+    if (why.empty()) record.steps.pop_back();
   } else if (desk.call == Call::next) {
-    why = open_next(context, desk);
-    lot = record.live;
+    const auto opened = open_next(context, desk);
+    if (!opened) return refused(opened.error().message);
+    lot = *opened;
   } else if (!lot) {
     why = "no lot is on the desk: open the next one";
+  } else if (!desk.lot.empty() && book_->find(desk.lot) != lot) {
+    why = "another lot is on the desk now";
   } else {
     why = call(context, *lot, desk);
   }
   if (!why.empty()) return refused(std::move(why));
-  auto note = desk.call == Call::undo ? std::optional(Note{context.slot, context.time, "undone by the clerk", {}})
-                                      : std::nullopt;
+  auto note = desk.call == Call::undo
+                  ? std::optional(Note{context.slot, context.time, undone + " undone by the clerk", {}})
+                  : std::nullopt;
   tell(context, *lot, events, std::move(note));
   return done(*lot);
 }
 
-std::string SaleService::open_next(const Context& context, const Desk& desk) {
-  if (book_->record().live) return "lot " + book_->lot(*book_->record().live).terms().number + " is still on the desk";
+Result<LotIndex> SaleService::open_next(const Context& context, const Desk& desk) {
+  if (book_->record().live)
+    return fail("lot " + book_->lot(*book_->record().live).terms().number + " is still on the desk");
+  if (context.time < book_->record().start) return fail("the sale has not begun yet");
   std::optional<LotIndex> next;
   if (!desk.lot.empty()) {
     next = book_->find(desk.lot);
-    if (!next) return "there is no lot " + gavel::quoted(desk.lot);
+    if (!next) return fail("there is no lot " + gavel::quoted(desk.lot));
   } else {
     for (const auto& [number, index] : book_->by_number()) {
       const auto& lot = book_->lot(index).record();
-      if (lot.state != State::planned || lot.end != WallTime{}) continue;
+      if (lot.state != State::planned || lot.end != WallTime{} || lot.terms.kind != Kind::english) continue;
       next = index;
       break;
     }
-    if (!next) return "no lot is left";
+    if (!next) return fail("no lot is left");
   }
   const auto& lot = book_->lot(*next);
   if (lot.state() != State::planned || lot.record().end != WallTime{})
-    return "lot " + lot.terms().number + " does not wait for the clerk";
-  if (lot.terms().kind != Kind::english) return "a clerk sells by rising bids";
+    return fail("lot " + lot.terms().number + " does not wait for the clerk");
+  if (lot.terms().kind != Kind::english) return fail("a clerk sells by rising bids");
   book_->change(*next, [&](Lot& one) { one.open(context.time, {}); });
-  if (!has_ended(lot.state())) put_on_desk(context.time, *next);
+  if (has_ended(lot.state())) return *next;  // a maximum has bought it
+  put_on_desk(context.time, *next);
   remember(Call::next, *next);
-  return {};
+  return *next;
 }
 
 void SaleService::put_on_desk(WallTime now, LotIndex index) {
@@ -69,6 +99,9 @@ std::string SaleService::call(const Context& context, LotIndex index, const Desk
   const Lot& lot = book_->lot(index);
   if (lot.state() != State::open) return "the lot is paused: resume it first";
   if (lot.record().notes.size() >= kMaxNotes) return "the lot was hammered and undone too often";
+  if (const auto seen = lot.view(context.time);
+      desk.bids && (desk.bids != seen.bids || desk.amount != seen.price.minor))
+    return "another bid has just come in";
   const auto standing = lot.standing();
   switch (desk.call) {
     case Call::ask: {
@@ -104,8 +137,9 @@ std::string SaleService::call(const Context& context, LotIndex index, const Desk
 /// Whether this is the paddle of who leads, if that is somebody on the floor.
 std::string SaleService::check_floor(const Lot& lot, const Standing& standing, Paddle paddle) const {
   if (standing.leader != 0) return paddle == 0 || paddle == standing.leader ? "" : "another bidder leads";
-  if (paddle == 0 || paddle > book_->bidders()) return "the leading bid came from the floor: its paddle is needed";
-  if (book_->bidder(paddle).name == lot.terms().seller) return "the seller cannot buy the lot";
+  if (paddle > book_->bidders()) return "nobody has paddle " + std::to_string(paddle);
+  if (paddle == 0) return "the leading bid came from the floor: its paddle is needed";
+  if (is_seller(book_->bidder(paddle).name, lot.terms())) return "the seller cannot buy the lot";
   const Amount limit = book_->limit(paddle);
   if (limit != 0 && book_->committed(paddle) + standing.price > limit) return "that is beyond the bidder's limit";
   return {};
@@ -119,11 +153,9 @@ void SaleService::remember(Call call, LotIndex lot) {
   steps.push_back({call, lot, book_->lot(lot).offers().size()});
 }
 
-std::string SaleService::undo(const Context& context) {
+std::string SaleService::undo(const Context& context, const DeskStep& step) {
   auto& record = book_->record();
-  const DeskStep step = record.steps.back();
   const Lot& lot = book_->lot(step.lot);
-  record.steps.pop_back();
   const bool on_desk = record.live == step.lot && lot.state() == State::open;
   const auto reopen = [&] {
     book_->change(step.lot, [&](Lot& one) { one.open(context.time, {}); });
@@ -131,12 +163,12 @@ std::string SaleService::undo(const Context& context) {
   };
   switch (step.call) {
     case Call::going:
-      // A bid since has ended the calls.
-      if (!on_desk || lot.record().calls == 0) return "the call does not stand any more";
       book_->change(step.lot, [&](Lot& one) { one.set_calls(lot.record().calls - 1); });
       return {};
     case Call::next:
-      if (!on_desk || lot.offers().size() != step.offers) return "the lot has had bids since it was opened";
+      if (!on_desk) return "the lot is no longer as the clerk has left it";
+      for (auto ordinal = step.offers + 1; ordinal <= lot.offers().size(); ++ordinal)
+        if (!lot.is_voided(ordinal)) return "the lot has had bids since it was opened";
       book_->change(step.lot, [](Lot& one) { one.back_to_planned(); });
       record.live.reset();
       return {};
@@ -147,7 +179,6 @@ std::string SaleService::undo(const Context& context) {
       reopen();
       return {};
     case Call::ask: {  // a bid from the floor
-      if (lot.state() == State::withdrawn || lot.is_voided(step.offers)) return "the bid does not count any more";
       const bool had_ended = has_ended(lot.state());
       if (had_ended && (record.live || lot.record().offered_on)) return "the lot is no longer as the clerk has left it";
       book_->change(step.lot, [&](Lot& one) { one.void_offer(step.offers); });

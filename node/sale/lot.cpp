@@ -11,11 +11,6 @@ namespace {
 
 constexpr std::size_t kOffersPerChunk = 256;
 
-struct Chunk {
-  std::vector<Offer> offers;
-  GAVEL_FIELDS(offers);
-};
-
 }  // namespace
 
 Lot::Lot(LotTerms terms, const Terms& sale) : sale_(&sale) {
@@ -33,6 +28,7 @@ LotRecord& Lot::touch() {
 void Lot::reckon() {
   reckoning_ = begin_reckoning(record_.terms, sale_->steps, record_.start);
   shown_ = 0;
+  left_.clear();
   for (const auto& offer : offers_)
     if (!is_voided(offer.ordinal)) count(offer);
 }
@@ -42,6 +38,7 @@ bool Lot::count(const Offer& offer) {
   const Paddle leader = reckoning_->is_sealed() ? 0 : reckoning_->standing().leader;
   const bool shows = !offer.maximum || offer.paddle == 0 || offer.paddle != leader;
   reckoning_->take(offer);
+  if (state() == State::planned) left_[offer.paddle] = std::max(left_[offer.paddle], offer.amount);
   if (shows) ++shown_;
   return shows;
 }
@@ -50,11 +47,17 @@ bool Lot::count(const Offer& offer) {
 void Lot::settle() {
   auto& record = touch();
   const auto standing = reckoning_->standing();
-  const Paddle buyer = standing.leader != 0 ? standing.leader : record.floor;
+  const Paddle buyer = standing.offer == record.floor_bid ? record.floor : standing.leader;
   const bool sold = standing.met && buyer != 0 && !record.unsold;
   record.buyer = sold ? buyer : 0;
   record.price = sold ? standing.price : 0;
   record.state = sold ? State::sold : State::passed;
+}
+
+/// A buyer on the floor has it with the hammer, at which the paddle is told.
+void Lot::close_if_bought(WallTime now) {
+  if (reckoning_->is_sealed()) return;
+  if (const auto standing = reckoning_->standing(); standing.ended && standing.leader != 0) close(now);
 }
 
 // ---- how it is --------------------------------------------------------------------------------------------------
@@ -71,8 +74,9 @@ Amount Lot::enough(WallTime now) const {
 Judgement Lot::judge(const Offer& offer) const {
   const Amount least = enough(offer.time);
   // Before it opens nobody learns from an answer what others have left.
-  if (state() == State::planned) return offer.amount >= least ? Judgement::good : Judgement::too_low;
-  return reckoning_->judge(offer, least);
+  if (state() != State::planned) return reckoning_->judge(offer, least);
+  if (left_.contains(offer.paddle) && offer.amount <= left_.at(offer.paddle)) return Judgement::own_maximum;
+  return offer.amount >= least ? Judgement::good : Judgement::too_low;
 }
 
 std::optional<WallTime> Lot::due() const {
@@ -84,6 +88,8 @@ std::optional<WallTime> Lot::due() const {
 
 Amount Lot::claim(Paddle paddle) const {
   if (state() == State::sold) return paddle == record_.buyer && !broken(Mistake::forgets_won) ? record_.price : 0;
+  if (state() == State::planned)
+    return left_.contains(paddle) ? std::min(left_.at(paddle), terms().buy_now != 0 ? terms().buy_now : kMaxAmount) : 0;
   return has_ended(state()) ? 0 : reckoning_->claim(paddle);
 }
 
@@ -92,7 +98,8 @@ std::vector<std::pair<Paddle, Amount>> Lot::claims() const {
   if (state() == State::sold) {
     all.emplace_back(record_.buyer, claim(record_.buyer));
   } else if (!has_ended(state())) {
-    for (const Paddle paddle : reckoning_->claimants()) all.emplace_back(paddle, claim(paddle));
+    for (const Paddle paddle : state() == State::planned ? paddles_ : reckoning_->claimants())
+      all.emplace_back(paddle, claim(paddle));
   }
   return all;
 }
@@ -136,18 +143,18 @@ LotView Lot::view(WallTime now) const {
   view.state = state();
   view.price = terms().start_price;
   view.start = record_.start;
-  view.end = record_.end;
+  view.end = has_ended(state()) ? record_.closed : record_.end;
   view.calls = record_.calls;
   view.offered_to = record_.offered_to;
   if (!has_ended(state())) view.enough = enough(state() == State::paused ? record_.paused : now);
-  if (terms().reserve != 0) view.reserve = Reserve::not_met;
+  if (terms().reserve != 0) view.reserve = Reserve::untold;
   if (state() == State::planned || is_sealed()) return view;
   const auto standing = reckoning_->standing();
   view.bids = shown_;
   view.leader = state() == State::sold ? record_.buyer : standing.leader;
   view.price.minor = state() == State::sold ? record_.price : standing.price;
-  if (terms().reserve != 0 && standing.met) view.reserve = Reserve::met;
-  if (terms().kind == Kind::dutch && state() == State::open) view.price.minor = view.enough;
+  if (terms().reserve != 0) view.reserve = standing.met ? Reserve::met : Reserve::not_met;
+  if (terms().kind == Kind::dutch && !has_ended(state())) view.price.minor = view.enough;
   if (record_.offered_to != 0) {
     view.price.minor = record_.price;
     view.end = record_.until;
@@ -157,19 +164,23 @@ LotView Lot::view(WallTime now) const {
 
 Outcome Lot::outcome() const {
   const auto& r = record_;
-  return {r.terms, r.state, r.start, r.voided, r.buyer, r.price, r.offered_on};
+  Outcome outcome{r.terms, r.state, r.start, r.voided, r.buyer, r.price, r.offered_on};
+  outcome.terms.seller.clear();
+  if (r.state == State::withdrawn) outcome.voided.clear();  // all of them
+  return outcome;
+}
+
+Story Lot::proof() const {
+  Story story{terms().number, record_.notes, outcome(), {}, record_.chain};
+  for (std::uint32_t round = 0; round <= record_.round; ++round)
+    story.keys.push_back(proof_key(sale_->secret, terms().number, round));
+  return story;
 }
 
 Story Lot::story() const {
+  if (has_ended(state())) return proof();
   Story story{terms().number, record_.notes, {}, {}, {}};
-  if (!has_ended(state())) {
-    for (auto& note : story.notes) note = without_proof(std::move(note));
-    return story;
-  }
-  story.chain = record_.chain;
-  story.outcome = outcome();
-  for (std::uint32_t round = 0; round <= record_.round; ++round)
-    story.keys.push_back(proof_key(sale_->secret, terms().number, round));
+  for (auto& note : story.notes) note = without_proof(std::move(note));
   return story;
 }
 
@@ -195,14 +206,14 @@ void Lot::open(WallTime now, WallTime end) {
   record.end = end;
   record.latest = sale_->cap == Duration{} || record.live ? WallTime{} : end + sale_->cap;
   record.closed = record.paused = {};
-  record.buyer = record.offered_to = record.floor = 0;
+  record.buyer = record.offered_to = 0;
   record.unsold = record.offered_on = false;
   record.until = {};
   record.price = record.ask = 0;
   record.calls = 0;
   record.out.clear();
   reckon();
-  if (reckoning_->standing().ended) close(now);  // a maximum that was left before has bought it
+  close_if_bought(now);  // by a maximum that was left before
 }
 
 void Lot::back_to_planned() {
@@ -210,24 +221,36 @@ void Lot::back_to_planned() {
   record.state = State::planned;
   record.live = false;
   record.start = {};
+  reckon();
   record.ask = 0;
   record.calls = 0;
+}
+
+BytesView Lot::keep(const Offer& offer) {
+  if (!offers_.empty() && offers_.size() % kOffersPerChunk == 0) {
+    Bytes chunk;
+    append_record(chunk, tail_);
+    chunks_.push_back(share(std::move(chunk)));
+    tail_.clear();
+  }
+  offers_.push_back(offer);
+  const auto at = std::lower_bound(paddles_.begin(), paddles_.end(), offer.paddle);
+  if (offer.paddle != 0 && (at == paddles_.end() || *at != offer.paddle)) paddles_.insert(at, offer.paddle);
+  const std::size_t before = tail_.size();
+  wire::encode_to(tail_, offer);
+  return BytesView(tail_).substr(before);
 }
 
 const Offer& Lot::take(Offer offer) {
   auto& record = touch();
   offer.ordinal = offers_.size() + 1;
-  offers_.push_back(offer);
-  record.offers = offers_.size();
-  record.chain = chain_next(key_, record.chain, offer);
-  if (offers_.size() % kOffersPerChunk == 0) {
-    Bytes chunk;
-    append_record(chunk, wire::encode(Chunk{{offers_.end() - kOffersPerChunk, offers_.end()}}));
-    chunks_.push_back(share(std::move(chunk)));
-  }
+  record.offers = offer.ordinal;
+  record.chain = chain_next(key_, record.chain, keep(offer));
+  links_ += record.chain;
+  const Amount price = record.live ? standing().price : 0;
   const bool shows = count(offer);
   if (record.state != State::open) return offers_.back();
-  if (shows) {
+  if (record.live && (shows || standing().price != price)) {
     record.ask = 0;
     record.calls = 0;
   }
@@ -236,7 +259,7 @@ const Offer& Lot::take(Offer offer) {
     if (record.latest != WallTime{} && !broken(Mistake::no_cap)) end = std::min(end, record.latest);
     record.end = std::max(record.end, end);
   }
-  if (!reckoning_->is_sealed() && reckoning_->standing().ended) close(offer.time);
+  close_if_bought(offer.time);
   return offers_.back();
 }
 
@@ -251,7 +274,10 @@ void Lot::void_offer(std::uint64_t ordinal) {
 void Lot::close(WallTime now, Paddle paddle) {
   auto& record = touch();
   record.closed = now;
-  record.floor = paddle;
+  if (paddle != 0) {
+    record.floor = paddle;
+    record.floor_bid = standing().offer;
+  }
   settle();
 }
 
@@ -344,8 +370,7 @@ void Lot::append_to(RopeBuilder& snapshot) const {
     RopeBuilder piece;
     append_record(piece.text(), wire::encode(record_));
     for (const auto& chunk : chunks_) piece.add(chunk);
-    const auto rest = offers_.begin() + static_cast<std::ptrdiff_t>(chunks_.size() * kOffersPerChunk);
-    if (rest != offers_.end()) append_record(piece.text(), wire::encode(Chunk{{rest, offers_.end()}}));
+    if (!tail_.empty()) append_record(piece.text(), tail_);
     piece_ = std::move(piece).finish();
   }
   snapshot.add(*piece_);
@@ -357,8 +382,8 @@ Result<void> Lot::check(std::size_t bidders) const {
   const auto is_bidder = [bidders](Paddle paddle) { return paddle <= bidders; };
   const auto is_time = [](WallTime time) { return time.micros >= 0 && time.micros < std::int64_t{1} << 60U; };
   const auto& r = record_;
-  if (!is_amount(r.price) || r.ask < 0 || r.ask > 2 * kMaxAmount || !is_bidder(r.buyer) || !is_bidder(r.offered_to) ||
-      !std::all_of(r.out.begin(), r.out.end(), is_bidder) || r.out.size() > bidders)
+  if (!is_amount(r.price) || r.ask < 0 || r.ask > 2 * kMaxAmount || !is_bidder(r.buyer) || !is_bidder(r.floor) ||
+      !is_bidder(r.offered_to) || !std::all_of(r.out.begin(), r.out.end(), is_bidder) || r.out.size() > bidders)
     return fail("a number out of bounds");
   for (const WallTime time : {r.start, r.end, r.latest, r.paused, r.closed, r.until})
     if (!is_time(time)) return fail("a time out of bounds");
@@ -387,17 +412,14 @@ Result<std::unique_ptr<Lot>> Lot::read_from(RecordReader& reader, const Terms& s
   while (lot->offers_.size() < lot->record_.offers) {
     const auto bytes = reader.next();
     if (!bytes) return tl::unexpected<Error>(bytes.error());
-    auto chunk = wire::decode<Chunk>(*bytes);
-    if (!chunk) return tl::unexpected<Error>(chunk.error());
-    if (chunk->offers.size() != std::min(kOffersPerChunk, lot->record_.offers - lot->offers_.size()))
-      return fail(which + "too many bids in a row, or too few");
-    lot->offers_.insert(lot->offers_.end(), chunk->offers.begin(), chunk->offers.end());
-    if (chunk->offers.size() < kOffersPerChunk) break;
-    Bytes kept;
-    append_record(kept, *bytes);
-    lot->chunks_.push_back(share(std::move(kept)));
+    wire::Cursor cursor(*bytes);
+    for (Offer offer; !cursor.done(); lot->keep(offer))
+      if (!wire::take(cursor, offer) || lot->offers_.size() == lot->record_.offers)
+        return fail(which + "a bid that is none");
   }
   if (auto sound = lot->check(bidders); !sound) return fail(which + sound.error().message);
+  const auto held = walk_chain(lot->proof(), lot->offers_, [&](const Bytes& chain) { lot->links_ += chain; });
+  if (!held) return fail(which + held.error().message);
   lot->key_ = proof_key(sale.secret, lot->terms().number, lot->record_.round);
   lot->reckon();
   return lot;

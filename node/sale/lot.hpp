@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -11,7 +12,8 @@
 #include <vector>
 
 #include "common/base/rope.hpp"
-#include "common/sale/messages.hpp"
+#include "common/sale/reckoning.hpp"
+#include "common/wire/sale/messages.hpp"
 #include "node/services/records.hpp"
 
 namespace gavel::sale {
@@ -37,8 +39,9 @@ struct LotRecord {
   /// Who has bought it, for how much; 0 and 0: nobody.
   Paddle buyer = 0;
   Amount price = 0;
-  /// Of a leader on the floor, as told at the hammer.
+  /// Of a leader on the floor, as told at the hammer, and the bid that it was told for.
   Paddle floor = 0;
+  std::uint64_t floor_bid = 0;
   /// The clerk passed it, whatever was bid.
   bool unsold = false;
   /// It was offered to the next bidder after it had ended: bids alone no longer say whose it is.
@@ -54,8 +57,8 @@ struct LotRecord {
   std::uint64_t offers = 0;
   std::uint32_t round = 0;  ///< how often it was opened again after it had ended
   Bytes chain;              ///< the proof so far (common/sale/proof.hpp)
-  GAVEL_FIELDS(terms, state, live, start, end, latest, paused, closed, buyer, price, floor, unsold, offered_on,
-               offered_to, until, out, ask, calls, voided, notes, offers, round, chain);
+  GAVEL_FIELDS(terms, state, live, start, end, latest, paused, closed, buyer, price, floor, floor_bid, unsold,
+               offered_on, offered_to, until, out, ask, calls, voided, notes, offers, round, chain);
 };
 
 class Lot {
@@ -67,6 +70,12 @@ class Lot {
   const LotTerms& terms() const { return record_.terms; }
   State state() const { return record_.state; }
   const std::vector<Offer>& offers() const { return offers_; }
+  /// The proof up to that bid, which is one of them.
+  BytesView chain_at(std::uint64_t ordinal) const {
+    return BytesView(links_).substr((ordinal - 1) * kHashBytes, kHashBytes);
+  }
+  /// Who has ever bid for it, ascending.
+  const std::vector<Paddle>& paddles() const { return paddles_; }
   bool is_voided(std::uint64_t ordinal) const;
   /// Bids that count.
   std::size_t size() const { return offers_.size() - record_.voided.size(); }
@@ -122,16 +131,26 @@ class Lot {
   static Result<std::unique_ptr<Lot>> read_from(RecordReader& reader, const Terms& sale, std::size_t bidders);
 
  private:
+  Story proof() const;
+  /// Returns it as it stands in snapshots, until the next one comes.
+  BytesView keep(const Offer& offer);
   void reckon();
   bool count(const Offer& offer);
   void settle();
+  void close_if_bought(WallTime now);
   LotRecord& touch();
   Result<void> check(std::size_t bidders) const;
 
   LotRecord record_;
   const Terms* sale_;
   std::vector<Offer> offers_;
-  std::vector<SharedBytes> chunks_;  ///< full ones, as they stand in snapshots
+  Bytes links_;  ///< the chain up to each of them
+  std::vector<Paddle> paddles_;
+  /// Until it opens: the maximum that each has left. All count against their limits, which else would tell who leads.
+  std::map<Paddle, Amount> left_;
+  /// The bids as they stand in snapshots, each encoded once: full records, and what follows those.
+  std::vector<SharedBytes> chunks_;
+  Bytes tail_;
   std::unique_ptr<Reckoning> reckoning_;
   std::uint64_t shown_ = 0;            ///< bids that count and that others learn of
   Bytes key_;                          ///< of the proof, in this round

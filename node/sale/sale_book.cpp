@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/check.hpp"
+#include "common/sale/receipt.hpp"
 
 namespace gavel::sale {
 namespace {
@@ -13,6 +14,11 @@ struct BiddersRecord {
 };
 
 }  // namespace
+
+SaleBook::SaleBook(Terms terms) : signer_(signer_for(terms.secret)) {
+  record_.founded = wire::encode(terms);
+  record_.terms = std::move(terms);
+}
 
 // ---- lots -------------------------------------------------------------------------------------------------------
 
@@ -36,31 +42,38 @@ void SaleBook::forget(LotIndex index) {
   const Lot& lot = *lots_[index];
   if (const auto due = lot.due()) due_.erase({*due, index});
   for (const auto& [paddle, amount] : lot.claims()) committed_[paddle] -= amount;
+  if (const Paddle buyer = lot.record().buyer; !std::ranges::binary_search(lot.paddles(), buyer))
+    lots_of_[buyer].erase(index);
 }
 
 void SaleBook::note(LotIndex index) {
   const Lot& lot = *lots_[index];
   if (const auto due = lot.due()) due_.insert({*due, index});
   for (const auto& [paddle, amount] : lot.claims()) committed_[paddle] += amount;
+  if (lot.record().buyer != 0) lots_of_[lot.record().buyer].insert(index);
 }
 
-const Offer& SaleBook::take(LotIndex index, const Offer& offer) {
+LotView SaleBook::take(LotIndex index, const Offer& offer, const LotView& before) {
   Lot& lot = *lots_[index];
   const Paddle leader = lot.is_sealed() ? offer.paddle : lot.standing().leader;
   const auto count = [&](Amount sign) {
     committed_[offer.paddle] += sign * lot.claim(offer.paddle);
     if (leader != offer.paddle) committed_[leader] += sign * lot.claim(leader);
   };
-  const auto before = lot.due();
+  const auto was_due = lot.due();
+  const std::size_t paddles = lot.paddles().size();
   count(-1);
-  const Offer& taken = lot.take(offer);
-  lots_of_[offer.paddle].insert(index);
+  lot.take(offer);
   count(1);
-  if (const auto after = lot.due(); after != before) {
-    if (before) due_.erase({*before, index});
-    if (after) due_.insert({*after, index});
+  ++offers_;
+  if (lot.paddles().size() != paddles) lots_of_[offer.paddle].insert(index);
+  if (const auto due = lot.due(); due != was_due) {
+    if (was_due) due_.erase({*was_due, index});
+    if (due) due_.insert({*due, index});
   }
-  return taken;
+  LotView after = lot.view(now());
+  notices_.post(record_.now, {index, lot, before, after, &offer});
+  return after;
 }
 
 std::optional<std::pair<WallTime, LotIndex>> SaleBook::next_due() const {
@@ -75,20 +88,27 @@ Paddle SaleBook::paddle_of(const std::string& name) const {
   return found == paddles_.end() ? 0 : found->second;
 }
 
-Amount SaleBook::limit(Paddle paddle) const {
-  const Amount own = bidder(paddle).limit;
-  return own != 0 ? own : terms().limit.minor;
+Bidder SaleBook::bidder_named(const std::string& name) const {
+  const Paddle paddle = paddle_of(name);
+  return paddle == 0 ? Bidder{name} : bidder(paddle);
 }
 
-Paddle SaleBook::put_bidder(const std::string& name, Amount limit) {
+Amount SaleBook::limit(Paddle paddle) const {
+  const Bidder& one = bidder(paddle);
+  if (one.limit != 0) return one.limit;
+  const auto [lower, higher] = std::minmax(one.cover, terms().limit.minor);
+  return lower != 0 ? lower : higher;
+}
+
+Paddle SaleBook::put_bidder(Bidder bidder) {
   bidders_piece_.reset();
-  const auto [at, fresh] = paddles_.try_emplace(name, static_cast<Paddle>(bidders_.size() + 1));
+  const auto [at, fresh] = paddles_.try_emplace(bidder.name, static_cast<Paddle>(bidders_.size() + 1));
   if (fresh) {
-    bidders_.push_back({name, limit});
+    bidders_.emplace_back();
     committed_.push_back(0);
     lots_of_.emplace_back();
   }
-  bidders_[at->second - 1].limit = limit;
+  bidders_[at->second - 1] = std::move(bidder);
   return at->second;
 }
 
@@ -103,6 +123,9 @@ void SaleBook::append_to(RopeBuilder& snapshot) const {
   }
   snapshot.add(bidders_piece_);
   for (const auto& lot : lots_) lot->append_to(snapshot);
+  notices_.append_to(snapshot);
+  billing_.append_to(snapshot);
+  pictures_.append_to(snapshot);
 }
 
 Result<std::unique_ptr<SaleBook>> SaleBook::read_from(RecordReader& reader) {
@@ -120,9 +143,10 @@ Result<std::unique_ptr<SaleBook>> SaleBook::read_from(RecordReader& reader) {
   if (!bidders) return tl::unexpected<Error>(bidders.error());
   if (bidders->bidders.size() > kMaxBidders) return fail("a sale with too many bidders");
   auto book = std::make_unique<SaleBook>(record->terms);
-  for (const auto& [name, limit] : bidders->bidders) {
-    if (book->paddle_of(name) != 0 || limit < 0 || limit > kMaxAmount) return fail("a bidder that cannot be");
-    book->put_bidder(name, limit);
+  for (const auto& bidder : bidders->bidders) {
+    if (book->paddle_of(bidder.name) != 0 || bidder.limit < 0 || bidder.limit > kMaxAmount)
+      return fail("a bidder that cannot be");
+    book->put_bidder(bidder);
   }
   for (LotIndex index = 0; index < record->lots; ++index) {
     auto lot = Lot::read_from(reader, book->terms(), book->bidders());
@@ -131,8 +155,13 @@ Result<std::unique_ptr<SaleBook>> SaleBook::read_from(RecordReader& reader) {
     book->by_key_.emplace(lot_key((*lot)->terms().number), index);
     book->lots_.push_back(*std::move(lot));
     book->note(index);
-    for (const auto& offer : book->lot(index).offers()) book->lots_of_[offer.paddle].insert(index);
+    book->offers_ += book->lot(index).offers().size();
+    for (const Paddle paddle : book->lot(index).paddles()) book->lots_of_[paddle].insert(index);
   }
+  auto read = book->notices_.read_from(reader, book->size());
+  if (read) read = book->billing_.read_from(reader, *book);
+  if (read) read = book->pictures_.read_from(reader);
+  if (!read) return fail(read.error().message);
   if (record->live && book->lot(*record->live).state() != State::open &&
       book->lot(*record->live).state() != State::paused)
     return fail("the clerk sells a lot that is not open");

@@ -3,6 +3,7 @@
 // all. So whatever changes a lot goes through `change` or `take`.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -14,21 +15,26 @@
 #include <vector>
 
 #include "common/sale/lot_number.hpp"
+#include "node/sale/billing.hpp"
 #include "node/sale/lot.hpp"
+#include "node/sale/notice_board.hpp"
+#include "node/sale/pictures.hpp"
 
 namespace gavel::sale {
 
 inline constexpr std::size_t kMaxBidders = 50'000;
+/// Bids of all lots: with them and its pictures, a sale can still be handed over from a backup.
+inline constexpr std::size_t kMaxSaleOffers = 3'000'000;
 /// What the clerk can undo, one after the other.
 inline constexpr std::size_t kMaxUndo = 32;
 
-/// A lot's place in the order in which lots were added.
-using LotIndex = std::uint32_t;
-
 struct Bidder {
   std::string name;
-  Amount limit = 0;  ///< 0: that of the sale
-  GAVEL_FIELDS(name, limit);
+  Amount limit = 0;  ///< that the house has set for this sale; 0: the lower of the sale's and `cover`
+  Amount cover = 0;  ///< the limit of the account when it was last seen; 0: none
+  WallTime accepted = {};
+  bool without_account = false;  ///< whoever logs in under that name is somebody else
+  GAVEL_FIELDS(name, limit, cover, accepted, without_account);
 };
 
 /// Something that the clerk did and can undo: a call, or a bid from the floor (Call::ask stands for it).
@@ -48,22 +54,37 @@ struct SaleRecord {
   WallTime clerk;                ///< the last sign
   std::vector<DeskStep> steps;
   std::uint64_t lots = 0;
-  WallTime now;  ///< of the last command: questions have no time of their own
-  GAVEL_FIELDS(terms, paused, notes, live, clerk, steps, lots, now);
+  WallTime now;   ///< of the last command: questions have no time of their own
+  Bytes founded;  ///< its first terms, as the directory has them
+  std::uint32_t revision = 0;
+  std::uint64_t edition = 0;
+  WallTime start;
+  WallTime archived;
+  Import import;  ///< that is under way, with the lots of all its parts so far
+  GAVEL_FIELDS(terms, paused, notes, live, clerk, steps, lots, now, founded, revision, edition, start, archived,
+               import);
 };
 
 class SaleBook {
  public:
   /// They were checked.
-  explicit SaleBook(Terms terms) { record_.terms = std::move(terms); }
+  explicit SaleBook(Terms terms);
   /// Lots look at the terms, which stay where they are.
   SaleBook(const SaleBook&) = delete;
   SaleBook& operator=(const SaleBook&) = delete;
 
   const Terms& terms() const { return record_.terms; }
   const SaleRecord& record() const { return record_; }
-  /// All but the terms may be changed.
   SaleRecord& record() { return record_; }
+  /// The public key of its receipts.
+  const Bytes& signer() const { return signer_; }
+  const NoticeBoard& notices() const { return notices_; }
+  const Pictures& pictures() const { return pictures_; }
+  Pictures& pictures() { return pictures_; }
+  const Billing& billing() const { return billing_; }
+  Billing& billing() { return billing_; }
+  /// Of all lots, voided ones too.
+  std::size_t offers() const { return offers_; }
   bool is_paused() const { return record_.paused != WallTime{}; }
   /// The time of its lots, which stands still while the sale is paused.
   WallTime now() const { return is_paused() ? record_.paused : record_.now; }
@@ -78,27 +99,41 @@ class SaleBook {
   template <class Change>
   void change(LotIndex index, Change&& change) {
     Lot& lot = *lots_[index];
+    const LotView before = lot.view(now());
     forget(index);
     change(lot);
     note(index);
+    notices_.post(record_.now, {index, lot, before, lot.view(now())});
   }
   /// A bid: as `change`, but with a look at those bidders alone for whom it makes a difference.
-  const Offer& take(LotIndex index, const Offer& offer);
+  /// Returns the lot as it shows afterwards.
+  LotView take(LotIndex index, const Offer& offer, const LotView& before);
   /// What happens next by itself, and to which lot.
   std::optional<std::pair<WallTime, LotIndex>> next_due() const;
 
   std::size_t bidders() const { return bidders_.size(); }
   /// 0: does not take part.
   Paddle paddle_of(const std::string& name) const;
+  /// The name is that of a bidder whom the house has registered without an account.
+  bool has_no_account(const std::string& name) const {
+    const Paddle paddle = paddle_of(name);
+    return paddle != 0 && bidder(paddle).without_account;
+  }
+  /// An account's limit, as far as it counts here.
+  Amount cover_of(const Money& limit) const {
+    return limit.currency == terms().limit.currency ? std::clamp<Amount>(limit.minor, 0, kMaxAmount) : 0;
+  }
   /// 1 to bidders().
   const Bidder& bidder(Paddle paddle) const { return bidders_[paddle - 1]; }
   /// What the bidder may have to pay in all, and at most; 0 for the latter: any amount.
   Amount committed(Paddle paddle) const { return committed_[paddle]; }
   Amount limit(Paddle paddle) const;
-  /// For which the bidder has ever bid.
+  /// For which the bidder has ever bid, or was given the hammer on the floor.
   const std::set<LotIndex>& lots_of(Paddle paddle) const { return lots_of_[paddle]; }
   /// There is room.
-  Paddle put_bidder(const std::string& name, Amount limit);
+  Paddle put_bidder(Bidder bidder);
+  /// As the sale has that bidder, or a new one.
+  Bidder bidder_named(const std::string& name) const;
 
   void append_to(RopeBuilder& snapshot) const;
   static Result<std::unique_ptr<SaleBook>> read_from(RecordReader& reader);
@@ -108,6 +143,11 @@ class SaleBook {
   void note(LotIndex index);
 
   SaleRecord record_;
+  Bytes signer_;
+  NoticeBoard notices_;
+  Pictures pictures_;
+  Billing billing_;
+  std::size_t offers_ = 0;
   std::vector<std::unique_ptr<Lot>> lots_;
   std::map<std::string, LotIndex, LotNumberLess> by_number_;
   // For each bid: looked up, never walked over.

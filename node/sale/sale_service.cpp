@@ -35,6 +35,7 @@ Verdict check_state(const SaleBook& book, const Lot& lot, const Bid& bid) {
     case State::open:
       break;
   }
+  if (lot.record().live && lot.standing().ended) return Verdict::closed;  // bought on the floor
   return book.is_paused() ? Verdict::paused : Verdict::accepted;
 }
 
@@ -67,29 +68,31 @@ Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& 
     return {Verdict::not_registered, "a bid without a bidder comes from the floor of a lot that the clerk sells"};
   if (!bid.bidder.empty() && offer.paddle == 0)
     return {Verdict::not_registered, "only who is registered for the sale can bid"};
-  if (!bid.bidder.empty() && bid.bidder == lot.terms().seller) return {Verdict::own_item, {}};
+  if (!bid.bidder.empty() && is_seller(bid.bidder, lot.terms())) return {Verdict::own_item, {}};
   if (bid.amount.currency != book.terms().limit.currency)
     return {Verdict::wrong_currency, "the sale is in " + std::string(book.terms().limit.currency.code())};
   if (offer.amount > kMaxAmount) return {Verdict::limit_exceeded, "a bid is " + money(kMaxAmount) + " at most"};
   if (lot.offers().size() >= kMaxOffers) return {Verdict::limit_exceeded, "the lot has as many bids as it can hold"};
+  if (book.offers() >= kMaxSaleOffers) return {Verdict::limit_exceeded, "the sale has as many bids as it can hold"};
   if (offer.amount < 1) return {Verdict::too_low, {}};
   if (const auto judgement = lot.judge(offer); judgement != Judgement::good)
     return {verdict_of(judgement), judgement == Judgement::own_maximum ? "a maximum can only be raised" : ""};
   if (!bid.meant && is_far_above(book, lot, offer))
-    return {Verdict::far_above, money(offer.amount) + " is far above the " + money(lot.enough(offer.time)) +
-                                    " that would be enough: say that it is meant"};
+    return {Verdict::far_above,
+            money(lot.enough(offer.time)) + (lot.is_sealed() ? " is the start price" : " would be enough")};
   if (offer.paddle == 0) return {};
+  if (bid.cover.minor != 0 && bid.cover.currency != bid.amount.currency && book.bidder(offer.paddle).limit == 0)
+    return {Verdict::limit_exceeded, "the account's limit is in another currency: ask the house for one in this sale"};
   const Amount limit = book.limit(offer.paddle);
   const Amount others = book.committed(offer.paddle) - lot.claim(offer.paddle);
   if (limit != 0 && others + claim_with(lot, offer) > limit)
-    return {Verdict::limit_exceeded,
-            "the limit is " + money(limit) + ", of which " + money(others) + " are taken by lots won and led"};
+    return {Verdict::limit_exceeded, "the limit is " + money(limit) + ", for lots won and the full maxima of lots led"};
   return {};
 }
 
 std::string words_for_end(const SaleBook& book, const LotRecord& lot) {
-  if (lot.state != State::sold) return "passed";
-  return "sold to " + std::to_string(lot.buyer) + " for " + format({lot.price, book.terms().limit.currency});
+  if (lot.state != State::sold) return lot.offered_on ? "the offer was not taken" : "passed";
+  return "sold to paddle " + std::to_string(lot.buyer) + " for " + format({lot.price, book.terms().limit.currency});
 }
 
 void push(Events& events, const Event& event) { events.push_back({wire::encode_any(event)}); }
@@ -102,8 +105,10 @@ SaleService::SaleService(Terms terms) : book_(std::make_unique<SaleBook>(std::mo
 
 Bytes SaleService::apply(const Context& context, BytesView command, Events& events) {
   book_->record().now = context.time;
+  const auto notices = book_->notices().last();
   advance(context, context.time, events);
   Bytes reply = wire::encode_any(execute(context, command, events));
+  announce_notices(context, notices, events);
   digest_ = fold(digest_, context, command, reply);
   return reply;
 }
@@ -111,7 +116,19 @@ Bytes SaleService::apply(const Context& context, BytesView command, Events& even
 Reply SaleService::execute(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<Command>(bytes, context.level);
   if (!command) return Refused{"not a command of a sale: " + command.error().message};
-  return std::visit([&](const auto& one) { return on(context, one, events); }, *command);
+  if (book_->record().archived != WallTime{} && !std::holds_alternative<Bid>(*command))
+    return refused("the sale is archived", Verdict::closed);
+  return std::visit(
+      [&](const auto& one) -> Reply {
+        if constexpr (requires { one.vouched; })
+          if (one.vouched && book_->has_no_account(one.bidder))
+            return refused(
+                "the house has given a paddle to somebody of your name without an account: if that is you, ask it to "
+                "link them",
+                Verdict::not_registered);
+        return on(context, one, events);
+      },
+      *command);
 }
 
 void SaleService::tell(const Context& context, LotIndex index, Events& events, std::optional<Note> note) {
@@ -127,6 +144,11 @@ void SaleService::push_note(const Context& context, std::string what, std::strin
   const Note note{context.slot, context.time, std::move(what), std::move(reason)};
   if (book_->record().notes.size() < kMaxNotes) book_->record().notes.push_back(note);
   push(events, SaleNews{note});
+}
+
+void SaleService::announce_notices(const Context& context, std::uint64_t before, Events& events) {
+  if (book_->notices().last() != before && std::exchange(announced_, context.slot) != context.slot)
+    events.push_back({wire::encode_any(Event{NewNotices{}}), Bytes(kNoticesTopic), true});
 }
 
 /// A lot that has ended is no longer on it.
@@ -149,8 +171,20 @@ Reply SaleService::on(const Context& context, const Bid& bid, Events& events) {
     return reply;
   }
   const Lot& lot = book_->lot(*index);
-  const Offer offer{0,           context.slot,    context.time,  book_->paddle_of(bid.bidder), bid.amount.minor,
-                    bid.maximum, context.session, context.number};
+  const Offer offer{0,
+                    context.slot,
+                    context.time,
+                    book_->paddle_of(bid.bidder),
+                    bid.amount.minor,
+                    bid.maximum,
+                    context.session,
+                    context.number,
+                    bid.bidder.empty() && bid.via != Via::telephone ? Via::floor : bid.via};
+  if (offer.paddle != 0 && bid.via == Via::online && book_->bidder(offer.paddle).cover != book_->cover_of(bid.cover)) {
+    Bidder bidder = book_->bidder(offer.paddle);
+    bidder.cover = book_->cover_of(bid.cover);
+    book_->put_bidder(std::move(bidder));
+  }
   auto judged = judge(*book_, lot, bid, offer);
   reply.verdict = judged.verdict;
   reply.message = std::move(judged.message);
@@ -159,14 +193,14 @@ Reply SaleService::on(const Context& context, const Bid& bid, Events& events) {
     return reply;
   }
   const LotView before = lot.view(book_->now());
-  reply.ordinal = book_->take(*index, offer).ordinal;
+  reply.lot = book_->take(*index, offer, before);
+  reply.ordinal = lot.offers().size();
   reply.chain = lot.record().chain;
-  reply.lot = lot.view(book_->now());
   const bool shows = lot.state() != State::planned && !lot.is_sealed();
   if (shows && lot.standing().leader != offer.paddle) reply.verdict = Verdict::outbid;
   // Who raises her own maximum changes nothing that others may see.
   if (*reply.lot != before) tell(context, *index, events);
-  if (bid.bidder.empty()) remember(Call::ask, *index);
+  if (lot.record().live && offer.via >= Via::floor) remember(Call::ask, *index);
   return reply;
 }
 
@@ -175,6 +209,7 @@ Reply SaleService::on(const Context& context, const Bid& bid, Events& events) {
 Reply SaleService::on(const Context& /*context*/, const Tick& /*tick*/, Events& /*events*/) { return Done{}; }
 
 void SaleService::advance(const Context& context, WallTime now, Events& events) {
+  bool opened = false;
   for (auto due = book_->next_due(); due && due->first <= now; due = book_->next_due()) {
     const auto [at, index] = *due;
     const State before = book_->lot(index).state();
@@ -187,7 +222,9 @@ void SaleService::advance(const Context& context, WallTime now, Events& events) 
         lot.close(at);
     });
     if (before != State::planned || has_ended(book_->lot(index).state())) tell(context, index, events);
+    opened = opened || before == State::planned;
   }
+  if (opened) push_note(context, "opened", {}, events);
   rest_without_clerk(context, now, events);
 }
 
@@ -220,8 +257,10 @@ void SaleService::on_view(const Context& context, const GroupView& view, Events&
   digest_ = fold(digest_, context, view);
   book_->record().now = context.time;
   if (view.outage <= Duration{} || view.outage > kMaxSpan || book_->is_paused()) return;
+  const auto notices = book_->notices().last();
   advance(context, context.time + -view.outage, events);
   if (!broken(Mistake::outage_costs_time)) put_off(context, view.outage, events);
+  announce_notices(context, notices, events);
 }
 
 void SaleService::put_off(const Context& context, Duration outage, Events& events) {
@@ -234,90 +273,17 @@ void SaleService::put_off(const Context& context, Duration outage, Events& event
     const Duration grace = std::min(kGrace, (lot.end - lot.start) / 4);
     if (lot.end < context.time + grace) by = std::max(by, outage + grace);
   }
+  bool moved = false;
   for (LotIndex i = 0; i < book_->size(); ++i) {
     const auto& lot = book_->lot(i).record();
-    Duration later{};
+    Duration later = lot.offered_to != 0 ? outage : Duration{};
     if (ends_by_itself(lot)) later = lot.terms.kind == Kind::dutch ? outage : by;
     if (lot.state == State::planned && lot.end != WallTime{} && lot.start < context.time)
       later = context.time - lot.start;
     if (later != Duration{}) book_->change(i, [later](Lot& one) { one.shift(later); });
+    moved = moved || later != Duration{};
   }
-  if (by == Duration{}) return;
-  push_note(context, "put off", words_for_delay(outage, by), events);
-}
-
-// ---- questions --------------------------------------------------------------------------------------------------
-
-namespace {
-
-Answer answer(const SaleBook& book, const AskSale& /*ask*/) {
-  const auto& record = book.record();
-  return SaleView{record.terms.sale, record.terms.title, book.is_paused(), book.size(), book.bidders(), record.notes};
-}
-
-Answer answer(const SaleBook& book, const AskLots& ask) {
-  Lots lots{book.size(), {}};
-  const auto& all = book.by_number();
-  for (auto at = ask.after.empty() ? all.begin() : all.upper_bound(ask.after); at != all.end(); ++at) {
-    if (lots.lots.size() >= std::min(ask.limit, kMaxPage)) break;
-    const Lot& lot = book.lot(at->second);
-    lots.lots.push_back({lot.terms().title, lot.terms().seller, lot.terms().kind, lot.view(book.now())});
-  }
-  return lots;
-}
-
-Answer answer_of_lot(const Lot& lot, const AskBids& ask) {
-  if (!has_ended(lot.state())) return Bids{};
-  const auto& all = lot.offers();
-  const auto first = std::min<std::uint64_t>(ask.from == 0 ? 0 : ask.from - 1, all.size());
-  const auto count = std::min<std::uint64_t>({ask.limit, kMaxPage, all.size() - first});
-  const auto begin = all.begin() + static_cast<std::ptrdiff_t>(first);
-  return Bids{all.size(), {begin, begin + static_cast<std::ptrdiff_t>(count)}};
-}
-Answer answer_of_lot(const Lot& lot, const AskStory& /*ask*/) { return lot.story(); }
-Answer answer_of_lot(const Lot& lot, const AskTerms& /*ask*/) { return TermsOfLot{lot.terms()}; }
-
-template <class Ask>
-requires requires(const Ask& ask) { ask.lot; }
-Answer answer(const SaleBook& book, const Ask& ask) {
-  const auto index = book.find(ask.lot);
-  if (!index) return Refused{"there is no lot " + gavel::quoted(ask.lot)};
-  return answer_of_lot(book.lot(*index), ask);
-}
-
-Answer answer(const SaleBook& book, const AskMine& ask) {
-  Mine mine;
-  mine.paddle = book.paddle_of(ask.bidder);
-  if (mine.paddle == 0) return mine;
-  mine.limit = book.limit(mine.paddle);
-  mine.committed = book.committed(mine.paddle);
-  const auto& all = book.lots_of(mine.paddle);
-  for (auto at = all.lower_bound(ask.from); at != all.end(); ++at) {
-    if (mine.lots.size() == kMaxPage) {
-      mine.next = *at;
-      break;
-    }
-    const Lot& lot = book.lot(*at);
-    mine.lots.push_back({lot.view(book.now()), lot.fate_of(mine.paddle), lot.highest_of(mine.paddle)});
-  }
-  return mine;
-}
-
-Answer answer(const SaleBook& book, const AskBidders& ask) {
-  Bidders bidders{book.bidders(), {}};
-  for (Paddle paddle = std::max<Paddle>(ask.from, 1); paddle <= book.bidders(); ++paddle) {
-    if (bidders.bidders.size() == kMaxPage) break;
-    bidders.bidders.push_back({paddle, book.bidder(paddle).name, book.limit(paddle), book.committed(paddle)});
-  }
-  return bidders;
-}
-
-}  // namespace
-
-Bytes SaleService::query(BytesView question) const {
-  const auto asked = wire::decode_any<Question>(question);
-  if (!asked) return wire::encode_any(Answer{Refused{"not a question to a sale: " + asked.error().message}});
-  return wire::encode_any(std::visit([this](const auto& ask) { return answer(*book_, ask); }, *asked));
+  if (moved) push_note(context, "put off", words_for_delay(outage, std::max(by, outage)), events);
 }
 
 // ---- snapshots --------------------------------------------------------------------------------------------------

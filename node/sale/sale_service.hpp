@@ -1,14 +1,17 @@
 // A sale of many lots as a replicated service: commands in, replies out, events for those who watch. What is due by the
 // time of an entry happens before its command, so the state is a function of the commands and the time, whenever the
-// leader proposes its Tick. Bids are judged here; what the house and the clerk may do is in house.cpp and desk.cpp.
+// leader proposes its Tick. Bids are judged here; what the house and the clerk may do is in office.cpp, catalogue.cpp
+// and desk.cpp, what is answered in questions.cpp.
 #pragma once
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string>
 
 #include "common/base/group_view.hpp"
-#include "common/sale/messages.hpp"
+#include "common/base/plain_text.hpp"
+#include "common/wire/sale/messages.hpp"
 #include "node/sale/sale_book.hpp"
 #include "node/services/service.hpp"
 
@@ -47,8 +50,21 @@ class SaleService {
   void rest_without_clerk(const Context& context, WallTime now, Events& events);
   void put_off(const Context& context, Duration outage, Events& events);
 
-  // The house (house.cpp).
+  // What is sold, and under which terms (catalogue.cpp).
+  Reply on(const Context& context, const SetTerms& set, Events& events);
   Reply on(const Context& context, const PutLot& put, Events& events);
+  Reply on(const Context& context, const Import& part, Events& events);
+  Reply on(const Context& context, const PutPicture& put, Events& events);
+  Reply put_lots(const Context& context, std::vector<LotTerms> lots, const std::string& reason, bool imported,
+                 Events& events);
+
+  // The house (office.cpp).
+  Reply on(const Context& context, const Enrol& enrolment, Events& events);
+  Reply on(const Context& context, const IssueInvoices& issue, Events& events);
+  Reply on(const Context& context, const EnterPayment& payment, Events& events);
+  Reply on(const Context& context, const Pay& pay, Events& events);
+  Reply on(const Context& context, const Charged& charged, Events& events);
+  Reply on(const Context& context, const Archive& archive, Events& events);
   Reply on(const Context& context, const Register& registration, Events& events);
   Reply on(const Context& context, const Schedule& schedule, Events& events);
   Reply on(const Context& context, const Intervene& intervene, Events& events);
@@ -61,23 +77,34 @@ class SaleService {
   Reply on(const Context& context, const Desk& desk, Events& events);
   std::string call(const Context& context, LotIndex index, const Desk& desk);
   std::string check_floor(const Lot& lot, const Standing& standing, Paddle paddle) const;
-  std::string open_next(const Context& context, const Desk& desk);
-  std::string undo(const Context& context);
+  Result<LotIndex> open_next(const Context& context, const Desk& desk);
+  std::string undo(const Context& context, const DeskStep& step);
   void put_on_desk(WallTime now, LotIndex index);
   void remember(Call call, LotIndex lot);
 
   /// Tells everybody how the lot is now, and takes the note down; one that has ended gets one in any case.
   void tell(const Context& context, LotIndex index, Events& events, std::optional<Note> note = {});
   void push_note(const Context& context, std::string what, std::string reason, Events& events);
+  void announce_notices(const Context& context, std::uint64_t before, Events& events);
   void clear_desk(LotIndex index);
   Done done(LotIndex index) const;
 
   std::unique_ptr<SaleBook> book_;
   Digest digest_;
+  Slot announced_;  ///< of the last NewNotices; snapshots are made between slots, and need not have it
 };
 
 static_assert(Service<SaleService>);
 
 inline Done refused(std::string why, Verdict verdict = Verdict::refused) { return {verdict, std::move(why), {}, 0}; }
+inline Done done_if(const Result<void>& result) { return result ? Done{} : refused(result.error().message); }
+
+inline bool is_reason(const std::string& reason) { return is_plain_text(reason, 1, kMaxReason); }
+inline constexpr const char* kNoReason = "a reason is needed, of 1 to 256 bytes, which everybody sees";
+/// A catalogue may write the name with other capitals than the account does.
+inline bool is_seller(const std::string& bidder, const LotTerms& lot) {
+  const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };
+  return std::ranges::equal(bidder, lot.seller, {}, lower, lower);
+}
 
 }  // namespace gavel::sale

@@ -20,5 +20,5 @@ add_library(gavel_services STATIC
   serving.cpp
   text.cpp)
 add_library(gavel::services ALIAS gavel_services)
-target_link_libraries(gavel_services PUBLIC gavel_base gavel_wire)
+target_link_libraries(gavel_services PUBLIC gavel_sale gavel_base gavel_wire)
 gavel_unity(gavel_services)

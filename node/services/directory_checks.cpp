@@ -74,7 +74,7 @@ Objection check_item(const DirectoryState& state, const directory::AddItem& add)
   if (!add.id.empty() && !is_item_id(add.id))
     return refused(Refusal::bad_id, quoted(add.id) + " is no item id: 1 to " + std::to_string(directory::kMaxItemId) +
                                         " lower-case letters, digits and single dashes within, e.g. lot-7");
-  if (add.id == "directory" || standing_service(add.id))
+  if (add.id == "directory" || standing_service(add.id) || state.sales.contains(add.id))
     return refused(Refusal::bad_id, "a group of the house is called " + add.id + " already: choose another id");
   if (state.items.contains(add.id)) return refused(Refusal::duplicate, "there is an item " + add.id + " already");
   if (!is_plain_text(add.title, 1, directory::kMaxText))
@@ -82,6 +82,23 @@ Objection check_item(const DirectoryState& state, const directory::AddItem& add)
   if (!is_plain_text(add.seller, 1, auction::kMaxName))
     return refused(Refusal::bad_text, text_rule("seller's name", add.seller, auction::kMaxName));
   return check_prices(add);
+}
+
+Objection check_sale(const DirectoryState& state, const std::string& id) {
+  if (!is_item_id(id))
+    return refused(Refusal::bad_id, gavel::quoted(id) + " is no id of a sale: 1 to " +
+                                        std::to_string(directory::kMaxItemId) +
+                                        " lower-case letters, digits and single dashes within, e.g. winter-26");
+  if (state.sales.contains(id))
+    return refused(Refusal::duplicate,
+                   "there is a sale " + id + (state.sales.at(id).archived ? " in the archive" : " already"));
+  if (id == "directory" || id == "shop" || standing_service(id) || state.items.contains(id))
+    return refused(Refusal::bad_id, "an item or a group is called " + id + " already: choose another id");
+  const auto kept = std::ranges::count_if(state.sales, [](const auto& entry) { return !entry.second.archived; });
+  if (static_cast<std::size_t>(kept) >= directory::kMaxSales)
+    return refused(Refusal::limit_exceeded, "a cluster keeps " + std::to_string(directory::kMaxSales) +
+                                                " sales at most: archive one that is settled");
+  return {};
 }
 
 Objection check_removal(const DirectoryState& state, const directory::RemoveNode& remove) {
@@ -99,6 +116,14 @@ Objection check_removal(const DirectoryState& state, const directory::RemoveNode
 }
 
 Objection check_restoration(const DirectoryState& state, const directory::RestoreAuction& restore) {
+  if (const auto sale = state.sales.find(restore.auction); sale != state.sales.end()) {
+    const auto node = state.nodes.find(restore.uid);
+    if (node == state.nodes.end() || !node->second.is_fit())
+      return refused(Refusal::bad_node, "a node that is up and not drained takes a sale");
+    if (sale->second.archived || sale->second.group != restore.former)
+      return refused(Refusal::conflict, "sale " + sale->first + " is archived, or has another group by now");
+    return {};
+  }
   const auto known = state.auctions.find(restore.auction);
   if (known == state.auctions.end())
     return refused(Refusal::unknown_auction, "there is no auction " + quoted(restore.auction));

@@ -16,6 +16,7 @@ using Objection = std::optional<directory::Refused>;
 
 Objection check_node(const DirectoryState& state, const directory::RegisterNode& node);
 Objection check_item(const DirectoryState& state, const directory::AddItem& add);
+Objection check_sale(const DirectoryState& state, const std::string& id);
 
 /// That the node is not up, and that others can take its seats, or that it does not matter.
 Objection check_removal(const DirectoryState& state, const directory::RemoveNode& remove);

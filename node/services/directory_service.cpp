@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/base/check.hpp"
+#include "common/sale/terms.hpp"
 #include "node/services/directory_checks.hpp"
 #include "node/services/directory_staff.hpp"
 #include "node/services/mistakes.hpp"
@@ -23,6 +24,11 @@ using directory::Reply;
 using directory::Which;
 
 void push(Events& events, const directory::Event& event) { events.push_back({wire::encode_any(event)}); }
+
+directory::Sale for_clients(directory::Sale sale) {
+  sale.terms.clear();
+  return sale;
+}
 
 template <wire::Fielded T>
 bool same(const T& a, const T& b) {
@@ -142,7 +148,7 @@ std::string DirectoryService::next_lot() {
   std::string id;
   do {
     id = "lot-" + std::to_string(++state_.lots);
-  } while (state_.items.contains(id));
+  } while (state_.items.contains(id) || state_.sales.contains(id));
   return id;
 }
 
@@ -234,9 +240,35 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::AuctionL
 
 Reply DirectoryService::on(const Context& /*context*/, const directory::RestoreAuction& restore, Events& events) {
   if (auto objection = check_restoration(state_, restore)) return *objection;
-  reseat(state_, restore.auction, restore.uid);
-  push(events, directory::AuctionChanged{state_.auctions.at(restore.auction)});
+  if (const auto sale = state_.sales.find(restore.auction); sale != state_.sales.end()) {
+    reseat(state_, sale->second, restore.uid);
+  } else {
+    reseat(state_, restore.auction, restore.uid);
+    push(events, directory::AuctionChanged{state_.auctions.at(restore.auction)});
+  }
   staff(events);
+  return Done{true};
+}
+
+// ---- sales ------------------------------------------------------------------------------------------------------
+
+Reply DirectoryService::on(const Context& context, const directory::AddSale& add, Events& /*events*/) {
+  const auto terms = sale::read_terms(add.terms);
+  if (!terms) return Refused{Refusal::bad_text, terms.error().message};
+  if (auto objection = check_sale(state_, terms->sale)) return *objection;
+  const auto members = pick_members_of_sale(state_);
+  if (members.empty()) return Refused{Refusal::no_free_node, "no node is up and not drained that could serve a sale"};
+  const directory::Sale added{terms->sale, GroupId{++state_.groups}, add.terms, members, members, false, context.time};
+  state_.add(added);
+  return directory::Sales{{for_clients(added)}};
+}
+
+Reply DirectoryService::on(const Context& context, const directory::SaleArchived& archived, Events& /*events*/) {
+  const auto* known = sale_of(state_, archived.group);
+  if (!known || known->archived) return Done{false};
+  auto& sale = state_.sales.at(known->id);
+  sale.archived = context.time;
+  sale.terms.clear();
   return Done{true};
 }
 
@@ -268,9 +300,12 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::Identify
 Reply DirectoryService::on(const Context& /*context*/, const directory::SetHouseRules& set, Events& /*events*/) {
   if (set.limit && (set.limit->minor < 0 || set.limit->minor > auction::kMaxAmount))
     return Refused{Refusal::bad_price, "a limit is 0 (none) to " + format({auction::kMaxAmount, set.limit->currency})};
+  if (set.zone && !is_plain_text(*set.zone, 0, sale::kMaxName))
+    return Refused{Refusal::bad_text, "that is no name of a time zone"};
   auto& rules = state_.rules;
   rules = {set.accounts_required.value_or(rules.accounts_required),
-           set.bidders_approved.value_or(rules.bidders_approved), set.limit.value_or(rules.limit)};
+           set.bidders_approved.value_or(rules.bidders_approved), set.limit.value_or(rules.limit),
+           set.zone.value_or(rules.zone)};
   return directory::HouseRulesNow{rules};
 }
 
@@ -325,9 +360,19 @@ Answer answer(const DirectoryState& state, const directory::AskAuctions& ask) {
 Answer answer(const DirectoryState& state, const directory::AskAuction& ask) {
   if (const auto* auction = find_auction(state, ask.auction))
     return directory::AuctionAnswer{*auction, client_endpoints(state, *auction)};
+  if (state.sales.contains(ask.auction))
+    return Refused{Refusal::unknown_auction,
+                   ask.auction + " is a sale, whose lots are named like " + ask.auction + "/12A"};
   if (state.items.contains(ask.auction))
     return Refused{Refusal::unknown_auction, "item " + ask.auction + " is on offer, its auction has not been started"};
   return Refused{Refusal::unknown_auction, "there is no auction " + quoted(ask.auction)};
+}
+
+Answer answer(const DirectoryState& state, const directory::AskSales& ask) {
+  directory::Sales found;
+  for (const auto& [id, sale] : state.sales)
+    if (ask.sale.empty() || ask.sale == id) found.sales.push_back(for_clients(sale));
+  return found;
 }
 
 Answer answer(const DirectoryState& state, const directory::AskHouseRules& /*ask*/) {
@@ -380,6 +425,14 @@ std::vector<std::string> DirectoryService::found_anew(Uid self, const std::set<G
   for (auto& [name, standing] : state_.standing) {
     standing.genesis = {self};
     standing.restored = true;
+  }
+  std::erase_if(state_.sales,
+                [&](const auto& entry) { return !entry.second.archived && !groups.contains(entry.second.group); });
+  std::erase_if(state_.sale_by_group, [&](const auto& entry) { return !state_.sales.contains(entry.second); });
+  for (auto& [id, sale] : state_.sales) {
+    if (sale.archived) continue;
+    sale.genesis = sale.members = {self};
+    sale.restored = true;
   }
   digest_ = digest_of(digest_, "founded anew");
   return put_back;

@@ -24,13 +24,32 @@ void insert(std::vector<Uid>& uids, Uid uid) {
 
 bool contains(const std::vector<Uid>& uids, Uid uid) { return std::binary_search(uids.begin(), uids.end(), uid); }
 
+enum class Served : std::uint8_t { auctions, sales };
+
+Seats seats_in(const DirectoryState& state, Served served) {
+  Seats seats;
+  if (served == Served::auctions) {
+    for (const auto& id : state.running) seats.emplace_hint(seats.end(), id, state.auctions.at(id).members);
+  } else {
+    for (const auto& [id, sale] : state.sales)
+      if (!sale.archived) seats.emplace_hint(seats.end(), id, sale.members);
+  }
+  return seats;
+}
+
 /// Fit nodes with a free slot, the one to be taken next first.
 class Pool {
  public:
-  Pool(const DirectoryState& state, Uid gone) {
-    for (const auto& [uid, node] : state.nodes)
-      if (uid != gone && may_serve(node) && (node.used < node.slots || broken(Mistake::seats_twice)))
-        free_.insert({node.used, uid, node.slots});
+  Pool(const DirectoryState& state, Uid gone, Served served) {
+    std::map<Uid, std::uint32_t> sales;
+    if (served == Served::sales)
+      for (const auto& [id, members] : seats_in(state, served))
+        for (const Uid uid : members) ++sales[uid];
+    for (const auto& [uid, node] : state.nodes) {
+      const Free one =
+          served == Served::sales ? Free{sales[uid], uid, directory::kMaxSales} : Free{node.used, uid, node.slots};
+      if (uid != gone && may_serve(node) && (one.used < one.slots || broken(Mistake::seats_twice))) free_.insert(one);
+    }
   }
 
   static bool may_serve(const NodeRecord& node) {
@@ -60,7 +79,8 @@ class Pool {
 /// A plan of seats: what stands in the state, and what is to be otherwise.
 class Plan {
  public:
-  Plan(const DirectoryState& state, Uid gone) : state_(state), gone_(gone), pool_(state, gone) {}
+  Plan(const DirectoryState& state, Uid gone, Served served)
+      : state_(state), gone_(gone), present_(seats_in(state, served)), pool_(state, gone, served) {}
 
   Seats make() {
     replace([this](Uid uid) { return is_lost(uid); });
@@ -78,11 +98,11 @@ class Plan {
 
   const std::vector<Uid>& members(const std::string& id) const {
     const auto changed = due_.find(id);
-    return changed != due_.end() ? changed->second : state_.auctions.at(id).members;
+    return changed != due_.end() ? changed->second : present_.at(id);
   }
 
   void replace(const std::function<bool(Uid)>& unfit) {
-    for (const auto& id : state_.running) {
+    for (const auto& [id, present] : present_) {
       if (pool_.empty() && !broken(Mistake::shrinks_quietly)) return;
       const auto before = members(id);
       for (const Uid uid : before) {
@@ -101,7 +121,7 @@ class Plan {
   }
 
   void fill_up() {
-    for (const auto& id : state_.running) {
+    for (const auto& [id, present] : present_) {
       while (members(id).size() < kMaxMembers) {
         const auto another = pool_.take(members(id));
         if (!another) break;
@@ -115,6 +135,7 @@ class Plan {
 
   const DirectoryState& state_;
   const Uid gone_;
+  const Seats present_;
   Pool pool_;
   Seats due_;
 };
@@ -130,10 +151,8 @@ void change_used(DirectoryState& state, const std::vector<Uid>& from, const std:
     if (!contains(from, uid)) ++state.nodes.at(uid).used;
 }
 
-}  // namespace
-
-std::vector<Uid> pick_members(const DirectoryState& state) {
-  Pool pool(state, {});
+std::vector<Uid> picked_for(const DirectoryState& state, Served served) {
+  Pool pool(state, {}, served);
   std::vector<Uid> members;
   while (members.size() < kMaxMembers) {
     const auto next = pool.take(members);
@@ -143,19 +162,26 @@ std::vector<Uid> pick_members(const DirectoryState& state) {
   return members;
 }
 
-Seats seats_due(const DirectoryState& state, Uid gone) { return Plan(state, gone).make(); }
+}  // namespace
+
+std::vector<Uid> pick_members(const DirectoryState& state) { return picked_for(state, Served::auctions); }
+std::vector<Uid> pick_members_of_sale(const DirectoryState& state) { return picked_for(state, Served::sales); }
+
+Seats seats_due(const DirectoryState& state, Uid gone) { return Plan(state, gone, Served::auctions).make(); }
 
 std::vector<std::string> seats_nobody_takes(const DirectoryState& state, Uid leaving) {
-  const auto due = seats_due(state, leaving);
   std::vector<std::string> kept;
-  for (const auto& id : state.running) {
-    const auto changed = due.find(id);
-    if (contains(changed != due.end() ? changed->second : state.auctions.at(id).members, leaving)) kept.push_back(id);
+  for (const Served served : {Served::auctions, Served::sales}) {
+    Seats after = Plan(state, leaving, served).make();
+    after.merge(seats_in(state, served));
+    for (const auto& [id, members] : after)
+      if (contains(members, leaving)) kept.push_back(id);
   }
   return kept;
 }
 
 std::vector<std::string> staff(DirectoryState& state) {
+  for (auto& [id, members] : Plan(state, {}, Served::sales).make()) state.sales.at(id).members = std::move(members);
   std::vector<std::string> changed;
   for (auto& [id, members] : seats_due(state)) {
     auto& auction = state.auctions.at(id);
@@ -167,6 +193,8 @@ std::vector<std::string> staff(DirectoryState& state) {
 }
 
 std::vector<std::string> shrink(DirectoryState& state, Uid gone) {
+  for (auto& [id, sale] : state.sales)
+    if (!sale.archived && sale.members.size() > 1) std::erase(sale.members, gone);
   std::vector<std::string> changed;
   for (const auto& id : state.running) {
     auto& auction = state.auctions.at(id);
@@ -175,6 +203,14 @@ std::vector<std::string> shrink(DirectoryState& state, Uid gone) {
     changed.push_back(id);
   }
   return changed;
+}
+
+void reseat(DirectoryState& state, directory::Sale& sale, Uid founder) {
+  state.sale_by_group.erase(sale.group);
+  sale.group = GroupId{++state.groups};
+  state.sale_by_group.emplace(sale.group, sale.id);
+  sale.genesis = sale.members = {founder};
+  sale.restored = true;
 }
 
 void reseat(DirectoryState& state, const std::string& id, Uid founder) {

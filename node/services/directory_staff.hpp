@@ -1,7 +1,8 @@
 // Who serves which auction. Seats are given by load, deterministically, as part of the command that made it necessary:
 // nothing is ever under way that the manager's death could lose (PROTOCOL.md §6 is for the groups, which follow). A
 // seat moves when its node is lost, gone or draining and another is fit and free; without such a node it stays where it
-// is, so that no auction shrinks by itself. A node's `used` always equals its seats in running auctions.
+// is, so that no auction shrinks by itself. A node's `used` always equals its seats in running auctions. Sales are
+// seated by the same rules, but counted apart and without slots.
 #pragma once
 
 #include <map>
@@ -15,6 +16,8 @@ namespace gavel {
 /// Who is to serve a new auction: up to kMaxMembers fit nodes with a free slot, those with the fewest auctions first,
 /// then those with the higher uid. Ascending by uid; empty when no node has a free slot.
 std::vector<Uid> pick_members(const DirectoryState& state);
+/// The same by the number of sales that each serves.
+std::vector<Uid> pick_members_of_sale(const DirectoryState& state);
 
 /// The members of an auction by its id, ascending.
 using Seats = std::map<std::string, std::vector<Uid>>;
@@ -24,7 +27,8 @@ using Seats = std::map<std::string, std::vector<Uid>>;
 /// `gone` counts as a node that has left; 0: nobody.
 Seats seats_due(const DirectoryState& state, Uid gone = {});
 
-/// The running auctions that the node would still be a member of, after all the changes that its leaving allows.
+/// The running auctions and the sales that the node would still be a member of, after all the changes that its leaving
+/// allows.
 std::vector<std::string> seats_nobody_takes(const DirectoryState& state, Uid leaving);
 
 /// Gives the seats that are due. The ids of the auctions that changed, ascending.
@@ -36,5 +40,6 @@ std::vector<std::string> shrink(DirectoryState& state, Uid gone);
 
 /// The running auction goes on in a new group, which that fit node founds alone; all other seats are free.
 void reseat(DirectoryState& state, const std::string& auction, Uid founder);
+void reseat(DirectoryState& state, directory::Sale& sale, Uid founder);
 
 }  // namespace gavel

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "common/base/check.hpp"
+#include "common/sale/terms.hpp"
 #include "node/services/mistakes.hpp"
 #include "node/services/text.hpp"
 
@@ -27,8 +28,9 @@ struct StateHeader {
   ClusterId cluster;
   std::uint32_t seats = 0;
   directory::HouseRules rules;
-  GAVEL_FIELDS(nodes, items, auctions, standing, joined, lots, groups, rises, cluster, seats, rules);
-  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 7 : 11; }
+  std::uint64_t sales = 0;
+  GAVEL_FIELDS(nodes, items, auctions, standing, joined, lots, groups, rises, cluster, seats, rules, sales);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 7 : 12; }
 };
 
 template <class Key, class T>
@@ -56,8 +58,9 @@ bool is_ordered(const std::vector<Uid>& uids) {
 }
 
 /// Within their limits, and somebody has each kind of seat.
-bool has_sound_seats(const directory::Auction& auction) {
-  for (const auto* seats : {&auction.genesis, &auction.members})
+template <class AuctionOrSale>
+bool has_sound_seats(const AuctionOrSale& served) {
+  for (const auto* seats : {&served.genesis, &served.members})
     if (seats->empty() || seats->size() > directory::kMaxMembers || !is_ordered(*seats)) return false;
   return true;
 }
@@ -100,6 +103,14 @@ bool are_sound(const DirectoryState& state, const std::map<std::string, director
   });
 }
 
+bool is_sound(const DirectoryState& state, const directory::Sale& one) {
+  const bool own_group = one.group > kDirectoryGroup && one.group.value <= state.groups &&
+                         sale_of(state, one.group) == &one && !auction_of(state, one.group) &&
+                         !standing_of(state, one.group);
+  return own_group && is_item_id(one.id) && !state.items.contains(one.id) && has_sound_seats(one) &&
+         (one.archived || sale::read_terms(one.terms));
+}
+
 /// What the service relies on, and a snapshot from outside may not keep to.
 bool is_consistent(const DirectoryState& state) {
   std::set<std::uint64_t> joined;
@@ -107,6 +118,8 @@ bool is_consistent(const DirectoryState& state) {
     if (node.joined == 0 || node.joined > state.joined || !joined.insert(node.joined).second ||
         node.used != auctions_served_by(state, uid))
       return false;
+  for (const auto& [id, one] : state.sales)
+    if (!is_sound(state, one)) return false;
   return are_sound(state) && are_sound(state, state.standing);
 }
 
@@ -136,18 +149,20 @@ void append_auctions(Bytes& snapshot, const std::map<std::string, directory::Auc
 
 void DirectoryState::append_to(Bytes& snapshot) const {
   append_record(snapshot, wire::encode(StateHeader{nodes.size(), items.size(), auctions.size(), standing.size(), joined,
-                                                   lots, groups, rises, cluster, seats, rules}));
+                                                   lots, groups, rises, cluster, seats, rules, sales.size()}));
   append_all(snapshot, nodes);
   append_all(snapshot, items);
   append_auctions(snapshot, auctions);
   append_all(snapshot, standing);
+  append_all(snapshot, sales);
 }
 
 Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {
   const auto header = reader.next_as<StateHeader>();
   if (!header) return tl::unexpected<Error>(header.error());
   if (header->nodes > directory::kMaxNodes || header->items > directory::kMaxItems ||
-      header->auctions > directory::kMaxAuctions || header->standing > kStandingServices.size())
+      header->auctions > directory::kMaxAuctions || header->standing > kStandingServices.size() ||
+      header->sales > directory::kMaxSalesKnown)
     return fail("the directory is over its limits");
   Result<DirectoryState> state{DirectoryState{}};
   state->joined = header->joined;
@@ -161,7 +176,9 @@ Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {
   if (read) read = read_all(reader, header->items, &directory::Item::id, state->items);
   if (read) read = read_all(reader, header->auctions, &directory::Auction::id, state->auctions);
   if (read) read = read_all(reader, header->standing, &directory::StandingGroup::name, state->standing);
+  if (read) read = read_all(reader, header->sales, &directory::Sale::id, state->sales);
   if (!read) return tl::unexpected<Error>(read.error());
+  for (const auto& [id, one] : state->sales) state->sale_by_group.emplace(one.group, id);
   for (auto& [id, auction] : state->auctions) {
     auction.replaced.clear();
     state->by_group.emplace(auction.group, id);
@@ -198,6 +215,17 @@ void DirectoryState::close(directory::Auction& auction, const auction::Outcome& 
   auction.outcome = outcome;
   running.erase(auction.id);
   ended.emplace(outcome.closed_at, auction.id);
+}
+
+void DirectoryState::add(const directory::Sale& sale) {
+  if (sales.size() >= directory::kMaxSalesKnown) {
+    const auto first = std::ranges::min_element(
+        sales, {}, [](const auto& entry) { return entry.second.archived.value_or(WallTime{INT64_MAX}); });
+    sale_by_group.erase(first->second.group);
+    sales.erase(first);
+  }
+  sale_by_group.emplace(sale.group, sale.id);
+  sales.emplace(sale.id, sale);
 }
 
 bool DirectoryState::is_recent(const directory::Auction& auction) const {
@@ -281,6 +309,11 @@ const directory::StandingGroup* standing_of(const DirectoryState& state, GroupId
   for (const auto& [name, standing] : state.standing)
     if (standing.group == group) return &standing;
   return nullptr;
+}
+
+const directory::Sale* sale_of(const DirectoryState& state, GroupId group) {
+  const auto id = state.sale_by_group.find(group);
+  return id == state.sale_by_group.end() ? nullptr : &state.sales.at(id->second);
 }
 
 const directory::Auction* find_auction(const DirectoryState& state, const std::string& id) {

@@ -29,6 +29,7 @@ struct DirectoryState {
   std::map<std::string, directory::Item> items;
   std::map<std::string, directory::Auction> auctions;
   std::map<std::string, directory::StandingGroup> standing;
+  std::map<std::string, directory::Sale> sales;
   /// Nodes that ever joined, lots that were named here, and groups that were given out, the directory's own included.
   std::uint64_t joined = 0;
   std::uint64_t lots = 0;
@@ -47,6 +48,7 @@ struct DirectoryState {
   // id of each group's.
   std::set<std::string> running;
   std::map<GroupId, std::string> by_group;
+  std::map<GroupId, std::string> sale_by_group;  ///< in step with `sales`
   /// Those that have ended, the first one first.
   std::set<std::pair<WallTime, std::string>> ended;
 
@@ -60,6 +62,9 @@ struct DirectoryState {
   void open(const directory::Auction& auction);
   /// It runs no longer; its seats are free.
   void close(directory::Auction& auction, const auction::Outcome& outcome);
+
+  /// A new sale; the one that was archived first is forgotten if there is no room.
+  void add(const directory::Sale& sale);
 
   /// Whether it is one of the last kRecentlyEnded that ended.
   bool is_recent(const directory::Auction& auction) const;
@@ -90,6 +95,9 @@ const directory::Auction* auction_of(const DirectoryState& state, GroupId group)
 
 /// Null if there is no such group.
 const directory::StandingGroup* standing_of(const DirectoryState& state, GroupId group);
+
+/// Null if there is no such group.
+const directory::Sale* sale_of(const DirectoryState& state, GroupId group);
 
 /// The auction of that id; an item's id means its latest auction, "lot-7.1" its first. Null if there is none.
 const directory::Auction* find_auction(const DirectoryState& state, const std::string& id);

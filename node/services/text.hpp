@@ -4,10 +4,9 @@
 #include <string>
 #include <string_view>
 
-namespace gavel {
+#include "common/base/plain_text.hpp"
 
-/// Well-formed UTF-8 of `min` to `max` bytes without control characters, and without a space at either end.
-bool is_plain_text(std::string_view text, std::size_t min, std::size_t max);
+namespace gavel {
 
 /// Lower-case letters, digits and single dashes within, at most directory::kMaxItemId bytes; so it needs no quotes in a
 /// shell, is good as a file's name, and no room is left for look-alikes.

@@ -46,6 +46,47 @@ class Accounts(keys_test.KeyedClusterTest):
     def data(self, who: str, line: str) -> Any:
         return json.loads(self.run_as(who, "-o json " + line).stdout)
 
+    def test_sale(self) -> None:
+        """in a sale bidders act and look for themselves alone, and neither the house nor a recording has a sealed amount"""
+        self.typed("sue", "sale add winter Winter", NOT_AUTHORISED)
+        for line in ("sale add winter Winter", "lot add winter/1 --title Lamp --start 200000 --kind vickrey --seller Sue",
+                     "lot add winter/2 --title Vase --start 200000", "sale start winter --for 1h"):
+            self.typed("office", line)
+        self.typed("ann", "sale register winter --accept", NOT_AUTHORISED)
+        self.typed("office", "account set ann --role bidder --limit 900000")
+        for who in ("ann", "sue"):
+            self.typed(who, "sale register winter --accept")
+        self.assertIn("own item", self.typed("sue", "bid winter/1 200000", REJECTED))
+        receipt = self.data("ann", "bid winter/1 876543.21")["receipt"]
+        self.assertIn("the limit is 900000.00", self.typed("ann", "bid winter/2 200000", REJECTED))
+        for line in ("bid winter/2 200000 --for ann", "lot bids winter/1", "sale bidders winter", "sale export winter catalogue",
+                     "sale notices winter", "sale invoices winter --for ann", "receipt get winter/1 --for ann", "clerk winter",
+                     "lot void winter/1 1 --reason x", "sale register winter --for sue --limit 5000", "sale bill winter"):
+            self.typed("sue", line, NOT_AUTHORISED)
+        self.assertIn("has no account", self.typed("office", "sale register winter --for dora --limit 300000"))
+        self.typed("office", "bid winter/2 --max 250000 --for dora")
+        self.typed("office", "account add dora --role bidder")
+        self.typed("dora", "login dora")
+        self.assertEqual(self.data("dora", "mine")["lots"], [])
+        self.typed("dora", "bid winter/2 --max 260000", REJECTED)
+        self.typed("office", "sale register winter --for dora --link")
+        self.typed("dora", "bid winter/2 --max 260000")
+        self.typed("eve", "mine --as ann", NOT_AUTHORISED)
+        self.typed("office", "receipt get winter/1 --for ann", NOT_FOUND)
+        for line in ("lot bids winter/1", "sale export winter bids", "sale bidders winter", "audit winter/1", "mine --as ann"):
+            self.assertNotIn("876543", self.typed("office", "-o json " + line))
+        self.assertNotIn("Sue", self.typed("eve", "-o json sale show winter"))
+        self.assertIn("876543.21", self.typed("ann", "mine"))
+        self.assertIn("vouches for it", self.typed("eve", f"receipt verify {receipt}"))
+        self.assertEqual(self.with_key("other.pub").run("receipt", "verify", receipt)[0], REJECTED)
+        if self.recorder:
+            self.assertEqual(self.recorder.end(), "")
+            recording, self.recorder = self.recorder.file.read_bytes(), None
+            self.assertIn(b"Lamp", recording)
+            self.assertNotIn(b"\xce" + (87654321).to_bytes(4, "big"), recording)
+        self.typed("office", "lot end winter/1 --reason late")
+        self.assertIn("876543.21", self.typed("eve", "audit winter/1"))
+
     def test_roles(self) -> None:
         """where accounts are required each does what the role allows, under the own name, through a node's death"""
         self.assertIn("gavel login", self.typed("eve", "items add vase --start 20", NOT_AUTHORISED))

@@ -32,29 +32,31 @@ void decode_records(BytesView bytes) {
 }
 
 void decode_services(BytesView bytes) {
-  for_each_family([bytes]<class Variant>(std::string_view /*family*/, Form form, std::type_identity<Variant>) {
-    if (form != Form::service) return;
-    const auto message = decode_any<Variant>(bytes);
-    if (!message) return require(!message.error().message.empty());
-    require(claims_to_be<Variant>(bytes));
-    const Bytes again = encode_any(*message);
-    const auto back = decode_any<Variant>(again);
-    require(back && encode_any(*back) == again && describe(*back) == describe(*message));
+  for_each_family([bytes]<class Variant>(std::string_view /*family*/, Form /*form*/, std::type_identity<Variant>) {
+    if constexpr (kFormOf<Variant> == Form::service) {
+      const auto message = decode_any<Variant>(bytes);
+      if (!message) return require(!message.error().message.empty());
+      require(claims_to_be<Variant>(bytes));
+      const Bytes again = encode_any(*message);
+      const auto back = decode_any<Variant>(again);
+      require(back && encode_any(*back) == again && describe(*back) == describe(*message));
+    }
   });
 }
 
 void decode_frame(BytesView bytes) {
   const auto opened = open(bytes, "gavel");
   if (!opened) return require(!opened.error().message.empty());
-  for_each_family([&]<class Variant>(std::string_view /*family*/, Form form, std::type_identity<Variant>) {
-    if (form != Form::frame) return;
-    const auto message = opened->template body<Variant>();
-    if (!message) return require(!message.error().message.empty());
-    const Bytes again = seal(opened->envelope, *message);
-    const auto back = open(again, "gavel");
-    require(back && back->envelope == opened->envelope && back->kind == opened->kind);
-    const auto body = back->template body<Variant>();
-    require(body && describe(*body) == describe(*message));
+  for_each_family([&]<class Variant>(std::string_view /*family*/, Form /*form*/, std::type_identity<Variant>) {
+    if constexpr (kFormOf<Variant> == Form::frame) {
+      const auto message = opened->template body<Variant>();
+      if (!message) return require(!message.error().message.empty());
+      const Bytes again = seal(opened->envelope, *message);
+      const auto back = open(again, "gavel");
+      require(back && back->envelope == opened->envelope && back->kind == opened->kind);
+      const auto body = back->template body<Variant>();
+      require(body && describe(*body) == describe(*message));
+    }
   });
 }
 

@@ -20,20 +20,23 @@ EXAMPLES = "common/examples"  # built against the installed library
 MESSAGES = "common/wire/services"  # what clients say to services: bytes to everything that orders and carries it
 SHOP_MESSAGES, SHOP = "common/wire/shop", "node/shop"  # the marketplace, whose services keep their state in a database
 SERVICES, HOST, GATEWAY, WHOLE, MAIN = "node/services", "node/host", "node/gateway", "node/core", "node"
+SALE_MESSAGES, SHEET = "common/wire/sale", "client/sheet"  # what is said to a sale; and its catalogue as a spreadsheet
 SALE_RULES, SALE = "common/sale", "node/sale"  # what a sale is, for all who show or verify one; and the service
 ACCESS = "node/access"  # who may send which message, and under which name
 SURVIVOR = "node/survivor"  # what a stopped node held: for clients, as a node would read it
 CORE, PRINT, REMOTE, CLI = "client/core", "client/print", "client/remote", "client/cli"
 SIM, TOOLS = "tools/sim", "tools"
 
-NODE = [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, HOSTING, SERVICES, SALE_RULES, SALE, SHOP, ACCESS, HOST, GATEWAY, WHOLE]
-EVERYTHING = NODE + [BUS, KEYS, DATABASE, GROUP, SURVIVOR, MAIN, CORE, PRINT, REMOTE, CLI, TOOLS]
+NODE = [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, ORDER, STORE, HOSTING, SERVICES, SALE_RULES, SALE,
+        SHOP, ACCESS, HOST, GATEWAY, WHOLE]
+EVERYTHING = NODE + [BUS, KEYS, DATABASE, GROUP, SURVIVOR, MAIN, CORE, PRINT, REMOTE, SHEET, CLI, TOOLS]
 
 # Directory: what it may include, itself apart. The longest name that fits a file is the file's.
 MAY_INCLUDE = {
     BASE: [],
     WIRE: [BASE],
-    MESSAGES: [BASE, WIRE, SHOP_MESSAGES],
+    MESSAGES: [BASE, WIRE, SHOP_MESSAGES, SALE_MESSAGES],
+    SALE_MESSAGES: [BASE, WIRE, MESSAGES],
     SHOP_MESSAGES: [BASE, WIRE, MESSAGES],
     ORDER: [BASE, WIRE],
     STORE: [BASE],
@@ -43,23 +46,25 @@ MAY_INCLUDE = {
     HOSTING: [BASE, WIRE, ORDER, STORE],
     GROUP: [BASE, WIRE, ORDER, STORE, BUS, HOSTING],
     EXAMPLES: [BASE, WIRE, ORDER, GROUP],
-    SERVICES: [BASE, WIRE, MESSAGES],
+    SERVICES: [BASE, WIRE, MESSAGES, SALE_RULES],
     SHOP: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SERVICES],
-    SALE_RULES: [BASE, WIRE, MESSAGES],
-    SALE: [BASE, WIRE, MESSAGES, SERVICES, SALE_RULES],
+    SALE_RULES: [BASE, WIRE, SALE_MESSAGES],
+    SALE: [BASE, WIRE, SALE_MESSAGES, SERVICES, SALE_RULES],
     HOST: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, DATABASE, HOSTING, SERVICES, ACCESS],
-    ACCESS: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SERVICES],
-    GATEWAY: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, HOSTING, SERVICES, ACCESS, HOST],
+    ACCESS: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_RULES, SERVICES],
+    GATEWAY: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, ORDER, STORE, HOSTING, SERVICES, ACCESS, HOST],
     WHOLE: NODE,
     SURVIVOR: [BASE, WIRE, ORDER, STORE, HOSTING, HOST, WHOLE],
     MAIN: NODE + [BUS, KEYS, DATABASE, SURVIVOR],
     CORE: [BASE, WIRE, MESSAGES],
     # Those after BUS read backups and the data of stopped nodes, as a replica would.
     PRINT: [BASE, WIRE, MESSAGES],
-    REMOTE: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, BUS, KEYS, SERVICES, CORE, PRINT],
-    CLI: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, CORE, BUS, KEYS, ORDER, SERVICES, STORE, SURVIVOR, PRINT, REMOTE],
+    SHEET: [BASE, SALE_MESSAGES, SALE_RULES, SERVICES, PRINT],
+    REMOTE: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, BUS, KEYS, SERVICES, CORE, PRINT],
+    CLI: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, CORE, BUS, KEYS, ORDER, SERVICES, STORE, SURVIVOR, PRINT, REMOTE,
+          SALE_MESSAGES, SALE_RULES, SALE, SHEET],
     SIM: NODE + [CORE, "tests/sim"],
-    TOOLS: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, CORE, PRINT, REMOTE, BUS, KEYS],
+    TOOLS: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, ORDER, STORE, CORE, PRINT, REMOTE, BUS, KEYS],
     "tests/sim": NODE + [CORE, SIM, TOOLS],
     "tests/trace": NODE + [CORE, SIM, "tests/sim"],
     "tests/property": NODE + [CORE, SIM, "tests"],
@@ -68,7 +73,7 @@ MAY_INCLUDE = {
 
 # A function of (state, now, event): no socket, no clock, no thread, no randomness of their own.
 PURE = [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, HOSTING, SERVICES, SALE_RULES, SALE, SHOP, ACCESS, HOST, GATEWAY, WHOLE,
-        SURVIVOR, CORE]
+        SALE_MESSAGES, SURVIVOR, CORE]
 BANNED_IN_PURE = {
     "thread": (r"#\s*include\s*<(thread|mutex|shared_mutex|condition_variable|future|semaphore)>|\bsleep_(for|until)\b",
                "the program has the threads; a core has none"),

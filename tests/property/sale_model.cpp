@@ -142,6 +142,7 @@ class World {
     }
     for (auto& lot : lots_) {
       if (lot.state == State::open) go_on_after(lot, lot.terms.kind == Kind::dutch ? outage : later);
+      lot.until = lot.until + outage;
       if (lot.state != State::planned || lot.start >= now_) continue;
       lot.end = lot.end + (now_ - lot.start);
       lot.start = now_;
@@ -167,6 +168,7 @@ class World {
     if (lot.state == State::open && paused_ != WallTime{}) return Verdict::paused;
     if (bid.bidder == "sam") return Verdict::own_item;
     if (bid.amount.minor > kMaxAmount) return Verdict::limit_exceeded;
+    if (lot.state == State::planned && bid.amount.minor <= left_on_paper(lot, bidder)) return Verdict::too_low;
     if (lot.state == State::open && is_english && bid.maximum && now.bidder == bidder) {
       if (bid.amount.minor <= now.highest) return Verdict::too_low;
     } else if (bid.amount.minor < least(lot)) {
@@ -227,8 +229,7 @@ class World {
         LotTerms after = lot.terms;
         after.reserve = random_.between(0, 250);
         const bool can =
-            after == lot.terms || (lot.that_count().empty() ? !ended || lot.state == State::withdrawn
-                                                            : !ended && after.reserve <= lot.terms.reserve);
+            after == lot.terms || lot.that_count().empty() || (!ended && after.reserve <= lot.terms.reserve);
         const bool sound = after.buy_now == 0 || after.buy_now >= after.reserve;
         house(can && sound, PutLot{after, "the seller agrees"});
         if (can && sound) lot.terms = after;
@@ -371,6 +372,7 @@ class World {
       if (lot.state == State::sold || lot.offered_to != 0) price = lot.price;
       if (lot.terms.kind == Kind::dutch && lot.state == State::open)
         price = fallen_on_paper(lot, paused_ == WallTime{} ? now_ : paused_);
+      if (lot.terms.kind == Kind::dutch && lot.state == State::paused) price = fallen_on_paper(lot, lot.paused);
       check(which + "state", std::to_string(static_cast<int>(lot.state)), std::to_string(static_cast<int>(view.state)));
       check(which + "price", std::to_string(price), std::to_string(view.price.minor));
       check(which + "leader",

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "common/sale/messages.hpp"
+#include "common/wire/sale/messages.hpp"
 
 namespace gavel::sale {
 
@@ -118,10 +118,20 @@ inline Amount fallen_on_paper(const PaperLot& lot, WallTime now) {
   return price;
 }
 
+/// The highest maximum that the bidder has left before the lot opens.
+inline Amount left_on_paper(const PaperLot& lot, Paddle bidder) {
+  Amount left = 0;
+  for (const auto& bid : lot.that_count())
+    if (bid.bidder == bidder) left = std::max(left, bid.amount);
+  return left;
+}
+
 /// What the bidder may have to pay for the lot.
 inline Amount claim_on_paper(const PaperLot& lot, const Steps& steps, Paddle bidder) {
   if (lot.state == State::sold) return lot.buyer == bidder ? lot.price : 0;
   if (has_ended(lot.state)) return 0;
+  if (lot.state == State::planned)
+    return std::min(left_on_paper(lot, bidder), lot.terms.buy_now != 0 ? lot.terms.buy_now : kMaxAmount);
   if (lot.terms.kind == Kind::sealed || lot.terms.kind == Kind::vickrey) {
     for (const auto& bid : last_ones(lot.that_count()))
       if (bid.bidder == bidder) return bid.amount;

@@ -91,7 +91,8 @@ class Play {
     } else if (random_.chance(0.5)) {
       lot.reserve = random_.between(0, 200);
     }
-    if (lot.kind == Kind::english && random_.chance(0.2)) lot.buy_now = random_.between(200, 400);
+    if (lot.kind == Kind::english && random_.chance(0.2))
+      lot.buy_now = std::max(lot.reserve, lot.start_price.minor) + random_.between(1, 150);
     return lot;
   }
 

@@ -12,15 +12,6 @@ namespace {
 /// For what has no family.
 using Alone = void;
 
-template <class Family, class... Frames>
-constexpr bool kIsOneOf = (std::is_same_v<Family, Frames> || ...);
-/// As the catalogue says while it runs; to compile each message in the one form that it has.
-template <class Family>
-constexpr Form kFormOf = kIsOneOf<Family, OrderMessage, Discovery, Passed, FromClient, ToClient, TapMessage,
-                                  payment::Request, payment::Answer>
-                             ? Form::frame
-                             : Form::service;
-
 // As part of its family, as programs write and read it.
 template <Form kForm, class Family, class T>
 Bytes bytes_of(const Envelope& envelope, const T& message) {

@@ -15,7 +15,8 @@ add_library(gavel_simulator_cluster OBJECT
   cluster/cluster_plan.cpp cluster/cluster_rest.cpp cluster/cluster_run.cpp cluster/cluster_standing.cpp cluster/cluster_step.cpp
   cluster/cluster_survival.cpp cluster/cluster_talk.cpp cluster/cluster_trade.cpp cluster/cluster_users.cpp cluster/cluster_world.cpp
   cluster/kept_replicas.cpp cluster/likes_checks.cpp cluster/market_machine.cpp cluster/meeting.cpp cluster/payment_house.cpp
-  cluster/purchase_aims.cpp cluster/purchase_checks.cpp cluster/room_checks.cpp cluster/service_checks.cpp)
+  cluster/purchase_aims.cpp cluster/purchase_checks.cpp cluster/room_checks.cpp cluster/service_checks.cpp
+  cluster/cluster_sale.cpp cluster/sale_checks.cpp)
 target_link_libraries(gavel_simulator_cluster PUBLIC gavel_wire)
 
 gavel_unity(gavel_simulator_parts gavel_simulator_cluster)
@@ -26,7 +27,7 @@ target_link_libraries(gavel_simulator PUBLIC gavel_host gavel_services gavel_cli
 
 # The ordering core, the services and the host once more, with their mistakes in.
 set(mutated_sources "")
-foreach(library gavel_order gavel_hosting gavel_services gavel_shop gavel_database gavel_host)
+foreach(library gavel_order gavel_hosting gavel_services gavel_shop gavel_database gavel_host gavel_sale gavel_sale_service)
   get_target_property(directory ${library} SOURCE_DIR)
   get_target_property(sources ${library} SOURCES)
   list(TRANSFORM sources PREPEND "${directory}/")

@@ -5,6 +5,7 @@
 #include <catch2/catch.hpp>
 
 #include "common/order/mistakes.hpp"
+#include "common/sale/mistakes.hpp"
 #include "node/services/mistakes.hpp"
 #include "node/shop/mistakes.hpp"
 #include "tests/sim/mutant_modes.hpp"
@@ -68,9 +69,22 @@ X(pays_refunded)
 X(charges_again)
 #undef X
 
+#define X(name)                                                                                    \
+  TEST_CASE("a checker of sales fires on " #name) {                                                \
+    is_caught(first_violation(sale::active_mistake(), sale::Mistake::name, {Mode::sale, 1, 100})); \
+  }
+X(later_of_equals)
+X(forgets_reserve)
+X(keeps_voided)
+X(first_sealed_counts)
+X(never_credits)
+X(charges_twice)
+#undef X
+
 TEST_CASE("no checker fires where no mistake is made") {
   CHECK_FALSE(first_violation({Mode::mixed, 1, 20}));
   CHECK_FALSE(first_violation({Mode::heal, 1, 5}));
+  CHECK_FALSE(first_violation({Mode::sale, 100, 5}));  // in 102 time skips while a node asks for it
   CHECK_FALSE(first_violation({Mode::shop, 1, 5}));
 }
 

@@ -18,25 +18,26 @@ namespace gavel::sim {
 
 class Onlooker;
 
-#define GAVEL_MODES(X)                                                                          \
-  X(mixed, "everything, at random")                                                             \
-  X(safety, "hot: many clients, many faults aimed at the moments that matter")                  \
-  X(member, "the configuration changes all the time")                                           \
-  X(partial, "after the faults only a majority is fully connected")                             \
-  X(quiet, "no requests after the faults: what is pending must come to rest by itself")         \
-  X(damage, "disks are lost")                                                                   \
-  X(conf1, "two leaders change the configuration, one before it committed an entry of its own") \
-  X(conf2, "a candidate two configurations behind, with a vote one behind")                     \
-  X(figure8, "leaders vanish with their view, commits are cut off")                             \
-  X(outage, "cuts of tens of seconds, and connections that stay half open afterwards")          \
-  X(copies, "nodes are put back on older copies of their disks")                                \
-  X(house, "whole nodes and clients: directory, auctions, gateways")                            \
-  X(pool, "a cluster whose pool runs dry: nodes join, die for good, are drained and removed")   \
-  X(heal, "a cluster whose nodes are lost for long, some for good, and replaced")               \
-  X(manager, "a cluster whose manager dies at every step of an assignment")                     \
-  X(rolling, "a cluster that is restarted node by node: nobody may be refused")                 \
-  X(meet, "two clusters of one name that come to share a network")                              \
-  X(shop, "a cluster that sells at fixed prices: somebody dies between any two steps of a purchase")
+#define GAVEL_MODES(X)                                                                               \
+  X(mixed, "everything, at random")                                                                  \
+  X(safety, "hot: many clients, many faults aimed at the moments that matter")                       \
+  X(member, "the configuration changes all the time")                                                \
+  X(partial, "after the faults only a majority is fully connected")                                  \
+  X(quiet, "no requests after the faults: what is pending must come to rest by itself")              \
+  X(damage, "disks are lost")                                                                        \
+  X(conf1, "two leaders change the configuration, one before it committed an entry of its own")      \
+  X(conf2, "a candidate two configurations behind, with a vote one behind")                          \
+  X(figure8, "leaders vanish with their view, commits are cut off")                                  \
+  X(outage, "cuts of tens of seconds, and connections that stay half open afterwards")               \
+  X(copies, "nodes are put back on older copies of their disks")                                     \
+  X(house, "whole nodes and clients: directory, auctions, gateways")                                 \
+  X(pool, "a cluster whose pool runs dry: nodes join, die for good, are drained and removed")        \
+  X(heal, "a cluster whose nodes are lost for long, some for good, and replaced")                    \
+  X(manager, "a cluster whose manager dies at every step of an assignment")                          \
+  X(rolling, "a cluster that is restarted node by node: nobody may be refused")                      \
+  X(meet, "two clusters of one name that come to share a network")                                   \
+  X(shop, "a cluster that sells at fixed prices: somebody dies between any two steps of a purchase") \
+  X(sale, "a whole sale under all faults: lots of every kind, corrections, invoices and payments")
 
 enum class Mode : std::uint8_t {
 #define X(name, text) name,

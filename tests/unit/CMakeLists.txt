@@ -20,5 +20,5 @@ gavel_add_test(unit_shop LABEL unit SOURCES ${shop_tests} LIBRARIES gavel_shop)
 # A whole marketplace on a node: what it costs, and its way into a backup.
 gavel_add_test(unit_market LABEL unit SOURCES market_backup_test.cpp market_size_test.cpp LIBRARIES gavel_host)
 file(GLOB sale_tests CONFIGURE_DEPENDS sale_*.cpp)
-gavel_add_test(unit_sale LABEL unit SOURCES ${sale_tests} LIBRARIES gavel_sale_service)
+gavel_add_test(unit_sale LABEL unit SOURCES ${sale_tests} LIBRARIES gavel_sale_service gavel_sheet gavel_print xlsxwriter)
 gavel_unity(unit_sale)

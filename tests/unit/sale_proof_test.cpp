@@ -11,7 +11,7 @@ TEST_CASE("the proof of a lot shows whatever was left out, added or changed") {
   room.maximum("1", "ann", 500);
   const auto receipt = room.bid("1", "bob", 200).chain;
   room.bid("1", "cleo", 400);
-  CHECK(room.question<Bids>(AskBids{"1"}).bids.empty());
+  CHECK(room.question<Bids>(AskBids{"1"}).bids.size() == 2);  // not the maximum that leads
   CHECK(room.question<Story>(AskStory{"1"}).keys.empty());
   room.done(VoidBid{"1", 3, "a slip"});
   room.pass(minutes(20));
@@ -29,7 +29,7 @@ TEST_CASE("the proof of a lot shows whatever was left out, added or changed") {
   REQUIRE(bids.size() == 4);
   REQUIRE(verify_lot(story, bids, steps));
   CHECK(story.keys.size() == 2);
-  CHECK(story.notes.back().what == "sold to 1 for 310.00 EUR");
+  CHECK(story.notes.back().what == "sold to paddle 1 for 310.00 EUR");
   const auto begin = chain_begin(story.keys[0], "1");
   CHECK(chain_next(story.keys[0], chain_next(story.keys[0], begin, bids[0]), bids[1]) == receipt);
 

@@ -121,7 +121,7 @@ TEST_CASE("a late bid puts off the end of its lot alone, up to the cap") {
     CHECK(room.view("1").end == end + seconds(90) + minutes(5) + seconds(30));
     CHECK(room.view("2").state == State::passed);
     CHECK(room.bid("1", "ann", 120).verdict == Verdict::accepted);
-    CHECK(events.size() == 1);  // for all lots
+    CHECK(events.size() == 2);  // one for all lots, and that there are notices  // for all lots
   }
 }
 
@@ -179,7 +179,7 @@ TEST_CASE("a limit covers the lots won and the full maxima of those led") {
   CHECK(room.maximum("1", "ann", 700).verdict == Verdict::accepted);
   const auto refused = room.maximum("2", "ann", 400);
   CHECK(refused.verdict == Verdict::limit_exceeded);
-  CHECK(refused.message == "the limit is 1000.00 EUR, of which 700.00 EUR are taken by lots won and led");
+  CHECK(refused.message == "the limit is 1000.00 EUR, for lots won and the full maxima of lots led");
   CHECK(room.maximum("2", "ann", 300).verdict == Verdict::accepted);
   room.maximum("1", "bob", 800);  // who is outbid has the limit again
   CHECK(room.maximum("2", "ann", 1000).verdict == Verdict::accepted);
@@ -188,7 +188,8 @@ TEST_CASE("a limit covers the lots won and the full maxima of those led") {
 TEST_CASE("whatever is typed, nothing overflows, and what is far above the price is asked about") {
   Saleroom room;
   room.put_up(lot_from("1", 100));
-  CHECK(room.bid("1", "ann", 10'000'000'000'000).verdict == Verdict::far_above);
+  CHECK(room.bid("1", "ann", 10'000'000'000'000).verdict == Verdict::limit_exceeded);
+  CHECK(room.bid("1", "ann", 10'000'000'000).verdict == Verdict::far_above);
   CHECK(room.bid("1", "ann", 1'000).verdict == Verdict::accepted);
   const auto send = [&room](Amount minor) {
     return std::get<BidReply>(room.apply(Bid{"1", "bob", {minor, {}}, true, true})).verdict;

@@ -102,6 +102,7 @@ int main(int argc, char** argv) {
   add_growth_command(app, context);
   add_shop_command(app, context);
   add_keys_command(app, context);
+  add_sales_command(app, context);
   add_goals_command(app, context);
   try {
     gavel::take_words_as_typed(app);

@@ -10,6 +10,7 @@
 #include "common/wire/order_messages.hpp"
 #include "common/wire/passed_messages.hpp"
 #include "common/wire/payment.hpp"
+#include "common/wire/sale/messages.hpp"
 #include "common/wire/services/auction.hpp"
 #include "common/wire/services/chat.hpp"
 #include "common/wire/services/directory.hpp"
@@ -27,6 +28,16 @@ enum class Form {
   service,  ///< [kind, body], within a frame
   record    ///< body, on a disk or within a frame
 };
+
+/// The form of a family, as the compiler knows it: who handles each family in its own form alone has half as much to
+/// compile.
+template <class Family, class... Frames>
+inline constexpr bool kIsOneOf = (std::is_same_v<Family, Frames> || ...);
+template <class Family>
+inline constexpr Form kFormOf = kIsOneOf<Family, OrderMessage, Discovery, Passed, FromClient, ToClient, TapMessage,
+                                         payment::Request, payment::Answer>
+                                    ? Form::frame
+                                    : Form::service;
 
 /// Calls visit(family, form, std::type_identity<Variant>{}) for each variant of messages.
 template <class Visit>
@@ -71,6 +82,11 @@ void for_each_family(Visit&& visit) {
   visit("desk-request", Form::service, std::type_identity<desk::Request>{});
   visit("rows-question", Form::service, std::type_identity<rows::Question>{});
   visit("rows-answer", Form::service, std::type_identity<rows::Answer>{});
+  visit("sale-command", Form::service, std::type_identity<sale::Command>{});
+  visit("sale-reply", Form::service, std::type_identity<sale::Reply>{});
+  visit("sale-question", Form::service, std::type_identity<sale::Question>{});
+  visit("sale-answer", Form::service, std::type_identity<sale::Answer>{});
+  visit("sale-event", Form::service, std::type_identity<sale::Event>{});
 }
 
 /// What stands without a kind: its place says what it is.

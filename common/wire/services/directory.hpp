@@ -102,7 +102,7 @@ struct RemoveNode {
 /// by that node alone. Refused (conflict) if its group is not `former` any more: said again, it changes nothing.
 struct RestoreAuction {
   static constexpr std::uint64_t kKind = 109;
-  std::string auction;
+  std::string auction;  ///< or a sale
   Uid uid;
   GroupId former;
   GAVEL_FIELDS(auction, uid, former);
@@ -128,16 +128,33 @@ struct SetHouseRules {
   std::optional<bool> accounts_required = {};
   std::optional<bool> bidders_approved = {};
   std::optional<Money> limit = {};
-  GAVEL_FIELDS(accounts_required, bidders_approved, limit);
+  std::optional<std::string> zone = {};
+  GAVEL_FIELDS(accounts_required, bidders_approved, limit, zone);
 };
-using Command = std::variant<RegisterNode, NodeState, LeaveNode, AddItem, StartAuction, AuctionClosed, AuctionLed,
-                             DrainNode, RemoveNode, RestoreAuction, OpenStanding, IdentifyCluster, SetHouseRules>;
+/// Gives a sale its group. The gateway puts the secret and the endorsement into its terms.
+struct AddSale {
+  static constexpr std::uint64_t kKind = 144;
+  static constexpr Level kSince = 2;
+  Bytes terms;  ///< an encoded sale::Terms
+  GAVEL_FIELDS(terms);
+};
+/// Said by the host of the sale's leader until it is answered; said again, it changes nothing.
+struct SaleArchived {
+  static constexpr std::uint64_t kKind = 145;
+  static constexpr Level kSince = 2;
+  GroupId group;
+  GAVEL_FIELDS(group);
+};
+using Command =
+    std::variant<RegisterNode, NodeState, LeaveNode, AddItem, StartAuction, AuctionClosed, AuctionLed, DrainNode,
+                 RemoveNode, RestoreAuction, OpenStanding, IdentifyCluster, SetHouseRules, AddSale, SaleArchived>;
 
 /// What a client may ask for; everything else is for the nodes of the cluster to say.
 inline bool clients_may(const Command& command) {
   return std::holds_alternative<AddItem>(command) || std::holds_alternative<StartAuction>(command) ||
          std::holds_alternative<DrainNode>(command) || std::holds_alternative<RemoveNode>(command) ||
-         std::holds_alternative<OpenStanding>(command) || std::holds_alternative<SetHouseRules>(command);
+         std::holds_alternative<OpenStanding>(command) || std::holds_alternative<SetHouseRules>(command) ||
+         std::holds_alternative<AddSale>(command);
 }
 
 // Replies to commands.
@@ -213,7 +230,14 @@ struct HouseRulesNow {
   HouseRules rules;
   GAVEL_FIELDS(rules);
 };
-using Reply = std::variant<Refused, Done, ItemAdded, AuctionStarted, StandingOpened, HouseRulesNow>;
+/// To AddSale, and to AskSales.
+struct Sales {
+  static constexpr std::uint64_t kKind = 135;
+  static constexpr Level kSince = 2;
+  std::vector<Sale> sales;
+  GAVEL_FIELDS(sales);
+};
+using Reply = std::variant<Refused, Done, ItemAdded, AuctionStarted, StandingOpened, HouseRulesNow, Sales>;
 
 // Questions.
 
@@ -252,7 +276,13 @@ struct AskHouseRules {
   static constexpr Level kSince = 2;
   GAVEL_FIELDS();
 };
-using Question = std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding, AskHouseRules>;
+struct AskSales {
+  static constexpr std::uint64_t kKind = 126;
+  static constexpr Level kSince = 2;
+  std::string sale;  ///< empty: all
+  GAVEL_FIELDS(sale);
+};
+using Question = std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding, AskHouseRules, AskSales>;
 
 /// Items or auctions in one answer.
 inline constexpr std::size_t kPage = 256;
@@ -290,7 +320,7 @@ struct Standing {
   std::vector<StandingGroup> groups;
   GAVEL_FIELDS(groups);
 };
-using Answer = std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing, HouseRulesNow>;
+using Answer = std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing, HouseRulesNow, Sales>;
 
 // Events, pushed to those who watch, in the order in which they came about.
 

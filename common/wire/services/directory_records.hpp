@@ -27,6 +27,9 @@ inline constexpr std::size_t kMaxNodes = 512;
 /// At these numbers the auction that ended first goes for a new one, and a sold item with its last auction.
 inline constexpr std::size_t kMaxItems = 16384;
 inline constexpr std::size_t kMaxAuctions = 16384;
+/// Sales that are not archived; and all that are remembered, beyond which the one goes that was archived first.
+inline constexpr std::size_t kMaxSales = 256;
+inline constexpr std::size_t kMaxSalesKnown = 4096;
 /// So many of the auctions that ended last keep their replicas for questions, as long as nodes retain them at all.
 inline constexpr std::size_t kRecentlyEnded = 32;
 /// Longest id of an item, in bytes: lower-case letters, digits and single dashes.
@@ -144,6 +147,20 @@ struct StandingGroup {
   static constexpr std::size_t fields_at(Level level) { return level < 2 ? 5 : 6; }
 };
 
+/// A sale of many lots (common/wire/sale): its group, and who serves it. It takes no slots.
+struct Sale {
+  std::string id;
+  GroupId group;
+  /// The sale::Terms with which it is founded, encoded. They hold its secret, and are empty in what clients are told.
+  Bytes terms;
+  std::vector<Uid> genesis;  ///< as of an Auction, and so are the next two
+  std::vector<Uid> members;
+  bool restored = false;
+  WallTime added;
+  std::optional<WallTime> archived = {};
+  GAVEL_FIELDS(id, group, terms, genesis, members, restored, added, archived);
+};
+
 /// Who may take part in what the house sells. Gateways see to it (node/ACCOUNTS.md).
 struct HouseRules {
   /// Bids, texts and likes come from who is logged in. Otherwise names are free, and the other rules rest.
@@ -152,8 +169,10 @@ struct HouseRules {
   bool bidders_approved = false;
   /// The highest bid of an account without a limit of its own; 0: any.
   Money limit;
+  /// In which the times of sales are meant, "Europe/Berlin"; empty: none was named.
+  std::string zone = {};
   bool operator==(const HouseRules&) const = default;
-  GAVEL_FIELDS(accounts_required, bidders_approved, limit);
+  GAVEL_FIELDS(accounts_required, bidders_approved, limit, zone);
 };
 
 }  // namespace gavel::directory

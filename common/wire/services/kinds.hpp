@@ -18,9 +18,10 @@ enum class ServiceKind : std::uint16_t {
   lobby = 3,
   likes = 4,
   products = 5,
-  customers = 6
+  customers = 6,
+  sale = 7
 };
-constexpr bool is_known(ServiceKind kind) { return kind >= ServiceKind::directory && kind <= ServiceKind::customers; }
+constexpr bool is_known(ServiceKind kind) { return kind >= ServiceKind::directory && kind <= ServiceKind::sale; }
 
 /// Services of which a cluster has one each, for as long as it stands. Its group is opened when it is first wanted.
 struct StandingService {

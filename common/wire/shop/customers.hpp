@@ -325,3 +325,8 @@ struct Holder {
 using Answer = std::variant<Refused, SessionNow, CartNow, History, Rating, Password, Uncounted, Accounts, Holder>;
 
 }  // namespace gavel::customers
+
+GAVEL_CODECS(extern, gavel::customers::Command);
+GAVEL_CODECS(extern, gavel::customers::Reply);
+GAVEL_CODECS(extern, gavel::customers::Question);
+GAVEL_CODECS(extern, gavel::customers::Answer);

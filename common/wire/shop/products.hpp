@@ -309,3 +309,5 @@ using Event = std::variant<PurchaseChanged>;
 inline Bytes topic_of(std::string_view key) { return "purchase:" + Bytes(key); }
 
 }  // namespace gavel::products
+
+GAVEL_SERVICE_CODECS(extern, products);

@@ -22,7 +22,7 @@ enum class Invariant : std::uint8_t {
   contract = 11,   ///< not the protocol's, but that of the code: an assertion failed, an operation out of order
   placement = 12,  ///< the cluster's: who has a seat, who serves what, what may be given up
   one_time = 13,   ///< the cluster's: no single clock moves the time by which it decides
-  books = 14       ///< the marketplace's: money, stock and orders add up
+  books = 14       ///< of the marketplace and of sales: money, stock, orders and results add up
 };
 
 const char* name_of(Invariant invariant);

@@ -58,8 +58,8 @@ ClusterPlan cluster_plan_of(const Plan& plan, Random& random) {
   }
   if (random.chance(0.25)) out.words = 0;
   if (random.chance(0.35)) out.likes = 0;
-  if (mode == Mode::shop) {
-    out.purchases = 12;
+  if (mode == Mode::shop) out.purchases = 12;
+  if (mode == Mode::shop || mode == Mode::sale) {
     out.sales = 5;
     out.bids = 15;
     out.endless = 0;

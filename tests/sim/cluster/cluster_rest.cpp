@@ -33,6 +33,8 @@ std::string ClusterWorld::missing() const {
     if (auto what = missing_in_auction(auction); !what.empty()) return what;
   for (const auto& [name, standing] : checks.directory.newest().standing)
     if (auto what = missing_in_standing(standing); !what.empty()) return what;
+  for (const auto& [id, sale] : checks.directory.newest().sales)
+    if (auto what = missing_in_sale(sale); !what.empty()) return what;
   return {};
 }
 
@@ -52,6 +54,8 @@ std::string ClusterWorld::missing_in_groups() const {
     if (!is_retired(auction) && !is_orphan(auction)) groups.insert(auction.group);
   for (const auto& [name, standing] : checks.directory.newest().standing)
     if (!is_orphan(standing)) groups.insert(standing.group);
+  for (const auto& [id, sale] : checks.directory.newest().sales)
+    if (!is_orphan(sale.group)) groups.insert(sale.group);
   for (const auto group : groups) {
     Slot top;
     bool led = false;
@@ -124,6 +128,24 @@ std::string ClusterWorld::missing_in_auction(const directory::Auction& auction) 
   if (is_retired(auction) && !checks.has_archive(auction.group) && all_exist())
     return "the auction " + auction.id + " has left no archive";
   if (!lives && !is_retired(auction)) return "the auction " + auction.id + " lives nowhere";
+  return {};
+}
+
+/// It has as many fit members as there can be, and they are its voters.
+std::string ClusterWorld::missing_in_sale(const directory::Sale& sale) const {
+  if (is_orphan(sale.group)) return {};
+  std::size_t fit = 0;
+  std::size_t seated = 0;
+  for (const auto& [uid, node] : checks.directory.newest().nodes) {
+    fit += node.is_fit() ? 1 : 0;
+    seated += node.is_fit() && is_among(sale.members, uid) ? 1 : 0;
+  }
+  if (seated < std::min(fit, directory::kMaxMembers)) return "the sale lacks a member that it could have";
+  for (const auto i : running()) {
+    const auto* replica = nodes[i].node->replica(sale.group);
+    if (replica != nullptr && replica->leads() && !has_reached(replica->config(), sale.members))
+      return "the sale should be served by " + show(sale.members) + ", and is by " + show(replica->config().voters);
+  }
   return {};
 }
 

@@ -8,6 +8,7 @@
 #include "tests/sim/checkers/liveness.hpp"
 #include "tests/sim/cluster/cluster_aims.hpp"
 #include "tests/sim/cluster/cluster_faults.hpp"
+#include "tests/sim/cluster/cluster_sale.hpp"
 #include "tests/sim/cluster/cluster_users.hpp"
 #include "tests/sim/cluster/meeting.hpp"
 #include "tests/sim/cluster/purchase_aims.hpp"
@@ -73,9 +74,11 @@ class ClusterWithUsers {
         faults_(world, wishes_, faults),
         aims_(world, faults) {
     if (world.cluster.purchases > 0) shop_.emplace(world, faults);
+    if (world.plan.mode == Mode::sale) sale_.emplace(world, users_.calls());
     found(world, world.plan.founders);
     users_.begin();
     if (shop_) users_.open_market(shop_->checks);
+    if (sale_) sale_->begin();
   }
   void begin_faults() {
     faults_.begin(world_.plan.faults_for);
@@ -84,13 +87,14 @@ class ClusterWithUsers {
   void heal() {
     world_.heal();
     if (shop_) shop_->house.heal();
+    if (sale_) sale_->heal();
     users_.heal();
     wishes_.heal();
   }
   std::string missing() const {
     for (const auto& what : {world_.missing(), users_.missing(), wishes_.missing()})
       if (!what.empty()) return what;
-    return shop_ ? shop_->checks.under_way() : std::string();
+    return shop_ ? shop_->checks.under_way() : sale_ ? sale_->missing() : std::string();
   }
   void end(Statistics& statistics);
 
@@ -101,6 +105,7 @@ class ClusterWithUsers {
   ClusterFaults faults_;
   ClusterAims aims_;
   std::optional<Shop> shop_;
+  std::optional<ClusterSale> sale_;
 };
 
 void ClusterWithUsers::end(Statistics& statistics) {
@@ -123,6 +128,7 @@ void ClusterWithUsers::end(Statistics& statistics) {
   for (const auto i : world_.running()) checks.ends_with(*world_.nodes[i].node);
   checks.end();
   if (shop_) shop_->checks.end();
+  if (sale_) sale_->end();
   for (const auto& [place, room] : checks.rooms()) count(statistics, room);
 }
 

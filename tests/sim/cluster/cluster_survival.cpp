@@ -43,6 +43,7 @@ bool ClusterWorld::is_orphan(const directory::StandingGroup& standing, Uid witho
 bool ClusterWorld::is_orphan(GroupId group) const {
   const auto& state = checks.directory.newest();
   if (const auto* auction = auction_of(state, group)) return is_orphan(*auction);
+  if (const auto* sale = sale_of(state, group)) return has_lost_majority(group, sale->genesis, false, {});
   const auto* standing = standing_of(state, group);
   return standing != nullptr && is_orphan(*standing);
 }

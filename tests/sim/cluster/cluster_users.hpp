@@ -18,6 +18,7 @@ class ClusterUsers {
   ClusterUsers(ClusterWorld& world, ClusterOperator& wishes, Random random);
 
   void begin();
+  ClusterCalls& calls() { return calls_; }
   /// From now on there is a shop.
   void open_market(PurchaseChecks& checks) { market_.begin(checks); }
   /// A few more requests, and then no new ones.

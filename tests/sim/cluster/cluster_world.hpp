@@ -165,6 +165,7 @@ class ClusterWorld {
   ClusterNode* at_endpoint(const std::string& endpoint);
   std::string missing_in_groups() const;
   std::string missing_in_auction(const directory::Auction& auction) const;
+  std::string missing_in_sale(const directory::Sale& sale) const;
   std::string missing_in_directory() const;
   std::string missing_in_standing(const directory::StandingGroup& standing) const;
   std::string missing_in_rooms(const ClusterNode& node, GroupId group) const;

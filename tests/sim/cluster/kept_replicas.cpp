@@ -46,6 +46,8 @@ void KeptReplicas::founds(Uid uid, GroupId group, const DirectoryService* direct
   const auto* auction = directory == nullptr ? nullptr : directory->auction_of(group);
   const auto* standing = directory == nullptr ? nullptr : directory->standing_of(group);
   const auto has = [uid](const std::vector<Uid>& uids) { return std::count(uids.begin(), uids.end(), uid) > 0; };
+  const auto* sale = directory == nullptr ? nullptr : sale_of(directory->state(), group);
+  if (sale != nullptr && has(sale->genesis)) return;
   if (auction == nullptr ? standing == nullptr || !has(standing->genesis) : !has(auction->genesis))
     wrong(uid, group, "is no founder, and founds");
 }

@@ -99,7 +99,7 @@ host::Catalogue::Entry in_memory(ServiceKind kind) {
 host::Catalogue services_in_memory() {
   static const host::Catalogue kAll = host::all_services();
   host::Catalogue services;
-  for (const auto kind : {ServiceKind::auction, ServiceKind::lobby, ServiceKind::likes})
+  for (const auto kind : {ServiceKind::auction, ServiceKind::lobby, ServiceKind::likes, ServiceKind::sale})
     services.add(kind,
                  {[kind](const host::MachineSetup& setup) { return kAll.blank(kind, setup); },
                   [kind](const host::MachineSetup& setup, BytesView terms) { return kAll.founded(kind, setup, terms); },

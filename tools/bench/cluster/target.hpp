@@ -36,10 +36,8 @@ class Target {
   std::vector<pid_t> pids() const;
   /// Client endpoints of all nodes that are up.
   std::vector<std::string> gateways();
-  /// The node that says that it leads the auction: what the directory has may be what it expected. Throws cli::Failure
-  /// if there is none for ten seconds.
-  directory::NodeRecord leader_of(const directory::Auction& auction) { return leader_of(auction.group, auction.id); }
-  /// The same of any group; `name` is for people.
+  /// The node that says that it leads the group: what the directory has may be what it expected. Throws cli::Failure
+  /// if there is none for ten seconds; `name` is for people.
   directory::NodeRecord leader_of(GroupId group, const std::string& name);
   /// Of an own cluster as the node itself has it: it takes other ports when it is started again, and the directory
   /// learns of them a moment later.

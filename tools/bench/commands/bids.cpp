@@ -15,6 +15,7 @@ constexpr const char* kBidsAbout =
     "Examples:\n"
     "  gavel-bench bids                               three nodes of its own, 512 bids under way\n"
     "  gavel-bench bids --in-flight 1 --clients 1     one bid at a time\n"
+    "  gavel-bench bids --lots 500                    for the lots of one sale\n"
     "  gavel-bench bids --rate 2000 --for 30s         2,000 a second; latencies from the intended start\n"
     "  gavel-bench bids --sweep auto --plot bids.svg  latency over load, up to nine tenths of the highest throughput\n"
     "  gavel-bench bids --nodes 5 --durability memory -o json\n"
@@ -29,7 +30,8 @@ cli::Row head(const Context& context, const BidsOptions& options, const LoadOpti
   const bool own = !context.target.given;
   return {{"nodes", own ? cli::Row(context.target.own.nodes) : cli::Row()},
           {"durability", own ? cli::Row(context.target.own.durability) : cli::Row()},
-          {"auctions", options.auctions},
+          {"auctions", options.lots == 0 ? options.auctions : 0},
+          {"lots", options.lots},
           {"clients", options.clients},
           {"in_flight", load.rate > 0 ? cli::Row() : cli::Row(load.in_flight)},
           {"rate", load.rate > 0 ? cli::Row(load.rate) : cli::Row()},

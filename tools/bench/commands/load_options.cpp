@@ -86,6 +86,10 @@ void add_bid_options(CLI::App& command, TypedLoad& typed) {
       ->check(CLI::Range(1, 900).description(""))
       ->capture_default_str()
       ->type_name("N");
+  command.add_option("--lots", typed.lots, "Instead: so many lots of one sale, open at once")
+      ->check(CLI::Range(1, 5000).description(""))
+      ->excludes("--auctions")
+      ->type_name("N");
 }
 
 BidsOptions understand(TypedLoad typed) {
@@ -94,6 +98,7 @@ BidsOptions understand(TypedLoad typed) {
   BidsOptions options;
   options.clients = typed.clients;
   options.auctions = typed.auctions;
+  options.lots = typed.lots;
   options.load.share = share_of(typed);
   options.load.in_flight = in_flight_of(typed);
   options.load.rate = typed.rate;

@@ -21,6 +21,7 @@ struct TypedLoad {
   std::string amounts = "race", through;
   std::size_t size = 128;
   std::size_t auctions = 1;
+  std::size_t lots = 0;
 };
 
 void add_load_options(CLI::App& command, TypedLoad& typed);

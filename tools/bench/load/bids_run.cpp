@@ -13,15 +13,21 @@ Duration auction_length(Target& target) { return std::chrono::hours(target.own()
 BidsRun::BidsRun(Target& target, const BidsOptions& options)
     : target_(target),
       options_(options),
-      auctions_(make_auctions(target.cluster(), options.auctions, auction_length(target), target.policy())) {}
+      auctions_(make_auctions(target.cluster(), options.lots == 0 ? options.auctions : 0, auction_length(target),
+                              target.policy())) {
+  if (options.lots == 0) return;
+  if (target.policy() != wire::Policy::sequencer)
+    cli::fail_with(cli::Exit::usage, "a sale is ordered by the sequencer: --policy is for auctions");
+  sales_.push_back(begin_sale().get());
+  lot_bidding_.emplace(options.bidding, group(), options.lots, options.clients);
+}
 
 CrowdOptions BidsRun::crowd(const LoadOptions& load, std::size_t clients) {
   CrowdOptions crowd;
   crowd.cluster = target_.settings().cluster;
   crowd.gateways = target_.gateways();  // anew each time: a node that was started again has another address
   if (options_.through == Through::one) crowd.gateways.resize(1);
-  if (options_.through == Through::leader)
-    crowd.gateways = {target_.client_endpoint(target_.leader_of(auctions_.front()))};
+  if (options_.through == Through::leader) crowd.gateways = {target_.client_endpoint(leader())};
   crowd.clients = clients;
   crowd.window = load.share;
   crowd.timeout = target_.settings().timeout;
@@ -32,18 +38,19 @@ CrowdOptions BidsRun::crowd(const LoadOptions& load, std::size_t clients) {
 
 Measured BidsRun::measure(const LoadOptions& load, std::size_t clients) {
   const std::size_t bidders = clients == 0 ? options_.clients : clients;
-  Bidding bidding(options_.bidding, auctions_, bidders);
+  Bidding bidding(options_.bidding, auctions_, lot_bidding_ ? 0 : bidders);
   bidding.on_nearly_full = [this](std::size_t auction) { make_another(auction); };
   MeasureHooks hooks;
   hooks.on_beat = [&](TimePoint now) {
-    take_new_ones(bidding);
+    lot_bidding_ ? renew_sale() : take_new_ones(bidding);
     if (on_beat) on_beat(now);
   };
   hooks.say = say;
   hooks.on_answer = on_answer;
-  const auto measured = bench::measure(crowd(load, bidders), load, bidding, target_.pids(), hooks);
-  verdicts_ = bidding.verdicts();
-  body_size_ = bidding.body_size();
+  Work& work = lot_bidding_ ? static_cast<Work&>(*lot_bidding_) : bidding;
+  const auto measured = bench::measure(crowd(load, bidders), load, work, target_.pids(), hooks);
+  verdicts_ = lot_bidding_ ? lot_bidding_->take_verdicts() : bidding.verdicts();
+  body_size_ = lot_bidding_ ? lot_bidding_->body_size() : bidding.body_size();
   return measured;
 }
 
@@ -68,10 +75,26 @@ void BidsRun::take_new_ones(Bidding& bidding) {
   }
 }
 
+std::future<directory::Sale> BidsRun::begin_sale() {
+  return std::async(std::launch::async,
+                    [settings = target_.settings(), length = auction_length(target_), options = options_] {
+                      auto cluster = cli::need(cli::Cluster::at(settings));
+                      return make_sale(cluster, options.lots, options.clients, options.bidding, length);
+                    });
+}
+
+void BidsRun::renew_sale() {
+  if (!lot_bidding_->is_nearly_full()) return;
+  if (!next_sale_.valid()) next_sale_ = begin_sale();
+  if (next_sale_.wait_for(0s) == std::future_status::ready)
+    lot_bidding_->go_on_in(sales_.emplace_back(next_sale_.get()).group);
+}
+
+/// A sale's verdicts begin with those of an auction.
 cli::Row BidsRun::verdicts() const {
   cli::Row all = cli::Row::object();
   for (std::size_t i = 0; i < verdicts_.size(); ++i)
-    if (verdicts_[i] > 0) all[std::string(auction::words_for(static_cast<auction::Verdict>(i)))] = verdicts_[i];
+    if (verdicts_[i] > 0) all[std::string(words_for(static_cast<sale::Verdict>(i)))] = verdicts_[i];
   return all;
 }
 

@@ -38,7 +38,7 @@ class Failovers {
 
   FailoverRun run(double rate) {
     present_ = {};
-    present_.killed = target_.leader_of(bids_.auctions().front()).name;
+    present_.killed = bids_.leader().name;
     LoadOptions load;
     load.rate = rate;
     load.share = kShare;
@@ -57,18 +57,26 @@ class Failovers {
   }
 
   void check(FailoverFigures& figures) {
-    std::map<std::uint64_t, auction::BidRecord> history;
-    std::set<std::pair<SessionId, RequestNumber>> seen;
-    for (auto& bid : cli::need(target_.cluster().history(bids_.auctions().front())).value) {
-      if (!seen.emplace(bid.session, bid.request).second) ++figures.doubled;
-      history.emplace(bid.ordinal, std::move(bid));
+    std::map<std::tuple<GroupId, SessionId, RequestNumber>, std::uint64_t> ordinals;
+    const auto record = [&](GroupId group, const auto& bids) {
+      for (const auto& bid : bids)
+        if (!ordinals.try_emplace({group, bid.session, bid.request}, bid.ordinal).second) ++figures.doubled;
+    };
+    std::vector<GroupId> groups;
+    for (const auto& auction : bids_.auctions())
+      record(groups.emplace_back(auction.group), cli::need(target_.cluster().history(auction)).value);
+    for (const auto& listed : bids_.sales()) {
+      cli::SaleCalls calls(target_.cluster(), listed);
+      groups.push_back(listed.group);
+      for (const auto& lot : cli::need(calls.lots()))
+        record(listed.group, cli::need(calls.bids(lot.terms.number, true)).bids);
     }
     figures.acknowledged = acknowledged_.size();
-    for (const Acknowledged& told : acknowledged_) {
-      const auto found = history.find(told.ordinal);
-      if (found == history.end() || found->second.session != told.session || found->second.request != told.request)
+    for (const Acknowledged& told : acknowledged_)
+      if (std::ranges::none_of(groups, [&](GroupId group) {
+            return ordinals[{group, told.session, told.request}] == told.ordinal;
+          }))
         ++figures.lost;
-    }
   }
 
  private:
@@ -91,15 +99,17 @@ class Failovers {
   }
 
   void remember(const Load::Answered& answered) {
-    last_slot_ = std::max(last_slot_, answered.outcome.slot);
     if (answered.judged != Judged::accepted) return;
-    const auto reply = wire::decode_any<auction::Reply>(answered.outcome.body);
-    const auto* bid = reply ? std::get_if<auction::BidReply>(&*reply) : nullptr;
-    if (bid != nullptr) acknowledged_.push_back({bid->ordinal, answered.outcome.session, answered.outcome.number});
+    const auto& outcome = answered.outcome;
+    const auto ordinal = bids_.sales().empty()
+                             ? cli::need(cli::expect<auction::BidReply, auction::Reply>(outcome)).ordinal
+                             : cli::need(cli::expect<sale::BidReply, sale::Reply>(outcome)).ordinal;
+    acknowledged_.push_back({ordinal, outcome.session, outcome.number});
   }
 
   /// Starts the dead one again, and waits until it has what the others have.
   void bring_back() {
+    last_slot_ = cli::need(target_.cluster().mark({bids_.group(), {}, {}}));
     const auto node = target_.own()->find(present_.killed);
     target_.own()->restart(*node);
     cli::Connection connection(target_.settings(), target_.own()->endpoint(*node));
@@ -117,7 +127,7 @@ class Failovers {
     const auto report = wire::decode<wire::StatusReport>(outcome.body);
     if (!report) return false;
     for (const auto& group : report->groups)
-      if (group.group == bids_.auctions().front().group) return group.leader && group.applied >= last_slot_;
+      if (group.group == bids_.group()) return group.leader && group.applied >= last_slot_;
     return false;
   }
 
@@ -162,6 +172,7 @@ FailoverFigures measure_failover(Target& target, const FailoverOptions& options,
     cli::fail_with(cli::Exit::usage, "nodes are killed in a cluster of this program's own only: name no other one");
   BidsOptions how;
   how.clients = kBidders;
+  how.lots = options.lots;
   BidsRun bids(target, how);
   FailoverFigures figures;
   figures.rate = options.rate > 0 ? options.rate : highest_rate(bids) / 2;

@@ -14,6 +14,7 @@ struct FailoverOptions {
   std::size_t runs = 50;
   /// Bids a second; 0: half of what there is at most.
   double rate = 0;
+  std::size_t lots = 0;  ///< of a sale; 0: it is an auction
 };
 
 struct FailoverRun {

@@ -111,6 +111,10 @@ void Directory::ask_groups(DirectoryNews& news) {
     news.groups[group] = auction.id;
     news.voters.try_emplace(group, auction.members);
   }
+  for (const auto& sale : cli::need(cluster_.sales_near())) {
+    news.groups[sale.group] = sale.id;
+    news.voters.try_emplace(sale.group, sale.members);
+  }
   const auto serving = news.voters.find(kDirectoryGroup);
   for (const auto& open : cli::need(cluster_.standing_near())) {
     news.groups[open.group] = open.name;

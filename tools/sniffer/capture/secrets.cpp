@@ -13,6 +13,12 @@ template <class T>
 concept Secret = std::same_as<T, chat::Secret> || std::same_as<T, shop::SessionKey> ||
     std::same_as<T, shop::PasswordHash> || std::same_as<T, desk::Password>;
 
+/// Of sales: what holds a maximum, a bid under seal, a reserve or the sale's secret. No type marks these, and a frame
+/// does not say whether a lot is sealed.
+using WithSecretAmounts =
+    std::variant<sale::Bid, sale::PutLot, sale::Import, sale::Mine, sale::Bids, sale::Catalogue, sale::Receipt>;
+using WithSecretBytes = std::variant<directory::AddSale, sale::BidReply, sale::AskReceipt, sale::Receipt>;
+
 class Blanking {
  public:
   explicit Blanking(BytesView frame) : frame_(frame) {}
@@ -20,6 +26,7 @@ class Blanking {
   /// A frame, a list of requests, a service's message, or bytes that are none of these.
   void look_into(BytesView bytes, int depth) {
     constexpr int kDeepest = 3;  // a request in a batch in a frame that the tap has copied
+    blank_in_sale(bytes);
     if (const auto kind = wire::claimed_kind(bytes))
       return look_at_message<chat::Command, chat::Question, customers::Command, customers::Question, customers::Answer,
                              products::Command, products::Question, desk::Request>(*kind, bytes);
@@ -42,6 +49,28 @@ class Blanking {
   std::optional<Bytes> blanked;
 
  private:
+  /// Numbers become 0 in as many bytes as they had; hashes, signatures and longer strings become zeros.
+  void blank_in_sale(BytesView bytes) {
+    const bool amounts = wire::claims_to_be<WithSecretAmounts>(bytes);
+    const bool strings = wire::claims_to_be<WithSecretBytes>(bytes);
+    if (!amounts && !strings) return;
+    wire::Cursor cursor(bytes);
+    std::size_t elements = 0;
+    std::uint64_t number = 0;
+    if (!cursor.array(elements) || !cursor.number(number)) return blank(bytes);
+    for (BytesView string; !cursor.done();) {
+      const BytesView rest = bytes.substr(bytes.size() - cursor.left());
+      if (cursor.bin(string)) {
+        if (strings && string.size() >= sale::kHashBytes) blank(string);
+      } else if (cursor.number(number)) {
+        const std::size_t size = rest.size() - cursor.left();
+        if (amounts) blank(rest.substr(0, size).substr(size == 1 ? 0 : 1));
+      } else if (!cursor.array(elements) && !cursor.skip()) {
+        return blank(rest);
+      }
+    }
+  }
+
   template <class... Family>
   void look_at_message(std::uint64_t kind, BytesView bytes) {
     const auto look_at = [&]<class One>(std::type_identity<One> message) {

@@ -3,6 +3,7 @@
 #include "client/print/output.hpp"
 #include "client/print/rows.hpp"
 #include "common/wire/codec.hpp"
+#include "common/wire/sale/messages.hpp"
 #include "common/wire/services/auction.hpp"
 #include "common/wire/services/chat.hpp"
 #include "common/wire/services/directory.hpp"
@@ -86,6 +87,11 @@ std::string wanted(const likes::Like& m, const Names& /*names*/) {
   return "likes " + m.thing + (m.count == 1 ? "" : " x" + std::to_string(m.count));
 }
 
+// Without its amount, which may be secret.
+std::string wanted(const sale::Bid& m, const Names& /*names*/) {
+  return "bid for lot " + m.lot + " by " + (m.bidder.empty() ? "the floor" : m.bidder);
+}
+
 /// The first family that has such a message says it; kinds of different services never meet.
 template <class... Family>
 std::string in_words(const Bytes& body, const Names& names) {
@@ -99,7 +105,7 @@ std::string in_words(const Bytes& body, const Names& names) {
   return said.empty() ? std::to_string(body.size()) + " bytes" : cli::harmless(std::move(said));
 }
 std::string command_in_words(const Bytes& body, const Names& names) {
-  return in_words<auction::Command, directory::Command, chat::Command, likes::Command>(body, names);
+  return in_words<auction::Command, directory::Command, chat::Command, likes::Command, sale::Command>(body, names);
 }
 
 }  // namespace
@@ -112,8 +118,8 @@ std::string words_for(const wire::Request& request, const Names& names) {
       return command_in_words(request.body, names) + " (session " + std::to_string(request.session.value) + " #" +
              std::to_string(request.number.value) + ")";
     case wire::RequestKind::query:
-      return "ask " +
-             in_words<auction::Question, directory::Question, chat::Question, likes::Question>(request.body, names);
+      return "ask " + in_words<auction::Question, directory::Question, chat::Question, likes::Question, sale::Question>(
+                          request.body, names);
     case wire::RequestKind::proposal:
       return "propose: " + command_in_words(request.body, names);
     case wire::RequestKind::mark:

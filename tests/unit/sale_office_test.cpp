@@ -22,8 +22,9 @@ TEST_CASE("after the first bid what was bid on is fixed, and the reserve may onl
   CHECK(room.refusal(PutLot{other, ""}) == "a reason is needed, of 1 to 256 bytes, which everybody sees");
   room.events.clear();
   CHECK(room.done(PutLot{other, "the seller agrees"}).lot->reserve == Reserve::met);
-  REQUIRE(room.events.size() == 1);
+  REQUIRE(room.events.size() == 2);
   CHECK(std::get<LotNews>(room.events[0]).note->reason == "the seller agrees");
+  CHECK(std::get<SaleNews>(room.events[1]).note.what == "catalogue changed");
 }
 
 TEST_CASE("the ends of a sale are staggered in the order of its lots") {
@@ -145,8 +146,7 @@ TEST_CASE("a bidder sees the own lots, and the house all bidders and the terms")
   CHECK(bidders.total == 4);
   REQUIRE(bidders.bidders.size() == 3);
   CHECK(bidders.bidders[0].name == "bob");
-  CHECK(bidders.bidders[0].committed == 25'000);
-  CHECK(room.question<TermsOfLot>(AskTerms{"1"}).terms == lot_from("1", 100));
+  CHECK(room.question<Catalogue>(AskCatalogue{"1", true}).lots.at(0).terms == lot_from("1", 100));
 }
 
 TEST_CASE("the clerk sells lot after lot, with bids from the floor and from afar in one order") {

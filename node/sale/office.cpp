@@ -1,4 +1,4 @@
-// What the house may do: the catalogue, who takes part, when lots open, and putting right what went wrong. Everything
+// What the house may do: who takes part, when lots open, putting right what went wrong, and settling up. Everything
 // that touches a lot with bids has a reason, which everybody sees.
 #include <algorithm>
 #include <array>
@@ -7,14 +7,13 @@
 #include <utility>
 
 #include "common/base/check.hpp"
+#include "common/sale/charges.hpp"
 #include "node/sale/sale_service.hpp"
 #include "node/services/text.hpp"
 
 namespace gavel::sale {
 namespace {
 
-bool is_reason(const std::string& reason) { return is_plain_text(reason, 1, kMaxReason); }
-constexpr const char* kNoReason = "a reason is needed, of 1 to 256 bytes, which everybody sees";
 constexpr const char* kPausedSale = "the sale is paused: resume it first";
 
 std::string unknown(const std::string& lot) { return "there is no lot " + gavel::quoted(lot); }
@@ -22,68 +21,61 @@ std::string unknown(const std::string& lot) { return "there is no lot " + gavel:
 /// Of something that is still to come.
 bool is_ahead(WallTime time, WallTime now) { return time > now && time <= now + kMaxSpan; }
 
-}  // namespace
-
-Reply SaleService::on(const Context& context, const PutLot& put, Events& events) {
-  if (auto sound = check_lot(put.lot, book_->terms()); !sound) return refused(sound.error().message);
-  if (!is_plain_text(put.lot.title, 0, kMaxTitle) || !is_plain_text(put.lot.seller, 0, kMaxName))
-    return refused("lot " + put.lot.number + ": titles and names are text without control characters");
-  const auto known = book_->find(put.lot.number);
-  if (!known) {
-    if (book_->size() >= kMaxLots) return refused("a sale has " + std::to_string(kMaxLots) + " lots at most");
-    return done(book_->add(put.lot));
-  }
-  const Lot& lot = book_->lot(*known);
-  LotTerms after = put.lot;
-  after.number = lot.terms().number;  // as it was written first
-  if (after == lot.terms()) return done(*known);
-  if (lot.state() != State::planned && after.kind != lot.terms().kind)
-    return refused("lot " + after.number + " has been opened: its kind is fixed");
-  if (has_ended(lot.state()) && lot.state() != State::withdrawn) {
-    LotTerms titled = lot.terms();
-    titled.title = put.lot.title;
-    if (after != titled) return refused("lot " + after.number + " has ended: only its title can change");
-  }
-  if (lot.size() > 0) {
-    if (auto fits = check_correction(lot.terms(), after); !fits) return refused(fits.error().message);
-  }
-  const bool tells = lot.state() != State::planned || lot.size() > 0;
-  if (tells && !is_reason(put.reason)) return refused(kNoReason);
-  if (lot.record().notes.size() >= kMaxNotes) return refused("the lot was corrected too often");
-  book_->change(*known, [&](Lot& one) { one.correct(after); });
-  if (tells) tell(context, *known, events, Note{context.slot, context.time, "corrected", put.reason});
-  return done(*known);
+const char* what_happens(Action action) {
+  static constexpr std::array<const char*, 6> kWhat{"paused",    "resumed",      "ended by the house",
+                                                    "withdrawn", "opened again", "offered to the next bidder"};
+  return kWhat[static_cast<std::size_t>(action)];
 }
 
-Reply SaleService::on(const Context& /*context*/, const Register& registration, Events& /*events*/) {
-  if (!is_plain_text(registration.bidder, 1, kMaxName)) return refused("no name of a bidder", Verdict::bad_name);
-  if (registration.limit < 0 || registration.limit > kMaxAmount) return refused("a limit out of bounds");
-  if (book_->paddle_of(registration.bidder) == 0 && book_->bidders() >= kMaxBidders)
+Done admit(SaleBook& book, Bidder bidder) {
+  if (!is_plain_text(bidder.name, 1, kMaxName))
+    return refused("a bidder's name is text of 1 to " + std::to_string(kMaxName) + " bytes", Verdict::bad_name);
+  if (book.paddle_of(bidder.name) == 0 && book.bidders() >= kMaxBidders)
     return refused("the sale has as many bidders as it can have");
-  Done done;
-  done.paddle = book_->put_bidder(registration.bidder, registration.limit);
-  return done;
+  return {Verdict::accepted, {}, {}, book.put_bidder(std::move(bidder))};
+}
+
+}  // namespace
+
+Reply SaleService::on(const Context& /*context*/, const Register& registration, Events& /*events*/) {
+  if (registration.limit.value_or(0) < 0 || registration.limit > kMaxAmount)
+    return refused("a limit is " + format({kMaxAmount, book_->terms().limit.currency}) + " at most");
+  Bidder bidder = book_->bidder_named(registration.bidder);
+  bidder.limit = registration.limit.value_or(bidder.limit);
+  bidder.cover = book_->cover_of(registration.cover);
+  bidder.without_account = registration.without_account.value_or(bidder.without_account);
+  return admit(*book_, std::move(bidder));
+}
+
+Reply SaleService::on(const Context& context, const Enrol& enrolment, Events& /*events*/) {
+  if (enrolment.revision != book_->record().revision) return refused("the terms have just changed: read them again");
+  Bidder bidder = book_->bidder_named(enrolment.bidder);
+  bidder.cover = book_->cover_of(enrolment.cover);
+  bidder.accepted = context.time;
+  return admit(*book_, std::move(bidder));
 }
 
 Reply SaleService::on(const Context& context, const Schedule& schedule, Events& events) {
   if (book_->is_paused()) return refused(kPausedSale);
-  const bool by_hand = schedule.end == WallTime{};
-  if (!by_hand) {
-    const bool sound = schedule.start >= context.time && schedule.start <= context.time + kMaxSpan &&
-                       is_ahead(schedule.end, schedule.start) && schedule.every >= Duration{} &&
-                       schedule.every <= std::chrono::hours(24);
-    if (!sound) return refused("lots open now or later, end after that, and at most a day after one another");
-  }
+  const WallTime start = schedule.start == WallTime{} ? context.time : schedule.start;
+  if (start != context.time && !is_ahead(start, context.time))
+    return refused(start < context.time ? "that start is in the past" : "a sale starts within a year");
+  WallTime end =
+      schedule.length == Duration{} ? schedule.end : start + std::clamp(schedule.length, Duration{}, 2 * kMaxSpan);
+  const bool by_hand = end == WallTime{};
+  if (!by_hand && (!is_ahead(end, start) || schedule.every < Duration{} || schedule.every > std::chrono::hours(24)))
+    return refused("lots end after their start, within a year, and at most a day after one another");
   std::size_t planned = 0;
-  WallTime end = schedule.end;
   for (const auto& [number, index] : book_->by_number()) {
     if (book_->lot(index).state() != State::planned) continue;
     ++planned;
-    book_->change(index, [&](Lot& lot) { lot.schedule(by_hand ? WallTime{} : schedule.start, end); });
+    book_->change(index, [&](Lot& lot) { lot.schedule(by_hand ? WallTime{} : start, end); });
     if (!by_hand) end = end + schedule.every;
   }
   if (planned == 0) return refused("the sale has no lot that is still planned");
   push_note(context, "scheduled", std::to_string(planned) + (planned == 1 ? " lot" : " lots"), events);
+  book_->record().start = start;
+  advance(context, context.time, events);
   return Done{};
 }
 
@@ -96,10 +88,11 @@ Reply SaleService::on(const Context& context, const Intervene& intervene, Events
   if (!index) return refused(unknown(intervene.lot), Verdict::unknown_lot);
   if (book_->lot(*index).record().notes.size() >= kMaxNotes) return refused("the house has stepped in too often");
   if (auto why = act(context, *index, intervene); !why.empty()) return refused(std::move(why));
-  static constexpr std::array<const char*, 6> kWhat{"paused",    "resumed",      "ended by the house",
-                                                    "withdrawn", "opened again", "offered to the next bidder"};
-  tell(context, *index, events,
-       Note{context.slot, context.time, kWhat[static_cast<std::size_t>(intervene.action)], intervene.reason});
+  std::string what = what_happens(intervene.action);
+  if (const auto& lot = book_->lot(*index).record(); intervene.action == Action::offer_next)
+    what +=
+        ", paddle " + std::to_string(lot.offered_to) + ", for " + format({lot.price, book_->terms().limit.currency});
+  tell(context, *index, events, Note{context.slot, context.time, std::move(what), intervene.reason});
   return done(*index);
 }
 
@@ -118,10 +111,19 @@ Reply SaleService::intervene_in_sale(const Context& context, const Intervene& in
       const bool goes_on = state == State::planned || state == State::open || book_->lot(i).record().offered_to != 0;
       if (goes_on && pause > Duration{}) book_->change(i, [pause](Lot& lot) { lot.shift(pause); });
     }
+  } else if (intervene.action == Action::end) {
+    if (record.live) return refused("the clerk sells a lot: it ends by the hammer");
+    for (LotIndex i = 0; i < book_->size(); ++i) {
+      if (has_ended(book_->lot(i).state())) continue;
+      book_->change(
+          i, [&](Lot& lot) { lot.state() == State::planned ? lot.pass(context.time) : lot.close(context.time); });
+      tell(context, i, events, Note{context.slot, context.time, what_happens(Action::end), intervene.reason});
+    }
+    record.paused = {};
   } else {
-    return refused("a whole sale can be paused and resumed; for all else name the lot");
+    return refused("a whole sale can be paused, resumed and ended; for all else name the lot");
   }
-  push_note(context, intervene.action == Action::pause ? "paused" : "resumed", intervene.reason, events);
+  push_note(context, what_happens(intervene.action), intervene.reason, events);
   return Done{};
 }
 
@@ -154,6 +156,7 @@ std::string SaleService::act(const Context& context, LotIndex index, const Inter
     case Action::reopen:
       if (!has_ended(state)) return "the lot has not ended";
       if (lot.standing().ended) return "a bid has bought the lot: void it first";
+      if (intervene.until == WallTime{} && lot.terms().kind != Kind::english) return "a clerk sells by rising bids";
       if (intervene.until == WallTime{} && book_->record().live) return "the clerk sells another lot";
       if (intervene.until != WallTime{} && !is_ahead(intervene.until, now)) return "a lot opens until a later time";
       book_->change(index, [&](Lot& one) { one.open(now, intervene.until); });
@@ -199,6 +202,48 @@ Reply SaleService::on(const Context& context, const Respond& response, Events& e
   book_->change(*index, [&](Lot& one) { one.answer(response.takes); });
   tell(context, *index, events);
   return done(*index);
+}
+
+// ---- settling up ------------------------------------------------------------------------------------------------
+
+Reply SaleService::on(const Context& context, const IssueInvoices& issue, Events& /*events*/) {
+  const Paddle only = book_->paddle_of(issue.bidder);
+  if (only == 0 && !issue.bidder.empty())
+    return refused(gavel::quoted(issue.bidder) + " is not registered", Verdict::not_registered);
+  auto due = book_->billing().due(*book_, only);
+  const std::uint32_t first = due.empty() ? 0 : due.front().number;
+  if (auto issued = book_->billing().issue(context.time, std::move(due)); !issued) return done_if(issued);
+  return Done{Verdict::accepted, {}, {}, only, first};
+}
+
+Reply SaleService::on(const Context& /*context*/, const EnterPayment& payment, Events& /*events*/) {
+  return done_if(book_->billing().enter(*book_, payment));
+}
+
+Reply SaleService::on(const Context& /*context*/, const Pay& pay, Events& /*events*/) {
+  return done_if(book_->billing().begin(*book_, pay));
+}
+
+Reply SaleService::on(const Context& context, const Charged& charged, Events& /*events*/) {
+  if (context.session) return refused("only nodes tell what the payment service has answered");
+  book_->billing().end(charged);
+  return Done{};
+}
+
+Reply SaleService::on(const Context& context, const Archive& archive, Events& events) {
+  for (const auto& [number, index] : book_->by_number())
+    if (!has_ended(book_->lot(index).state()) || book_->lot(index).record().offered_to != 0)
+      return refused("lot " + number + " has not ended");
+  if (std::ranges::any_of(book_->billing().invoices(), is_being_paid))
+    return refused("the payment service has yet to answer for an invoice");
+  if (!archive.unsettled) {
+    if (!book_->billing().due(*book_, 0).empty()) return refused("not all that is sold is billed");
+    for (const Invoice& invoice : book_->billing().invoices())
+      if (open_of(invoice) != 0) return refused("invoice " + std::to_string(invoice.number) + " is not settled");
+  }
+  book_->record().archived = context.time;
+  push_note(context, "archived", {}, events);
+  return Done{};
 }
 
 }  // namespace gavel::sale

@@ -1,0 +1,218 @@
+// Taking part: sale register, bid, mine.
+#include "client/cli/question.hpp"
+#include "client/cli/sale/command.hpp"
+#include "client/cli/sale/lots.hpp"
+#include "client/cli/sale/receipts.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/remote/shop_calls.hpp"
+#include "common/sale/charges.hpp"
+#include "common/sale/lot_number.hpp"
+#include "node/services/text.hpp"
+
+namespace gavel::cli {
+namespace {
+
+void accept_terms(Context& context, const OpenedSale& opened) {
+  const std::string& conditions = opened.view.terms.conditions;
+  const std::string terms = as_lines(sale_row(opened.view).row, "title currency steps soft_close cap premium tax") +
+                            (conditions.empty() ? "" : "\n\n" + conditions);
+  if (!somebody_is_there(context))
+    fail_with(Exit::rejected, "these are the terms of " + opened.id() + "; --accept accepts them\n" + terms);
+  if (!agrees(context, terms + "\n\naccept these terms?")) fail_with(Exit::rejected, "you were not registered");
+}
+
+/// Who has no account now is not whoever opens one of that name later, unless the house says so.
+void register_by_house(Context& context, OpenedSale& opened, const TypedWords& typed) {
+  sale::Register registration{typed["--for"]};
+  if (typed.has("--limit"))
+    registration.limit = typed["--limit"] == "usual" ? 0 : typed.amount("--limit", opened.currency());
+  if (const auto rules = need(context.cluster().house_rules()); rules.accounts_required) {
+    const auto accounts = need(ShopCalls(context.cluster()).accounts());
+    const auto account = std::ranges::find(accounts, registration.bidder, &customers::Account::name);
+    const bool has_none = account == accounts.end();
+    if (has_none && typed.has("--link"))
+      fail_with(Exit::not_found, "there is no account " + gavel::quoted(registration.bidder));
+    if (has_none)
+      std::cerr << "gavel: " << harmless(registration.bidder)
+                << " has no account: only the house can bid with this paddle\n";
+    if (has_none || typed.has("--link")) registration.without_account = has_none;
+    registration.cover = has_none ? rules.limit : shop::in_effect(account->profile, rules).limit;
+  }
+  need(opened.calls.tell(registration));
+}
+
+void register_bidder(Context& context, const TypedWords& typed) {
+  if ((typed.has("--limit") || typed.has("--link")) && !typed.has("--for"))
+    fail_with(Exit::usage, "--limit and --link are for the house, with --for NAME");
+  auto opened = open_sale(context, typed["SALE"]);
+  const std::string name = typed.has("--for") ? typed["--for"] : own_bidder(context);
+  if (!typed.has("--for")) {
+    if (!typed.has("--accept")) accept_terms(context, opened);
+    need(opened.calls.tell(sale::Enrol{name, opened.view.revision}, Remedy::see_mine));
+  } else {
+    register_by_house(context, opened, typed);
+  }
+  take_part(context);
+  const auto mine = need(opened.calls.mine(name));
+  context.output().record(
+      SaleRow(opened.currency())
+          .text("sale", opened.id())
+          .text("bidder", name)
+          .number("paddle", mine.paddle)
+          .money_if_any("limit", mine.limit)
+          .row,
+      harmless(name) + " has paddle " + std::to_string(mine.paddle) + " in " + opened.id() +
+          (mine.limit == 0 ? ", without a limit" : ", with a limit of " + opened.money(mine.limit)));
+}
+
+/// An exact bid of who leads raises the own price.
+void ask_who_leads(Context& context, OpenedSale& opened, const sale::Bid& bid) {
+  for (const auto& lot : need(opened.calls.mine(bid.bidder)).lots)
+    if (lot.fate == sale::Fate::leads && sale::lot_key(lot.view.number) == sale::lot_key(bid.lot) &&
+        bid.amount.minor >= lot.view.enough &&
+        !agrees(context,
+                "you lead already, at " + format(lot.view.price) + "; bid " + format(bid.amount) + " all the same?"))
+      fail_with(Exit::rejected, "no bid was made; --max raises a maximum and leaves the price");
+}
+
+std::string why_refused(const OpenedSale& opened, const sale::Bid& bid, const sale::BidReply& reply) {
+  using sale::Verdict;
+  std::string why = harmless(reply.message);
+  if (reply.verdict == Verdict::not_registered)
+    why += "; gavel sale register " + opened.id() + (bid.via == sale::Via::online ? "" : " --for NAME");
+  if (reply.verdict == Verdict::far_above) why += "; --yes bids " + format(bid.amount) + " all the same";
+  if (reply.verdict == Verdict::own_item) why = "a seller cannot bid for their own lot";
+  if (reply.verdict == Verdict::paused) why = "it takes bids again when the house resumes it";
+  if (reply.verdict == Verdict::not_open)
+    why = "until it opens, an English lot takes a maximum (--max), and others take nothing";
+  if (why.empty() && reply.verdict <= Verdict::below_increment)
+    why = opened.money(std::max<sale::Amount>(reply.lot->enough, 1)) + " would be enough";
+  return std::string(words_for(reply.verdict)) + ": " + (why.empty() ? describe_lot(opened.id(), *reply.lot) : why);
+}
+
+std::string what_bid_did(const OpenedSale& opened, const sale::Bid& bid, const sale::BidReply& reply) {
+  const sale::LotView& lot = *reply.lot;
+  const std::string name = opened.id() + "/" + lot.number;
+  const std::string what = (bid.maximum ? "a maximum of " : "") + format(bid.amount);
+  if (reply.verdict == sale::Verdict::outbid)
+    return "outbid at once: an earlier maximum leads " + name + " at " + format(lot.price) + "; " +
+           opened.money(lot.enough) + " is the least to bid now";
+  if (lot.state == sale::State::sold) return "won: " + name + " for " + format(lot.price);
+  if (lot.state == sale::State::planned) return "accepted: " + what + " counts when " + name + " opens";
+  if (lot.bids == 0) return "accepted: " + format(bid.amount) + " is under seal until " + name + " ends";
+  return "accepted: " + what + " leads " + name + (bid.maximum ? " at " + format(lot.price) : "") +
+         (lot.reserve == sale::Reserve::not_met ? "; the reserve is not met" : "");
+}
+
+void add_standing(OpenedSale& opened, const std::string& bidder, sale::Mine mine, Section& lots, Section& sums) {
+  std::ranges::sort(mine.lots, sale::LotNumberLess(),
+                    [](const sale::MyLot& lot) { return std::string_view(lot.view.number); });
+  sale::Amount won = 0;
+  for (const auto& lot : mine.lots) {
+    const sale::Amount total =
+        lot.fate == sale::Fate::won ? sale::charges_for(lot.view.price.minor, lot.taxed, opened.view.terms).total() : 0;
+    won += total;
+    lots.rows.push_back(
+        lot_row(opened.id(), lot.view, lot.title)
+            .text("standing", lot.view.state == sale::State::withdrawn ? "withdrawn" : words_for(lot.fate))
+            .money_if_any("my_bid", lot.highest)
+            .money_if_any("total", total)
+            .row);
+  }
+  sale::Amount paid = 0;
+  for (const auto& invoice : need(opened.calls.invoices(bidder))) paid += sale::paid_of(invoice);
+  sums.rows.push_back(SaleRow(opened.currency())
+                          .text("sale", opened.id())
+                          .number("paddle", mine.paddle)
+                          .money_if_any("limit", mine.limit)
+                          .money("committed", mine.committed)
+                          .money("won", won)
+                          .money("paid", paid)
+                          .money("owed", won - paid)
+                          .row);
+}
+
+void show_mine(Context& context, const TypedWords& typed) {
+  const std::string bidder = own_bidder(context);
+  std::vector<std::string> ids{typed["SALE"]};
+  if (!typed.has("SALE")) {
+    ids.clear();
+    for (const auto& listed : need(context.cluster().sales()))
+      if (!listed.archived) ids.push_back(listed.id);
+  }
+  Section lots = sale_section("lots", "sale lot title standing price my_bid reserve total", "no bid yet");
+  lots.ink = [](const Row& one, const std::string& key) {
+    if (key != "standing") return Ink::plain;
+    return one[key] == "leads" || one[key] == "won"        ? Ink::good
+           : one[key] == "outbid" || one[key] == "offered" ? Ink::warning
+                                                           : Ink::faint;
+  };
+  Section sums = sale_section("sales", "sale paddle limit committed won paid owed",
+                              harmless(bidder) + " is not registered: gavel sale register SALE");
+  for (const std::string& id : ids) {
+    auto opened = open_sale(context, id);
+    if (auto mine = need(opened.calls.mine(bidder)); mine.paddle != 0)
+      add_standing(opened, bidder, std::move(mine), lots, sums);
+  }
+  context.output().lists({lots, sums});
+}
+
+}  // namespace
+
+void bid_for_lot(Context& context, const BidOptions& options) {
+  const LotAddress address = lot_named(options.auction);
+  const std::string& amount = options.maximum.empty() ? options.amount : options.maximum;
+  check_amount(amount, options.currency);
+  auto opened = open_sale(context, address.sale);
+  const bool is_own = options.absentee.empty();
+  sale::Bid bid{address.lot,
+                is_own ? own_bidder(context) : options.absentee,
+                read_amount(amount, options.currency, opened.currency()),
+                !options.maximum.empty(),
+                options.meant,
+                is_own ? sale::Via::online : sale::Via::absentee};
+  const bool asks = !options.meant && somebody_is_there(context);
+  if (asks && is_own && !bid.maximum) ask_who_leads(context, opened, bid);
+  auto reply = need(opened.calls.bid(bid));
+  if (asks && reply.verdict == sale::Verdict::far_above) {
+    if (!agrees(context, harmless(reply.message) + "; bid " + format(bid.amount) + " all the same?"))
+      fail_with(Exit::rejected, "no bid was made");
+    bid.meant = true;
+    reply = need(opened.calls.bid(bid));
+  }
+  if (!reply.lot) fail_with(Exit::not_found, "there is no lot " + gavel::quoted(address.lot) + " in " + opened.id());
+  take_part(context);
+  SaleRow all = lot_row(opened.id(), *reply.lot);
+  all.text("bidder", bid.bidder)
+      .text("amount", format(bid.amount))
+      .flag("maximum", bid.maximum)
+      .text("verdict", words_for(reply.verdict))
+      .number("ordinal", reply.ordinal)
+      .count("slot", reply.slot.value)
+      .count("session", opened.calls.outcome().session.value)
+      .count("number", opened.calls.outcome().number.value);
+  if (bid.amount.currency == opened.currency()) all.money("amount", bid.amount.minor);
+  if (!is_recorded(reply.verdict)) {
+    const std::string why = why_refused(opened, bid, reply);
+    context.output().record(all.text("message", why).row, {});
+    fail_with(Exit::rejected, why);
+  }
+  const std::string receipt = keep_receipt(opened.calls, {bid.lot, reply.ordinal, bid.bidder, reply.chain});
+  context.output().record(all.text("receipt", receipt).row,
+                          what_bid_did(opened, bid, reply) + " (bid " + std::to_string(reply.ordinal) + ")");
+}
+
+void add_sale_bidding(const SaleGroups& under, Context& context) {
+  SaleCommand(under.sale, context, register_bidder, "register", "Accept a sale's terms, and get a paddle",
+              "sale register winter\nsale register winter --for ann --limit 5000")
+      .of_sale()
+      .flag("--accept", "Accept them without being asked")
+      .takes("--for NAME", "For the house: give that bidder a paddle, or another limit")
+      .flag("--link", "With --for: the account that was opened since is of that bidder")
+      .takes("--limit AMOUNT", "With --for: of all lots won and led together, or 'usual'");
+  SaleCommand(under.top, context, show_mine, "mine",
+              "What you lead in sales, where you are outbid, what you won and owe", "mine\nmine winter")
+      .takes("SALE", "Its id (default: all)");
+}
+
+}  // namespace gavel::cli

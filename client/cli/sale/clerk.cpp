@@ -1,0 +1,262 @@
+// clerk: the desk of a live sale. Every key is about the lot as it is shown: a bid that the clerk has not seen holds
+// the hammer back.
+#include <unistd.h>
+
+#include "client/cli/sale/command.hpp"
+#include "client/cli/sale/keyboard.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/remote/sale_board.hpp"
+#include "common/bus/clock.hpp"
+#include "common/sale/lot_number.hpp"
+
+namespace gavel::cli {
+namespace {
+
+constexpr const char* kDeskKeys =
+    "n next lot   f floor bid   t telephone\n"
+    "g going      h hammer      p pass\n"
+    "u undo       r resume      q quit\n"
+    "a number first: 250f bids, 250a asks,\n"
+    "17h sells to paddle 17, 12An opens 12A\n";
+
+/// Five lines high, if that fits.
+std::string big_figures(const std::string& amount, std::size_t columns) {
+  // An octal digit for each line, a bit for each dot.
+  constexpr std::array<unsigned, 11> kDots{075557, 026227, 071747, 071717, 055711, 074717,
+                                           074757, 071111, 075757, 075717, 000002};
+  const std::size_t stretch = std::min<std::size_t>(columns / (4 * amount.size()), 2);
+  std::string lines;
+  for (unsigned line = 0; line < 5 && stretch > 0; ++line) {
+    for (const char figure : amount) {
+      const unsigned dots = kDots.at(figure == '.' ? 10 : static_cast<std::size_t>(figure - '0')) >> (3 * (4 - line));
+      for (std::size_t at = 0; at < 4 * stretch; ++at) lines += (dots & (4U >> (at / stretch))) != 0 ? "█" : " ";
+    }
+    lines += '\n';
+  }
+  return lines;
+}
+
+class ClerksDesk {
+ public:
+  ClerksDesk(Context& context, OpenedSale& opened)
+      : context_(context), opened_(opened), board_(context.cluster(), opened.calls) {
+    need(opened.calls.tell(sale::Desk{}));
+    need(board_.catch_up());
+    if (has_full_screen() && context.output().for_people()) screen_.emplace();
+    if (!screen_) context.output().text(kDeskKeys);
+  }
+  ~ClerksDesk() { context_.cluster().connection().forget(sign_); }
+  ClerksDesk(const ClerksDesk&) = delete;
+  ClerksDesk& operator=(const ClerksDesk&) = delete;
+
+  void run() {
+    while (!interrupted()) {
+      give_sign();
+      if (const auto read = look(); !read) message_ = read.error().message;
+      screen_ ? paint() : print_news();
+      const std::string key = keyboard_.next(context_.cluster().connection(), sign_at_);
+      if (key == "q" && refused_ && ::isatty(STDIN_FILENO) == 0) fail_with(Exit::rejected, "some keys were refused");
+      if (key == "q") return;
+      if (key.size() == 1) on_key(key.front());
+    }
+    fail_with(Exit::interrupted, "");
+  }
+
+ private:
+  void give_sign() {
+    if (bus::steady_now() < sign_at_) return;
+    const Duration patience = board_.view().terms.patience;
+    sign_at_ = bus::steady_now() + (patience == Duration{} ? 5s : std::clamp<Duration>(patience / 4, 50ms, 5s));
+    Connection& connection = context_.cluster().connection();
+    connection.forget(sign_);
+    sign_ = connection.begin_command(opened_.calls.listed().group, wire::encode_any(sale::Command{sale::Desk{}}), 5s,
+                                     [this](const client::Outcome& outcome) {
+                                       if (const auto error = error_in(outcome)) message_ = error->message;
+                                     });
+  }
+
+  /// At the lot on the desk, or at the last one that was, whenever anything has changed.
+  ClusterResult<void> look() {
+    if (auto read = board_.catch_up(); !read) return read;
+    const auto changes = board_.changes();
+    if (seen_ == changes) return {};
+    const auto view = opened_.calls.view();
+    if (!view) return fail(view.error());
+    opened_.view = *view;
+    if (!view->live.empty()) number_ = view->live;
+    if (!number_.empty()) {
+      const auto found = opened_.calls.ask<sale::Catalogue>(sale::AskCatalogue{number_, true});
+      if (!found) return fail(found.error());
+      lot_ = found->lots.at(0);
+    }
+    seen_ = changes;
+    return {};
+  }
+
+  // ---- keys
+
+  void on_key(char key) {
+    // Between two lots, what follows a number is part of it: 12a.
+    const bool is_suffix = opened_.view.live.empty() && !entry_.empty() && key >= 'a' && key < 'n';
+    if (is_suffix || (key >= '0' && key <= '9') || (key >= 'A' && key <= 'Z') || key == '.' || key == ',' ||
+        key == '-' || key == '_') {
+      if (entry_.size() < sale::kMaxLotNumber) entry_ += key;
+      return;
+    }
+    if (key == '\x7f' || key == '\b') return entry_.resize(entry_.size() - (entry_.empty() ? 0 : 1));
+    const bool is_enter = key == '\n' || key == '\r';
+    if (key == ' ' || (is_enter && (!hammer_ || entry_.empty()))) return;
+    message_.clear();
+    seen_ = 0;
+    const TimePoint pressed = bus::steady_now();
+    try {
+      act(is_enter ? 'h' : key, std::exchange(entry_, {}));
+    } catch (const Failure& failure) {
+      message_ = failure.message;
+      refused_ = true;
+    }
+    if (bus::steady_now() - pressed > 1s) keyboard_.discard();
+  }
+
+  void act(char key, const std::string& entry) {
+    const auto hammer = std::exchange(hammer_, std::nullopt);
+    const auto doubted = std::exchange(doubted_, std::nullopt);
+    if (key == '\x1b' || (key == 'n' && doubted)) return;
+    if (key == 'n') return call(sale::Desk{sale::Call::next, entry});
+    if (key == 'u') return call(sale::Desk{sale::Call::undo, {}});
+    if (key == 'y' && doubted) return enter_bid(*doubted);
+    if (key == 'r' && opened_.view.paused != WallTime{})
+      return call(sale::Intervene{{}, sale::Action::resume, {}, "the clerk goes on"});
+    if (std::string_view("ftaghpr").find(key) == std::string_view::npos)
+      fail_with(Exit::usage, "that key does nothing");
+    if (!lot_ || opened_.view.live.empty()) fail_with(Exit::rejected, "no lot is on the desk: n opens the next one");
+    const sale::LotView& lot = lot_->view;
+    if (key == 'r') return call(sale::Intervene{lot.number, sale::Action::resume, {}, "the clerk goes on"});
+    if (key == 'g' || key == 'p')
+      return call(
+          sale::Desk{key == 'g' ? sale::Call::going : sale::Call::pass, lot.number, lot.price.minor, 0, lot.bids});
+    if (key == 'h')
+      return strike(hammer.value_or(sale::Desk{sale::Call::hammer, lot.number, lot.price.minor, 0, lot.bids}), entry);
+    const Money amount =
+        entry.empty() ? Money{lot.enough, opened_.currency()} : read_amount(entry, {}, opened_.currency());
+    if (key == 'a') return call(sale::Desk{sale::Call::ask, lot.number, amount.minor});
+    enter_bid({lot.number, {}, amount, false, false, key == 't' ? sale::Via::telephone : sale::Via::floor});
+  }
+
+  void call(const sale::Command& command) {
+    if (const auto lot = need(opened_.calls.tell(command)).lot) number_ = lot->number;
+  }
+
+  void strike(sale::Desk hammer, const std::string& paddle) {
+    if (paddle.empty() && lot_->view.leader == 0 && lot_->view.bids > 0 &&
+        lot_->view.reserve != sale::Reserve::not_met) {
+      hammer_ = hammer;
+      message_ = "which paddle? type its number, then Enter";
+      return;
+    }
+    hammer.paddle = static_cast<sale::Paddle>(TypedWords{{{"paddle", paddle}}}.number("paddle"));
+    call(hammer);
+  }
+
+  void enter_bid(sale::Bid bid) {
+    const auto reply = need(opened_.calls.bid(bid));
+    if (reply.verdict == sale::Verdict::accepted) return;
+    message_ = format(bid.amount) + ": " + std::string(words_for(reply.verdict)) +
+               (reply.message.empty() ? "" : "; " + reply.message);
+    if (reply.verdict != sale::Verdict::far_above) return;
+    message_ += "; y bids it";
+    bid.meant = true;
+    doubted_ = bid;
+  }
+
+  // ---- what shows
+
+  std::string standing() const {
+    if (!lot_) return "no lot is on the desk";
+    return describe_lot(opened_.id(), lot_->view) +
+           (lot_->view.state == sale::State::open ? "; asking " + opened_.money(lot_->view.enough) : "");
+  }
+
+  void print_news() {
+    if (!message_.empty()) std::cerr << "gavel: " << harmless(std::exchange(message_, {})) << '\n';
+    if (lot_ && standing() != shown_)
+      context_.output().line(lot_row(opened_.id(), lot_->view, lot_->terms.title).row, shown_ = standing());
+  }
+
+  void paint() {
+    // On a low screen the keys go first, then the big figures.
+    const Extent extent = terminal_extent();
+    const auto has_rows = [&](std::size_t rows) { return extent.rows == 0 || extent.rows > rows; };
+    const auto line = [&](const std::string& text, Ink ink = Ink::plain) {
+      return painted(harmless(text), ink, context_.output().coloured()) + "\n";
+    };
+    const auto count = [&](sale::State state) {
+      return std::to_string(opened_.view.lots.at(static_cast<std::size_t>(state)));
+    };
+    std::string picture = line(opened_.view.terms.title + ": " + count(sale::State::sold) + " sold for " +
+                                   opened_.money(opened_.view.hammer) + ", " + count(sale::State::planned) + " to come",
+                               Ink::faint);
+    if (lot_) {
+      const auto& [terms, view, has_bids] = *lot_;
+      const bool is_round = view.price.minor % view.price.currency.scale() == 0;
+      picture += line("Lot " + terms.number + "  " + terms.title, Ink::strong);
+      picture += line(terms.reserve == 0 ? "no reserve" : "reserve " + opened_.money(terms.reserve), Ink::faint);
+      if (has_rows(15))
+        picture += "\n" +
+                   big_figures(is_round ? std::to_string(view.price.minor / view.price.currency.scale())
+                                        : format_amount(view.price),
+                               extent.columns) +
+                   "\n";
+      const std::string said = describe_lot(opened_.id(), view);
+      picture += line(said.substr(said.find(' ') + (said.find(": open, ") == std::string::npos ? 1 : 7)),
+                      view.state == sale::State::sold ? Ink::good
+                      : view.calls > 0                ? Ink::warning
+                                                      : Ink::strong);
+      picture += line(view.state == sale::State::open ? "asking " + opened_.money(view.enough) : "", Ink::strong);
+    } else {
+      picture += line(standing());
+    }
+    const auto next = std::ranges::find_if(board_.lots(), [](const auto& lot) {
+      return lot.view.state == sale::State::planned && lot.view.end == WallTime{} &&
+             lot.terms.kind == sale::Kind::english;
+    });
+    picture +=
+        line(next == board_.lots().end() ? "" : "next: " + next->terms.number + "  " + next->terms.title, Ink::faint);
+    picture += line(message_.empty() && opened_.view.paused != WallTime{} ? "the sale is paused" : message_, Ink::bad) +
+               line("> " + entry_) + (has_rows(21) ? std::string("\n") + kDeskKeys : "");
+    if (picture != shown_) screen_->show(shown_ = picture);
+  }
+
+  Context& context_;
+  OpenedSale& opened_;
+  SaleBoard board_;
+  Keyboard keyboard_;
+  std::optional<Repainter> screen_;
+  std::uint64_t seen_ = 0;  ///< of the board's changes
+  std::string number_;
+  std::optional<sale::LotEntry> lot_;
+  std::string entry_;
+  std::optional<sale::Desk> hammer_;  ///< waits for a paddle
+  std::optional<sale::Bid> doubted_;  ///< waits for a yes
+  std::string message_;
+  bool refused_ = false;
+  std::string shown_;
+  TimePoint sign_at_ = kLongAgo;
+  client::CallId sign_;
+};
+
+void run_desk(Context& context, const TypedWords& typed) {
+  context.settings.stays = true;
+  auto opened = open_sale(context, typed["SALE"]);
+  ClerksDesk(context, opened).run();
+}
+
+}  // namespace
+
+void add_sale_clerk(const SaleGroups& under, Context& context) {
+  SaleCommand(under.top, context, run_desk, "clerk",
+              "For the house: the desk of a live sale, with a key for each action", "clerk winter")
+      .of_sale();
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,122 @@
+// What the commands about sales share: how they are declared, and how what was typed for them is read. Whatever cannot
+// be read throws Failure{usage}.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "client/cli/commands.hpp"
+#include "client/remote/sale_calls.hpp"
+
+namespace gavel::cli {
+
+/// The value; without it, what was typed for that option is wrong.
+template <class T>
+T typed_right(const std::string& option, Result<T> result) {
+  if (!result) fail_with(Exit::usage, (option.empty() ? "" : option + ": ") + harmless(result.error().message));
+  if constexpr (!std::is_void_v<T>) return *std::move(result);
+}
+
+/// By the names of arguments and options: "SALE", "--limit". What was not given is empty.
+struct TypedWords {
+  const std::string& operator[](const std::string& name) const { return words.at(name); }
+  bool has(const std::string& name) const { return !words.at(name).empty(); }
+  /// These are 0 if it was not given, or is "none".
+  sale::Amount amount(const std::string& name, Currency currency) const;
+  Duration duration(const std::string& name) const;
+  std::uint64_t number(const std::string& name, std::uint64_t most = UINT32_MAX) const;
+
+  std::map<std::string, std::string> words;
+};
+
+class SaleCommand {
+ public:
+  using Run = void (*)(Context&, const TypedWords&);
+  /// `examples`: a line each, without "gavel".
+  SaleCommand(CLI::App& under, Context& context, Run run, const char* name, const char* about, const char* examples);
+  /// One that has commands of its own.
+  static CLI::App& group(CLI::App& under, const char* name, const char* about, const char* examples);
+
+  /// "SALE", or "--limit AMOUNT".
+  SaleCommand& takes(std::string_view name, std::string_view about);
+  SaleCommand& needs(std::string_view name, std::string_view about);
+  /// Of the one that was declared last.
+  SaleCommand& one_of(const std::vector<std::string>& words);
+  SaleCommand& flag(const char* name, const char* about);
+  SaleCommand& of_sale() { return needs("SALE", "Its id, e.g. winter"); }
+  SaleCommand& of_lot() { return needs("LOT", "Sale and number, e.g. winter/12A"); }
+  SaleCommand& with_reason() { return needs("--reason TEXT", "Everybody sees it, and the record keeps it"); }
+  SaleCommand& or_of_file() { return takes("--file FILE", "A backup or an archive instead of the cluster"); }
+
+ private:
+  CLI::App* app_;
+  CLI::Option* last_ = nullptr;
+  std::shared_ptr<TypedWords> typed_ = std::make_shared<TypedWords>();
+};
+
+/// "winter/12A", or "winter" alone.
+struct LotAddress {
+  explicit LotAddress(const std::string& typed);
+  std::string sale;
+  std::string lot;
+};
+/// One that has both.
+LotAddress lot_named(const std::string& typed);
+
+/// A sale, and how it stood when it was opened.
+struct OpenedSale {
+  SaleCalls calls;
+  sale::SaleView view;
+
+  const std::string& id() const { return calls.id(); }
+  Currency currency() const { return view.terms.limit.currency; }
+  std::string money(sale::Amount amount) const { return format({amount, currency()}); }
+};
+/// `file`: a backup or an archive; empty: the cluster.
+OpenedSale open_sale(Context& context, const std::string& id, const std::string& file = {});
+/// In which its times are meant; empty if none was named.
+std::string zone_of(Context& context, const OpenedSale& opened);
+/// As whom this user takes part in sales.
+std::string own_bidder(Context& context);
+/// That buyer's; without one, everybody's if this user may see them, and else the own.
+std::vector<sale::Invoice> invoices_in_sight(Context& context, OpenedSale& opened, const std::string& buyer);
+/// In a shell: its notices are to show from now on.
+void take_part(Context& context);
+/// Whole or not at all, and for its owner alone.
+void save_file(const std::string& file, BytesView bytes);
+
+/// A line on a terminal's stderr that tells how far long work is, and is gone after it.
+class ProgressLine {
+ public:
+  explicit ProgressLine(const char* what) : what_(what) {}
+  ~ProgressLine();
+  ProgressLine(const ProgressLine&) = delete;
+  ProgressLine& operator=(const ProgressLine&) = delete;
+  void show(std::size_t done, std::size_t all);
+
+ private:
+  const char* what_;
+  std::size_t percent_ = 0;
+};
+
+// Each file's commands: under `gavel sale`, under `gavel lot`, and under `gavel` itself.
+struct SaleGroups {
+  CLI::App& sale;
+  CLI::App& lot;
+  CLI::App& top;
+};
+void add_sale_setup(const SaleGroups& under, Context& context);
+void add_sale_catalogue(const SaleGroups& under, Context& context);
+void add_sale_corrections(const SaleGroups& under, Context& context);
+void add_sale_bidding(const SaleGroups& under, Context& context);
+void add_sale_watching(const SaleGroups& under, Context& context);
+void add_sale_invoices(const SaleGroups& under, Context& context);
+void add_sale_export(const SaleGroups& under, Context& context);
+void add_sale_audit(const SaleGroups& under, Context& context);
+void add_sale_receipts(const SaleGroups& under, Context& context);
+void add_sale_clerk(const SaleGroups& under, Context& context);
+void add_sale_view(const SaleGroups& under, Context& context);
+
+}  // namespace gavel::cli

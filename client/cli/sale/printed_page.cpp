@@ -1,0 +1,72 @@
+#include "client/cli/sale/printed_page.hpp"
+
+#include <algorithm>
+#include <sstream>
+
+#include "client/sheet/text_file.hpp"
+
+namespace gavel::cli {
+namespace {
+
+constexpr const char* kPrintStyle = R"(
+body { font: 10pt/1.45 Georgia, serif; color: #111; max-width: 60em; margin: 2em auto; padding: 0 1em }
+section + section { break-before: page; margin-top: 5em }
+header { text-align: right; color: #444 }
+header, p, td { white-space: pre-line }
+h1 { font-size: 17pt; font-weight: normal }
+table { border-collapse: collapse; width: 100% }
+th, td { padding: .35em .5em; text-align: left; vertical-align: top; border-bottom: 1px solid #ccc }
+th { border-color: #111; text-transform: capitalize }
+tr { break-inside: avoid }
+img { max-width: 35mm; max-height: 35mm }
+.number { text-align: right; white-space: nowrap; font-variant-numeric: lining-nums tabular-nums }
+.sums tr:last-child td { font-weight: bold; border-top: 2px solid #111; border-bottom: 0 }
+@page { margin: 18mm }
+@media print { body, section + section { margin: 0; padding: 0 } }
+)";
+
+std::string as_html(std::string text) {
+  sheet::replace_all(text, "&", "&amp;");
+  sheet::replace_all(text, "<", "&lt;");
+  sheet::replace_all(text, "\"", "&quot;");
+  return text;
+}
+
+/// Without the columns that are empty.
+void print_table(std::ostream& out, const std::vector<sheet::Line>& lines) {
+  std::vector<const char*> attributes(lines.front().cells.size());
+  for (auto line = lines.begin() + 1; line != lines.end(); ++line)
+    for (std::size_t i = 0; i < attributes.size(); ++i)
+      if (!line->cells[i].text.empty()) attributes[i] = line->cells[i].is_number ? " class=number>" : ">";
+  for (const auto& line : lines) {
+    const bool is_header = &line == &lines.front();
+    out << (is_header ? "<thead><tr>" : "<tr>");
+    for (std::size_t i = 0; i < attributes.size(); ++i) {
+      std::string text = as_html(line.cells[i].text);
+      if (is_header) std::ranges::replace(text, '_', ' ');
+      if (!is_header && !text.empty() && lines.front().cells[i].text == "picture")
+        text.insert(0, "<img alt=\"\" src=\"").append("\">");
+      if (attributes[i]) out << (is_header ? "<th" : "<td") << attributes[i] << text;
+    }
+    out << (is_header ? "</thead>\n" : "</tr>\n");
+  }
+}
+
+}  // namespace
+
+std::string printed_page(const std::string& title, const std::string& letterhead,
+                         const std::vector<PrintedDocument>& documents) {
+  std::ostringstream out;
+  out << "<!doctype html>\n<html lang=en>\n<meta charset=utf-8>\n<title>" << as_html(title) << "</title>\n<style>"
+      << kPrintStyle << "</style>\n";
+  for (const auto& one : documents) {
+    out << "<section>\n<header>" << as_html(letterhead) << "</header>\n<h1>" << as_html(one.heading) << "</h1>\n<p>"
+        << as_html(one.above) << "</p>\n"
+        << (one.ends_with_sums ? "<table class=sums>\n" : "<table>\n");
+    print_table(out, one.table.lines);
+    out << "</table>\n<p>" << as_html(one.below) << "</p>\n</section>\n";
+  }
+  return out.str();
+}
+
+}  // namespace gavel::cli

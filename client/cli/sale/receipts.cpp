@@ -1,0 +1,139 @@
+// receipt get, verify.
+#include "client/cli/sale/receipts.hpp"
+
+#include <sodium.h>
+
+#include <filesystem>
+
+#include "client/cli/sale/command.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/remote/pass.hpp"
+#include "client/remote/private_file.hpp"
+#include "client/remote/state_place.hpp"
+#include "client/sheet/text_file.hpp"
+#include "common/sale/lot_number.hpp"
+#include "common/sale/receipt.hpp"
+
+namespace gavel::cli {
+namespace {
+
+/// What it says, and under "signed" the message itself.
+Row receipt_row(const sale::Receipt& receipt) {
+  const sale::Offer& bid = receipt.bid;
+  return SaleRow(Currency::parse(receipt.currency).value_or(Currency()))
+      .text("sale", receipt.sale)
+      .text("lot", receipt.lot)
+      .count("ordinal", bid.ordinal)
+      .text("bidder", receipt.bidder)
+      .number("paddle", bid.paddle)
+      .money("amount", bid.amount)
+      .flag("maximum", bid.maximum)
+      .time("time", bid.time)
+      .text("chain", hex_of(receipt.chain))
+      .text("signer", signer_name(receipt.signer))
+      .text("signed", hex_of(wire::encode_any(sale::Answer{receipt})))
+      .row;
+}
+
+std::string receipt_text(const sale::Receipt& receipt) {
+  std::ostringstream text;
+  Output(text, Format::json).record(receipt_row(receipt), {});
+  return text.str();
+}
+
+Bytes bytes_of_hex(const std::string& digits) {
+  Bytes bytes(digits.size() / 2, '\0');
+  return sodium_hex2bin(reinterpret_cast<unsigned char*>(bytes.data()), bytes.size(), digits.data(), digits.size(),
+                        nullptr, nullptr, nullptr) == 0
+             ? bytes
+             : Bytes();
+}
+
+void get_receipt(Context& context, const TypedWords& typed) {
+  const LotAddress address = lot_named(typed["LOT"]);
+  const auto ordinal = typed.number("BID");
+  auto opened = open_sale(context, address.sale);
+  const auto receipt = need(opened.calls.ask<sale::Receipt>(
+      sale::AskReceipt{address.lot, ordinal, typed.has("--for") ? typed["--for"] : own_bidder(context), {}}));
+  Output(std::cout, context.output().for_people() ? Format::json : context.settings.format)
+      .record(receipt_row(receipt), {});
+}
+
+void verify_receipt(Context& context, const TypedWords& typed) {
+  const sale::Receipt receipt = read_receipt(typed["FILE"]);
+  const std::string signer = signer_name(receipt.signer);
+  const auto key = need(key_for(context.settings));
+  std::string whose =
+      "anybody can make such a key: compare it with gavel sale show, or name the house's with --key house.pub";
+  if (typed.has("--signer")) {
+    if (typed["--signer"] != signer)
+      fail_with(Exit::rejected, "it is signed by " + signer + ", and not by the signer that was named");
+    whose = "that is the signer that was named";
+  } else if (key) {
+    const std::string house = "the house key " + keys::fingerprint(key->open);
+    if (!keys::is_signed_by(key->open, sale::endorsed_words(receipt.sale, receipt.signer), receipt.endorsement))
+      fail_with(
+          Exit::rejected,
+          house +
+              " does not vouch for its signer; if the sale is older than that key, name the former one, or --signer");
+    whose = house + " vouches for it";
+  }
+  Row all = receipt_row(receipt);
+  all.erase("signed");
+  all["signer_known"] = key || typed.has("--signer");
+  context.output().record(all, as_lines(all, "sale lot ordinal bidder paddle amount maximum time") + "\nsigned by " +
+                                   signer + "; " + whose);
+}
+
+}  // namespace
+
+std::string keep_receipt(SaleCalls& calls, const sale::AskReceipt& ask) {
+  const auto receipt = calls.ask<sale::Receipt>(ask);
+  if (const std::filesystem::path folder = state_file("receipts"); receipt && !folder.empty()) {
+    std::error_code shows_next;
+    std::filesystem::create_directory(folder, shows_next);
+    const std::filesystem::path name = calls.id() + "-" + receipt->lot + "-" + std::to_string(ask.ordinal) + "-" +
+                                       hex_of(ask.chain.substr(0, 4)) + ".json";
+    if (const auto file = folder / name.filename(); write_private(file, receipt_text(*receipt))) return file;
+  }
+  std::cerr << "gavel: the bid counts, but no receipt was kept; gavel receipt get " << calls.id() << '/' << ask.lot
+            << ' ' << ask.ordinal << " prints it\n";
+  return {};
+}
+
+sale::Receipt read_receipt(const std::string& file) {
+  const auto bytes = sheet::read_file(file, std::size_t{1} << 20U);
+  if (!bytes) fail_with(Exit::not_found, bytes.error().message);
+  const auto text = sheet::decode_text(*bytes);
+  const auto is_flat = [](int depth, Row::parse_event_t /*event*/, Row& /*value*/) { return depth < 2; };
+  const Row written = Row::parse(text ? text->utf8 : "", is_flat, false);
+  if (!written.is_object() || !written.contains("signed"))
+    fail_with(Exit::usage, file + " is no receipt; gavel receipt get writes one");
+  const auto message = wire::decode_any<sale::Answer>(bytes_of_hex(cell(written["signed"])));
+  const auto* receipt = message ? std::get_if<sale::Receipt>(&*message) : nullptr;
+  if (!receipt || !sale::is_signed(*receipt))
+    fail_with(Exit::rejected, file + " DOES NOT HOLD: its signature is wrong");
+  const Row said = receipt_row(*receipt);
+  for (const auto& [key, value] : written.items())
+    if (cell(value) != cell(said.value(key, Row())))
+      fail_with(Exit::rejected, file + " DOES NOT HOLD: its " + harmless(key) + " is not what was signed");
+  return *receipt;
+}
+
+void add_sale_receipts(const SaleGroups& under, Context& context) {
+  CLI::App& receipt =
+      SaleCommand::group(under.top, "receipt", "The signed word of a sale that it has recorded your bid",
+                         "receipt get winter/12A > bid.json\nreceipt verify bid.json --key house.pub");
+  SaleCommand(receipt, context, get_receipt, "get",
+              "Print the receipt of a bid; gavel bid keeps one in ~/.local/state/gavel/receipts",
+              "receipt get winter/12A > bid.json")
+      .of_lot()
+      .takes("BID", "Its ordinal (default: your last one)")
+      .takes("--for NAME", "For the house: of that bidder");
+  SaleCommand(receipt, context, verify_receipt, "verify", "Check a receipt, without a cluster",
+              "receipt verify bid.json --key house.pub")
+      .needs("FILE", "The receipt")
+      .takes("--signer KEY", "As gavel sale show names it; for a house without a key");
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,256 @@
+#include "client/cli/sale/rows.hpp"
+
+#include <algorithm>
+#include <cwchar>
+#include <numeric>
+#include <sstream>
+
+#include "common/base/print.hpp"
+#include "common/sale/reckoning.hpp"
+
+namespace gavel::cli {
+namespace {
+
+std::string from_price(sale::Amount from, Currency currency) {
+  return from == 0 ? "" : format_amount({from, currency}) + ":";
+}
+
+std::string print_bands(const sale::Bands& bands, Currency currency) {
+  std::vector<std::string> words;
+  for (const auto& band : bands)
+    words.push_back(print_rate(band.rate) +
+                    (band.from == 0 ? "" : " of what is above " + format_amount({band.from, currency})));
+  return joined(words);
+}
+
+std::string shown_value(const std::string& key, const Row& value) {
+  const bool is_time = key == "time" || key == "starts" || key == "ends" || key == "accepted" || key == "added";
+  std::string text = is_time ? moment_in(value) : cell(value);
+  if (is_time && text.find('.') != std::string::npos) text.erase(text.find('.'), 4);
+  return text;
+}
+
+}  // namespace
+
+SaleRow& SaleRow::text(const char* key, std::string_view value) {
+  row[key] = value.empty() ? Row() : Row(value);
+  return *this;
+}
+SaleRow& SaleRow::count(const char* key, std::uint64_t value) {
+  row[key] = value;
+  return *this;
+}
+SaleRow& SaleRow::flag(const char* key, bool value) {
+  row[key] = value;
+  return *this;
+}
+SaleRow& SaleRow::number(const char* key, std::uint64_t value) {
+  return value == 0 ? text(key, {}) : count(key, value);
+}
+SaleRow& SaleRow::time(const char* key, WallTime value) { return text(key, value == WallTime{} ? "" : iso(value)); }
+SaleRow& SaleRow::span(const char* key, Duration value) {
+  return text(key, value == Duration{} ? "" : value % 1s == 0s ? print(value) : std::to_string(value / 1ms) + "ms");
+}
+SaleRow& SaleRow::money(const char* key, sale::Amount value) {
+  text(key, format({value, currency_}));
+  row = with_minor_units(std::move(row), {{key, {value, currency_}}});
+  return *this;
+}
+SaleRow& SaleRow::money_if_any(const char* key, sale::Amount value) {
+  return value == 0 ? text(key, {}) : money(key, value);
+}
+SaleRow& SaleRow::charges(const sale::Charges& charges) {
+  return money("hammer", charges.hammer)
+      .money("premium", charges.premium)
+      .money("tax", charges.tax)
+      .money("total", charges.total());
+}
+
+Section sale_section(const char* name, const std::string& keys, const std::string& if_empty) {
+  constexpr std::size_t kTitleWidth = 36;
+  Section section{name, {}, {}, if_empty};
+  std::istringstream words(keys);
+  for (std::string key; words >> key;) {
+    std::string heading = key;
+    for (char& c : heading) c = c == '_' ? ' ' : static_cast<char>(c - 'a' + 'A');
+    section.columns.push_back({key, heading, [key](const Row& value) {
+                                 const std::string text = shown_value(key, value);
+                                 return key == "title" && width_of(text) > kTitleWidth ? fitted(text, kTitleWidth)
+                                                                                       : text;
+                               }});
+  }
+  return section;
+}
+
+std::string as_lines(const Row& row, const std::string& keys) {
+  std::vector<std::string> lines;
+  std::istringstream words(keys);
+  for (std::string key; words >> key;) {
+    const std::string value = shown_value(key, row.at(key));
+    std::ranges::replace(key, '_', ' ');
+    if (!value.empty()) lines.push_back(fitted(key, 15) + value);
+  }
+  return joined(lines, "\n");
+}
+
+SaleRow sale_row(const sale::SaleView& view) {
+  using sale::State;
+  const auto lots = [&](State state) { return view.lots.at(static_cast<std::size_t>(state)); };
+  const auto all = std::accumulate(view.lots.begin(), view.lots.end(), 0U);
+  const auto open = lots(State::open) + lots(State::paused);
+  const char* state = view.archived != WallTime{}       ? "archived"
+                      : view.paused != WallTime{}       ? "paused"
+                      : lots(State::planned) == all     ? "planned"
+                      : open + lots(State::planned) > 0 ? "running"
+                                                        : "ended";
+  const sale::Terms& terms = view.terms;
+  const Currency currency = terms.limit.currency;
+  return SaleRow(currency)
+      .text("sale", terms.sale)
+      .text("title", terms.title)
+      .text("state", state)
+      .time("starts", view.start)
+      .text("zone", terms.zone)
+      .count("lots", all)
+      .count("open", open)
+      .count("sold", lots(State::sold))
+      .money("hammer", view.hammer)
+      .count("bidders", view.bidders)
+      .text("steps", print_steps(terms.steps, currency))
+      .span("soft_close", terms.window)
+      .span("cap", terms.cap)
+      .money_if_any("limit", terms.limit.minor)
+      .number("factor", terms.factor)
+      .span("patience", terms.patience)
+      .text("premium", print_bands(terms.premium, currency))
+      .text("tax", terms.tax == 0 ? "" : print_rate(terms.tax))
+      .text("commission", print_bands(terms.commission, currency))
+      .text("conditions", terms.conditions)
+      .text("signer", signer_name(view.signer));
+}
+
+SaleRow lot_row(const std::string& sale, const sale::LotView& lot, const std::string& title) {
+  SaleRow out(lot.price.currency);
+  out.text("sale", sale).text("lot", lot.number);
+  if (!title.empty()) out.text("title", title);
+  out.text("state", lot.offered_to != 0 ? "offered" : words_for(lot.state))
+      .money("price", lot.price.minor)
+      .money_if_any("enough", lot.enough)
+      .count("bids", lot.bids)
+      .number("leader", lot.state == sale::State::passed ? 0 : lot.leader)
+      .text("reserve", std::array{"", "not met", "met", "untold"}.at(static_cast<std::size_t>(lot.reserve)))
+      .time("starts", lot.start)
+      .time("ends", lot.end)
+      .count("calls", lot.calls)
+      .number("offered_to", lot.offered_to);
+  return out;
+}
+
+SaleRow lot_row(const std::string& sale, const sale::LotEntry& lot, WallTime now) {
+  const sale::LotTerms& terms = lot.terms;
+  SaleRow out = lot_row(sale, view_at(lot, now), terms.title);
+  out.text("kind", words_for(terms.kind))
+      .money_if_any("estimate_low", terms.estimate_low)
+      .money_if_any("estimate_high", terms.estimate_high)
+      .money_if_any("buy_now", terms.buy_now)
+      .count("quantity", terms.quantity)
+      .text("tax_on", words_for(terms.taxed))
+      .text("picture", terms.picture);
+  return out;
+}
+
+SaleRow bid_row(const sale::Offer& bid, const sale::Bids& among, Currency currency) {
+  return SaleRow(currency)
+      .count("ordinal", bid.ordinal)
+      .time("time", bid.time)
+      .number("paddle", bid.paddle)
+      .money_if_any("amount", bid.amount)
+      .flag("maximum", bid.maximum)
+      .text("via", words_for(bid.via))
+      .flag("voided", std::ranges::binary_search(among.voided, bid.ordinal))
+      .count("slot", bid.slot.value)
+      .count("session", bid.session.value)
+      .count("number", bid.request.value);
+}
+
+sale::LotView view_at(const sale::LotEntry& lot, WallTime now) {
+  sale::LotView view = lot.view;
+  if (lot.terms.fall > 0 && lot.terms.every > Duration{} && view.state == sale::State::open && now != WallTime{})
+    view.price.minor = view.enough = sale::fallen_price(lot.terms, now - view.start);
+  return view;
+}
+
+std::string describe_lot(const std::string& sale, const sale::LotView& lot) {
+  const std::string name = harmless(sale + "/" + lot.number) + ": ";
+  const std::string who = lot.leader == 0 ? "the floor" : "paddle " + std::to_string(lot.leader);
+  const std::string reserve = lot.reserve == sale::Reserve::not_met && lot.bids > 0 ? ", reserve not met" : "";
+  if (lot.offered_to != 0)
+    return name + "offered to paddle " + std::to_string(lot.offered_to) + " for " + format(lot.price) + " until " +
+           moment(lot.end);
+  if (lot.state == sale::State::sold) return name + "sold to " + who + " for " + format(lot.price);
+  if (has_ended(lot.state)) return name + std::string(words_for(lot.state)) + reserve;
+  const std::string state =
+      lot.calls == 0 || lot.state != sale::State::open ? std::string(words_for(lot.state)) : time_left(lot, {});
+  return name + state +
+         (lot.bids == 0 ? ", from " + format(lot.price) : ", " + who + " leads at " + format(lot.price)) + reserve;
+}
+
+std::string describe_note(const sale::Note& note) {
+  return harmless(note.what + (note.reason.empty() ? "" : ": " + note.reason));
+}
+
+std::string time_left(const sale::LotView& lot, WallTime now) {
+  const auto span_to = [now](WallTime time) {
+    const Duration left = std::max<Duration>(std::chrono::ceil<std::chrono::seconds>(time - now), 1s);
+    return left >= 48h ? std::to_string(left / 24h) + "d" : print(left >= 1h ? left - left % 1min : left);
+  };
+  if (lot.offered_to != 0) return "offered";
+  if (lot.state == sale::State::planned && lot.start != WallTime{}) return "in " + span_to(lot.start);
+  if (lot.state != sale::State::open) return std::string(words_for(lot.state));
+  if (lot.end != WallTime{}) return span_to(lot.end);
+  return lot.calls == 0 ? "live" : lot.calls == 1 ? "going once" : "going twice";
+}
+
+std::string print_steps(const sale::Steps& steps, Currency currency) {
+  std::vector<std::string> words;
+  for (const auto& one : steps) words.push_back(from_price(one.from, currency) + format_amount({one.step, currency}));
+  return joined(words, " ");
+}
+
+std::string print_rate(sale::Rate rate) {
+  std::string decimals = "." + std::to_string(1000 + rate % 1000).substr(1);
+  return std::to_string(rate / 1000) + decimals.erase(decimals.find_last_not_of(".0") + 1) + "%";
+}
+
+std::string hex_of(BytesView bytes) {
+  std::string digits;
+  for (const char byte : bytes) digits += hex(0x100U + static_cast<unsigned char>(byte)).substr(1);
+  return digits;
+}
+
+std::string signer_name(BytesView signer) { return hex_of(signer.substr(0, 16)); }
+
+std::string invoice_name(const std::string& sale, std::uint32_t number) {
+  const std::string digits = std::to_string(number);
+  return number == 0 ? "" : sale + "-" + std::string(4 - std::min<std::size_t>(digits.size(), 4), '0') + digits;
+}
+
+std::string so_many(std::uint64_t count, const char* thing) {
+  return std::to_string(count) + " " + thing + (count == 1 ? "" : "s");
+}
+
+std::string fitted(const std::string& text, std::size_t width) {
+  std::size_t used = 0;
+  std::size_t at = 0;
+  for (std::mbstate_t state{}; at < text.size();) {
+    wchar_t letter = 0;
+    const std::size_t bytes = std::mbrtowc(&letter, text.data() + at, text.size() - at, &state);
+    const auto columns = static_cast<std::size_t>(std::max(::wcwidth(letter), 0));
+    if (bytes == 0 || bytes > text.size() - at || used + columns > width) break;
+    used += columns;
+    at += bytes;
+  }
+  return text.substr(0, at) + std::string(width - used, ' ');
+}
+
+}  // namespace gavel::cli

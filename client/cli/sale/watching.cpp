@@ -1,0 +1,250 @@
+// Looking on: sale show, sale notices; show, result, history and watch of a sale or a lot.
+#include "client/cli/sale/command.hpp"
+#include "client/cli/sale/lots.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/remote/sale_board.hpp"
+#include "client/remote/shop_calls.hpp"
+#include "common/sale/lot_number.hpp"
+#include "node/services/text.hpp"
+
+namespace gavel::cli {
+namespace {
+
+void add_notes(const std::vector<sale::Note>& notes, Row& all, std::string& text) {
+  all["notes"] = Row::array();
+  for (const auto& note : notes) {
+    all["notes"].push_back(SaleRow().time("time", note.time).text("what", note.what).text("reason", note.reason).row);
+    text += "\n" + moment(note.time) + "  " + describe_note(note);
+  }
+}
+
+void show_whole_sale(Context& context, OpenedSale& opened, WallTime now) {
+  Section lots = sale_section("catalogue", "lot title state price bids leader reserve ends");
+  for (const auto& lot : need(opened.calls.lots())) lots.rows.push_back(lot_row(opened.id(), lot, now).row);
+  Row all = sale_row(opened.view).row;
+  std::string text = as_lines(
+      all, "title state starts zone lots open sold hammer bidders steps soft_close cap limit premium tax signer");
+  add_notes(opened.view.notes, all, text);
+  if (context.output().for_people()) {
+    context.output().list(lots);
+    return context.output().text((lots.rows.empty() ? "" : "\n") + text);
+  }
+  all["catalogue"] = std::move(lots.rows);
+  context.output().record(all, {});
+}
+
+Telling describe_notice(const std::string& id, const sale::Notice& notice, sale::Paddle paddle,
+                        const std::string& bidder) {
+  const std::string price = format(notice.price);
+  const std::string end = notice.end == WallTime{} ? "the hammer" : moment(notice.end);
+  const std::array<std::string, 8> by_occasion{"stands at " + price,
+                                               "is yours for " + price,
+                                               "runs until " + end,
+                                               "is out of the sale, and its bids have lapsed",
+                                               "can be yours for " + price + " until " + end,
+                                               "is led by you again, at " + price,
+                                               "is no longer yours, after a correction by the house",
+                                               "is open again until " + end};
+  const std::string text = harmless(std::string(words_for(notice.occasion)) + ": " + id + "/" + notice.lot + " (" +
+                                    notice.title + ") " + by_occasion.at(static_cast<std::size_t>(notice.occasion)));
+  return {SaleRow(notice.price.currency)
+              .text("event", "notice")
+              .count("number", notice.number)
+              .text("notice", words_for(notice.occasion))
+              .time("time", notice.time)
+              .text("sale", id)
+              .text("lot", notice.lot)
+              .text("title", notice.title)
+              .text("bidder", bidder)
+              .number("paddle", paddle)
+              .money("price", notice.price.minor)
+              .time("ends", notice.end)
+              .text("text", text)
+              .row,
+          text};
+}
+
+std::vector<Telling> describe_notices(const std::string& id, const sale::Notices& page,
+                                      const std::function<std::string(sale::Paddle)>& name_of) {
+  std::vector<Telling> all;
+  if (page.missed > 0)
+    all.push_back({SaleRow().text("event", "missed").text("sale", id).count("notices", page.missed).row,
+                   id + ": " + so_many(page.missed, "older notice") + " are no longer kept"});
+  for (const auto& notice : page.notices)
+    for (const sale::Paddle paddle : notice.to) all.push_back(describe_notice(id, notice, paddle, name_of(paddle)));
+  return all;
+}
+
+[[noreturn]] void follow_notices(Context& context, SaleNotices& notices,
+                                 const std::function<void(const std::string&, const sale::Notices&)>& tell) {
+  for (; !interrupted(); context.cluster().connection().turn(kNever))
+    for (const auto& page : notices.take()) tell(page.sale, need(page.notices));
+  fail_with(Exit::interrupted, "");
+}
+
+void list_notices(Context& context, const TypedWords& typed) {
+  sale::Notices read;
+  read.upto = typed.number("--after", INT64_MAX);
+  if (typed.has("--follow")) context.settings.stays = true;
+  auto opened = open_sale(context, typed["SALE"]);
+  std::vector<sale::BidderEntry> bidders;
+  const auto name_of = [&](sale::Paddle paddle) {
+    if (paddle > bidders.size()) need(opened.calls.more_bidders(bidders));
+    return bidders.at(paddle - 1).name;
+  };
+  const auto tell = [&](const std::string& id, const sale::Notices& page) {
+    for (const auto& [one, sentence] : describe_notices(id, page, name_of))
+      context.output().line(one, one.contains("bidder")
+                                     ? cell(one["number"]) + " to " + cell(one["bidder"]) + ", " + sentence
+                                     : sentence);
+  };
+  do {
+    read = need(opened.calls.ask<sale::Notices>(sale::AskNotices{{}, read.upto}));
+    tell(opened.id(), read);
+  } while (read.more);
+  if (!typed.has("--follow")) return;
+  context.notices.reset();  // a shell's, which would share the topic
+  SaleNotices notices(context.cluster(), {}, opened.id(), read.upto);
+  follow_notices(context, notices, tell);
+}
+
+}  // namespace
+
+void show_of_sale(Context& context, const std::string& typed, bool ended, const std::string& file) {
+  const LotAddress address(typed);
+  auto opened = open_sale(context, address.sale, file);
+  const WallTime now =
+      file.empty() && opened.view.paused == WallTime{} ? need(context.cluster().now()) : opened.view.paused;
+  if (address.lot.empty()) return show_whole_sale(context, opened, now);
+  const auto story = need(opened.calls.ask<sale::Story>(sale::AskStory{address.lot}));
+  const auto& terms = story.lot.terms;
+  std::string text = describe_lot(opened.id(), view_at(story.lot, now));
+  if (ended && !has_ended(story.lot.view.state)) fail_with(Exit::not_found, "no result yet for " + text);
+  Row all = lot_row(opened.id(), story.lot, now)
+                .text("description", terms.description)
+                .text("steps", print_steps(terms.steps, opened.currency()))
+                .money_if_any("floor", terms.floor)
+                .money_if_any("fall", terms.fall)
+                .span("every", terms.every)
+                .row;
+  if (!ended) {
+    if (opened.view.paused != WallTime{}) text += "; the sale is paused";
+    text += "\n" + as_lines(all,
+                            "title kind quantity estimate_low estimate_high buy_now steps floor fall every tax_on "
+                            "picture bids enough reserve starts ends");
+    if (file.empty() && need(context.cluster().house_rules_near()).accounts_required &&
+        !context.settings.account.empty() && need(own_names(context.cluster())).may_name_sellers) {
+      const auto whole =
+          need(opened.calls.ask<sale::Catalogue>(sale::AskCatalogue{address.lot, true})).lots.at(0).terms;
+      all.update(
+          SaleRow(opened.currency()).money_if_any("reserve_price", whole.reserve).text("seller", whole.seller).row);
+      if (const auto lines = as_lines(all, "reserve_price seller"); !lines.empty()) text += "\n" + lines;
+    }
+    if (!terms.description.empty()) text += "\n\n" + terms.description + "\n";
+    add_notes(story.notes, all, text);
+  }
+  context.output().record(all, text);
+}
+
+Section history_of_lot(Context& context, const std::string& typed, const std::string& file) {
+  const LotAddress address = lot_named(typed);
+  auto opened = open_sale(context, address.sale, file);
+  Section section = sale_section("bids", "ordinal time paddle amount maximum via voided", "no bid is public yet");
+  const auto bids = need(opened.calls.bids(address.lot, false));
+  for (const auto& one : bids.bids) section.rows.push_back(bid_row(one, bids, opened.currency()).row);
+  return section;
+}
+
+void watch_sale(Context& context, const std::string& typed, bool go_on) {
+  const LotAddress address(typed);
+  auto opened = open_sale(context, address.sale);
+  SaleBoard board(context.cluster(), opened.calls);
+  const auto is_meant = [&](const sale::LotEntry& lot) {
+    return address.lot.empty() || sale::compare_lot_numbers(lot.terms.number, address.lot) == 0;
+  };
+  board.on_lot = [&](const sale::LotEntry& lot, const std::optional<sale::Note>& note) {
+    if (!is_meant(lot)) return;
+    context.output().line(lot_row(opened.id(), lot, board.now())
+                              .text("event", "lot")
+                              .text("what", note ? note->what : "")
+                              .text("reason", note ? note->reason : "")
+                              .row,
+                          describe_lot(opened.id(), view_at(lot, board.now())) +
+                              (note && !note->reason.empty() ? " (" + describe_note(*note) + ")" : ""));
+  };
+  board.on_sale = [&](const sale::Note& note) {
+    context.output().line(SaleRow()
+                              .text("event", "sale")
+                              .text("sale", opened.id())
+                              .text("what", note.what)
+                              .text("reason", note.reason)
+                              .row,
+                          opened.id() + ": " + describe_note(note));
+  };
+  need(board.catch_up());
+  if (!address.lot.empty() && !board.find(address.lot))
+    fail_with(Exit::not_found, "there is no lot " + gavel::quoted(address.lot) + " in " + opened.id());
+  for (const auto& lot : board.lots()) board.on_lot(lot, {});
+  while (go_on && std::ranges::any_of(board.lots(),
+                                      [&](const auto& lot) { return !has_ended(lot.view.state) && is_meant(lot); })) {
+    if (interrupted()) fail_with(Exit::interrupted, "");
+    context.cluster().connection().turn(kNever);
+    if (const auto read = board.catch_up(); !read && read.error().kind != ErrorKind::unavailable)
+      fail_with(read.error());
+  }
+}
+
+void watch_mine(Context& context, const std::string& id) {
+  if (context.follower) return context.output().text("your notices show here as they come");
+  context.settings.stays = true;
+  need(context.cluster().nodes());
+  const std::string bidder = own_bidder(context);
+  SaleNotices notices(context.cluster(), bidder, id,
+                      id.empty() ? SaleNotices::kFromNowOn : open_sale(context, id).view.notices);
+  std::cerr << "gavel: waiting for notices to " << harmless(bidder) << "; gavel mine shows how it stands\n";
+  follow_notices(context, notices, [&](const std::string& in, const sale::Notices& page) {
+    for (const auto& told :
+         describe_notices(in, page, [&](sale::Paddle /*own*/) -> const std::string& { return bidder; }))
+      context.output().line(told.row, told.sentence);
+  });
+}
+
+std::vector<Telling> own_notices(Context& context) {
+  Cluster& cluster = context.cluster();
+  if (!cluster.connection().client().welcomed() || cluster.connection().client().level() < sale::AskNotices::kSince)
+    return {};
+  if (!context.notices) {
+    const auto own = own_names(cluster);
+    context.notices = std::make_unique<SaleNotices>(cluster, own ? own->name : cluster.settings().account);
+  }
+  std::vector<Telling> all;
+  for (const auto& page : context.notices->take())
+    if (page.notices)
+      for (auto& told :
+           describe_notices(page.sale, *page.notices, [&](sale::Paddle /*own*/) { return context.notices->bidder(); }))
+        all.push_back(std::move(told));
+  return all;
+}
+
+void add_sale_watching(const SaleGroups& under, Context& context) {
+  SaleCommand(
+      under.sale, context,
+      [](Context& in, const TypedWords& typed) { show_of_sale(in, typed["SALE"], false, typed["--file"]); }, "show",
+      "A sale's lots, terms and result", "sale show winter")
+      .of_sale()
+      .or_of_file();
+  SaleCommand(
+      under.lot, context,
+      [](Context& in, const TypedWords& typed) { show_of_sale(in, typed["LOT"], false, typed["--file"]); }, "show",
+      "A lot, and how it stands", "lot show winter/12A")
+      .of_lot()
+      .or_of_file();
+  SaleCommand(under.sale, context, list_notices, "notices",
+              "For the house: what each bidder is to be told, for a program that sends mail",
+              "sale notices winter --after 1234 --follow -o jsonl")
+      .of_sale()
+      .takes("--after NUMBER", "The last one that was dealt with")
+      .flag("--follow", "Go on with those to come");
+}
+
+}  // namespace gavel::cli

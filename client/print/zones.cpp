@@ -1,0 +1,72 @@
+#include "client/print/zones.hpp"
+
+#include <date/tz.h>
+
+#include <array>
+#include <ctime>
+#include <stdexcept>
+
+#include "client/print/output.hpp"
+
+namespace gavel::cli {
+namespace {
+
+const date::time_zone* zone_named(const std::string& name) {
+  try {
+    return name.empty() || name == "localtime" ? nullptr : date::locate_zone(name);
+  } catch (const std::runtime_error&) {
+    return nullptr;
+  }
+}
+
+std::string as_offset(std::chrono::seconds offset) {
+  const auto minutes = std::abs(offset.count()) / 60;
+  return (offset.count() < 0 ? "-" : "+") +
+         std::to_string(10'000 + minutes / 60 * 100 + minutes % 60).substr(1).insert(2, ":");
+}
+
+}  // namespace
+
+Result<void> check_zone(const std::string& zone) {
+  if (zone_named(zone)) return {};
+  return fail("unknown time zone '" + harmless(zone.substr(0, 64)) + "'; write it like Europe/Berlin or UTC");
+}
+
+Result<WallTime> parse_time(const std::string& text, const std::string& zone) {
+  const std::string shown = "'" + harmless(text.substr(0, 40)) + "'";
+  std::tm parts{};
+  const char* rest = ::strptime(text.c_str(), "%Y-%m-%d", &parts);
+  if (rest) rest = ::strptime(*rest == 'T' ? rest + 1 : rest, " %H:%M ", &parts);
+  if (rest && *rest == ':') rest = ::strptime(rest, ":%S ", &parts);
+  const bool has_offset = rest && *rest != '\0';
+  if (has_offset) rest = ::strptime(rest, "%z ", &parts);
+  const std::chrono::seconds offset(parts.tm_gmtoff);
+  const int day = parts.tm_mday;
+  const std::chrono::seconds local(::timegm(&parts));
+  if (!rest || *rest != '\0' || parts.tm_mday != day || parts.tm_year < 100)
+    return fail(shown + " is no time; write it like \"2026-12-20 18:00\"");
+  if (has_offset) return WallTime{} + (local - offset);
+  if (zone.empty())
+    return fail("the house has named no time zone: gavel house --zone Europe/Berlin, or add an offset like +01:00");
+  if (auto known = check_zone(zone); !known) return fail(known.error().message);
+  const auto found = zone_named(zone)->get_info(date::local_seconds(local));
+  if (found.result == date::local_info::nonexistent)
+    return fail(shown + " does not exist in " + zone + ": clocks are put forward then");
+  if (found.result == date::local_info::ambiguous)
+    return fail(shown + " comes twice in " + zone + ": add " + as_offset(found.first.offset) + " for the first, or " +
+                as_offset(found.second.offset) + " for the second");
+  return WallTime{} + (local - found.first.offset);
+}
+
+std::string moment_at(WallTime time, const std::string& zone) {
+  const std::chrono::seconds since(time.micros / 1'000'000);
+  const auto* named = zone_named(zone);
+  const auto rule = named ? named->get_info(date::sys_seconds(since)) : date::sys_info{{}, {}, {}, {}, "UTC"};
+  const std::time_t local = (since + rule.offset).count();
+  std::tm parts{};
+  ::gmtime_r(&local, &parts);
+  std::array<char, 64> text{};
+  return std::string(text.data(), std::strftime(text.data(), text.size(), "%Y-%m-%d %H:%M:%S ", &parts)) + rule.abbrev;
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,194 @@
+#include "client/remote/sale_calls.hpp"
+
+#include <iterator>
+#include <utility>
+
+#include "common/bus/clock.hpp"
+#include "node/services/text.hpp"
+
+namespace gavel::cli {
+namespace {
+
+template <class T>
+void append_page(std::vector<T>& all, std::vector<T>& page) {
+  all.insert(all.end(), std::make_move_iterator(page.begin()), std::make_move_iterator(page.end()));
+}
+
+}  // namespace
+
+ClusterResult<SaleCalls> SaleCalls::open(Cluster& cluster, const std::string& id) {
+  const auto near =
+      cluster.connection().local(kDirectoryGroup, wire::encode_any(directory::Question{directory::AskSales{id}}));
+  if (auto error = error_in(near)) return fail(*std::move(error));
+  const auto known = expect<directory::Sales, directory::Answer>(near);
+  const auto found = known && !known->sales.empty() ? known->sales : cluster.sales(id);
+  if (!found) return fail(found.error());
+  if (found->empty() || id.empty())
+    return fail(ErrorKind::not_found, "there is no sale " + gavel::quoted(id), {Remedy::list_sales});
+  return SaleCalls(cluster, found->front());
+}
+
+ClusterResult<SaleCalls> SaleCalls::add(Cluster& cluster, sale::Terms terms) {
+  terms.secret = bus::random_bytes(sale::kHashBytes);  // the gateway draws another
+  const auto listed = cluster.add(directory::AddSale{wire::encode(terms)});
+  if (!listed) return fail(listed.error());
+  SaleCalls calls(cluster, *listed);
+  if (const auto seen = calls.view(); !seen)
+    return fail(ErrorKind::unknown, "the sale was added, and does not answer yet", {Remedy::see_sale, listed->id});
+  return calls;
+}
+
+/// Once more in the group that the directory names now, if the gateway does not know the one that it named before.
+ClusterResult<void> SaleCalls::call(const std::function<client::Outcome(GroupId)>& make) {
+  outcome_ = make(listed_.group);
+  if (outcome_.kind == client::OutcomeKind::unknown_group) {
+    const auto now = cluster_->sales(id());
+    if (!now) return fail(now.error());
+    if (now->empty()) return fail(ErrorKind::not_found, "there is no sale " + id() + " any more");
+    listed_ = now->front();
+    if (!listed_.archived) outcome_ = make(listed_.group);
+  }
+  if (listed_.archived &&
+      (outcome_.kind == client::OutcomeKind::unknown_group || outcome_.kind == client::OutcomeKind::no_answer))
+    return fail(ErrorKind::not_found,
+                id() + " is archived: the nodes that served it keep archive/" + id() +
+                    ".gavel in their data directories; sale show, sale export and audit read it with --file");
+  return {};
+}
+
+ClusterResult<sale::Done> SaleCalls::tell(const sale::Command& command, Remedy shows_in) {
+  const auto made =
+      call([&](GroupId group) { return cluster_->connection().command(group, wire::encode_any(command)); });
+  if (!made) return fail(made.error());
+  auto done = expect<sale::Done, sale::Reply>(outcome_, {shows_in, id()});
+  if (!done || done->verdict == sale::Verdict::accepted) return done;
+  return fail(done->verdict == sale::Verdict::unknown_lot ? ErrorKind::not_found : ErrorKind::rejected,
+              harmless(done->message));
+}
+
+ClusterResult<sale::BidReply> SaleCalls::bid(const sale::Bid& bid) {
+  const auto made = call([&](GroupId group) {
+    return cluster_->connection().command(group, wire::encode_any(sale::Command{bid}), "the bid does not count");
+  });
+  if (!made) return fail(made.error());
+  if (const auto refusal = expect<sale::Done, sale::Reply>(outcome_))
+    return fail(ErrorKind::rejected, harmless(refusal->message));
+  return expect<sale::BidReply, sale::Reply>(outcome_, {Remedy::see_mine, id()});
+}
+
+ClusterResult<void> SaleCalls::put_picture(const Bytes& hash, const Bytes& picture) {
+  for (std::uint32_t at = 0; at < picture.size(); at += sale::kPicturePiece)
+    if (auto done = tell(sale::PutPicture{hash, static_cast<std::uint32_t>(picture.size()), at,
+                                          picture.substr(at, sale::kPicturePiece)});
+        !done)
+      return fail(done.error());
+  return {};
+}
+
+ClusterResult<void> SaleCalls::import(const sale::Import& whole, const std::map<Bytes, Bytes>& pictures,
+                                      const Progress& progress) {
+  std::size_t all = 0;
+  for (const auto& lot : whole.lots) all += wire::encode(lot).size();
+  for (const auto& [hash, picture] : pictures) all += picture.size();
+  std::size_t gone = 0;
+  const auto count = [&](std::size_t bytes) {
+    gone += bytes;
+    if (progress) progress(gone, all);
+  };
+  sale::Import part{bus::random_seed(), 0, {}, false, whole.edition, whole.reason};
+  for (auto lot = whole.lots.begin(); lot != whole.lots.end(); ++part.part, part.lots.clear()) {
+    std::size_t bytes = 0;
+    while (lot != whole.lots.end() && bytes < wire::kMaxRequestBytes / 2)
+      bytes += wire::encode(part.lots.emplace_back(*lot++)).size();
+    if (auto done = tell(part); !done) return fail(done.error());
+    count(bytes);
+  }
+  for (const auto& [hash, picture] : pictures) {
+    if (auto done = put_picture(hash, picture); !done) return done;
+    count(picture.size());
+  }
+  part.last = true;
+  if (auto done = tell(part); !done) return fail(done.error());
+  return {};
+}
+
+// ---- questions ------------------------------------------------------------------------------------------------------
+
+ClusterResult<sale::Answer> SaleCalls::ask_any(const sale::Question& question) {
+  const Bytes asked = wire::encode_any(question);
+  if (answer_) {
+    outcome_.kind = client::OutcomeKind::ok;
+    outcome_.body = answer_(asked);
+  } else if (auto made = call([&](GroupId group) { return cluster_->connection().query(group, asked); }); !made) {
+    return fail(made.error());
+  }
+  auto answer = expect_any<sale::Answer>(outcome_);
+  if (!answer && wire::claimed_kind(outcome_.body) == sale::Refused::kKind) answer.error().kind = ErrorKind::not_found;
+  return answer;
+}
+
+ClusterResult<sale::SaleView> SaleCalls::view() { return ask<sale::SaleView>(sale::AskSale{}); }
+
+ClusterResult<std::vector<sale::LotEntry>> SaleCalls::lots() {
+  for (std::vector<sale::LotEntry> all;;) {
+    auto page = ask<sale::Lots>(sale::AskLots{all.empty() ? "" : all.back().terms.number});
+    if (!page) return fail(page.error());
+    append_page(all, page->lots);
+    if (page->lots.size() < sale::kMaxList) return all;
+  }
+}
+
+ClusterResult<std::vector<sale::LotEntry>> SaleCalls::catalogue() {
+  for (std::vector<sale::LotEntry> all;;) {
+    auto page = ask<sale::Catalogue>(sale::AskCatalogue{all.empty() ? "" : all.back().terms.number});
+    if (!page) return fail(page.error());
+    append_page(all, page->lots);
+    if (page->lots.size() < sale::kMaxPage) return all;
+  }
+}
+
+ClusterResult<sale::Mine> SaleCalls::mine(const std::string& bidder) {
+  auto all = ask<sale::Mine>(sale::AskMine{bidder});
+  while (all && all->next) {
+    auto page = ask<sale::Mine>(sale::AskMine{bidder, *all->next});
+    if (!page) return page;
+    append_page(all->lots, page->lots);
+    all->next = page->next;
+  }
+  return all;
+}
+
+ClusterResult<std::vector<sale::Invoice>> SaleCalls::invoices(const std::string& bidder, std::uint32_t from) {
+  std::vector<sale::Invoice> all;
+  while (from != 0) {
+    auto page = ask<sale::Invoices>(sale::AskInvoices{bidder, from});
+    if (!page) return fail(page.error());
+    append_page(all, page->invoices);
+    from = page->next;
+  }
+  return all;
+}
+
+ClusterResult<sale::Bids> SaleCalls::bids(const std::string& lot, bool of_house) {
+  sale::Bids all{{}, {}, 1};
+  while (all.next != 0) {
+    auto page =
+        of_house ? ask<sale::Bids>(sale::AskBook{lot, all.next}) : ask<sale::Bids>(sale::AskBids{lot, all.next});
+    if (!page) return page;
+    append_page(all.bids, page->bids);
+    append_page(all.voided, page->voided);
+    all.next = page->next;
+  }
+  return all;
+}
+
+ClusterResult<void> SaleCalls::more_bidders(std::vector<sale::BidderEntry>& known) {
+  for (;;) {
+    auto page = ask<sale::Bidders>(sale::AskBidders{static_cast<sale::Paddle>(known.size() + 1)});
+    if (!page) return fail(page.error());
+    append_page(known, page->bidders);
+    if (page->bidders.size() < sale::kMaxPage) return {};
+  }
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,71 @@
+// One sale as a program sees it: typed commands and questions, with all pages of what comes in pages. The questions can
+// also be put to a sale that was read from a backup.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "client/remote/cluster.hpp"
+#include "common/wire/sale/messages.hpp"
+
+namespace gavel::cli {
+
+class SaleCalls {
+ public:
+  static ClusterResult<SaleCalls> open(Cluster& cluster, const std::string& id);
+  /// Returns when it takes commands.
+  static ClusterResult<SaleCalls> add(Cluster& cluster, sale::Terms terms);
+  SaleCalls(Cluster& cluster, directory::Sale listed) : cluster_(&cluster), listed_(std::move(listed)) {}
+  /// One that takes no commands.
+  SaleCalls(const std::string& id, std::function<Bytes(BytesView)> answer) : answer_(std::move(answer)) {
+    listed_.id = id;
+  }
+
+  const std::string& id() const { return listed_.id; }
+  const directory::Sale& listed() const { return listed_; }
+  /// Of the last call.
+  const client::Outcome& outcome() const { return outcome_; }
+
+  /// A refusal is an error. `shows_in`: where it shows whether it was done, if that stays unknown.
+  ClusterResult<sale::Done> tell(const sale::Command& command, Remedy shows_in = Remedy::see_sale);
+  /// A refusal is a verdict.
+  ClusterResult<sale::BidReply> bid(const sale::Bid& bid);
+  /// `progress` is told how many bytes have gone.
+  using Progress = std::function<void(std::size_t done, std::size_t all)>;
+  /// In as many parts as it takes, with the pictures by hash.
+  ClusterResult<void> import(const sale::Import& whole, const std::map<Bytes, Bytes>& pictures = {},
+                             const Progress& progress = {});
+  ClusterResult<void> put_picture(const Bytes& hash, const Bytes& picture);
+
+  template <class Wanted>
+  ClusterResult<Wanted> ask(const sale::Question& question) {
+    auto answer = ask_any(question);
+    if (!answer) return fail(answer.error());
+    if (auto* wanted = std::get_if<Wanted>(&*answer)) return std::move(*wanted);
+    return fail(ErrorKind::internal, "an answer of another kind came");
+  }
+  ClusterResult<sale::SaleView> view();
+  ClusterResult<std::vector<sale::LotEntry>> lots();
+  ClusterResult<sale::Mine> mine(const std::string& bidder);
+  /// `bidder` empty: everybody's.
+  ClusterResult<std::vector<sale::Invoice>> invoices(const std::string& bidder, std::uint32_t from = 1);
+  /// `of_house`: also those that are not public yet.
+  ClusterResult<sale::Bids> bids(const std::string& lot, bool of_house);
+  // For the house.
+  ClusterResult<std::vector<sale::LotEntry>> catalogue();
+  /// Adds those that came after the ones that are known.
+  ClusterResult<void> more_bidders(std::vector<sale::BidderEntry>& known);
+
+ private:
+  ClusterResult<sale::Answer> ask_any(const sale::Question& question);
+  ClusterResult<void> call(const std::function<client::Outcome(GroupId)>& make);
+
+  Cluster* cluster_ = nullptr;
+  std::function<Bytes(BytesView)> answer_;
+  directory::Sale listed_;
+  client::Outcome outcome_;
+};
+
+}  // namespace gavel::cli

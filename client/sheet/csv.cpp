@@ -1,0 +1,103 @@
+// Tables as text, by libcsv.
+#include <csv.h>
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include "client/sheet/table.hpp"
+
+namespace gavel::sheet {
+namespace {
+
+/// A spreadsheet would compute it; or it looks like such text with its apostrophe.
+bool looks_like_formula(std::string_view text) {
+  const auto first = text.find_first_not_of('\'');
+  return first != std::string_view::npos && std::string_view("=+-@\t\r").find(text[first]) != std::string_view::npos;
+}
+
+std::string as_it_shows(std::string text) {
+  if (text.starts_with('\'') && looks_like_formula(text)) return text.substr(1);
+  if (text.size() > 2 && text.starts_with("=\"") && text.ends_with('"'))
+    return text.substr(2, text.size() - 3);  // ="007" keeps its zeros
+  return text;
+}
+
+class RecordParser {
+ public:
+  RecordParser(char separator, unsigned char options) {
+    csv_init(&parser_, options);
+    csv_set_delim(&parser_, static_cast<unsigned char>(separator));
+    csv_set_blk_size(&parser_, 65'536);
+    csv_set_space_func(&parser_, [](unsigned char c) { return c == ' ' ? 1 : 0; });
+  }
+  ~RecordParser() { csv_free(&parser_); }
+  RecordParser(const RecordParser&) = delete;
+  RecordParser& operator=(const RecordParser&) = delete;
+
+  /// False: it is malformed.
+  bool feed(std::string_view text) {
+    return csv_parse(&parser_, text.data(), text.size(), on_cell, on_end, this) == text.size();
+  }
+
+  std::vector<Cell> cells;
+  bool ended = false;
+
+ private:
+  static void on_cell(void* text, std::size_t size, void* self) {
+    auto& all = static_cast<RecordParser*>(self)->cells;
+    if (all.size() < kMostColumns) all.push_back({size == 0 ? "" : as_it_shows({static_cast<char*>(text), size})});
+  }
+  static void on_end(int /*by*/, void* self) { static_cast<RecordParser*>(self)->ended = true; }
+
+  csv_parser parser_{};
+};
+
+}  // namespace
+
+Table read_csv(const std::string& text, char separator) {
+  const std::string whole = text + '\n';
+  Table table;
+  std::size_t number = 0;
+  for (std::string_view rest = whole; !rest.empty() && table.lines.size() <= kMostLines;) {
+    // People write 12" vase without quotes around it, so the parser is lenient; the strict one tells where that
+    // mattered.
+    RecordParser lenient(separator, CSV_REPALL_NL);
+    RecordParser strict(separator, CSV_STRICT);
+    Line line{number + 1};
+    for (; !lenient.ended && !rest.empty(); ++number) {
+      const auto next = rest.substr(0, rest.find('\n') + 1);
+      rest.remove_prefix(next.size());
+      lenient.feed(next);
+      line.has_stray_quote = line.has_stray_quote || !strict.feed(next);
+    }
+    if (!lenient.ended || (line.has_stray_quote && number > line.number))
+      line.fault = "a quote is not closed; within a quoted cell, write \"\" for one";
+    line.cells = std::move(lenient.cells);
+    if (!line.fault.empty() || std::ranges::any_of(line.cells, [](const Cell& cell) { return !cell.text.empty(); }))
+      table.lines.push_back(std::move(line));
+  }
+  return table;
+}
+
+Bytes write_csv(const Table& table, char separator, char decimal_mark) {
+  Bytes out = "\ufeff";
+  for (const Line& line : table.lines) {
+    for (const Cell& cell : line.cells) {
+      if (&cell != &line.cells.front()) out += separator;
+      std::string text = cell.text;
+      if (cell.is_number) std::ranges::replace(text, '.', decimal_mark);
+      if (cell.is_number || text.empty()) {
+        out += text;
+        continue;
+      }
+      if (looks_like_formula(text)) text.insert(0, "'");
+      std::string quoted(2 * text.size() + 2, '\0');
+      out.append(quoted, 0, csv_write(quoted.data(), quoted.size(), text.data(), text.size()));
+    }
+    out += "\r\n";
+  }
+  return out;
+}
+
+}  // namespace gavel::sheet

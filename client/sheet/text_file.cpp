@@ -1,0 +1,104 @@
+#include "client/sheet/text_file.hpp"
+
+#include <iconv.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdint>
+#include <cstdio>
+#include <cstring>
+#include <memory>
+#include <sstream>
+
+namespace gavel::sheet {
+namespace {
+
+Result<std::string> converted(Bytes bytes, const std::string& encoding) {
+  iconv_t converter = ::iconv_open("UTF-8", encoding.c_str());
+  if (reinterpret_cast<std::intptr_t>(converter) == -1)
+    return fail("unknown encoding " + encoding + "; iconv --list names those that there are");
+  std::string text(4 * bytes.size(), '\0');
+  char* from = bytes.data();
+  char* to = text.data();
+  std::size_t left = bytes.size();
+  std::size_t room = text.size();
+  ::iconv(converter, &from, &left, &to, &room);
+  ::iconv_close(converter);
+  text.resize(text.size() - room);
+  if (left == 0) return text;
+  return fail("line " + std::to_string(std::ranges::count(text, '\n') + 1) + " is not " + encoding +
+              ": save the file as UTF-8");
+}
+
+/// By its byte order mark, or by where it has zeros; empty if neither tells.
+std::string evident_encoding(BytesView bytes) {
+  if (bytes.starts_with(BytesView("\xff\xfe\0\0", 4)) || bytes.starts_with(BytesView("\0\0\xfe\xff", 4)))
+    return "UTF-32";
+  if (bytes.starts_with("\xff\xfe") || bytes.starts_with("\xfe\xff")) return "UTF-16";
+  if (bytes.starts_with("\xef\xbb\xbf")) return "UTF-8";
+  if (static_cast<std::size_t>(std::ranges::count(bytes, '\0')) > bytes.size() / 4 && bytes.find('\0') < 4)
+    return bytes.find('\0') % 2 == 0 ? "UTF-16BE" : "UTF-16LE";
+  // An umlaut, a dash or a euro sign of UTF-8 is nothing that anybody writes in Windows-1252.
+  for (std::size_t i = 1; i < bytes.size(); ++i) {
+    const auto next = static_cast<unsigned char>(bytes[i]);
+    if (next >= 0x80 && ((bytes[i - 1] == '\xc3' && next < 0xc0) || (bytes[i - 1] == '\xe2' && next < 0x83)))
+      return "UTF-8";
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<Bytes> read_file(const std::string& file, std::size_t most) {
+  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> in(std::fopen(file.c_str(), "rbe"), std::fclose);
+  Bytes bytes;
+  std::array<char, 65'536> piece{};
+  while (in && bytes.size() <= most && std::feof(in.get()) == 0 && std::ferror(in.get()) == 0)
+    bytes.append(piece.data(), std::fread(piece.data(), 1, piece.size(), in.get()));
+  if (!in || std::ferror(in.get()) != 0) return fail(file + " cannot be read: " + std::strerror(errno));
+  if (bytes.size() > most) return fail(file + " is too large: " + std::to_string(most >> 20U) + " MiB at most");
+  return bytes;
+}
+
+Result<Text> decode_text(BytesView bytes, std::string encoding) {
+  if (encoding.empty()) encoding = evident_encoding(bytes);
+  auto text = converted(Bytes(bytes), encoding.empty() ? "UTF-8" : encoding);
+  const bool guessed = !text && encoding.empty();
+  if (guessed) text = converted(Bytes(bytes), "Windows-1252");
+  if (!text) return fail(text.error().message);
+  if (text->find('\0') != std::string::npos) return fail("it is not text");
+  if (text->ends_with('\x1a')) text->pop_back();  // the end of a file, under DOS
+  replace_all(*text, "\ufeff", "");
+  replace_all(*text, "\r\r\n", "\n");
+  replace_all(*text, "\r\n", "\n");
+  replace_all(*text, "\r", "\n");
+  return Text{*std::move(text), guessed};
+}
+
+void replace_all(std::string& text, std::string_view what, std::string_view with) {
+  std::string out;
+  std::size_t done = 0;
+  for (auto at = text.find(what); at != std::string::npos; at = text.find(what, done)) {
+    out.append(text, done, at - done).append(with);
+    done = at + what.size();
+  }
+  if (done > 0) text = out.append(text, done);
+}
+
+std::string tidied(std::string text, char line_break) {
+  for (const char* unseen : {"\r", "\u00ad", "\u200b", "\u200e", "\u200f", "\u2060", "\ufeff"})
+    replace_all(text, unseen, "");
+  for (const char* space : {"\t", "\u00a0", "\u202f"}) replace_all(text, space, " ");
+  for (const char* end : {"\v", "\u2028", "\u2029"}) replace_all(text, end, "\n");
+  std::string out;
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);) {
+    line.erase(line.find_last_not_of(' ') + 1);
+    if (!out.empty()) out += line_break;
+    if (!line.empty()) out.append(line, line.find_first_not_of(' '));
+  }
+  return out.erase(out.find_last_not_of(line_break) + 1);
+}
+
+}  // namespace gavel::sheet

@@ -1,0 +1,274 @@
+// Tables as Office Open XML workbooks: read by libzip and pugixml, written by libxlsxwriter. A cell is read as it
+// shows: the number 7.1 in the format 0.00 is "7.10".
+#include <xlsxwriter.h>
+#include <zip.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cmath>
+#include <cstdio>
+#include <cstdlib>
+#include <map>
+#include <memory>
+#include <pugixml.hpp>
+#include <string_view>
+
+#include "client/sheet/table.hpp"
+#include "client/sheet/text_file.hpp"
+
+namespace gavel::sheet {
+namespace {
+
+/// Of a part when it is unpacked, and of all the text in a workbook's cells.
+constexpr std::size_t kMostUnpacked = std::size_t{128} << 20U;
+constexpr const char* kNoWorkbook = "it is no xlsx workbook, is damaged, or is too large: save it as xlsx or CSV";
+
+/// Some writers put a prefix before every name.
+struct WithoutPrefixes final : pugi::xml_tree_walker {
+  bool for_each(pugi::xml_node& node) override {
+    const auto strip = [](auto named) {
+      const std::string name = named.name();
+      if (const auto colon = name.find(':'); colon != std::string::npos) named.set_name(name.substr(colon + 1).c_str());
+    };
+    strip(node);
+    for (const auto& attribute : node.attributes()) strip(attribute);
+    return true;
+  }
+};
+
+std::string rich_text(pugi::xml_node node) {
+  std::string text = node.child_value("t");
+  for (const auto& run : node.children("r")) text += run.child_value("t");
+  replace_all(text, "_x000D_", "");
+  replace_all(text, "_x000B_", "\n");
+  replace_all(text, "_x005F_", "_");
+  return text;
+}
+
+struct NumberFormat {
+  NumberFormat() = default;
+  explicit NumberFormat(std::string code) {
+    code = code.substr(0, code.find(';'));
+    if (const auto at = code.find("[$"); at != std::string::npos)
+      unit = code.substr(at + 2, code.find_first_of("-]", at) - at - 2);
+    replace_all(code, "[$", "[");
+    for (const char* sign : {"$", "€", "£", "¥", "kr", "zł", "Kč", "CHF", "EUR", "GBP", "USD"})
+      if (const auto at = code.find(sign); at != std::string::npos && (at == 0 || code[at - 1] != '_')) unit = sign;
+    bool after_point = false;
+    for (std::size_t i = 0; i < code.size(); ++i) {
+      const char c = code[i];
+      if (c == '"' || c == '[') i = std::min(code.find(c == '[' ? ']' : '"', i + 1), code.size());
+      if (c == '\\' || c == '_' || c == '*') ++i;
+      if (c == '0') ++(after_point ? decimals : digits);
+      after_point = after_point || c == '.';
+      is_date = is_date || std::string_view("dmyhDMY").find(c) != std::string_view::npos;
+      is_share = is_share || c == '%';
+    }
+  }
+  std::size_t digits = 0;
+  std::size_t decimals = 0;
+  bool is_date = false;
+  bool is_share = false;
+  std::string unit;
+};
+
+/// Of those that a workbook need not spell out.
+std::string built_in_format(unsigned id) {
+  if ((id >= 14 && id <= 22) || (id >= 27 && id <= 36) || (id >= 45 && id <= 47) || (id >= 50 && id <= 58)) return "d";
+  return id == 2 || id == 4 ? "0.00" : id == 9 || id == 10 ? "0%" : "";
+}
+
+Cell number_cell(std::string_view stored, const NumberFormat& format) {
+  Cell cell{std::string(stored), true, format.unit};
+  double value = 0;
+  if (std::from_chars(stored.begin(), stored.end(), value).ptr != stored.end()) return {cell.text};
+  if (format.is_date)
+    cell.fault = "the spreadsheet has made a date of it: format the column as text, and type it again";
+  if (format.is_share) cell.fault = "it is a percentage";
+  std::array<char, 32> digits{};
+  std::snprintf(digits.data(), digits.size(), "%.15g", value);  // as many as a spreadsheet keeps
+  cell.text = digits.data();
+  const std::size_t point = std::min(cell.text.find('.'), cell.text.size());
+  if (format.decimals > 0 && point == cell.text.size()) cell.text += '.';
+  if (format.decimals > 0) cell.text.resize(std::max(cell.text.size(), point + 1 + format.decimals), '0');
+  if (point < format.digits) cell.text.insert(0, format.digits - point, '0');
+  return cell;
+}
+
+struct Place {
+  /// "B12"
+  explicit Place(std::string_view name) {
+    for (; !name.empty() && name.front() >= 'A' && name.front() <= 'Z'; name.remove_prefix(1))
+      column = column * 26 + static_cast<std::size_t>(name.front() - 'A') + 1;
+    std::from_chars(name.begin(), name.end(), row);
+  }
+  std::size_t column = 0;  ///< from 1 on, as the row; 0: not said
+  std::size_t row = 0;
+};
+
+class Workbook {
+ public:
+  explicit Workbook(BytesView file) {
+    zip_source_t* source = zip_source_buffer_create(file.data(), file.size(), 0, nullptr);
+    zip_.reset(zip_open_from_source(source, ZIP_RDONLY, nullptr));
+    if (!zip_) zip_source_free(source);
+  }
+
+  Result<std::vector<Table>> tables() {
+    if (!zip_) return fail(kNoWorkbook);
+    const auto book = part("workbook.xml");
+    const auto links = part("_rels/workbook.xml.rels");
+    for (const auto& link : links.document_element()) {
+      const std::string_view type = link.attribute("Type").value();
+      if (type.ends_with("/styles")) read_formats(part(link.attribute("Target").value()).document_element());
+      if (!type.ends_with("/sharedStrings")) continue;
+      const auto strings = part(link.attribute("Target").value());
+      for (const auto& one : strings.document_element().children("si")) strings_.push_back(rich_text(one));
+    }
+    std::vector<Table> all;
+    for (const auto& sheet : book.document_element().child("sheets")) {
+      if (std::string_view(sheet.attribute("state").as_string("visible")) != "visible") continue;
+      const auto link = links.document_element().find_child_by_attribute("Id", sheet.attribute("id").value());
+      all.push_back(read_sheet(part(link.attribute("Target").value()).document_element()));
+      all.back().name = sheet.attribute("name").as_string("sheet");
+    }
+    if (damaged_) return fail(kNoWorkbook);
+    return all;
+  }
+
+ private:
+  pugi::xml_document part(const std::string& name) {
+    const std::string path = name.starts_with('/') ? name.substr(1) : "xl/" + name;
+    const std::unique_ptr<zip_file_t, int (*)(zip_file_t*)> in(zip_fopen(zip_.get(), path.c_str(), ZIP_FL_NOCASE),
+                                                               zip_fclose);
+    Bytes bytes;
+    std::array<char, 65'536> piece{};
+    zip_int64_t count = -1;
+    while (in && !damaged_ && bytes.size() < kMostUnpacked &&
+           (count = zip_fread(in.get(), piece.data(), piece.size())) > 0)
+      bytes.append(piece.data(), static_cast<std::size_t>(count));
+    pugi::xml_document document;
+    damaged_ = count != 0 ||
+               !document.load_buffer(bytes.data(), bytes.size(), pugi::parse_default | pugi::parse_ws_pcdata_single);
+    WithoutPrefixes walker;
+    document.traverse(walker);
+    return document;
+  }
+
+  void read_formats(pugi::xml_node styles) {
+    for (const auto& style : styles.child("cellXfs")) {
+      const auto id = style.attribute("numFmtId");
+      const auto own = styles.child("numFmts").find_child_by_attribute("numFmtId", id.value());
+      formats_.emplace_back(own ? own.attribute("formatCode").value() : built_in_format(id.as_uint()));
+    }
+  }
+
+  Cell read_cell(pugi::xml_node cell) {
+    const std::string_view type = cell.attribute("t").as_string("n");
+    const std::string value = cell.child_value("v");
+    if (type == "inlineStr") return {rich_text(cell.child("is"))};
+    if (type == "str" && cell.child("v")) return {value};
+    if (value.empty() && cell.child("f"))
+      return {"=", false, {}, "its formula was never computed: open the file and save it"};
+    if (value.empty()) return {};
+    if (type == "s") {
+      const std::size_t index = cell.child("v").text().as_uint();
+      damaged_ = damaged_ || index >= strings_.size();
+      return {damaged_ ? "" : strings_[index]};
+    }
+    if (type == "b") return {value == "0" ? "FALSE" : "TRUE"};
+    if (type != "n") return {value, false, {}, "it shows " + value};
+    const std::size_t style = cell.attribute("s").as_uint();
+    return number_cell(value, style < formats_.size() ? formats_[style] : NumberFormat());
+  }
+
+  void put(Line& line, std::size_t column, const Cell& cell) {
+    taken_ += cell.text.size();
+    damaged_ = damaged_ || taken_ > kMostUnpacked;
+    if (cell.text.empty() || column == 0 || column > kMostColumns || damaged_) return;
+    line.cells.resize(std::max(line.cells.size(), column));
+    line.cells[column - 1] = cell;
+  }
+
+  Table read_sheet(pugi::xml_node sheet) {
+    Table table;
+    std::size_t number = 0;
+    for (const auto& row : sheet.child("sheetData")) {
+      number = std::max<std::size_t>(row.attribute("r").as_uint(), number + 1);
+      Line line{number};
+      std::size_t column = 0;
+      for (const auto& cell : row.children("c")) {
+        column = std::max(Place(cell.attribute("r").value()).column, column + 1);
+        put(line, column, read_cell(cell));
+      }
+      if (line.cells.empty() || table.lines.size() > kMostLines) continue;
+      if (row.attribute("hidden").as_bool())
+        table.remarks.push_back("line " + std::to_string(number) + " is hidden, and is read like the others");
+      table.lines.push_back(std::move(line));
+    }
+    for (const auto& merged : sheet.child("mergeCells")) fill_down(table, merged.attribute("ref").value());
+    if (sheet.child("drawing"))
+      table.remarks.emplace_back("pictures within the workbook are not read: name their files in a column");
+    return table;
+  }
+
+  /// A cell that spans several rows counts in each.
+  void fill_down(Table& table, std::string_view range) {
+    const Place first(range);
+    const Place last(range.substr(range.find(':') + 1));
+    const auto top = std::ranges::lower_bound(table.lines, first.row, {}, &Line::number);
+    if (top == table.lines.end() || top->number != first.row || first.column == 0 || first.column > top->cells.size())
+      return;
+    for (auto at = top + 1; at != table.lines.end() && at->number <= last.row; ++at)
+      put(*at, first.column, top->cells[first.column - 1]);
+  }
+
+  std::unique_ptr<zip_t, void (*)(zip_t*)> zip_{nullptr, zip_discard};
+  std::vector<std::string> strings_;
+  std::vector<NumberFormat> formats_;
+  std::size_t taken_ = 0;
+  bool damaged_ = false;
+};
+
+}  // namespace
+
+Result<std::vector<Table>> read_xlsx(BytesView file) { return Workbook(file).tables(); }
+
+Result<void> write_xlsx(const Table& table, const std::string& file) {
+  if (table.lines.size() > LXW_ROW_MAX) return fail("a workbook has no room for so many rows: take CSV");
+  lxw_workbook* book = workbook_new(file.c_str());
+  lxw_worksheet* sheet = workbook_add_worksheet(book, table.name.c_str());
+  const auto format_of = [book](const char* code) {
+    lxw_format* format = workbook_add_format(book);
+    format_set_num_format(format, code);
+    return format;
+  };
+  const std::array by_decimals{format_of("0"), format_of("#,##0.0"), format_of("#,##0.00"), format_of("#,##0.000")};
+  lxw_format* text = format_of("@");
+  lxw_format* heading = format_of("@");
+  format_set_bold(heading);
+  worksheet_freeze_panes(sheet, 1, 0);
+  std::map<lxw_col_t, std::size_t> widths;
+  lxw_row_t row = 0;
+  for (const Line& line : table.lines) {
+    lxw_col_t column = 0;
+    for (const Cell& cell : line.cells) {
+      const auto point = cell.text.find('.');
+      if (cell.is_number)
+        worksheet_write_number(sheet, row, column, std::strtod(cell.text.c_str(), nullptr),
+                               by_decimals.at(point == std::string::npos ? 0 : cell.text.size() - point - 1));
+      else
+        worksheet_write_string(sheet, row, column, cell.text.c_str(), row == 0 ? heading : text);
+      widths[column] = std::max(widths[column], std::min<std::size_t>(cell.text.size() + 4, 50));
+      ++column;
+    }
+    ++row;
+  }
+  for (const auto& [column, width] : widths)
+    worksheet_set_column(sheet, column, column, static_cast<double>(width), nullptr);
+  if (const lxw_error error = workbook_close(book); error != LXW_NO_ERROR) return fail(lxw_strerror(error));
+  return {};
+}
+
+}  // namespace gavel::sheet

@@ -1,0 +1,64 @@
+#include "common/sale/charges.hpp"
+
+#include <algorithm>
+
+namespace gavel::sale {
+namespace {
+
+/// Each rate on its part of the amount. Whole units and their fractions are summed apart, so that no product overflows.
+Amount share_by(const Bands& bands, Amount amount) {
+  Amount units = 0;
+  Amount fractions = 0;
+  for (std::size_t i = 0; i < bands.size() && bands[i].from < amount; ++i) {
+    const Amount part = (i + 1 < bands.size() ? std::min(amount, bands[i + 1].from) : amount) - bands[i].from;
+    units += part / kWhole * bands[i].rate;
+    fractions += part % kWhole * bands[i].rate;
+  }
+  return units + (fractions + kWhole / 2) / kWhole;
+}
+
+}  // namespace
+
+Charges charges_for(Amount hammer, Taxed taxed, const Terms& sale) {
+  const Amount premium = share_by(sale.premium, hammer);
+  return {hammer, premium, share_by({{0, sale.tax}}, taxed == Taxed::both ? hammer + premium : premium)};
+}
+
+Proceeds proceeds_of(Amount hammer, const Terms& sale) {
+  const Amount commission = share_by(sale.commission, hammer);
+  return {hammer, commission, share_by({{0, sale.tax}}, commission)};
+}
+
+bool is_dearer(const Bands& these, const Bands& those) {
+  const auto at = [&](Amount price) { return share_by(these, price) > share_by(those, price); };
+  const auto at_start = [&](const Band& band) { return at(band.from); };
+  return at(kMaxAmount) || std::ranges::any_of(these, at_start) || std::ranges::any_of(those, at_start);
+}
+
+Charges sum_of(const Invoice& invoice) {
+  Charges sum;
+  for (const auto& line : invoice.lines) {
+    sum.hammer += line.charges.hammer;
+    sum.premium += line.charges.premium;
+    sum.tax += line.charges.tax;
+  }
+  return sum;
+}
+
+Amount paid_of(const Invoice& invoice) {
+  Amount paid = 0;
+  for (const auto& payment : invoice.payments)
+    if (payment.state == PaymentState::made) paid += payment.amount;
+  return paid;
+}
+
+Amount open_of(const Invoice& invoice) {
+  return invoice.corrects != 0 ? 0 : sum_of(invoice).total() - invoice.credited - paid_of(invoice);
+}
+
+bool is_being_paid(const Invoice& invoice) {
+  return std::any_of(invoice.payments.begin(), invoice.payments.end(),
+                     [](const Payment& one) { return is_under_way(one.state); });
+}
+
+}  // namespace gavel::sale

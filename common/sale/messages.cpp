@@ -1,3 +1,0 @@
-#include "common/sale/messages.hpp"
-
-GAVEL_SERVICE_CODECS(, sale);

@@ -1,0 +1,3 @@
+#include "common/wire/sale/messages.hpp"
+
+GAVEL_SERVICE_CODECS(, sale);

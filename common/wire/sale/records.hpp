@@ -1,0 +1,227 @@
+// What a sale keeps and shows: bids, lots, notices and invoices, as they stand in its messages and snapshots.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/wire/sale/terms.hpp"
+
+namespace gavel::sale {
+
+/// A bidder's number in the sale, from 1 on; 0: somebody on the floor whose number is asked at the hammer.
+using Paddle = std::uint32_t;
+
+/// How a bid came in. All but the first are entered by staff.
+enum class Via : std::uint8_t { online = 0, absentee = 1, floor = 2, telephone = 3 };
+constexpr bool is_known(Via via) { return via <= Via::telephone; }
+constexpr std::string_view words_for(Via via) {
+  constexpr std::array<std::string_view, 4> kWords{"online", "absentee", "floor", "telephone"};
+  return kWords[static_cast<std::size_t>(via)];
+}
+
+/// A bid that was accepted. Session and request let an audit match it with what a client was told.
+struct Offer {
+  /// Its place among the lot's bids: 1, 2, 3, …
+  std::uint64_t ordinal = 0;
+  Slot slot;
+  WallTime time;
+  Paddle paddle = 0;
+  Amount amount = 0;
+  /// English: bids up to the amount, as others make it necessary, and not exactly the amount.
+  bool maximum = false;
+  SessionId session;
+  RequestNumber request;
+  Via via = Via::online;
+  GAVEL_FIELDS(ordinal, slot, time, paddle, amount, maximum, session, request, via);
+  bool operator==(const Offer&) const = default;
+};
+
+enum class State : std::uint8_t { planned = 0, open = 1, paused = 2, sold = 3, passed = 4, withdrawn = 5 };
+constexpr bool is_known(State state) { return state <= State::withdrawn; }
+constexpr std::string_view words_for(State state) {
+  constexpr std::array<std::string_view, 6> kWords{"planned", "open", "paused", "sold", "passed", "withdrawn"};
+  return kWords[static_cast<std::size_t>(state)];
+}
+constexpr bool has_ended(State state) { return state >= State::sold; }
+
+/// What others learn of a reserve. Before a lot opens, and under seal, only that there is one.
+enum class Reserve : std::uint8_t { none = 0, not_met = 1, met = 2, untold = 3 };
+constexpr bool is_known(Reserve reserve) { return reserve <= Reserve::untold; }
+
+/// A lot as everybody may see it. Nothing of its bids shows before it opens, nor before its end if they are sealed.
+struct LotView {
+  std::string number;
+  State state = State::planned;
+  Money price;
+  /// The least amount that it would take next; 0: it takes none.
+  Amount enough = 0;
+  std::uint64_t bids = 0;
+  /// Who leads, or has bought it; 0: nobody, or somebody on the floor.
+  Paddle leader = 0;
+  Reserve reserve = Reserve::none;
+  WallTime start;
+  /// 0: by the hammer.
+  WallTime end;
+  /// 1: going once; 2: going twice.
+  std::uint32_t calls = 0;
+  /// The lot was offered to this bidder, who has until `end` to take it at `price`.
+  Paddle offered_to = 0;
+  GAVEL_FIELDS(number, state, price, enough, bids, leader, reserve, start, end, calls, offered_to);
+  bool operator==(const LotView&) const = default;
+};
+
+/// What happened to a lot besides its bids, or to a sale, and why: for everybody to see.
+struct Note {
+  Slot slot;
+  WallTime time;
+  std::string what;
+  std::string reason;  ///< the house's; empty: it came as it had to
+  // For the proof of a lot (common/sale/proof.hpp); told when it has ended, as they say how much was bid and when.
+  std::uint64_t bids = 0;   ///< before it
+  std::uint32_t round = 0;  ///< how often the lot had been opened again
+  Bytes outcome = {};       ///< a hash of what it came to
+  GAVEL_FIELDS(slot, time, what, reason, bids, round, outcome);
+  bool operator==(const Note&) const = default;
+};
+
+inline Note without_proof(Note note) {
+  note.bids = 0;
+  note.round = 0;
+  note.outcome.clear();
+  return note;
+}
+
+/// What a lot has come to, and what it follows from, besides the bids.
+struct Outcome {
+  LotTerms terms;  ///< without the seller
+  State state = State::planned;
+  WallTime opened;
+  std::vector<std::uint64_t> voided;  ///< ascending
+  Paddle buyer = 0;
+  Amount price = 0;
+  bool offered_on = false;  ///< to others than who led
+  GAVEL_FIELDS(terms, state, opened, voided, buyer, price, offered_on);
+};
+
+/// For others than the house without its seller and reserve, and with `has_bids` false.
+struct LotEntry {
+  LotTerms terms;
+  LotView view;
+  bool has_bids = false;
+  GAVEL_FIELDS(terms, view, has_bids);
+};
+
+struct BidderEntry {
+  Paddle paddle = 0;
+  std::string name;
+  Amount limit = 0;
+  WallTime accepted;  ///< the conditions; 0: the house has registered this bidder
+  GAVEL_FIELDS(paddle, name, limit, accepted);
+};
+
+/// How a bidder stands at a lot.
+enum class Fate : std::uint8_t { waits = 0, leads = 1, outbid = 2, won = 3, lost = 4, offered = 5 };
+constexpr bool is_known(Fate fate) { return fate <= Fate::offered; }
+constexpr std::string_view words_for(Fate fate) {
+  constexpr std::array<std::string_view, 6> kWords{"waits", "leads", "outbid", "won", "lost", "offered"};
+  return kWords[static_cast<std::size_t>(fate)];
+}
+struct MyLot {
+  std::string title;
+  Taxed taxed = Taxed::premium;
+  LotView view;
+  Fate fate = Fate::waits;  ///< it waits for a lot to open, or for sealed bids to be told
+  Amount highest = 0;       ///< the own highest bid or maximum that counts; of sealed bids the last one; 0: not told
+  GAVEL_FIELDS(title, taxed, view, fate, highest);
+};
+
+enum class Occasion : std::uint8_t {
+  outbid = 0,
+  won = 1,
+  extended = 2,
+  withdrawn = 3,
+  offered = 4,
+  leads = 5,
+  revoked = 6,
+  reopened = 7
+};
+constexpr bool is_known(Occasion occasion) { return occasion <= Occasion::reopened; }
+constexpr std::string_view words_for(Occasion occasion) {
+  constexpr std::array<std::string_view, 8> kWords{"outbid",  "won",   "extended", "withdrawn",
+                                                   "offered", "leads", "revoked",  "reopened"};
+  return kWords[static_cast<std::size_t>(occasion)];
+}
+/// What bidders are to be told of a lot.
+struct Notice {
+  std::uint64_t number = 0;  ///< in the sale, from 1 on
+  WallTime time;
+  Occasion occasion = Occasion::outbid;
+  std::vector<Paddle> to;
+  std::string lot;
+  std::string title;
+  Money price;
+  WallTime end;
+  GAVEL_FIELDS(number, time, occasion, to, lot, title, price, end);
+};
+
+/// What a buyer pays for one lot.
+struct Charges {
+  Amount hammer = 0;
+  Amount premium = 0;
+  Amount tax = 0;
+  Amount total() const { return hammer + premium + tax; }
+  GAVEL_FIELDS(hammer, premium, tax);
+  bool operator==(const Charges&) const = default;
+};
+struct InvoiceLine {
+  std::string lot;
+  std::string title;
+  Charges charges;  ///< negative in a credit note
+  Taxed taxed = Taxed::premium;
+  Rate tax_rate = 0;
+  GAVEL_FIELDS(lot, title, charges, taxed, tax_rate);
+};
+
+/// `offset`: what was paid too much for one invoice goes to another of the same buyer.
+enum class Method : std::uint8_t { bank = 0, cash = 1, service = 2, offset = 3 };
+constexpr bool is_known(Method method) { return method <= Method::offset; }
+constexpr std::string_view words_for(Method method) {
+  constexpr std::array<std::string_view, 4> kWords{"bank", "cash", "service", "offset"};
+  return kWords[static_cast<std::size_t>(method)];
+}
+enum class PaymentState : std::uint8_t { made = 0, pending = 1, declined = 2, cancelling = 3, cancelled = 4 };
+constexpr bool is_known(PaymentState state) { return state <= PaymentState::cancelled; }
+/// The payment service has yet to answer.
+constexpr bool is_under_way(PaymentState state) {
+  return state == PaymentState::pending || state == PaymentState::cancelling;
+}
+constexpr std::string_view words_for(PaymentState state) {
+  constexpr std::array<std::string_view, 5> kWords{"made", "pending", "declined", "cancelling", "cancelled"};
+  return kWords[static_cast<std::size_t>(state)];
+}
+struct Payment {
+  WallTime time;
+  Amount amount = 0;  ///< negative: paid back
+  Method method = Method::bank;
+  PaymentState state = PaymentState::made;
+  std::string reference;  ///< the bank's, or the key at the payment service
+  GAVEL_FIELDS(time, amount, method, state, reference);
+};
+
+/// Invoices and credit notes share one series of numbers, without gaps. Their lines never change.
+struct Invoice {
+  std::uint32_t number = 0;
+  std::uint32_t corrects = 0;  ///< it is a credit note for this invoice; 0: it is an invoice
+  WallTime time;
+  Paddle paddle = 0;
+  std::string bidder;
+  std::vector<InvoiceLine> lines = {};
+  Amount credited = 0;  ///< by credit notes for it
+  std::vector<Payment> payments = {};
+  GAVEL_FIELDS(number, corrects, time, paddle, bidder, lines, credited, payments);
+};
+
+}  // namespace gavel::sale

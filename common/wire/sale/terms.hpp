@@ -1,0 +1,141 @@
+// What a sale and its lots are sold under. All amounts are minor units of the sale's one currency, from 0 to
+// kMaxAmount; where an amount is optional, 0 stands for none. Terms that come from outside are checked before anything
+// else looks at them (common/sale/terms.hpp).
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/base/money.hpp"
+#include "common/base/result.hpp"
+#include "common/base/time.hpp"
+#include "common/wire/codec.hpp"
+#include "common/wire/money_field.hpp"
+#include "common/wire/services/auction.hpp"
+
+namespace gavel::sale {
+
+using auction::kMaxName;
+/// Minor units.
+using Amount = std::int64_t;
+
+inline constexpr Amount kMaxAmount = 100'000'000'000'000;
+inline constexpr std::size_t kMaxLots = 5'000;
+static_assert(16 * (kMaxLots + 1) * static_cast<std::uint64_t>(kMaxAmount) < std::uint64_t{1} << 63U,
+              "all lots of a sale add up, with premium, tax and what was paid");
+inline constexpr std::size_t kMaxRows = 64;
+inline constexpr std::size_t kMaxTitle = 256;
+inline constexpr std::size_t kMaxDescription = 8'000;
+inline constexpr std::size_t kMaxConditions = 32'000;
+inline constexpr std::size_t kMaxLetterhead = 1'000;
+inline constexpr std::size_t kMaxAddress = 1'000;
+/// Of a picture that the sale keeps, and of all of them.
+inline constexpr std::size_t kMaxPicture = std::size_t{2} << 20U;
+inline constexpr std::size_t kMaxPictures = std::size_t{64} << 20U;
+/// Of a hash, a key and a sale's secret.
+inline constexpr std::size_t kHashBytes = 32;
+inline constexpr std::uint32_t kMaxFactor = 1'000;
+/// Longest window, cap, patience or step in time.
+inline constexpr Duration kMaxSpan = std::chrono::hours(24 * 366);
+
+enum class Kind : std::uint8_t { english = 0, dutch = 1, sealed = 2, vickrey = 3 };
+constexpr bool is_known(Kind kind) { return kind <= Kind::vickrey; }
+inline constexpr std::array<std::string_view, 4> kKindNames{"english", "dutch", "sealed", "vickrey"};
+constexpr std::string_view words_for(Kind kind) { return kKindNames[static_cast<std::size_t>(kind)]; }
+
+/// What a buyer pays tax on: the premium, or the hammer price too.
+enum class Taxed : std::uint8_t { premium = 0, both = 1 };
+constexpr bool is_known(Taxed taxed) { return taxed <= Taxed::both; }
+constexpr std::string_view words_for(Taxed taxed) { return taxed == Taxed::both ? "both" : "premium"; }
+
+/// Thousandths of a percent.
+using Rate = std::uint32_t;
+inline constexpr Rate kWhole = 100'000;
+
+/// The rate for the part of a hammer price from `from` on, up to the next band's.
+struct Band {
+  Amount from = 0;
+  Rate rate = 0;
+  GAVEL_FIELDS(from, rate);
+  bool operator==(const Band&) const = default;
+};
+using Bands = std::vector<Band>;
+
+/// From this price on, up to the next row's, bids rise by `step` at least.
+struct Row {
+  Amount from = 0;
+  Amount step = 0;
+  GAVEL_FIELDS(from, step);
+  bool operator==(const Row&) const = default;
+};
+using Steps = std::vector<Row>;
+
+struct Terms {
+  std::string sale;
+  std::string title;
+  /// Of a bidder who has none of her own; 0: none. Its currency is that of the whole sale.
+  Money limit;
+  /// For lots without steps of their own.
+  Steps steps;
+  /// A bid so close to a lot's end puts it off; 0: none does.
+  Duration window{};
+  /// All bids together put an end off by so much at most; 0: without a bound.
+  Duration cap{};
+  /// A bid of more than so many times what would be enough has to say that it is meant; 0: none has to.
+  std::uint32_t factor = 0;
+  /// So long after the clerk's last sign a lot that is sold by hand pauses; 0: never.
+  Duration patience{};
+  Bands premium;     ///< that buyers pay
+  Bands commission;  ///< that sellers pay
+  Rate tax = 0;
+  /// In which its times are meant, "Europe/Berlin"; empty: in that of the house rules.
+  std::string zone;
+  /// What bidders accept when they register.
+  std::string conditions;
+  /// Stands above invoices and settlements.
+  std::string letterhead;
+  /// Drawn by the gateway through which the sale is added, and told to no client. From it come the keys of its proofs
+  /// and receipts.
+  Bytes secret;
+  /// The house key's signature under the key of its receipts; empty: the house had no key.
+  Bytes endorsement;
+  GAVEL_FIELDS(sale, title, limit, steps, window, cap, factor, patience, premium, commission, tax, zone, conditions,
+               letterhead, secret, endorsement);
+  bool operator==(const Terms&) const = default;
+};
+
+struct LotTerms {
+  std::string number;
+  std::string title;
+  std::string seller;
+  Kind kind = Kind::english;
+  Money start_price;
+  /// Secret: others learn whether it is met.
+  Amount reserve = 0;
+  /// English: the first bid that reaches it ends the lot at this price.
+  Amount buy_now = 0;
+  /// English: empty, those of the sale.
+  Steps steps;
+  /// Dutch: the price falls by `fall` each `every`, and stops at the floor.
+  Amount floor = 0;
+  Amount fall = 0;
+  Duration every{};
+  Taxed taxed = Taxed::premium;
+  /// Pieces that are sold together: all amounts are for the whole lot.
+  std::uint32_t quantity = 1;
+  std::string description;
+  Amount estimate_low = 0;
+  Amount estimate_high = 0;
+  /// An address, or the name of the file that the sale keeps under `picture_hash`.
+  std::string picture;
+  Bytes picture_hash;
+  GAVEL_FIELDS(number, title, seller, kind, start_price, reserve, buy_now, steps, floor, fall, every, taxed, quantity,
+               description, estimate_low, estimate_high, picture, picture_hash);
+  bool operator==(const LotTerms&) const = default;
+};
+
+}  // namespace gavel::sale

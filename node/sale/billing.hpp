@@ -1,0 +1,60 @@
+// A sale's invoices, credit notes and payments. What was issued stays as it is: a result that changes afterwards is
+// credited, and billed anew.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "common/base/rope.hpp"
+#include "common/wire/payment.hpp"
+#include "common/wire/sale/messages.hpp"
+#include "node/services/records.hpp"
+
+namespace gavel::sale {
+
+class SaleBook;
+
+class Billing {
+ public:
+  /// Of one invoice, after which the next one begins; and of all of them.
+  static constexpr std::size_t kMostLines = 1'000;
+  static constexpr std::size_t kMostLinesInAll = 10 * kMaxLots;
+  /// Of one invoice. Half of them may be attempts at the payment service.
+  static constexpr std::size_t kMostPayments = 64;
+
+  /// By their numbers, from 1 on.
+  const std::vector<Invoice>& invoices() const { return invoices_; }
+  /// What would have to be issued for all to be billed as it is sold; `only`: for that bidder, 0 for all.
+  std::vector<Invoice> due(const SaleBook& book, Paddle only) const;
+  /// What a buyer has paid too much for one invoice then goes to those that are open.
+  Result<void> issue(WallTime now, std::vector<Invoice> due);
+
+  /// A charge that is under way is cancelled, as it is when its invoice is credited.
+  Result<void> enter(const SaleBook& book, const EnterPayment& payment);
+  Result<void> begin(const SaleBook& book, const Pay& pay);
+  /// Said again, it changes nothing.
+  void end(const Charged& charged);
+  /// What the payment service is to be asked for.
+  std::vector<payment::Call> charges(Currency currency) const;
+
+  void append_to(RopeBuilder& snapshot) const;
+  Result<void> read_from(RecordReader& reader, const SaleBook& book);
+
+ private:
+  void file(Invoice invoice);
+  void offset(WallTime now);
+  Result<Invoice*> payable(std::uint32_t number);
+
+  struct Place {
+    std::uint32_t invoice = 0;
+    std::size_t line = 0;
+  };
+  std::vector<Invoice> invoices_;
+  std::size_t lines_ = 0;
+  std::map<std::string, Place> billed_;   ///< by lot: the lines that no credit note has taken back
+  std::map<std::string, Place> pending_;  ///< by key: payments
+};
+
+}  // namespace gavel::sale

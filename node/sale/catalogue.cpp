@@ -1,0 +1,150 @@
+// What a sale sells, and under which terms. However many lots a command puts, all of them are checked before one
+// changes.
+#include <algorithm>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "common/sale/charges.hpp"
+#include "node/sale/sale_service.hpp"
+
+namespace gavel::sale {
+namespace {
+
+constexpr const char* kChangedMeanwhile = "somebody else has changed the catalogue meanwhile: try again";
+
+/// Somebody may rely on its terms.
+bool is_on_offer(const Lot& lot) { return lot.state() != State::planned || lot.size() > 0; }
+
+Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::string& reason, bool imported) {
+  if (auto sound = check_lot(after, book.terms()); !sound) return sound;
+  if (!after.picture_hash.empty() && book.pictures().find(after.picture_hash).empty())
+    return fail("lot " + after.number + ": its picture has not come");
+  const auto known = book.find(after.number);
+  if (!known || book.lot(*known).terms() == after) return {};
+  const Lot& lot = book.lot(*known);
+  if (auto fits = (imported ? check_imported : check_correction)(lot.terms(), lot.state(), lot.size() > 0, after);
+      !fits)
+    return fits;
+  for (const Paddle paddle : lot.paddles())
+    if (is_seller(book.bidder(paddle).name, after) && lot.highest_of(paddle) != 0)
+      return fail("lot " + after.number + ": that seller has bid for it; void those bids first");
+  if (is_on_offer(lot) && !is_reason(reason)) return fail(kNoReason);
+  if (lot.record().notes.size() >= kMaxNotes) return fail("lot " + after.number + " was corrected too often");
+  return {};
+}
+
+/// For the record; what a secret was and is, it does not say.
+std::string words_for_correction(const LotTerms& a, const LotTerms& b) {
+  std::string what;
+  const auto name = [&](const char* part, bool differs) {
+    if (differs) what.append(what.empty() ? "" : ", ").append(part);
+  };
+  name("title", a.title != b.title);
+  name("description", a.description != b.description);
+  name("estimate", a.estimate_low != b.estimate_low || a.estimate_high != b.estimate_high);
+  name("picture", a.picture != b.picture || a.picture_hash != b.picture_hash);
+  name("start price", a.start_price != b.start_price);
+  name("reserve", a.reserve != b.reserve);
+  name("price to buy now", a.buy_now != b.buy_now);
+  name("steps", a.steps != b.steps || a.floor != b.floor || a.fall != b.fall || a.every != b.every);
+  name("seller", a.seller != b.seller);
+  name("quantity", a.quantity != b.quantity);
+  name("tax", a.taxed != b.taxed);
+  return what + " corrected";
+}
+
+void drop_unused_pictures(SaleBook& book) {
+  if (book.pictures().empty()) return;
+  std::set<Bytes> shown;
+  for (LotIndex i = 0; i < book.size(); ++i) shown.insert(book.lot(i).terms().picture_hash);
+  book.pictures().keep_only(shown);
+}
+
+}  // namespace
+
+Reply SaleService::on(const Context& context, const SetTerms& set, Events& events) {
+  auto& record = book_->record();
+  Terms after = set.terms;
+  after.sale = record.terms.sale;
+  after.secret = record.terms.secret;
+  after.endorsement = record.terms.endorsement;
+  if (after == record.terms) return Done{};
+  if (auto sound = check_terms(after); !sound) return done_if(sound);
+  if (set.revision != record.revision) return refused("somebody else has just changed the terms: try again");
+  if (book_->size() + book_->bidders() > 0 && after.limit.currency != record.terms.limit.currency)
+    return refused("the sale has lots or bidders: its currency is fixed");
+  if (book_->offers() > 0 && after.steps != record.terms.steps)
+    return refused("the sale has bids: its steps are fixed");
+  if (book_->offers() > 0 && is_dearer(after.premium, record.terms.premium))
+    return refused("the sale has bids: its premium may only fall");
+  for (LotIndex i = 0; i < book_->size() && after.cap != record.terms.cap; ++i)
+    if (book_->lot(i).state() != State::planned) return refused("lots have opened: the cap is fixed");
+  if ((book_->offers() > 0 || !set.reason.empty()) && !is_reason(set.reason)) return refused(kNoReason);
+  record.terms = std::move(after);
+  ++record.revision;
+  push_note(context, "terms changed", set.reason, events);
+  return Done{};
+}
+
+Reply SaleService::on(const Context& context, const PutLot& put, Events& events) {
+  if (put.edition && put.edition != book_->record().edition) return refused(kChangedMeanwhile);
+  return put_lots(context, {put.lot}, put.reason, false, events);
+}
+
+Reply SaleService::on(const Context& context, const Import& part, Events& events) {
+  Import& import = book_->record().import;
+  if (part.part == 0) {
+    import = {};
+    import.token = part.token;
+    if (!part.last) drop_unused_pictures(*book_);  // of an import that was given up
+  }
+  if (part.token != import.token || part.part != import.part)
+    return refused("somebody else has begun an import meanwhile: try again");
+  if (import.lots.size() + part.lots.size() > kMaxLots)
+    return refused("a sale has " + std::to_string(kMaxLots) + " lots at most");
+  for (const LotTerms& lot : part.lots)
+    if (auto sound = check_lot(lot, book_->terms()); !sound) return done_if(sound);
+  import.lots.insert(import.lots.end(), part.lots.begin(), part.lots.end());
+  ++import.part;
+  if (!part.last) return Done{};
+  auto lots = std::exchange(import, {}).lots;
+  if (part.edition != book_->record().edition) return refused(kChangedMeanwhile);
+  return put_lots(context, std::move(lots), part.reason, true, events);
+}
+
+Reply SaleService::on(const Context& /*context*/, const PutPicture& put, Events& /*events*/) {
+  return done_if(book_->pictures().put(put));
+}
+
+Reply SaleService::put_lots(const Context& context, std::vector<LotTerms> lots, const std::string& reason,
+                            bool imported, Events& events) {
+  std::set<std::string> seen;
+  std::size_t added = 0;
+  for (LotTerms& lot : lots) {
+    if (const auto known = book_->find(lot.number))
+      lot.number = book_->lot(*known).terms().number;  // as it was written first
+    else
+      ++added;
+    if (auto fits = check_put(*book_, lot, reason, imported); !fits) return done_if(fits);
+    if (!seen.insert(lot_key(lot.number)).second) return refused("lot " + lot.number + " comes twice");
+  }
+  if (book_->size() + added > kMaxLots) return refused("a sale has " + std::to_string(kMaxLots) + " lots at most");
+  bool changed = added > 0;
+  for (const LotTerms& lot : lots) {
+    const auto known = book_->find(lot.number);
+    if (!known) book_->add(lot);
+    if (!known || book_->lot(*known).terms() == lot) continue;
+    Note note{context.slot, context.time, words_for_correction(book_->lot(*known).terms(), lot), reason};
+    book_->change(*known, [&](Lot& one) { one.correct(lot); });
+    if (is_on_offer(book_->lot(*known))) tell(context, *known, events, std::move(note));
+    changed = true;
+  }
+  ++book_->record().edition;
+  drop_unused_pictures(*book_);
+  if (changed)
+    events.push_back({wire::encode_any(Event{SaleNews{{context.slot, context.time, "catalogue changed", {}}}})});
+  return lots.size() == 1 ? done(*book_->find(lots.front().number)) : Done{};
+}
+
+}  // namespace gavel::sale

@@ -1,0 +1,74 @@
+#include "node/sale/notice_board.hpp"
+
+#include <algorithm>
+#include <vector>
+
+namespace gavel::sale {
+namespace {
+
+struct NoticesRecord {
+  std::uint64_t last = 0;
+  std::vector<NoticeBoard::Entry> entries;
+  GAVEL_FIELDS(last, entries);
+};
+
+Paddle buyer_in(const LotView& lot) { return lot.state == State::sold ? lot.leader : 0; }
+Paddle leader_in(const LotView& lot) { return has_ended(lot.state) ? 0 : lot.leader; }
+
+}  // namespace
+
+void NoticeBoard::post(WallTime now, const Change& change) {
+  const LotView& before = change.before;
+  const LotView& after = change.after;
+  const auto add = [&](Occasion occasion, Paddle to) {
+    if (entries_.size() == kMost) entries_.pop_front();
+    entries_.push_back({now, occasion, change.index, to, after.price.minor, after.end});
+    ++last_;
+  };
+  const auto tell_all = [&](Occasion occasion) {
+    if (!change.lot.paddles().empty()) add(occasion, 0);
+  };
+  const auto tell = [&](Occasion occasion, Paddle to) {
+    if (to != 0) add(occasion, to);
+  };
+  if (after.state == State::planned) return;
+  if (after.state == State::withdrawn) {
+    if (before.state != State::withdrawn) tell_all(Occasion::withdrawn);
+    return;
+  }
+  if (before.state == State::planned) {  // the maxima that were left meet
+    for (const Paddle paddle : change.lot.paddles())
+      if (paddle != after.leader) tell(Occasion::outbid, paddle);
+  } else if (after.leader != before.leader) {
+    tell(change.bid ? Occasion::outbid : Occasion::revoked, leader_in(before));
+    if (!change.bid) tell(Occasion::leads, leader_in(after));
+  } else if (change.bid && change.bid->via == Via::absentee && after.bids != 0 && change.bid->paddle != after.leader) {
+    tell(Occasion::outbid, change.bid->paddle);  // the reply goes to who entered it
+  }
+  if (buyer_in(after) != buyer_in(before)) tell(Occasion::revoked, buyer_in(before));
+  if (buyer_in(after) != buyer_in(before) || after.price != before.price) tell(Occasion::won, buyer_in(after));
+  if (after.offered_to != before.offered_to) tell(Occasion::offered, after.offered_to);
+  if (after.state != State::open) return;
+  if (has_ended(before.state))
+    tell_all(Occasion::reopened);
+  else if (after.end > before.end)
+    tell_all(Occasion::extended);
+}
+
+void NoticeBoard::append_to(RopeBuilder& snapshot) const {
+  append_record(snapshot.text(), wire::encode(NoticesRecord{last_, {entries_.begin(), entries_.end()}}));
+}
+
+Result<void> NoticeBoard::read_from(RecordReader& reader, std::size_t lots) {
+  const auto record = reader.next_as<NoticesRecord>();
+  if (!record) return fail(record.error().message);
+  const auto& all = record->entries;
+  if (all.size() != std::min<std::uint64_t>(record->last, kMost) ||
+      std::any_of(all.begin(), all.end(), [lots](const Entry& entry) { return entry.lot >= lots; }))
+    return fail("notices that cannot be");
+  entries_.assign(all.begin(), all.end());
+  last_ = record->last;
+  return {};
+}
+
+}  // namespace gavel::sale

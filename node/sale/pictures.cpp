@@ -1,0 +1,76 @@
+#include "node/sale/pictures.hpp"
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "common/sale/proof.hpp"
+
+namespace gavel::sale {
+namespace {
+
+struct PicturesRecord {
+  std::vector<Bytes> hashes;
+  PutPicture coming;
+  GAVEL_FIELDS(hashes, coming);
+};
+
+}  // namespace
+
+Result<void> Pictures::put(const PutPicture& put) {
+  if (records_.contains(put.hash)) return {};
+  if (put.offset == 0) {
+    std::size_t all = put.size;
+    for (const auto& [hash, record] : records_) all += record->size();
+    if (put.size == 0 || put.size > kMaxPicture || all > kMaxPictures || records_.size() >= 2 * kMaxLots)
+      return fail("a sale keeps pictures of " + std::to_string(kMaxPicture >> 20U) + " MiB each and " +
+                  std::to_string(kMaxPictures >> 20U) + " MiB in all: make them smaller, or give their addresses");
+    coming_ = put;
+  } else if (put.hash == coming_.hash && put.offset == coming_.piece.size()) {
+    coming_.piece += put.piece;
+  } else {
+    return fail("somebody else is sending a picture: try again");
+  }
+  if (coming_.piece.size() < coming_.size) return {};
+  const PutPicture whole = std::exchange(coming_, {});
+  if (whole.piece.size() != whole.size || hash_of(whole.piece) != whole.hash)
+    return fail("the pieces do not make up the picture");
+  keep(whole.hash, whole.piece);
+  return {};
+}
+
+void Pictures::keep(const Bytes& hash, BytesView picture) {
+  Bytes record;
+  append_record(record, picture);
+  records_[hash] = share(std::move(record));
+}
+
+BytesView Pictures::find(const Bytes& hash) const {
+  const auto found = records_.find(hash);
+  return found == records_.end() ? BytesView() : *RecordReader(*found->second).next();
+}
+
+void Pictures::keep_only(const std::set<Bytes>& hashes) {
+  std::erase_if(records_, [&](const auto& entry) { return !hashes.contains(entry.first); });
+}
+
+void Pictures::append_to(RopeBuilder& snapshot) const {
+  PicturesRecord head{{}, coming_};
+  for (const auto& [hash, record] : records_) head.hashes.push_back(hash);
+  append_record(snapshot.text(), wire::encode(head));
+  for (const auto& [hash, record] : records_) snapshot.add(record);
+}
+
+Result<void> Pictures::read_from(RecordReader& reader) {
+  auto head = reader.next_as<PicturesRecord>();
+  if (!head) return fail(head.error().message);
+  coming_ = std::move(head->coming);
+  for (const Bytes& hash : head->hashes) {
+    const auto picture = reader.next();
+    if (!picture || picture->size() > kMaxPicture) return fail("a picture that cannot be");
+    keep(hash, *picture);
+  }
+  return {};
+}
+
+}  // namespace gavel::sale

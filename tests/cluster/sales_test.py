@@ -1,0 +1,275 @@
+"""Sales on real processes: from a spreadsheet to paid invoices, through deaths, backups and terminals."""
+
+import csv
+import fcntl
+import json
+import pathlib
+import shlex
+import shutil
+import struct
+import subprocess
+import sys
+import termios
+from decimal import Decimal
+from typing import Any
+
+from harness import ROOT, ClusterTest
+from local_cluster import LocalCluster
+from payment_test import Service
+from processes import plain_environment, wait_until
+
+sys.path.insert(0, str(ROOT / "tests" / "terminal"))
+from terminal import Terminal  # noqa: E402
+
+USAGE, REJECTED, NOT_FOUND, UNKNOWN = 2, 3, 4, 6
+CATALOGUE = """Winterauktion;;;;;
+
+Los-Nr.;Titel;Ausruf (€);Limit;Einlieferer;Bild
+12A;"Kommode; Föhre";1.200,00;;sue;
+7.1;=Vase;100;250,50;sue;vase.png
+7.10;Uhr;50;;tom;https://example.org/uhr.jpg
+"""
+PICTURE = b"\x89PNG" + bytes(range(256)) * 500
+
+
+class SaleTest(ClusterTest):
+    LANE = "patient"
+    NODES = 3
+
+    def command(self, line: str) -> list[str]:
+        return self.client.command(*([] if "--timeout" in line else ["--timeout", 20]), *shlex.split(line))
+
+    def run_line(self, line: str, code: int = 0) -> subprocess.CompletedProcess[str]:
+        done = subprocess.run(self.command(line), input="", capture_output=True, text=True, timeout=90, check=False, cwd=self.directory,
+                              env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state"), "TZ": "Asia/Tokyo"})
+        self.say(f"$ gavel {line}\n{'' if line.startswith('-o') else done.stdout[:1500]}{done.stderr}")
+        self.assertEqual(done.returncode, code)
+        return done
+
+    def typed(self, line: str, code: int = 0) -> str:
+        done = self.run_line(line, code)
+        return done.stdout + done.stderr
+
+    def data(self, line: str) -> Any:
+        return json.loads(self.run_line("-o json " + line).stdout)
+
+    def exported(self, what: str) -> list[dict[str, str]]:
+        self.typed(f"sale export winter {what} {what}.csv")
+        with open(self.directory / f"{what}.csv", encoding="utf-8-sig", newline="") as file:
+            return list(csv.DictReader(file))
+
+    def terminal(self, line: str) -> Terminal:
+        return Terminal(self.command(line), XDG_STATE_HOME=str(self.directory / "state"), NO_COLOR="1")
+
+    def background(self, line: str, name: str) -> tuple[subprocess.Popen[bytes], pathlib.Path]:
+        with open(self.directory / name, "ab") as out:
+            process = subprocess.Popen(self.command("-o jsonl " + line), stdout=out, env=plain_environment())
+        self.addCleanup(process.wait)
+        self.addCleanup(process.kill)
+        return process, self.directory / name
+
+    def winter(self, options: str = "") -> None:
+        (self.directory / "lots.csv").write_bytes(CATALOGUE.encode("cp1252"))
+        (self.directory / "vase.png").write_bytes(PICTURE)
+        self.typed(f"sale add winter 'Winter sale' --steps '10 1000:100' --premium '25 1000:20' --tax 19 --commission 15 {options}")
+        self.typed("sale import winter lots.csv")
+        for name in ("ann", "bob"):
+            self.typed(f"sale register winter --accept --as {name}")
+
+
+class Week(SaleTest):
+    OPTIONS = (*SaleTest.OPTIONS, "--retain-closed", "1")
+
+    def make_cluster(self) -> LocalCluster:
+        cluster = super().make_cluster()
+        self.payment = Service(self.directory)
+        self.payment.start("--cluster", cluster.name, "--approve", "100")
+        self.addCleanup(self.payment.kill)
+        self.paid_at = self.payment.address()
+        cluster.options += ["--payment", self.paid_at]
+        return cluster
+
+    def test_week(self) -> None:
+        """a sale goes from a spreadsheet through bids and corrections to paid invoices, and into its archive"""
+        self.winter()
+        self.assertIn("gavel house --zone", self.typed("sale start winter --at '2030-01-01 18:00' --for 1h", USAGE))
+        self.typed("house --zone Europe/Berlin")
+        self.assertIn("does not exist", self.typed("sale start winter --at '2030-03-31 02:30' --for 1h", USAGE))
+        self.typed("bid winter/7.1 --max 400 --for ann")
+        self.assertIn("--max", self.typed("bid winter/7.1 100 --as bob", REJECTED))
+        self.typed("sale start winter --for 1h --every 1m")
+        _, mail = self.background("sale notices winter --follow", "mail.jsonl")
+        self.assertIn("sale register", self.typed("bid winter/7.1 300 --as eve", REJECTED))
+        self.assertIn("outbid at once", self.typed("bid winter/7.1 300 --as bob"))
+        self.assertIn("--yes", self.typed("bid winter/7.1 5000 --as bob", REJECTED))
+        self.typed("bid winter/7.1 10000000000000 --as bob --yes", REJECTED)
+        self.typed("bid winter/7.1 5000 --as bob --yes")
+        self.assertIn("paddle 1 leads at 310.00", self.typed("lot void winter/7.1 3 --reason 'a slip'"))
+        receipt = self.data("bid winter/12a 1200 --as ann")["receipt"]
+        self.typed("sale end winter --reason 'it is late'")
+        self.assertEqual(self.data("sale bill winter")[0]["total"], "1947.33 EUR")  # 310 + 77.50 + 14.73, and 1200 + 290 + 55.10
+
+        self.typed("lot offer winter/7.1 --for 1h --reason 'the buyer steps back'")
+        self.typed("lot accept winter/7.1 --as bob")
+        self.assertEqual([row["total"] for row in self.data("sale bill winter")], ["-402.23 EUR", "389.25 EUR"])
+        self.assertEqual(self.data("mine --as ann")["sales"][0]["owed"], "1545.10 EUR")
+        self.typed("sale archive winter", REJECTED)
+        self.assertIn("settled", self.typed("sale paid winter-0001 --by bank --reference 17"))
+        self.payment.kill()
+        self.typed("sale pay winter-0003 --as bob --timeout 1", UNKNOWN)
+        self.kill(self.leader("winter"))
+        self.payment.start("--cluster", self.cluster.name, "--approve", "100", listen=self.paid_at)
+        wait_until("it is paid", lambda: self.data("sale invoices winter")[2]["state"] == "settled", 30, interval=0.2)
+        self.assertEqual(list(self.payment.journal().values()), ["approved"])
+        self.assertEqual([(row["payout"], row["buyer_paid"]) for row in self.exported("settlements")],
+                         [("246.45", "yes"), ("985.80", "yes"), ("", "")])
+        self.typed("sale export winter invoices invoices.html")
+        self.assertIn("Credit note winter-0002", (self.directory / "invoices.html").read_text())
+        wait_until("all are told", lambda: len(mail.read_text().splitlines()) == 8, 20)
+        self.assertEqual([(row["bidder"], row["notice"]) for row in map(json.loads, mail.read_text().splitlines())],
+                         [("ann", "outbid"), ("bob", "revoked"), ("ann", "leads"), ("ann", "won"), ("ann", "won"), ("ann", "revoked"),
+                          ("bob", "offered"), ("bob", "won")])
+
+        self.typed("sale archive winter")
+        archive = self.cluster.live()[0].data / "archive" / "winter.gavel"
+        wait_until("its archive is written", archive.exists, 20)
+        self.assertIn("--file", self.typed("sale show winter", NOT_FOUND))
+        self.assertIn("a slip", self.typed(f"audit winter/7.1 --file {archive}"))
+        self.assertIn("is among them", self.typed(f"audit winter/12A --file {archive} --receipt {receipt}"))
+        self.typed(f"receipt verify {receipt} --signer " + self.data(f"sale show winter --file {archive}")["signer"])
+        (self.directory / "forged.json").write_text(pathlib.Path(receipt).read_text().replace("1200.00", "1300.00"))
+        self.assertIn("DOES NOT HOLD", self.typed("receipt verify forged.json", REJECTED))
+
+
+class Catalogues(SaleTest):
+    def test_imports(self) -> None:
+        """a catalogue is imported whole or not at all, and what was exported comes back the same"""
+        self.winter()
+        self.assertEqual([(row["lot"], row["title"], row["start"]) for row in self.exported("catalogue")],
+                         [("7.1", "'=Vase", "100.00"), ("7.10", "Uhr", "50.00"), ("12A", "Kommode; Föhre", "1200.00")])
+        (self.directory / "vase.png").unlink()
+        for file in ("out.xlsx", "out.tsv", "out.csv --decimal comma"):
+            self.typed(f"sale export winter catalogue {file}")
+            self.assertIn("0 new, 0 changed, 3 the same", self.typed(f"sale import winter {file}"))
+        self.typed("bid winter/7.10 --max 60 --as ann")
+        (self.directory / "more.csv").write_text("lot,title,start\n1,New,5\n7.10,Clock,40\n")
+        self.assertIn("has bids", self.typed("sale import winter more.csv", REJECTED))
+        self.assertEqual(self.data("sale show winter")["lots"], 3)
+        self.typed("items add skis --start 5 --id winter", REJECTED)
+        self.typed("lot picture winter/7.1 again.png")
+        self.assertEqual((self.directory / "again.png").read_bytes(), PICTURE)
+
+    def test_backups(self) -> None:
+        """a sale goes on from a backup, in the cluster that runs and in one that is founded from it"""
+        self.winter()
+        self.typed("sale start winter --for 1h")
+        self.typed("bid winter/7.10 --max 90 --as ann")
+        self.typed("backup --to all.gavel")
+        self.typed("bid winter/7.10 200 --as bob")
+        self.assertIn("is not lost", self.typed("restore all.gavel winter", REJECTED))
+        self.typed("restore all.gavel winter --force")
+        self.assertEqual(self.data("bid winter/7.10 70 --as bob")["price"], "80.00 EUR")
+        self.typed("health --wait 20s")
+        self.assertEqual(self.recorder.end() if self.recorder else "", "")
+        self.recorder = None
+        self.cluster.kill_all()
+        for node in self.cluster.nodes:
+            shutil.rmtree(node.data)
+        self.cluster = self.make_cluster()
+        self.cluster.start_from(self.directory / "all.gavel", 2)
+        self.assertEqual(self.data("bid winter/7.10 60 --as bob")["price"], "70.00 EUR")
+
+
+class Terminals(SaleTest):
+    def test_live(self) -> None:
+        """a clerk sells by single keys, while one bidder looks at the whole screen and another sits in a shell"""
+        self.winter("--patience 3s")
+        self.typed("sale start winter --live")
+        clerk, view, shell = self.terminal("clerk winter"), self.terminal("view winter --as ann"), self.terminal("shell --as ann")
+
+        def press(keys: str, shown: str) -> None:
+            clerk.type(keys)
+            clerk.wait_for(shown)
+            while view.read(0):
+                pass
+
+        view.wait_for("Kommode")
+        clerk.wait_for("no lot is on the desk")
+        press("n", "asking 100.00 EUR")
+        self.assertIn("█", clerk.everything)
+        shell.wait_for("gavel> ")
+        shell.type("bid win\t7.1 3000\r")
+        shell.wait_for("all the same? [y/N]")
+        shell.type("n\n")
+        shell.wait_for("gavel> ")
+        shell.type("bid winter/7.1 300\r")
+        view.wait_for("leads")
+        clerk.wait_for("paddle 1 leads at 300.00")
+        press("f", "the floor leads at 310.00")
+        shell.wait_for("outbid: winter/7.1")
+        view.wait_for("outbid")
+        press("g", "going once")
+        press("h", "which paddle?")
+        self.typed("bid winter/7.1 320 --as ann")
+        press("2\r", "another bid has just come in")
+        press("350a", "asking 350.00")
+        press("t2h", "sold to paddle 2 for 350.00")
+        press("uu", "paddle 1 leads at 320.00")
+        press("h", "sold to paddle 1 for 320.00")
+        shell.wait_for("won: winter/7.1")
+        press("np", "passed")
+        press("nf2h", "sold to paddle 2 for 1200.00")
+        self.assertEqual(self.data("mine --as bob")["sales"][0]["owed"], "1545.10 EUR")
+        press("u", "the floor leads")
+        clerk.type("q")
+        view.wait_for("nobody is at the clerk's desk")
+        fcntl.ioctl(view.fd, termios.TIOCSWINSZ, struct.pack("HHHH", 10, 32, 0, 0))
+        view.type("m")
+        view.wait_for("7.1 320.00  sold   won")
+        view.type("q")
+        shell.type("exit\r")
+        self.assertEqual([one.wait_for_end() for one in (clerk, view, shell)], [0, 0, 0])
+        self.assertNotIn("\x1b", self.typed("view winter --as ann"))
+
+
+class Large(SaleTest):
+    LANE = "timed"
+    NODES = 5
+    OPTIONS = ("--hold-down", "60000", "--replace-after", "1")
+
+    def test_deaths(self) -> None:
+        """a sale of 300 lots and 50 bidders loses two leaders and no bid, and its invoices add up to its results"""
+        kinds = ("english", "english", "english", "sealed", "vickrey")
+        (self.directory / "lots.csv").write_text("lot,title,start,reserve,kind\n" + "".join(
+            f"{i},Lot {i},{10 + i},{(i % 7 == 0) * 9 * i},{kinds[i % 5]}\n" for i in range(1, 301)))
+        self.typed("sale add winter Winter --soft-close 200ms --cap 1s --premium '25 500:20' --tax 7.7 --limit 50000")
+        self.typed("sale import winter lots.csv")
+        self.typed("sale start winter --for 1h")
+        bidders, told = self.background("bidders winter --bidders 50 --for 200s --pause 100ms", "told.jsonl")
+
+        def more_bids() -> None:
+            before = told.read_text().count('"accepted"')
+            wait_until("more bids are accepted", lambda: told.read_text().count('"accepted"') > before + 300, 60, interval=0.1)
+
+        more_bids()
+        self.kill(self.leader("winter"))
+        self.client.wait_for_voters("winter", [node.name for node in self.cluster.live()], 40)
+        self.kill(self.leader("winter"))
+        more_bids()
+        self.typed("sale end winter --reason 'it is late'")
+        bidders.terminate()
+        bidders.wait(30)
+
+        recorded = {(row["session"], row["number"]): row for row in self.data("sale export winter bids")}
+        self.assertEqual(len(recorded), len(self.exported("bids")), "no bid is there twice")
+        for answer in map(json.loads, told.read_text().splitlines()):
+            found = recorded.get((answer["session"], answer["number"]))
+            if answer["acknowledged"]:
+                self.assertEqual(found and [found[key] for key in ("lot", "ordinal", "bidder", "amount_minor")],
+                                 answer["ordinal"] and [answer[key] for key in ("lot", "ordinal", "bidder", "amount_minor")])
+        self.data("sale bill winter")
+        sold, billed = [row for row in self.exported("results") if row["state"] == "sold"], self.exported("invoices")
+        self.assertGreater(len(sold), 150)
+        self.assertEqual(sum(Decimal(row["hammer"]) for row in billed), Decimal(self.data("sale show winter")["hammer_minor"]) / 100)
+        self.assertCountEqual(*([(row["lot"], row["buyer"], row["hammer"]) for row in rows] for rows in (sold, billed)))
+        self.assertEqual(self.data("audit winter")["proven"], 300)

@@ -1,0 +1,140 @@
+#include "tests/sim/cluster/cluster_sale.hpp"
+
+#include <algorithm>
+
+#include "node/sale/sale_service.hpp"
+
+namespace gavel::sim {
+namespace {
+
+constexpr int kLotsOfSale = 10;
+constexpr int kBiddersOfSale = 4;
+
+std::string sale_bidder(std::int64_t number) { return "bidder " + std::to_string(number); }
+
+sale::LotTerms drawn_lot(int number, Random& random) {
+  sale::LotTerms lot;
+  lot.number = std::to_string(number);
+  lot.kind = static_cast<sale::Kind>(random.chance(0.5) ? 0 : random.between(1, 3));
+  lot.start_price.minor = 1'000;
+  if (lot.kind == sale::Kind::dutch) {
+    lot.floor = 350;
+    lot.fall = 100;
+    lot.every = 100ms;
+  } else if (random.chance(0.4)) {
+    lot.reserve = 100 * random.between(10, 25);
+  }
+  return lot;
+}
+
+}  // namespace
+
+ClusterSale::ClusterSale(ClusterWorld& world, ClusterCalls& calls)
+    : world_(world), calls_(calls), random_(world.random.fork()), payments_(world, world.random.fork()) {
+  for (const bool last : {false, true}) {
+    sale::Import part{1, last ? 1U : 0U, {}, last, 0, {}};
+    for (int number = last ? 2 : 1; number <= kLotsOfSale; number += 2) part.lots.push_back(drawn_lot(number, random_));
+    steps_.emplace_back(part);
+  }
+  for (int i = 1; i <= kBiddersOfSale; ++i) steps_.emplace_back(sale::Enrol{sale_bidder(i)});
+  steps_.emplace_back(sale::Schedule{{}, {}, 200ms, 600ms});
+}
+
+void ClusterSale::tick() {
+  if (closes_ && steps_.empty()) return;
+  world_.timeline.after(random_.between(Duration(2ms), Duration(30ms)), [this] { tick(); });
+  if (!steps_.empty()) {
+    if (under_way_ == 0) group_ ? take_next_step() : add();
+  } else if (left_ > 0 && under_way_ < 8) {
+    left_ = std::min(left_ - 1, world_.healed() ? 20 : left_);
+    auto& client = world_.clients[static_cast<std::size_t>(random_.between(0, kBiddersOfSale))];
+    random_.chance(0.6) ? bid(client) : send(client, office_work(), {});
+    if (!world_.healed() && random_.chance(0.01)) payments_.fail(400ms);
+  } else if (left_ == 0 && under_way_ == 0 && world_.healed()) {
+    closes_ = true;
+    steps_ = {sale::Intervene{{}, sale::Action::end, {}, "it is late"}, sale::IssueInvoices{}};
+  }
+}
+
+void ClusterSale::add() {
+  sale::Terms terms;
+  terms.sale = "winter";
+  terms.steps = {{0, 100}};
+  terms.window = 150ms;
+  terms.premium = {{0, 25'000}};
+  terms.tax = 19'000;
+  terms.secret = Bytes(sale::kHashBytes, 's');
+  ++under_way_;
+  calls_.command(world_.clients[0], kDirectoryGroup,
+                 wire::encode_any(directory::Command{directory::AddSale{wire::encode(terms)}}),
+                 [this](const client::Outcome& /*outcome*/) {
+                   --under_way_;
+                   for (const auto& [id, listed] : world_.checks.directory.newest().sales) group_ = listed.group;
+                 });
+}
+
+void ClusterSale::take_next_step() {
+  send(world_.clients[0], steps_.front(), [this](const client::Outcome& /*outcome*/) { steps_.pop_front(); });
+}
+
+void ClusterSale::send(ClusterClient& client, const sale::Command& command, const ClusterCalls::Then& then) {
+  ++under_way_;
+  calls_.command(client, group_, wire::encode_any(command), [this, then](const client::Outcome& outcome) {
+    --under_way_;
+    if (then && outcome.kind == client::OutcomeKind::ok) then(outcome);
+  });
+}
+
+void ClusterSale::bid(ClusterClient& client) {
+  const std::string lot = std::to_string(random_.between(1, kLotsOfSale));
+  const sale::Amount enough = enough_.try_emplace(lot, 1'000).first->second;
+  const sale::Bid bid{lot,
+                      sale_bidder(random_.between(1, kBiddersOfSale)),
+                      {enough + 100 * random_.between(-1, 4), {}},
+                      random_.chance(0.4)};
+  send(client, bid, [this, bid](const client::Outcome& outcome) {
+    const auto reply = std::get<sale::BidReply>(reply_in<sale::Reply>(outcome));
+    if (!reply.lot) throw Violation(Invariant::durability, "lot " + bid.lot + " was imported, and is not there");
+    if (reply.lot->enough != 0) enough_[bid.lot] = reply.lot->enough;
+    answered_.push_back({outcome.session, outcome.number, bid, reply});
+  });
+}
+
+sale::Command ClusterSale::office_work() {
+  const std::string lot = std::to_string(random_.between(1, kLotsOfSale));
+  if (random_.chance(0.6))
+    return sale::Pay{static_cast<std::uint32_t>(random_.between(1, 3)),
+                     sale_bidder(random_.between(1, kBiddersOfSale))};
+  if (random_.chance(0.15))
+    return sale::EnterPayment{static_cast<std::uint32_t>(random_.between(1, 3)), 100, false, sale::Method::cash, {}};
+  if (random_.chance(0.4)) return sale::IssueInvoices{};
+  if (random_.chance(0.7)) return sale::VoidBid{lot, static_cast<std::uint64_t>(random_.between(1, 4)), "a slip"};
+  return sale::Intervene{lot, static_cast<sale::Action>(random_.between(0, 3)), {}, "a doubt"};
+}
+
+std::vector<const sale::SaleBook*> ClusterSale::books() const {
+  std::vector<const sale::SaleBook*> all;
+  for (const auto i : world_.running())
+    if (const auto* replica = world_.nodes[i].node->replica(group_))
+      if (const auto* service = host::service_in<sale::SaleService>(replica->machine()))
+        all.push_back(&service->book());
+  return all;
+}
+
+std::string ClusterSale::missing() const {
+  if (world_.is_orphan(group_)) return {};
+  if (!closes_ || !steps_.empty()) return "the sale is not over";
+  for (const auto* book : books())
+    if (!book->billing().charges({}).empty()) return "an invoice is still being paid";
+  return {};
+}
+
+void ClusterSale::end() const {
+  if (world_.is_orphan(group_)) {
+    ++world_.statistics.orphans;
+    return;
+  }
+  for (const auto* book : books()) check_sale_book(*book, answered_, payments_.journal());
+}
+
+}  // namespace gavel::sim

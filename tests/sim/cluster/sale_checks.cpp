@@ -1,0 +1,84 @@
+#include "tests/sim/cluster/sale_checks.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "common/sale/charges.hpp"
+#include "common/sale/proof.hpp"
+#include "tests/sim/checkers/violation.hpp"
+
+namespace gavel::sim {
+namespace {
+
+void check_answered(const sale::SaleBook& book, const std::vector<AnsweredBid>& answered) {
+  std::set<std::pair<SessionId, RequestNumber>> recorded;
+  for (sale::LotIndex i = 0; i < book.size(); ++i)
+    for (const auto& offer : book.lot(i).offers())
+      if (!recorded.emplace(offer.session, offer.request).second)
+        throw Violation(Invariant::exactly_once, "a bid for a lot is recorded twice");
+  for (const auto& [session, request, bid, reply] : answered) {
+    if (recorded.contains({session, request}) != is_recorded(reply.verdict))
+      throw Violation(Invariant::durability, "a bid for lot " + bid.lot + " is not in the record as it was answered");
+    if (!is_recorded(reply.verdict)) continue;
+    const sale::Lot& lot = book.lot(book.find(bid.lot).value());
+    if (reply.ordinal > lot.offers().size() || lot.offers()[reply.ordinal - 1].amount != bid.amount.minor ||
+        lot.chain_at(reply.ordinal) != reply.chain)
+      throw Violation(Invariant::total_order,
+                      "the chain of lot " + bid.lot + " does not lead through a bid that was acknowledged");
+  }
+}
+
+/// By a plain look at the bids, without the service's reckoning.
+void check_buyer(const sale::Lot& lot) {
+  std::vector<sale::Offer> counting;
+  for (const auto& offer : lot.offers()) {
+    if (std::ranges::count(lot.record().voided, offer.ordinal) > 0) continue;
+    if (lot.terms().kind >= sale::Kind::sealed)
+      std::erase_if(counting, [&](const auto& former) { return former.paddle == offer.paddle; });
+    counting.push_back(offer);
+  }
+  const auto best = std::ranges::max_element(counting, {}, &sale::Offer::amount);
+  const bool sells = best != counting.end() && best->amount >= lot.terms().reserve && !lot.record().unsold;
+  if (lot.record().buyer != (sells ? best->paddle : 0) ||
+      (sells && (lot.record().price > best->amount || lot.record().price < lot.terms().reserve)))
+    throw Violation(Invariant::books, "lot " + lot.terms().number + " did not go as its bids say");
+}
+
+void check_money(const sale::SaleBook& book, const PaymentHouse::Journal& journal) {
+  std::map<std::string, sale::Amount> unbilled;
+  std::map<std::string, sale::Amount> unentered;
+  for (sale::LotIndex i = 0; i < book.size(); ++i)
+    if (const auto& lot = book.lot(i).record(); lot.buyer != 0) unbilled[book.bidder(lot.buyer).name] += lot.price;
+  for (const auto& [key, charge] : journal)
+    if (charge.verdict == payment::Verdict::approved) unentered[charge.payer] += charge.amount.minor;
+  for (const auto& invoice : book.billing().invoices()) {
+    unbilled[invoice.bidder] -= sale::sum_of(invoice).hammer;
+    for (const auto& one : invoice.payments)
+      if (one.method != sale::Method::cash && one.state == sale::PaymentState::made)
+        unentered[invoice.bidder] -= one.amount;
+    if (invoice.corrects == 0 && sale::paid_of(invoice) > sale::sum_of(invoice).total())
+      throw Violation(Invariant::books, "an invoice was charged twice");
+  }
+  for (const auto& [name, rest] : unbilled)
+    if (rest != 0) throw Violation(Invariant::books, "the invoices of " + name + " do not add up to the lots won");
+  for (const auto& [name, rest] : unentered)
+    if (rest != 0)
+      throw Violation(Invariant::books, "the payments of " + name + " are not what the payment service has taken");
+}
+
+}  // namespace
+
+void check_sale_book(const sale::SaleBook& book, const std::vector<AnsweredBid>& answered,
+                     const PaymentHouse::Journal& journal) {
+  check_answered(book, answered);
+  for (sale::LotIndex i = 0; i < book.size(); ++i) {
+    const sale::Lot& lot = book.lot(i);
+    check_buyer(lot);
+    if (const auto held = sale::verify_lot(lot.story(), lot.offers(), book.terms().steps); !held)
+      throw Violation(Invariant::books, "lot " + lot.terms().number + ": " + held.error().message);
+  }
+  check_money(book, journal);
+}
+
+}  // namespace gavel::sim

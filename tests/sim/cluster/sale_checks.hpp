@@ -1,0 +1,23 @@
+// What must hold of a sale that is over and billed: beside what its clients were told, and what the payment service has
+// taken.
+#pragma once
+
+#include <vector>
+
+#include "node/sale/sale_book.hpp"
+#include "tests/sim/cluster/payment_house.hpp"
+
+namespace gavel::sim {
+
+struct AnsweredBid {
+  SessionId session;
+  RequestNumber request;
+  sale::Bid bid;
+  sale::BidReply reply;
+};
+
+/// Throws a Violation.
+void check_sale_book(const sale::SaleBook& book, const std::vector<AnsweredBid>& answered,
+                     const PaymentHouse::Journal& journal);
+
+}  // namespace gavel::sim

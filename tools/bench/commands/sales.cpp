@@ -1,0 +1,132 @@
+// sales: what many lots cost beside one, and how soon a bidder sees a large sale in a house of many.
+#include <array>
+
+#include "common/bus/clock.hpp"
+#include "tools/bench/commands/commands.hpp"
+#include "tools/bench/figures/median.hpp"
+#include "tools/bench/load/bids_run.hpp"
+#include "tools/bench/runs/idle.hpp"
+
+namespace gavel::bench {
+namespace {
+
+constexpr const char* kSalesAbout =
+    "Measure bids for an auction, for one lot and for 500, in turns; and a house with many sales\n\n"
+    "Examples:\n"
+    "  gavel-bench sales\n"
+    "  gavel-bench sales --runs 5 --sales 200 -o json";
+
+struct SalesTyped {
+  std::size_t runs = 3;
+  std::size_t sales = 100;
+  std::string length = "3s";
+};
+
+void compare_lots(const Context& context, const SalesTyped& typed, Amounts amounts, cli::Section& section) {
+  constexpr std::array<std::size_t, 3> kLots{0, 1, 500};
+  constexpr std::array<const char*, 3> kFigures{"bids a second", "nodes' processor time a bid, us", "% accepted"};
+  const std::string how = amounts == Amounts::race ? "race: " : "rising: ";
+  const Duration length = length_option("--for", typed.length);
+  BidsOptions options;
+  options.bidding.amounts = amounts;
+  if (amounts == Amounts::rising) options.clients = 1;  // several would overtake each other
+  std::array<std::array<std::vector<double>, kLots.size()>, kFigures.size()> values;
+  for (std::size_t run = 1; run <= typed.runs; ++run) {
+    context.say(how + "run " + std::to_string(run) + " of " + std::to_string(typed.runs));
+    for (std::size_t i = 0; i < kLots.size(); ++i) {
+      options.lots = kLots[i];
+      Target target(context.target);
+      const auto measured = BidsRun(target, options)
+                                .measure({.in_flight = 512,
+                                          .share = 512 / options.clients,
+                                          .warm_up = std::min<Duration>(length, 500ms),
+                                          .length = length});
+      values[0][i].push_back(measured.load.per_second());
+      values[1][i].push_back(measured.node_cpu_us().value_or(0));
+      values[2][i].push_back(100 * static_cast<double>(measured.load.accepted) /
+                             std::max(static_cast<double>(measured.load.accepted + measured.load.refused), 1.0));
+    }
+  }
+  for (std::size_t i = 0; i < kFigures.size(); ++i) {
+    const double one = median(values[i][1]);
+    const double many = median(values[i][2]);
+    section.rows.push_back({{"what", how + kFigures[i]},
+                            {"auction", rounded(median(values[i][0]))},
+                            {"one", rounded(one)},
+                            {"many", rounded(many)},
+                            {"ratio", i < 2 && one > 0 ? cli::Row(rounded(many / one)) : cli::Row()}});
+  }
+}
+
+/// From a new connection to that gateway until all lots are there, in ms.
+double first_sight(cli::Settings settings, const std::string& gateway, const std::string& id) {
+  settings.nodes = {gateway.substr(gateway.rfind('/') + 1)};
+  const TimePoint begun = bus::steady_now();
+  auto cluster = cli::need(cli::Cluster::at(settings));
+  auto calls = cli::need(cli::SaleCalls::open(cluster, id));
+  cli::need(calls.view());
+  cli::need(calls.lots());
+  return static_cast<double>((bus::steady_now() - begun).count()) / 1e3;
+}
+
+cli::Section measure_many_sales(const Context& context, const SalesTyped& typed) {
+  TargetOptions options = context.target;
+  options.own.nodes = directory::kMaxMembers + 1;  // one of them does not serve the sale
+  Target target(options);
+  for (std::size_t i = 1; i < typed.sales; ++i) {
+    if (i % 20 == 1) context.say("sale " + std::to_string(i) + " of " + std::to_string(typed.sales));
+    make_sale(target.cluster(), 300, 0, {}, 48h);
+  }
+  const auto large = make_sale(target.cluster(), sale::kMaxLots, 0, {}, 48h);
+  const Duration length = length_option("--for", typed.length);
+  double idle = 0;
+  for (const IdleNode& node : measure_idle(target, length, length)) idle += node.cpu_percent;
+  std::vector<double> sights;
+  for (const std::string& gateway : target.gateways())
+    sights.push_back(first_sight(target.settings(), gateway, large.id));
+  return {"house",
+          {{"sales", "SALES"},
+           {"lots", "LOTS OF ONE"},
+           {"sight_ms", "FIRST SIGHT ms"},
+           {"worst_sight_ms", "WORST ms"},
+           {"idle_percent", "IDLE, % OF A CORE"}},
+          {{{"sales", typed.sales},
+            {"lots", sale::kMaxLots},
+            {"sight_ms", rounded(median(sights))},
+            {"worst_sight_ms", rounded(std::ranges::max(sights))},
+            {"idle_percent", rounded(idle)}}},
+          ""};
+}
+
+cli::Exit measure_sales(const Context& context, const SalesTyped& typed) {
+  if (context.target.given) cli::fail_with(cli::Exit::usage, "sales starts clusters of its own: name no other one");
+  cli::Section lots{
+      "lots",
+      {{"what", "WHAT"}, {"auction", "AUCTION"}, {"one", "1 LOT"}, {"many", "500 LOTS"}, {"ratio", "OF 1 LOT"}},
+      {},
+      ""};
+  for (const Amounts amounts : {Amounts::race, Amounts::rising}) compare_lots(context, typed, amounts, lots);
+  context.show({lots, measure_many_sales(context, typed)});
+  return cli::Exit::ok;
+}
+
+}  // namespace
+
+void add_sales_command(CLI::App& app, Context& context) {
+  auto* command = app.add_subcommand("sales", kSalesAbout);
+  auto typed = std::make_shared<SalesTyped>();
+  command->add_option("--runs", typed->runs, "How often each is measured; the medians are compared")
+      ->check(CLI::Range(1, 1000).description(""))
+      ->capture_default_str()
+      ->type_name("N");
+  command->add_option("--sales", typed->sales, "In the house of five nodes: one of 5,000 lots, the others of 300")
+      ->check(CLI::Range(1, 256).description(""))
+      ->capture_default_str()
+      ->type_name("N");
+  command->add_option("--for", typed->length, "How long each load lasts")->capture_default_str()->type_name("DURATION");
+  add_cluster_options(*command, context, 3);
+  command->callback(
+      [&context, typed] { context.action = [&context, typed] { return measure_sales(context, *typed); }; });
+}
+
+}  // namespace gavel::bench

@@ -1,0 +1,82 @@
+#include "tools/bench/load/lot_bidding.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "client/print/advice.hpp"
+#include "common/base/print.hpp"
+#include "common/bus/clock.hpp"
+
+namespace gavel::bench {
+namespace {
+
+constexpr Money kLotsStartAt{100, {}};
+
+std::string name_of_bidder(std::size_t client, const BiddingOptions& options) {
+  return bid_of_size(options.size, "bidder-" + std::to_string(client + 1), kLotsStartAt).bidder;
+}
+
+}  // namespace
+
+directory::Sale make_sale(cli::Cluster& cluster, std::size_t lots, std::size_t bidders, const BiddingOptions& options,
+                          Duration length) {
+  sale::Terms terms;
+  terms.sale = "bench-" + hex(bus::random_seed());
+  terms.title = "measured by gavel-bench";
+  terms.steps = {{0, 1}};
+  auto calls = cli::need(cli::SaleCalls::add(cluster, terms));
+  sale::Import catalogue;
+  for (std::size_t i = 1; i <= lots; ++i) {
+    auto& lot = catalogue.lots.emplace_back();
+    lot.number = std::to_string(i);
+    lot.title = "A pair of brass candlesticks, about 1880";
+    lot.description.assign(300, 'x');
+    lot.start_price = kLotsStartAt;
+  }
+  cli::need(calls.import(catalogue));
+  for (std::size_t i = 0; i < bidders; ++i) cli::need(calls.tell(sale::Register{name_of_bidder(i, options)}));
+  cli::need(calls.tell(sale::Schedule{{}, {}, {}, length}));
+  return calls.listed();
+}
+
+LotBidding::LotBidding(const BiddingOptions& options, GroupId sale, std::size_t lots, std::size_t clients)
+    : amounts_(options.amounts), sale_(sale), enough_(lots, kLotsStartAt.minor), verdicts_(sale::kVerdicts) {
+  for (std::size_t i = 0; i < clients; ++i)
+    bids_.emplace_back(sale::Bid{"1", name_of_bidder(i, options), kLotsStartAt});
+  body_size_ = wire::encode_any(bids_.front()).size();
+}
+
+Work::Request LotBidding::next(std::size_t client) {
+  const std::size_t lot = turn_++ % enough_.size();
+  sale::Command& command = bids_[client % bids_.size()];
+  auto& bid = std::get<sale::Bid>(command);
+  bid.lot = std::to_string(lot + 1);
+  bid.amount.minor = amounts_ == Amounts::rising ? ++enough_[lot] : enough_[lot] + random_.between(0, 2);
+  return {sale_, wire::encode_any(command)};
+}
+
+Judged LotBidding::judge(std::size_t /*client*/, const client::Outcome& outcome) {
+  if (outcome.kind != client::OutcomeKind::ok) return Judged::failed;
+  const auto reply = wire::decode_any<sale::Reply>(outcome.body);
+  const auto* bid = reply ? std::get_if<sale::BidReply>(&*reply) : nullptr;
+  if (bid == nullptr || !bid->lot) return Judged::failed;
+  ++verdicts_[static_cast<std::size_t>(bid->verdict)];
+  sale::Amount& enough = enough_.at(std::stoul(bid->lot->number) - 1);
+  enough = std::max(enough, bid->lot->enough);
+  if (!is_recorded(bid->verdict)) return Judged::refused;
+  ++recorded_;
+  return Judged::accepted;
+}
+
+bool LotBidding::is_nearly_full() const { return recorded_ >= 800'000 * std::min<std::size_t>(enough_.size(), 3); }
+
+void LotBidding::go_on_in(GroupId sale) {
+  sale_ = sale;
+  recorded_ = 0;
+}
+
+std::vector<std::uint64_t> LotBidding::take_verdicts() {
+  return std::exchange(verdicts_, std::vector<std::uint64_t>(sale::kVerdicts));
+}
+
+}  // namespace gavel::bench

@@ -1,0 +1,41 @@
+// Bids for the lots of a sale, as work for a load: each goes to the next lot in turn, with amounts as in bidding.hpp.
+// In a race for one lot most bids come too late; over hundreds of lots most are accepted, and an accepted bid costs
+// more.
+#pragma once
+
+#include "client/remote/sale_calls.hpp"
+#include "tools/bench/load/bidding.hpp"
+
+namespace gavel::bench {
+
+/// A sale whose lots 1, 2, 3, … are open, with the bidders of a LotBidding registered.
+directory::Sale make_sale(cli::Cluster& cluster, std::size_t lots, std::size_t bidders, const BiddingOptions& options,
+                          Duration length);
+
+class LotBidding final : public Work {
+ public:
+  LotBidding(const BiddingOptions& options, GroupId sale, std::size_t lots, std::size_t clients);
+
+  Request next(std::size_t client) override;
+  Judged judge(std::size_t client, const client::Outcome& outcome) override;
+
+  /// The sale, or one of its lots, has nearly as many bids as it can hold.
+  bool is_nearly_full() const;
+  void go_on_in(GroupId sale);
+  std::size_t body_size() const { return body_size_; }
+  /// Answers by verdict since this was last called.
+  std::vector<std::uint64_t> take_verdicts();
+
+ private:
+  Amounts amounts_;
+  GroupId sale_;
+  std::vector<sale::Command> bids_;   ///< one for each client
+  std::vector<sale::Amount> enough_;  ///< by lot
+  std::size_t turn_ = 0;
+  std::uint64_t recorded_ = 0;
+  std::vector<std::uint64_t> verdicts_;
+  Random random_{1};
+  std::size_t body_size_ = 0;
+};
+
+}  // namespace gavel::bench
