@@ -31,7 +31,7 @@ Section findings_of(const sheet::Comparison& comparison, Currency currency) {
     if (!bad && line.lot.start_price.minor == 0) section.rows.back().update(SaleRow(currency).money("start", 0).row);
   }
   // What is wrong stands last, where it is seen.
-  std::ranges::stable_partition(section.rows, [](const Row& one) { return one["finding"] != "bad"; });
+  std::stable_partition(section.rows.begin(), section.rows.end(), [](const Row& one) { return one["finding"] != "bad"; });
   section.ink = [](const Row& one, const std::string& /*key*/) {
     return one["finding"] == "bad" ? Ink::bad : one["finding"] == "same" ? Ink::faint : Ink::plain;
   };
