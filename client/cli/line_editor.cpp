@@ -49,6 +49,7 @@ class LineEditor::Impl {
     given_up_ = false;
     editing_ = true;
     int count = 0;
+    el_set(editor_, EL_PREP_TERM, 1);  // by itself it shows the prompt first, and a Ctrl-D in between is lost
     const char* text = el_gets(editor_, &count);
     editing_ = false;
     if (given_up_) {
