@@ -65,12 +65,12 @@ TEST_CASE(
 TEST_CASE("every mode has its place among the seeds, two of thirteen are of a cluster") {
   std::vector<int> seeds(kModes);
   int clusters = 0;
-  for (std::uint64_t seed = 1; seed <= 182; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 208; ++seed) {
     const auto mode = mode_of(seed);
     ++seeds[static_cast<std::size_t>(mode)];
     clusters += is_cluster(mode) ? 1 : 0;
   }
-  CHECK(clusters == 28);
+  CHECK(clusters == 32);
   for (const auto count : seeds) CHECK(count >= 4);
 }
 

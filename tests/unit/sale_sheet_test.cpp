@@ -60,8 +60,8 @@ TEST_CASE("a catalogue reads the same however it was saved") {
   for (const Bytes& file :
        std::vector<Bytes>{latin, "\xff\xfe" + as_utf16(latin, false), as_utf16(latin, true), as_utf16(latin, false),
                           "\ufefflot,title,start\n7.10,\"Föhre,\nalt\",\"1,200.50\"",
-                          "sep=;\rWinter;;\r\rStartpreis in EUR;Bezeichnung;Kat.-Nr.\r1.200,50 €;Föhre, "
-                          "alt;7.10\r;;\r1.200,50;;Summe\r",
+                          Bytes("sep=;\rWinter;;\r\rStartpreis in EUR;Bezeichnung;Kat.-Nr.\r1.200,50 €;Föhre, "
+                                "alt;7.10\r;;\r1.200,50;;Summe\r"),
                           "Lot #|Description|Estimate\nFurniture\n=\"7.10\"| Föhre,\u00a0alt |1200.50 – 1500\n",
                           "lot;title;start\n7.10;Föhre, alt;1200.5;\n"}) {
     INFO(file);

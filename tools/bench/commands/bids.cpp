@@ -31,7 +31,6 @@ cli::Row head(const Context& context, const BidsOptions& options, const LoadOpti
   return {{"nodes", own ? cli::Row(context.target.own.nodes) : cli::Row()},
           {"durability", own ? cli::Row(context.target.own.durability) : cli::Row()},
           {"auctions", options.lots == 0 ? options.auctions : 0},
-          {"lots", options.lots},
           {"clients", options.clients},
           {"in_flight", load.rate > 0 ? cli::Row() : cli::Row(load.in_flight)},
           {"rate", load.rate > 0 ? cli::Row(load.rate) : cli::Row()},
@@ -82,6 +81,7 @@ cli::Exit bids(const Context& context, const BidsTyped& typed) {
   const auto tell = [&](const LoadOptions& load, const Measured& measured) {
     rows.push_back(head(context, options, load, run.body_size()));
     rows.back().update(row(measured));
+    if (options.lots > 0) rows.back()["lots"] = options.lots;
   };
   std::vector<SweepPoint> points;
   if (typed.sweep.empty()) {
