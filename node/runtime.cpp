@@ -184,7 +184,10 @@ host::NodeSetup Runtime::setup() const {
   out.client_address = [this] { return bus_->client_address(); };
   out.client_is_local = [this] { return is_of_this_machine(bus_->client_address(), bus_->bound().client); };
   if (!settings_.keys.empty()) out.client_key = [this] { return bus_->client_key(); };
-  for (const auto& key : settings_.keys) out.operators.push_back(keys::pass_of(key).own.open);
+  for (const auto& key : settings_.keys) {
+    out.operators.push_back(keys::pass_of(key).own.open);
+    out.web_servers.push_back(keys::pass_of(keys::share_of(key, keys::Holder::web)).own.open);
+  }
   out.draw_secret = [] { return bus::random_bytes(keys::kKeyBytes); };
   if (!settings_.keys.empty()) out.sign = [this](BytesView words) { return keys::sign(settings_.keys.front(), words); };
   out.key_required = settings_.key_required;
@@ -230,7 +233,8 @@ host::Exit Runtime::run() {
   carry_out();
   while (!exit_) {
     if (!serving_) begin_to_serve();
-    TimePoint deadline = std::min({node_->next_deadline(), tap_->next_deadline(), payments_.next()});
+    TimePoint deadline =
+        std::min({node_->next_deadline(), tap_->next_deadline(), process_faults_.next_deadline(), payments_.next()});
     if (!unsubmitted_.empty()) deadline = std::min(deadline, bus::steady_now() + 1ms);
     bus_->poll(deadline, *this);
     if (!lost_.empty()) tell_of_lost_peers();
@@ -238,7 +242,9 @@ host::Exit Runtime::run() {
     if (const Now now = bus::now(); payments_.next() <= now.at) payments_.turn(now, *node_, effects_);
     carry_out();
     if (serving_ && lookout_.is_time(bus::steady_now())) look_around();
-    tap_->tick(bus::steady_now());
+    const TimePoint woken = bus::steady_now();
+    tap_->tick(woken);
+    process_faults_.tick(woken);
   }
   return finish();
 }
@@ -459,6 +465,7 @@ void Runtime::tell_people() {
   if (effects_.log_level) log_.set_level(*effects_.log_level);
   if (effects_.belongs_to)
     if (auto kept = directory_.keep_cluster(*effects_.belongs_to); !kept) log_.warn(kept.error().message);
+  if (effects_.kill || effects_.freeze > Duration{}) process_faults_.take(bus::steady_now(), effects_);
   if (effects_.sync_delay) storage_->set_sync_delay(*effects_.sync_delay);
   for (auto& note : effects_.notes) {
     const auto* replica = note.term ? nullptr : node_->replica(note.group);

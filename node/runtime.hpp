@@ -20,6 +20,7 @@
 #include "node/neighbours.hpp"
 #include "node/password_hashing.hpp"
 #include "node/payments.hpp"
+#include "node/process_faults.hpp"
 #include "node/proofs.hpp"
 #include "node/seeds.hpp"
 #include "node/settings.hpp"
@@ -87,6 +88,7 @@ class Runtime final : private bus::Sink {
   Seeds seeds_;
   Lookout lookout_;
   std::optional<Tap> tap_;
+  ProcessFaults process_faults_;
   std::unique_ptr<store::Storage> storage_;
   std::unique_ptr<host::Node> node_;
 

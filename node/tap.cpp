@@ -50,6 +50,8 @@ void Tap::publish_identities(const Message& message, const wire::TappedClient& f
     for (const auto& one : message.calls) publish_one(one, message.calls.size());
   else if constexpr (std::same_as<Message, wire::Answers>)
     for (const auto& one : message.answers) publish_one(one, message.answers.size());
+  else if constexpr (std::same_as<Message, wire::VisitorCall>)
+    publish_one(message.call, 1);
   else
     publish_one(message, 1);
 }

@@ -14,7 +14,9 @@ namespace gavel::node {
 
 template <class Reply>
 std::string refusal_of(const Reply& reply) {
-  if constexpr (requires { reply.verdict; })
+  if constexpr (requires { is_recorded(reply.verdict); })
+    return is_recorded(reply.verdict) ? std::string() : std::string(words_for(reply.verdict));
+  else if constexpr (requires { reply.verdict; })
     return reply.verdict == decltype(reply.verdict){} ? std::string() : std::string(words_for(reply.verdict));
   else if constexpr (requires { reply.refusal; })
     return std::string(words_for(reply.refusal));

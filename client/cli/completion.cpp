@@ -1,4 +1,4 @@
-// completion: a script that completes in bash what is typed after `gavel`.
+// completion: a script that completes what is typed after `gavel`.
 #include "client/cli/commands.hpp"
 
 namespace gavel::cli {
@@ -160,6 +160,36 @@ std::string bash_completion(CLI::App& app) {
          "complete -F _gavel gavel\n";
 }
 
+/// Other shells ask that script, so that all complete the same. It gets the words so far, and prints what may come.
+constexpr std::string_view kAskBash =
+    R"sh(bash -c 'source <(gavel completion bash); COMP_WORDS=("$@") COMP_CWORD=$(($# - 1)); _gavel; printf "%s\n" "${COMPREPLY[@]}"' -)sh";
+
+std::string zsh_completion() {
+  return "#compdef gavel\n"
+         "# zsh completion for gavel: source <(gavel completion zsh)\n"
+         "_gavel() {\n"
+         "  local -a found=($(" +
+         std::string(kAskBash) + R"zsh( "${(@)words[1,CURRENT]}"))
+  compadd -S '' -- ${(M)found:#*/}
+  compadd -- ${found:#*/}
+  (( $#found )) || _files
+}
+if [[ $funcstack[1] == _gavel ]]; then _gavel; else compdef _gavel gavel; fi
+)zsh";
+}
+
+std::string fish_completion() {
+  return "# fish completion for gavel: gavel completion fish | source\n"
+         "function __gavel\n"
+         "  set -l word (commandline -ct)\n"
+         "  " +
+         std::string(kAskBash) + R"fish( (commandline -opc) "$word" | string match -r '.+'
+  or __fish_complete_path "$word"
+end
+complete -c gavel -f -a '(__gavel)'
+)fish";
+}
+
 }  // namespace
 
 void add_completion_command(CLI::App& app, Context& context) {
@@ -168,8 +198,14 @@ void add_completion_command(CLI::App& app, Context& context) {
                                      "Examples:\n"
                                      "  source <(gavel completion bash)");
   auto shell = std::make_shared<std::string>();
-  command->add_option("SHELL", *shell, "bash")->required()->check(CLI::IsMember({"bash"}).description(""));
-  command->callback([&app, &context, shell] { context.action = [&app] { std::cout << bash_completion(app); }; });
+  command->add_option("SHELL", *shell, "bash, zsh or fish")
+      ->required()
+      ->check(CLI::IsMember({"bash", "zsh", "fish"}).description(""));
+  command->callback([&app, &context, shell] {
+    context.action = [&app, shell] {
+      std::cout << (*shell == "zsh" ? zsh_completion() : *shell == "fish" ? fish_completion() : bash_completion(app));
+    };
+  });
 }
 
 }  // namespace gavel::cli

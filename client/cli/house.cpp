@@ -41,9 +41,9 @@ void house_rules(Context& context, const HouseOptions& options) {
   Row all{{"accounts", rules.accounts_required ? "required" : "free"},
           {"bidders", rules.bidders_approved ? "approved" : "everybody"}};
   all.update(limit_row(rules.limit));
-  std::string text = rules.accounts_required
-                         ? "accounts  required: bids, texts and likes come from who is logged in"
-                         : "accounts  free: everybody is who they say they are, and the other rules rest";
+  std::string text = rules.accounts_required ? "accounts  required: bids, texts and likes come from who is logged in"
+                                             : "accounts  free: everybody is who they say they are, and the other "
+                                               "rules hold only for visitors of the pages";
   text += rules.bidders_approved ? "\nbidders   approved: an account is a guest until the house gives it a role"
                                  : "\nbidders   everybody who has an account";
   text += "\nlimit     " + (rules.limit.minor == 0 ? "none" : format(rules.limit) + " a bid") +
@@ -78,7 +78,8 @@ void set_rights(Context& context, const HouseOptions& options) {
   context.output().record(account_row(account, rules),
                           harmless(account.name) + ": " + describe_profile(shop::in_effect(account.profile, rules)));
   if (!rules.accounts_required)
-    std::cerr << "gavel: for bids this counts once accounts are required: gavel house --accounts required\n";
+    std::cerr << "gavel: outside the pages this counts for bids once accounts are required: gavel house --accounts "
+                 "required\n";
 }
 
 void list_accounts(Context& context, const HouseOptions& options) {

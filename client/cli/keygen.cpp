@@ -1,4 +1,4 @@
-// keygen: draws the key of a house, and takes the keys of operators and of the payment service from it.
+// keygen: draws the key of a house, and takes the keys of operators, web servers and the payment service from it.
 #include <filesystem>
 
 #include "client/cli/commands.hpp"
@@ -15,6 +15,7 @@ struct Wanted {
   std::string from;   ///< the house's key that is there
   std::string operators;
   std::string payments;
+  std::string web;
   std::string everybody;
 };
 
@@ -47,7 +48,8 @@ void make_keys(const Context& context, const Wanted& wanted) {
                   : "FILE draws a new key, and --from takes one that is there: give one of them");
   if (!wanted.after.empty() && wanted.house.empty())
     fail_with(Exit::usage, "--after is for a new key: name the file to make");
-  const bool only_looks = wanted.operators.empty() && wanted.payments.empty() && wanted.everybody.empty();
+  const bool only_looks =
+      wanted.operators.empty() && wanted.payments.empty() && wanted.web.empty() && wanted.everybody.empty();
   const auto any = keys::read_key(wanted.from);
   const auto house = !wanted.house.empty() ? draw_key(wanted.after)
                      : only_looks && any && any->key.holder != keys::Holder::nodes
@@ -63,6 +65,7 @@ void make_keys(const Context& context, const Wanted& wanted) {
   if (!wanted.everybody.empty()) files.emplace_back(wanted.everybody, keys::Holder::everybody);
   if (!wanted.operators.empty()) files.emplace_back(wanted.operators, keys::Holder::operators);
   if (!wanted.payments.empty()) files.emplace_back(wanted.payments, keys::Holder::payments);
+  if (!wanted.web.empty()) files.emplace_back(wanted.web, keys::Holder::web);
   for (const auto& [path, holder] : files)  // all or nothing
     if (std::filesystem::exists(std::filesystem::symlink_status(path)))
       fail_with(Exit::usage, path + " is there already, and keys are never overwritten: give another name");
@@ -89,6 +92,7 @@ void add_keygen_command(CLI::App& app, Context& context) {
                          "  gavel keygen house.key                            and house.pub, for bidders\n"
                          "  gavel keygen --from house.key --operator ops.key  for who operates the cluster\n"
                          "  gavel keygen --from house.key --payment pay.key   for gavel-payment\n"
+                         "  gavel keygen --from house.key --web web.key       for gavel-web\n"
                          "  gavel keygen new.key --after house.key            to change it while nodes run\n"
                          "  gavel keygen --from house.key                     its fingerprint");
   auto wanted = std::make_shared<Wanted>();
@@ -103,6 +107,7 @@ void add_keygen_command(CLI::App& app, Context& context) {
   command->add_option("--payment", wanted->payments, "Write the payment service's key there")
       ->check(given)
       ->type_name("FILE");
+  command->add_option("--web", wanted->web, "Write the web servers' key there")->check(given)->type_name("FILE");
   command->add_option("--public", wanted->everybody, "Write the public part there")->check(given)->type_name("FILE");
   command->callback([&context, wanted] { context.action = [&context, wanted] { make_keys(context, *wanted); }; });
 }

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -23,6 +24,8 @@ struct Call {
   std::optional<wire::FromClient> operation;
   /// Made by the client itself (a session's opening): nobody hears of its completion.
   bool is_own = false;
+  /// For whom it is made, who also keeps its session and number.
+  std::shared_ptr<const wire::Visitor> visitor;
   GroupId group;
   Bytes body;
   TimePoint deadline = kNever;

@@ -43,6 +43,17 @@ CallId Client::local(TimePoint now, GroupId group, Bytes body, Duration timeout)
 CallId Client::mark(TimePoint now, GroupId group, Duration timeout) {
   return begin(now, wire::CallKind::mark, group, {}, timeout);
 }
+CallId Client::call_for(TimePoint now, wire::VisitorCall visit, Duration timeout) {
+  Call call;
+  call.kind = visit.call.kind;
+  call.visitor = std::make_shared<const wire::Visitor>(std::move(visit.who));
+  call.group = visit.call.group;
+  call.body = std::move(visit.call.body);
+  call.session = visit.call.session;
+  call.number = visit.call.number;
+  call.deadline = now + timeout;
+  return add(now, std::move(call));
+}
 CallId Client::status(TimePoint now, Duration timeout) { return operate(now, wire::StatusQuery{}, timeout); }
 CallId Client::clients(TimePoint now, Duration timeout) { return operate(now, wire::ClientsQuery{}, timeout); }
 CallId Client::transfer(TimePoint now, GroupId group, Uid to, Duration timeout) {
@@ -179,7 +190,7 @@ void Client::connect_if_wanted(TimePoint now) {
   linked_since_ = now;
   effects_.emplace_back(Connect{endpoint_});
   note(NoteKind::connecting, endpoint_);
-  send(wire::Hello{options_.id, options_.name, options_.stays, redirected_});
+  send(wire::Hello{options_.id, options_.name, options_.stays, redirected_, options_.for_visitors});
 }
 
 std::optional<std::string> Client::next_gateway(TimePoint now) {
@@ -287,7 +298,7 @@ void Client::pump(TimePoint now) {
   // A session's opening is added at the end, and is reached by the same round.
   calls_.send([&](Call& call) {
     if (call.not_before > now) return false;
-    if (call.once() && !call.number && !number(call)) return false;
+    if (call.once() && !call.number && !call.visitor && !number(call)) return false;
     transmit(now, call);
     return true;
   });
@@ -333,6 +344,9 @@ void Client::transmit(TimePoint now, Call& call) {
           send(operation);
         },
         *call.operation);
+  else if (call.visitor)
+    send(wire::VisitorCall{*call.visitor,
+                           {call.wire_id(), call.group, call.kind, call.session, call.number, call.body}});
   else
     gather({call.wire_id(), call.group, call.kind, call.session, call.number, call.body});
 }
@@ -373,7 +387,7 @@ void Client::forget_gathered() {
 void Client::complete(CallId id, Outcome outcome) {
   const Call* call = calls_.find(id);
   if (call != nullptr) {
-    if (call->number) sessions_.settled(call->group, {call->session, call->number});
+    if (call->number && !call->visitor) sessions_.settled(call->group, {call->session, call->number});
     if (call->kind == wire::CallKind::open && sessions_.opening(call->group) == id)
       sessions_.opening_failed(call->group);
     const bool is_own = call->is_own;
@@ -545,7 +559,7 @@ void Client::on(TimePoint now, wire::Answer& answer) {
       return on_unknown_group(now, *call);
     case wire::AnswerStatus::malformed:
       --call->uncertain;
-      if (call->kind == wire::CallKind::open) fail_waiting(call->group, OutcomeKind::malformed, answer.message);
+      if (call->is_own) fail_waiting(call->group, OutcomeKind::malformed, answer.message);
       return fail_with(*call, call->once() && call->uncertain > 0 ? OutcomeKind::unknown : OutcomeKind::malformed,
                        answer.message);
     case wire::AnswerStatus::forbidden:
@@ -558,7 +572,7 @@ void Client::on(TimePoint now, wire::Answer& answer) {
 }
 
 void Client::on_ok(const Call& call, wire::Answer& answer) {
-  if (call.kind == wire::CallKind::open) {
+  if (call.is_own) {
     const GroupId group = call.group;
     complete(call.id, {});
     if (!sessions_.session(group)) sessions_.opened(group, answer.session);
@@ -571,7 +585,7 @@ void Client::on_ok(const Call& call, wire::Answer& answer) {
   outcome.slot = answer.slot;
   outcome.body = std::move(answer.body);
   outcome.message = std::move(answer.message);
-  outcome.session = call.session;
+  outcome.session = call.kind == wire::CallKind::open ? answer.session : call.session;
   outcome.number = call.number;
   outcome.sends = call.sends;
   outcome.gateway = gateway_uid_;
@@ -580,6 +594,13 @@ void Client::on_ok(const Call& call, wire::Answer& answer) {
 }
 
 void Client::on_session_over(Call& call, const std::string& why) {
+  if (call.visitor) {
+    Outcome outcome;
+    outcome.kind = call.uncertain > 0 ? OutcomeKind::unknown : OutcomeKind::refused;
+    outcome.message = why;
+    outcome.session_over = true;
+    return complete(call.id, std::move(outcome));
+  }
   sessions_.over(call.group, call.session);
   if (call.uncertain > 0)
     return fail_with(call, OutcomeKind::unknown, why + ", and an earlier attempt may or may not have been executed");
@@ -593,7 +614,7 @@ void Client::on_unknown_group(TimePoint now, Call& call) {
   if (call.unknown_since == kNever) call.unknown_since = now;
   if (now - call.unknown_since < options_.unknown_group_patience) return;
   const std::string message = "no node knows of group " + std::to_string(call.group.value);
-  if (call.kind == wire::CallKind::open) fail_waiting(call.group, OutcomeKind::unknown_group, message);
+  if (call.is_own) fail_waiting(call.group, OutcomeKind::unknown_group, message);
   fail_with(call, call.once() && call.uncertain > 0 ? OutcomeKind::unknown : OutcomeKind::unknown_group, message);
 }
 

@@ -38,6 +38,9 @@ class Client {
   /// The outcome's slot is one at which every replica of the group keeps its digest (wire::GroupStatus::marks); it
   /// comes after everything that was acknowledged before the call.
   CallId mark(TimePoint now, GroupId group, Duration timeout);
+  /// For a visitor, who keeps sessions and numbers, so that a command can be sent again through another client. The
+  /// outcome of CallKind::open has the session. It takes Options::for_visitors.
+  CallId call_for(TimePoint now, wire::VisitorCall visit, Duration timeout);
 
   // Of the gateway itself; each may be done any number of times, so each is repeated until it is answered. The body of
   // the outcome is the encoded answer, which may be a refusal.

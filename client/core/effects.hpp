@@ -73,6 +73,8 @@ struct Outcome {
   std::string gateway_name;
   /// For people, unless ok: what was wrong.
   std::string message;
+  /// A visitor's command: its session takes none any more.
+  bool session_over = false;
 };
 
 /// Leave the present gateway, if any, and connect to this one. What was queued for the former is worthless.

@@ -27,6 +27,8 @@ struct Options {
   bool only_given = false;
   /// It will stay for a while, and rather goes to the gateway with the fewest clients (Redirect).
   bool stays = false;
+  /// It is a web server (Client::call_for).
+  bool for_visitors = false;
 
   /// From connecting until Welcome must have come.
   Duration connect_timeout = 400ms;

@@ -34,6 +34,8 @@ struct Settings {
   Format format = Format::table;
   /// The program will be there for a while, and may be sent to another gateway.
   bool stays = false;
+  /// It is a web server.
+  bool for_visitors = false;
   /// Tell on stderr what the client does about gateways and sessions.
   bool verbose = false;
 };

@@ -22,6 +22,8 @@ client::Options options_without_gateways(const Settings& settings) {
   options.secret = bus::random_bytes(wire::kLeastSecret);
   options.name = settings.as;
   options.stays = settings.stays;
+  options.for_visitors = settings.for_visitors;
+  if (settings.for_visitors) options.max_calls *= 4;
   return options;
 }
 
@@ -142,6 +144,14 @@ client::CallId Connection::begin_local(GroupId group, Bytes body, Duration timeo
   return begin(client_.local(bus::steady_now(), group, std::move(body), timeout), std::move(done));
 }
 
+client::CallId Connection::begin_for(wire::VisitorCall visit, Duration timeout, Done done) {
+  return begin(client_.call_for(bus::steady_now(), std::move(visit), timeout), std::move(done));
+}
+
+client::CallId Connection::begin_status(Duration timeout, Done done) {
+  return begin(client_.status(bus::steady_now(), timeout), std::move(done));
+}
+
 client::CallId Connection::begin(client::CallId call, Done done) {
   begun_.emplace(call, std::move(done));
   carry_out();
@@ -216,7 +226,16 @@ bool Connection::turn(TimePoint until, int fd) {
   return fd_ready_;
 }
 
-void Connection::on_message(BytesView payload) { client_.on_frame(bus::steady_now(), payload); }
+bool Connection::turn_without_waiting() {
+  busy_ = false;
+  turn(kLongAgo);
+  return busy_;
+}
+
+void Connection::on_message(BytesView payload) {
+  busy_ = true;
+  client_.on_frame(bus::steady_now(), payload);
+}
 
 void Connection::on_lost() { client_.on_gateway_lost(bus::steady_now()); }
 
@@ -232,6 +251,7 @@ void Connection::carry_out() {
   carrying_out_ = true;
   const auto done = std::shared_ptr<void>(nullptr, [this](void*) { carrying_out_ = false; });
   while (!client_.effects().empty()) {
+    busy_ = true;
     client::Effects effects;
     effects.swap(client_.effects());
     for (client::Effect& effect : effects) carry_out(effect);

@@ -53,6 +53,8 @@ class Connection final : private bus::ClientSink {
   client::CallId begin_command(GroupId group, Bytes body, Duration timeout, Done done);
   client::CallId begin_query(GroupId group, Bytes body, Duration timeout, Done done);
   client::CallId begin_local(GroupId group, Bytes body, Duration timeout, Done done);
+  client::CallId begin_for(wire::VisitorCall visit, Duration timeout, Done done);
+  client::CallId begin_status(Duration timeout, Done done);
   /// Nobody is called any more; what was under way may still be executed.
   void forget(client::CallId call);
 
@@ -72,6 +74,10 @@ class Connection final : private bus::ClientSink {
   void turn(TimePoint until);
   /// As turn(), and returns true at once when `fd` has something to read.
   bool turn(TimePoint until, int fd);
+  /// For a program that sleeps elsewhere, until fd() is readable or the client's next deadline. It sleeps only when
+  /// this has returned false, and nothing was begun since.
+  bool turn_without_waiting();
+  int fd() const { return socket_.fd(); }
 
   const client::Client& client() const { return client_; }
   /// A command was answered: whatever fails from then on, it took effect or was refused.
@@ -103,6 +109,7 @@ class Connection final : private bus::ClientSink {
   client::CallId awaited_;
   std::optional<client::Outcome> outcome_;
   bool carrying_out_ = false;
+  bool busy_ = false;     ///< something came or went in this turn
   bool doubted_ = false;  ///< the gateway, what it answered last of its own state; people were told
   bool has_commanded_ = false;
 

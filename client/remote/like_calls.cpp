@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "client/remote/auction_ids.hpp"
+#include "client/remote/sale_calls.hpp"
 #include "common/base/nearest.hpp"
 #include "node/services/text.hpp"
 
@@ -28,6 +29,10 @@ ClusterError no_such_thing(Cluster& cluster, const std::string& id) {
 }  // namespace
 
 ClusterResult<std::string> find_thing(Cluster& cluster, const std::string& typed) {
+  if (const auto slash = typed.find('/'); slash != std::string::npos && is_item_id(typed.substr(0, slash)))
+    return SaleCalls::open(cluster, typed.substr(0, slash))
+        .and_then([&](SaleCalls sale) { return sale.ask<sale::Story>(sale::AskStory{typed.substr(slash + 1)}); })
+        .map([&](const sale::Story& story) { return typed.substr(0, slash + 1) + story.number; });
   const std::string id = without_first_run(typed);
   if (id.size() > likes::kMaxThing || !is_item_id(id.substr(0, id.find('.'))))
     return fail(ErrorKind::misused, "'" + harmless(typed.substr(0, likes::kMaxThing)) +

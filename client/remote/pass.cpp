@@ -39,6 +39,7 @@ ClusterResult<std::optional<keys::Key>> key_for(const Settings& settings) {
 std::optional<bus::Pass> pass_for(const Settings& settings) {
   const auto key = key_for(settings);
   if (key && !*key) return std::nullopt;
+  if (key && (*key)->holder != keys::Holder::everybody) return keys::pass_of(**key);
   const auto pair = own_pair();
   return key ? keys::pass_of(**key, pair) : bus::Pass{pair, pair.open, 0};
 }

@@ -50,6 +50,7 @@ ClusterResult<RoomPlace> room_of_auction(Cluster& cluster, const std::string& ro
   auto auction = cluster.running(room);
   if (auction) return RoomPlace{auction->id, auction->group, *auction};
   if (auction.error().kind != ErrorKind::not_found) return fail(std::move(auction.error()));
+  if (const auto sale = cluster.sales(room); sale && !sale->empty()) return RoomPlace{room, sale->front().group, {}};
   return fail(ErrorKind::not_found, auction.error().message + ", and so no room", {Remedy::list_rooms});
 }
 

@@ -8,6 +8,7 @@
 
 #include "client/print/times.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/sale/picture_type.hpp"
 #include "common/sale/proof.hpp"
 #include "node/services/text.hpp"
 
@@ -119,11 +120,6 @@ Result<void> read_currency(const Cell& cell, LotTerms& /*lot*/, Reading& reading
 }
 
 /// Whoever wrote the catalogue is not to publish just any file of who imports it.
-bool is_picture(BytesView file) {
-  return file.starts_with("\xff\xd8\xff") || file.starts_with("\x89PNG") || file.starts_with("GIF8") ||
-         (file.starts_with("RIFF") && file.find("WEBP") == 8);
-}
-
 Result<void> read_picture(const Cell& cell, LotTerms& lot, Reading& reading) {
   std::string name = cell.text;
   if (name.empty() || name.find("://") != std::string::npos) {
@@ -139,7 +135,7 @@ Result<void> read_picture(const Cell& cell, LotTerms& lot, Reading& reading) {
   }
   auto file = read_file(path, sale::kMaxPicture);
   if (!file) return fail(file.error().message + "; an address can stand instead");
-  if (!is_picture(*file)) return fail(path.string() + " is no JPEG, PNG, GIF or WebP");
+  if (sale::picture_type(*file).empty()) return fail(path.string() + " is no JPEG, PNG, GIF or WebP");
   lot.picture = path.filename();
   lot.picture_hash = sale::hash_of(*file);
   reading.pictures[lot.picture_hash] = *std::move(file);

@@ -18,7 +18,7 @@ constexpr std::uint32_t kPorts = 3;
 constexpr std::size_t kFingerprintBytes = 10;
 
 /// What comes of the house's secret, by numbers that never change.
-enum class Part : std::uint64_t { nodes = 1, beacons = 2, operators = 3, payments = 4 };
+enum class Part : std::uint64_t { nodes = 1, beacons = 2, operators = 3, payments = 4, web = 5 };
 
 const unsigned char* raw(BytesView bytes) { return reinterpret_cast<const unsigned char*>(bytes.data()); }
 unsigned char* raw(Bytes& bytes) { return reinterpret_cast<unsigned char*>(bytes.data()); }
@@ -69,6 +69,8 @@ Key share_of(const Key& house, Holder holder) {
       return {holder, house.open, drawn_from(house.secret, Part::operators)};
     case Holder::payments:
       return {holder, house.open, drawn_from(house.secret, Part::payments)};
+    case Holder::web:
+      return {holder, house.open, drawn_from(house.secret, Part::web)};
     case Holder::everybody:
       break;
   }

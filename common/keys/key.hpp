@@ -1,6 +1,6 @@
 // The key of a house. One secret is drawn, and everything else comes of it: the pair by which nodes prove to each other
-// and to clients that they are the house's, the one that signs their beacons, and the pairs of operators and of the
-// payment service, who get no more than their own. What everybody may know of it is its open part.
+// and to clients that they are the house's, the one that signs their beacons, and the pairs of operators, web servers
+// and the payment service, who get no more than their own. What everybody may know of it is its open part.
 #pragma once
 
 #include <cstddef>
@@ -30,7 +30,8 @@ enum class Holder : std::uint8_t {
   everybody,  ///< the open part alone
   nodes,
   operators,
-  payments  ///< the payment service
+  payments,  ///< the payment service
+  web        ///< the web servers
 };
 
 struct Key {

@@ -25,7 +25,7 @@ struct Kind {
   std::string_view comment;
 };
 
-constexpr std::array<Kind, 4> kKinds{{
+constexpr std::array<Kind, 5> kKinds{{
     {Holder::nodes, "gavel house key", "the house's key",
      "Whoever has this file can run a node of the house, and read all that nodes say. Keep it where only nodes read "
      "it."},
@@ -33,6 +33,8 @@ constexpr std::array<Kind, 4> kKinds{{
      "Whoever has this file is an operator of the house. Keep it readable by its owner only."},
     {Holder::payments, "gavel payments key", "a payment service's key",
      "Whoever has this file can be the house's payment service. Keep it readable by its owner only."},
+    {Holder::web, "gavel web key", "a web server's key",
+     "Whoever has this file can call the house for any number of visitors. Keep it readable by its owner only."},
     {Holder::everybody, "gavel public key", "a house's public key", "Everybody may have this file: bidders need it."},
 }};
 

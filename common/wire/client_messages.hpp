@@ -21,7 +21,10 @@ struct Hello {
   bool stays = false;
   /// Gateways that sent it on before this one did; after a few it is kept.
   std::uint32_t redirected = 0;
-  GAVEL_FIELDS(client, name, stays, redirected);
+  /// It is a web server, and sends VisitorCalls. Where a key is required, that takes the web servers' key.
+  bool for_visitors = false;
+  GAVEL_FIELDS(client, name, stays, redirected, for_visitors);
+  static constexpr std::size_t fields_at(Level at) { return at < 2 ? 4 : 5; }
 };
 struct Welcome {
   static constexpr std::uint64_t kKind = 61;
@@ -103,6 +106,25 @@ struct Call {
   RequestNumber number;  ///< commands only; repeated unchanged when the client tries again
   Bytes body;
   GAVEL_FIELDS(id, group, kind, session, number, body);
+};
+
+/// Somebody for whom a web server calls.
+struct Visitor {
+  Credential credential;
+  std::string address;  ///< without a port; at most kMaxVisitorAddress bytes
+  GAVEL_FIELDS(credential, address);
+};
+inline constexpr std::size_t kMaxVisitorAddress = 64;
+/// How the refusal ends of a visitor who is not logged in.
+inline constexpr std::string_view kLacksLogIn = "a log-in, and you have none, or it has ended";
+/// A call with the visitor's sessions, log-in and limits, and with none of the connection's rights. Visitors need
+/// accounts, whatever the house rules say.
+struct VisitorCall {
+  static constexpr std::uint64_t kKind = 87;
+  static constexpr Level kSince = 2;
+  Visitor who;
+  Call call;
+  GAVEL_FIELDS(who, call);
 };
 
 enum class AnswerStatus : std::uint8_t {
@@ -317,7 +339,11 @@ struct SetFaults {
   std::uint32_t drop_percent = 0;  ///< of what comes from other nodes, at random
   Duration delay{};                ///< added to everything that comes from other nodes
   Duration sync_delay{};           ///< added to each sync of the disk
-  GAVEL_FIELDS(id, blocked, drop_percent, delay, sync_delay);
+  // Once, a moment after the answer:
+  Duration freeze{};  ///< the node stands still for so long
+  bool kill = false;  ///< it dies of SIGKILL
+  GAVEL_FIELDS(id, blocked, drop_percent, delay, sync_delay, freeze, kill);
+  static constexpr std::size_t fields_at(Level at) { return at < 2 ? 5 : 7; }
 };
 /// What became of an operation: begun (its effect shows in the status), or refused for the reason given.
 struct Operated {
@@ -380,7 +406,7 @@ struct SetLogLevel {
 };
 
 using FromClient = std::variant<Hello, Call, Watch, Unwatch, Ping, StatusQuery, Bye, ClientsQuery, TransferLead,
-                                SetFaults, BackupQuery, RestorePiece, SetLogLevel, Calls, Credential>;
+                                SetFaults, BackupQuery, RestorePiece, SetLogLevel, Calls, Credential, VisitorCall>;
 using ToClient = std::variant<Welcome, Refused, Answer, Pushed, PushedGap, Pong, StatusReport, Redirect, ClientList,
                               Operated, BackupPiece, Answers>;
 

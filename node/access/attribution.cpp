@@ -45,7 +45,8 @@ std::string of_room(Bytes& body, const Author& author, const directory::HouseRul
         if constexpr (requires { one.who; }) one.who = speaker_for(one.who, author, rules);
         if constexpr (std::same_as<One, chat::Appoint> || std::same_as<One, chat::SetRules>) {
           if (!one.room.starts_with(chat::kPrivateMark))
-            objection = objection_to({Least::house, "keeping a public room"}, {.log_in = author.log_in}, rules);
+            objection = objection_to({Least::house, "keeping a public room"},
+                                     {.log_in = author.log_in, .needs_account = author.log_in != nullptr}, rules);
         }
       },
       *message);

@@ -26,7 +26,8 @@ constexpr PermissionTable all_permissions() {
   PermissionTable table;
 
   // A call counts as what is in it.
-  table.allow<wire::Hello, wire::Credential, wire::Ping, wire::Bye, wire::Call, wire::Calls>(everybody, "connecting");
+  table.allow<wire::Hello, wire::Credential, wire::Ping, wire::Bye, wire::Call, wire::Calls, wire::VisitorCall>(
+      everybody, "connecting");
   table.allow<wire::Watch, wire::Unwatch, wire::StatusQuery>(everybody, "watching");
   table.allow<directory::AskNodes, directory::AskItems, directory::AskAuctions, directory::AskAuction,
               directory::AskStanding, directory::AskHouseRules, directory::OpenStanding>(everybody, "looking");
@@ -117,7 +118,8 @@ std::string lacking(Least least, const Sender& sender, const directory::HouseRul
     default:
       break;
   }
-  if (!rules.accounts_required) return {};
+  if (!rules.accounts_required && !sender.needs_account) return {};
+  if (!sender.log_in && sender.needs_account) return std::string(wire::kLacksLogIn);
   if (!sender.log_in) return "a log-in in this house, and you have none, or it has ended: gavel login NAME";
   const auto role = shop::in_effect(sender.log_in->profile, rules).role;
   const auto needed = static_cast<shop::AccountRole>(least);

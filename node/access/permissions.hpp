@@ -41,6 +41,7 @@ struct Sender {
   bool operates = false;
   bool owns = false;
   const customers::SessionNow* log_in = nullptr;
+  bool needs_account = false;  ///< even where names are free
 };
 
 /// Why that sender may not, and who may; empty if they may.

@@ -23,7 +23,7 @@ std::string attribute_to_bidder(Message& message, const customers::SessionNow* l
   if (own) return {};
   if constexpr (std::same_as<Message, sale::Enrol> || std::same_as<Message, sale::Pay>)
     return "that is for " + gavel::quoted(message.bidder) + " to do, and " + log_in->account + " is logged in";
-  return objection_to({Least::house, "acting for other bidders"}, {.log_in = log_in}, rules);
+  return objection_to({Least::house, "acting for other bidders"}, {.log_in = log_in, .needs_account = true}, rules);
 }
 
 template <class Family>

@@ -38,7 +38,7 @@ class Calls {
  public:
   static constexpr std::size_t kMost = 16384;       ///< under way, of all clients
   static constexpr std::size_t kMostOfOne = 512;    ///< of one client
-  static constexpr std::size_t kMostPassed = 4096;  ///< of one node that passes on what its clients ask
+  static constexpr std::size_t kMostPassed = 4096;  ///< of a node or web server that passes on what its clients ask
   static constexpr std::size_t kMostWaiters = 8;    ///< for one command
 
   /// `seed`: drawn for this process, so that no client can choose numbers that collide.

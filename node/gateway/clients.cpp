@@ -12,6 +12,7 @@ Client* Clients::welcome(TimePoint now, BytesView routing_id, const wire::Hello&
   client->id = hello.client;
   client->name = hello.name;
   client->stays = hello.stays;
+  client->for_visitors = hello.for_visitors;
   client->sent_on = false;
   client->redirected = hello.redirected;
   client->heard = now;

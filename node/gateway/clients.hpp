@@ -8,12 +8,12 @@
 #include <string>
 #include <vector>
 
+#include "common/base/allowance.hpp"
 #include "common/base/bytes.hpp"
 #include "common/base/ids.hpp"
 #include "common/base/time.hpp"
 #include "common/wire/client_messages.hpp"
 #include "common/wire/shop/account.hpp"
-#include "node/gateway/allowance.hpp"
 
 namespace gavel::gateway {
 
@@ -33,6 +33,9 @@ struct Client {
   std::optional<shop::Caller> log_in;  ///< as it says, with the digest of the session's id
   Allowance allowance;                 ///< of calls
   Allowance attention;                 ///< of frames that are read, and of refusals
+  bool for_visitors = false;           ///< it is a web server
+  /// While a VisitorCall is handled: the visitor's address. `owner` and `log_in` are the visitor's then, too.
+  std::optional<std::string> visitor;
 };
 
 class Clients {

@@ -11,7 +11,6 @@
 #include "node/access/likeness.hpp"
 #include "node/access/permissions.hpp"
 #include "node/gateway/calls.hpp"
-#include "node/host/node_setup.hpp"
 
 namespace gavel::gateway {
 namespace {
@@ -95,17 +94,19 @@ bool Desk::serves(GroupId group) const {
   return service == ServiceKind::products || service == ServiceKind::customers;
 }
 
-Desk::Seen Desk::look_at(Now now, wire::Call& call, Place place, host::NodeEffects& effects) {
+Desk::Seen Desk::look_at(Now now, wire::Call& call, Place place, const std::string& address,
+                         host::NodeEffects& effects) {
   if (call.kind == wire::CallKind::local && wire::claims_to_be<rows::Question>(call.body)) return {};
   if (call.kind != wire::CallKind::command && !is_question(call)) {
     call.body.clear();  // which says nothing, and would be ordered
     return {};
   }
-  return service_of(call.group) == ServiceKind::customers ? look_at_customers(now, call, place, effects)
+  return service_of(call.group) == ServiceKind::customers ? look_at_customers(now, call, place, address, effects)
                                                           : look_at_products(now, call, place, effects);
 }
 
-Desk::Seen Desk::look_at_customers(Now now, wire::Call& call, Place place, host::NodeEffects& effects) {
+Desk::Seen Desk::look_at_customers(Now now, wire::Call& call, Place place, const std::string& address,
+                                   host::NodeEffects& effects) {
   if (place == Place::at_the_replica) {
     // A node asks that about whoever is connected to it, and so is active.
     if (const auto question = wire::decode_any<customers::Question>(call.body))
@@ -128,7 +129,7 @@ Desk::Seen Desk::look_at_customers(Now now, wire::Call& call, Place place, host:
       return pass_on(*std::move(command));
     }
     if (auto request = wire::decode_any<desk::Request>(call.body))
-      return look_at_request(now, call, *std::move(request), place);
+      return look_at_request(now, call, *std::move(request), place, address);
   }
   return {refused<customers::Refused>(call, Refusal::malformed, not_understood(call)), {}};
 }
@@ -178,7 +179,8 @@ customers::Password Desk::password_of(GroupId group, const std::string& name, co
   return password ? std::move(*password) : customers::Password{};
 }
 
-Desk::Seen Desk::look_at_request(Now now, const wire::Call& call, desk::Request request, Place place) const {
+Desk::Seen Desk::look_at_request(Now now, const wire::Call& call, desk::Request request, Place place,
+                                 const std::string& address) const {
   if (auto wrong = wrong_with(request); !wrong.empty())
     return {refused<customers::Refused>(call, Refusal::bad_field, std::move(wrong)), {}};
   if (place == Place::at_the_client) return {{}, std::move(request)};
@@ -186,26 +188,26 @@ Desk::Seen Desk::look_at_request(Now now, const wire::Call& call, desk::Request 
   if (hosted.replica->blank() || !hosted.machine().has_state())
     return {busy(call, "the customers' state has not arrived here yet"), {}};
   if (std::holds_alternative<desk::Enter>(request)) {
-    const std::string from = setup_.client_address ? setup_.client_address() : std::string();
-    const WallTime wait = password_of(call.group, name_in(request), from).wait;
+    const WallTime wait = password_of(call.group, name_in(request), address).wait;
     if (wait > now.wall)  // whatever the password: nothing is to be computed for it
       return {refused<customers::Refused>(call, Refusal::wait, words_for_wait(now, wait))};
   }
   return {{}, std::move(request)};
 }
 
-std::optional<Duration> Desk::wait_for(BytesView routing_id) const {
-  const auto own = std::count_if(waiting_.begin(), waiting_.end(),
-                                 [&](const auto& each) { return each.second.routing_id == routing_id; });
+std::optional<Duration> Desk::wait_for(BytesView routing_id, const std::string& address) const {
+  const auto own = std::count_if(waiting_.begin(), waiting_.end(), [&](const auto& each) {
+    return each.second.routing_id == routing_id && each.second.place == address;
+  });
   if (waiting_.size() < kMostHashing && static_cast<std::size_t>(own) < kMostHashingOfOne) return {};
   return kOneHash * static_cast<std::int64_t>(waiting_.size() / 2 + 1);
 }
 
-std::optional<Bytes> Desk::begin(order::SubmitId id, BytesView routing_id, const Bytes& owner, const wire::Call& call,
-                                 desk::Request request, Place place, host::NodeEffects& effects) {
+std::optional<Bytes> Desk::begin(order::SubmitId id, BytesView routing_id, const std::string& address,
+                                 const Bytes& owner, const wire::Call& call, desk::Request request, Place place,
+                                 host::NodeEffects& effects) {
   auto& waiting = waiting_[id];
-  waiting = {Bytes(routing_id), call.group, call.session, call.number, std::move(request), {}, owner, {}};
-  if (setup_.client_address) waiting.place = setup_.client_address();
+  waiting = {Bytes(routing_id), call.group, call.session, call.number, std::move(request), address, owner, {}};
   waiting.asks = place == Place::at_the_client && std::holds_alternative<desk::Enter>(waiting.request);
   if (waiting.asks)
     return wire::encode_any(customers::Question(customers::AskPassword{name_in(waiting.request), waiting.place}));

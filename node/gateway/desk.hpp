@@ -25,8 +25,8 @@ class Desk {
   static constexpr std::size_t kMostHashing = 32;      ///< passwords that wait, of all clients
   static constexpr std::size_t kMostHashingOfOne = 4;  ///< of one client
 
-  Desk(const host::NodeSetup& setup, host::Replicas& replicas, host::Placement& placement, LogIns& log_ins)
-      : setup_(setup), replicas_(replicas), placement_(placement), log_ins_(log_ins) {}
+  Desk(host::Replicas& replicas, host::Placement& placement, LogIns& log_ins)
+      : replicas_(replicas), placement_(placement), log_ins_(log_ins) {}
 
   /// Whether calls to the group come here first.
   bool serves(GroupId group) const;
@@ -40,14 +40,14 @@ class Desk {
     std::optional<desk::Request> request = {};
   };
   /// Looks at a call to a group that it serves, and takes out of it what must not be ordered.
-  Seen look_at(Now now, wire::Call& call, Place place, host::NodeEffects& effects);
+  Seen look_at(Now now, wire::Call& call, Place place, const std::string& address, host::NodeEffects& effects);
 
   /// How long a client is to wait whose password cannot be taken now; nothing: it can.
-  std::optional<Duration> wait_for(BytesView routing_id) const;
+  std::optional<Duration> wait_for(BytesView routing_id, const std::string& address) const;
   /// Has the password hashed for this submission. Not while wait_for() says something. At the client, the replica may
   /// have to be asked before: that question is returned, and on_known() takes the answer.
-  std::optional<Bytes> begin(order::SubmitId id, BytesView routing_id, const Bytes& owner, const wire::Call& call,
-                             desk::Request request, Place place, host::NodeEffects& effects);
+  std::optional<Bytes> begin(order::SubmitId id, BytesView routing_id, const std::string& address, const Bytes& owner,
+                             const wire::Call& call, desk::Request request, Place place, host::NodeEffects& effects);
   bool asks(order::SubmitId id) const;
   /// What the client is to be told; nothing: the password is being compared.
   std::optional<wire::Answer> on_known(Now now, order::SubmitId id, wire::Answer answer, host::NodeEffects& effects);
@@ -77,9 +77,11 @@ class Desk {
   };
 
   ServiceKind service_of(GroupId group) const;
-  Seen look_at_customers(Now now, wire::Call& call, Place place, host::NodeEffects& effects);
+  Seen look_at_customers(Now now, wire::Call& call, Place place, const std::string& address,
+                         host::NodeEffects& effects);
   Seen look_at_products(Now now, wire::Call& call, Place place, host::NodeEffects& effects);
-  Seen look_at_request(Now now, const wire::Call& call, desk::Request request, Place place) const;
+  Seen look_at_request(Now now, const wire::Call& call, desk::Request request, Place place,
+                       const std::string& address) const;
   /// Whether the caller is logged in, by what this node knows. Then the session is kept alive, and its key emptied.
   Seen check(Now now, const wire::Call& call, shop::Caller& by, host::NodeEffects& effects);
   customers::Password password_of(GroupId group, const std::string& name, const std::string& place) const;
@@ -89,7 +91,6 @@ class Desk {
   static void compare(order::SubmitId id, Waiting& waiting, const customers::Password& known,
                       host::NodeEffects& effects);
 
-  const host::NodeSetup& setup_;
   host::Replicas& replicas_;
   host::Placement& placement_;
   LogIns& log_ins_;

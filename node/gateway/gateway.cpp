@@ -86,7 +86,7 @@ Gateway::Gateway(const host::NodeSetup& setup, host::Replicas& replicas, host::P
       passing_(setup, placement, mesh),
       log_ins_(replicas, placement, passing_, gathered_),
       guard_(setup, replicas, placement, log_ins_, counters),
-      desk_(setup, replicas, placement, log_ins_) {}
+      desk_(replicas, placement, log_ins_) {}
 
 // ---- frames -----------------------------------------------------------------------------------------------------
 
@@ -135,6 +135,9 @@ void Gateway::on_frame(Now now, BytesView routing_id, BytesView frame, host::Nod
 
 void Gateway::greet(Now now, BytesView routing_id, const wire::Hello& hello, Level level, host::NodeEffects& effects) {
   if (const auto* former = clients_.find(routing_id); former && former->id != hello.client) on_unreachable(routing_id);
+  if (hello.for_visitors && !guard_.may_serve_visitors())
+    return refuse(routing_id, wire::RefusedFor::not_understood,
+                  "a web server needs its own key: gavel keygen --from house.key --web web.key", effects, level);
   const bool is_new = !clients_.find(routing_id);
   if (is_new) {
     if (const auto elsewhere = balancer_.judge(now.at, own(), hello, neighbours(now))) {
@@ -176,6 +179,19 @@ void Gateway::on(Now now, BytesView routing_id, wire::Call& call, host::NodeEffe
   take(now, routing_id, *clients_.find(routing_id), call, effects);
 }
 
+void Gateway::on(Now now, BytesView routing_id, wire::VisitorCall& visit, host::NodeEffects& effects) {
+  auto& client = *clients_.find(routing_id);
+  if (!client.for_visitors)
+    return answer(routing_id,
+                  declined(visit.call, wire::AnswerStatus::forbidden, "only a web server calls for visitors"));
+  const auto secret = visit.who.credential.secret.size();
+  if (secret < wire::kLeastSecret || secret > wire::kMostSecret || visit.who.address.size() > wire::kMaxVisitorAddress)
+    return answer(routing_id, declined(visit.call, wire::AnswerStatus::malformed,
+                                       "a visitor has a secret as a client has, and an address of at most " +
+                                           std::to_string(wire::kMaxVisitorAddress) + " bytes"));
+  guard_.as_visitor(client, visit.who, [&] { take(now, routing_id, client, visit.call, effects); });
+}
+
 /// And what may keep it from it, as far as the program around the node knows.
 std::string Gateway::not_joined(Now now) const {
   std::string out = host::why_not_joined(now, setup_, replicas_, mesh_);
@@ -215,7 +231,7 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
     const auto place = passed_here ? Desk::Place::at_the_replica
                        : elsewhere ? Desk::Place::at_the_client
                                    : Desk::Place::both;
-    seen = desk_.look_at(now, call, place, effects);
+    seen = desk_.look_at(now, call, place, passed_here ? std::string() : guard_.address_of(client), effects);
   }
   if (seen.answer) {
     if (seen.answer->status == wire::AnswerStatus::busy) ++counters_.calls_busy;
@@ -253,9 +269,10 @@ void Gateway::on(Now now, BytesView routing_id, const wire::Watch& watch, host::
   const auto* hosted = replicas_.find(watch.group);
   if (from_now_on) after = host::after_slot(hosted ? hosted->replica->commit() : Slot{});
   const Watches::Topic topic{watch.group, watch.topic};
-  if (!watches_.watch(routing_id, topic, after))
+  const auto most = clients_.find(routing_id)->for_visitors ? Watches::kMostOfServer : Watches::kMostOfOne;
+  if (!watches_.watch(routing_id, topic, after, most))
     return refuse(routing_id, wire::RefusedFor::too_much,
-                  "a client watches at most " + std::to_string(Watches::kMostOfOne) + " topics", effects);
+                  "a client watches at most " + std::to_string(most) + " topics", effects);
   if (hosted) watches_.pump(now.at, routing_id, topic, hosted->history, pusher(effects));
 }
 
@@ -300,17 +317,18 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
   if (call.kind == wire::CallKind::open)
     call.body = replica && replica->level() < wire::Credential::kSince ? Bytes() : client.owner;
   Waiter waiter{Bytes(routing_id), call.id, client.visit};
-  const auto attached = calls_.attach(waiter, call, elsewhere);
+  // Visitors share a connection, and whose session it is only the replica elsewhere knows.
+  const auto attached = client.visitor && elsewhere ? Calls::Attached::no : calls_.attach(waiter, call, elsewhere);
   if (attached == Calls::Attached::already) return;
   if (attached == Calls::Attached::yes) {
     ++counters_.calls_attached;
     ++client.calls;
     return;
   }
-  const auto most = node_named(routing_id) ? Calls::kMostPassed : Calls::kMostOfOne;
+  const auto most = node_named(routing_id) || client.for_visitors ? Calls::kMostPassed : Calls::kMostOfOne;
   const bool no_room = attached == Calls::Attached::refused || client.calls >= most || calls_.full();
   if (no_room || !(replica ? replica->accepts_requests() : passing_.has_room())) return answer(routing_id, busy(call));
-  if (const auto wait = request ? desk_.wait_for(routing_id) : std::nullopt) {
+  if (const auto wait = request ? desk_.wait_for(routing_id, guard_.address_of(client)) : std::nullopt) {
     ++counters_.calls_busy;
     return answer(routing_id, declined(call, wire::AnswerStatus::busy, "too many passwords wait here already", *wait));
   }
@@ -318,7 +336,8 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
   const auto id = calls_.begin(now.at, std::move(waiter), call);
   if (request) {
     const auto place = elsewhere ? Desk::Place::at_the_client : Desk::Place::both;
-    if (auto question = desk_.begin(id, routing_id, client.owner, call, std::move(*request), place, effects))
+    if (auto question = desk_.begin(id, routing_id, guard_.address_of(client), client.owner, call, std::move(*request),
+                                    place, effects))
       passing_.take(now.at, id, {0, call.group, wire::CallKind::query, {}, {}, *std::move(question)}, client.owner);
     return;
   }

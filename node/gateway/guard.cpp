@@ -23,6 +23,14 @@ Bytes owner_of(BytesView key, BytesView secret) {
   return word;
 }
 
+std::optional<shop::Caller> caller_in(const wire::Credential& credential) {
+  if (credential.account.empty() || credential.account.size() > shop::kMaxAccountBytes) return {};
+  return shop::Caller{credential.account, digest_of_session({credential.log_in})};
+}
+
+/// Who share a key, or as visitors an address, may make as many calls as so many clients.
+constexpr std::uint32_t kClientsOfKey = 5;
+
 /// One, and one more for each KiB.
 std::size_t weight_of(std::size_t bytes) { return 1 + bytes / 1024; }
 
@@ -40,13 +48,32 @@ bool Guard::comes_from(const Client& client) const { return !setup_.client_key |
 
 void Guard::on_credential(Now now, Client& client, const wire::Credential& credential, host::NodeEffects& effects) {
   client.owner = owner_of(client.key, credential.secret);
-  client.log_in.reset();
-  if (credential.account.empty() || credential.account.size() > shop::kMaxAccountBytes) return;
-  client.log_in = {credential.account, digest_of_session({credential.log_in})};
-  if (!charge(now.at, client, {})) log_ins_.expect(now, *client.log_in, effects);
+  client.log_in = caller_in(credential);
+  if (client.log_in && !charge(now.at, client, {})) log_ins_.expect(now, *client.log_in, effects);
+}
+
+bool Guard::may_serve_visitors() const {
+  return !setup_.key_required || (setup_.client_key && std::ranges::count(setup_.web_servers, setup_.client_key()) > 0);
+}
+
+void Guard::as_visitor(Client& client, const wire::Visitor& visitor, const std::function<void()>& calls) const {
+  // Without the server's key, so that a visitor's sessions hold at every server while the key is being changed.
+  auto owner = std::exchange(client.owner, owner_of({}, visitor.credential.secret));
+  auto log_in = std::exchange(client.log_in, caller_in(visitor.credential));
+  client.visitor = visitor.address;
+  calls();
+  client.visitor.reset();
+  client.log_in = std::move(log_in);
+  client.owner = std::move(owner);
+}
+
+std::string Guard::address_of(const Client& client) const {
+  if (client.visitor) return *client.visitor;
+  return setup_.client_address ? setup_.client_address() : std::string();
 }
 
 access::Sender Guard::sender_of(const Client& client) const {
+  if (client.visitor) return {.needs_account = true};
   return {client.is_operator || !setup_.key_required, client.is_operator};
 }
 
@@ -62,7 +89,9 @@ void Guard::run(Now now, const Clients& clients, host::NodeEffects& effects) {
 
 // ---- how much ---------------------------------------------------------------------------------------------------
 
-bool Guard::is_limited(const Client& client) const { return setup_.client_rate != 0 && !client.is_operator; }
+bool Guard::is_limited(const Client& client) const {
+  return setup_.client_rate != 0 && !client.is_operator && !client.for_visitors;
+}
 
 /// Who waits as told stays below it, with all calls refused that a client may have open.
 std::uint32_t Guard::heeded_rate() const {
@@ -80,7 +109,7 @@ bool Guard::heeds(TimePoint at, Client& client, std::size_t bytes) {
 }
 
 std::optional<wire::Answer> Guard::charge(TimePoint at, Client& client, const wire::Call& call) {
-  constexpr std::uint32_t kClientsOfKey = 5;
+  if (client.visitor) return charge_visitor(at, client, call);
   if (!is_limited(client)) return {};
   Allowance* of_key = client.key.empty() ? nullptr : &keys_[client.key];
   const std::uint32_t key_rate = kClientsOfKey * setup_.client_rate;
@@ -96,6 +125,22 @@ std::optional<wire::Answer> Guard::charge(TimePoint at, Client& client, const wi
                                          : "the clients of one key may make " + std::to_string(key_rate);
   return declined(call, wire::AnswerStatus::busy,
                   limit + " calls a second here, each KiB counting as one more; come again in 1 s", 1s);
+}
+
+std::optional<wire::Answer> Guard::charge_visitor(TimePoint at, const Client& client, const wire::Call& call) {
+  if (setup_.client_rate == 0) return {};
+  Allowance& of_address = keys_["at " + *client.visitor];
+  if (!of_address.is_spent(at) && !keys_[client.owner].is_spent(at)) {
+    keys_[client.owner].spend(at, weight_of(call.body.size()), setup_.client_rate);
+    of_address.spend(at, weight_of(call.body.size()), kClientsOfKey * setup_.client_rate);
+    return {};
+  }
+  ++counters_.calls_limited;
+  return declined(call, wire::AnswerStatus::busy,
+                  "a visitor may make " + std::to_string(setup_.client_rate) +
+                      " calls a second here, and those of one address " +
+                      std::to_string(kClientsOfKey * setup_.client_rate) + "; come again in 1 s",
+                  1s);
 }
 
 // ---- what -------------------------------------------------------------------------------------------------------
@@ -121,26 +166,35 @@ std::optional<wire::Answer> Guard::check(TimePoint at, Client& client, std::uint
 
 std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& call, host::NodeEffects& effects) {
   if (auto refusal = charge(now.at, client, call)) return refusal;
-  // These say nothing to a service. An empty question shows whether a group orders.
-  if (call.kind == wire::CallKind::open || call.kind == wire::CallKind::mark || call.body.empty()) return {};
+
   const auto wait = [&](std::string_view why) {
     ++counters_.calls_busy;
     return declined(call, wire::AnswerStatus::busy, std::string(why), LogIns::kMoment);
   };
+  if (call.kind == wire::CallKind::open && client.visitor && client.log_in) {  // a token costs nothing to make up
+    const auto [session, doubt] = log_ins_.find(now, *client.log_in, effects);
+    if (!doubt.empty()) return wait(doubt);
+    if (!session) return forbid(client, call, "a command needs " + std::string(wire::kLacksLogIn));
+  }
+  // These say nothing to a service. An empty question shows whether a group orders.
+  if (call.kind == wire::CallKind::open || call.kind == wire::CallKind::mark || call.body.empty()) return {};
   const std::uint64_t kind = wire::claimed_kind(call.body).value_or(0);
   const auto& permission = access::permission_for(kind);
   const bool by_rules = permission.depends_on_rules() || access::Attribution::depends_on_log_in(call.body);
   if (by_rules && !knows_rules(now.at)) return wait("this node has not heard the house rules yet");
-  if (permission.names_caller) return {};  // the desk asks the table about that account
+  // The desk asks the table about that account, but by the house rules alone.
+  if (permission.names_caller && (!client.visitor || permission.least == access::Least::guest)) return {};
 
   static const DirectoryState kNoDirectory;
   const auto* directory = placement_.directory();
   const DirectoryState& state = directory ? directory->state() : kNoDirectory;
   const bool for_managers = permission.least == access::Least::managers;
   auto sender = sender_of(client);
-  if (!sender.owns && !setup_.key_required && (for_managers || permission.least == access::Least::owners))
+  if (!sender.owns && !setup_.key_required && !client.visitor &&
+      (for_managers || permission.least == access::Least::owners))
     sender.owns = setup_.client_is_local && setup_.client_is_local();
-  if (client.log_in && ((by_rules && state.rules.accounts_required) || (for_managers && !sender.owns))) {
+  if (client.log_in &&
+      ((by_rules && (state.rules.accounts_required || sender.needs_account)) || (for_managers && !sender.owns))) {
     const auto [session, doubt] = log_ins_.find(now, *client.log_in, effects);
     if (!doubt.empty()) return wait(doubt);
     sender.log_in = session;
@@ -152,8 +206,8 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   if (kind == directory::AddSale::kKind && setup_.draw_secret)
     access::give_secret(call.body, setup_.draw_secret(), setup_.sign);
   // Rooms of the first release know nobody who is of the house.
-  const bool moderates =
-      client.is_operator && directory && replicas_.find(kDirectoryGroup)->replica->level() > kFirstLevel;
+  const bool moderates = client.is_operator && !client.visitor && directory &&
+                         replicas_.find(kDirectoryGroup)->replica->level() > kFirstLevel;
   return forbid(client, call,
                 attribution_.attribute(kind, call.body, call.group, {sender.log_in, client.key, moderates}, state));
 }

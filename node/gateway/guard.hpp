@@ -3,6 +3,7 @@
 // behind it, on other nodes too.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <optional>
 
@@ -28,6 +29,13 @@ class Guard {
 
   void on_credential(Now now, Client& client, const wire::Credential& credential, host::NodeEffects& effects);
 
+  /// Whether the sender of the frame may call for visitors.
+  bool may_serve_visitors() const;
+  /// The client is that visitor while `calls` runs.
+  void as_visitor(Client& client, const wire::Visitor& visitor, const std::function<void()>& calls) const;
+  /// Of who makes the call that is being handled; empty: not known.
+  std::string address_of(const Client& client) const;
+
   /// Each returns what the client is told instead; nothing: it passes. Of a request to the gateway itself:
   std::optional<wire::Answer> check(TimePoint at, Client& client, std::uint64_t kind, std::uint64_t id);
   /// Of a call to a group, which may be rewritten.
@@ -43,6 +51,7 @@ class Guard {
   bool is_limited(const Client& client) const;
   std::uint32_t heeded_rate() const;
   std::optional<wire::Answer> charge(TimePoint at, Client& client, const wire::Call& call);
+  std::optional<wire::Answer> charge_visitor(TimePoint at, const Client& client, const wire::Call& call);
   std::optional<wire::Answer> forbid(const Client& client, const wire::Call& call, std::string why);
   /// A node that has just started may not have applied yet that accounts are required.
   bool knows_rules(TimePoint at);
@@ -53,7 +62,7 @@ class Guard {
   LogIns& log_ins_;
   host::Counters& counters_;
   access::Attribution attribution_;
-  std::map<Bytes, Allowance> keys_;  ///< that were used in the last round
+  std::map<Bytes, Allowance> keys_;  ///< and visitors, and their addresses: those of the last round
   bool knows_rules_ = false;
   TimePoint round_at_ = kLongAgo;
 };

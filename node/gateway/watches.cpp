@@ -8,9 +8,9 @@ namespace gavel::gateway {
 
 // ---- who watches what -------------------------------------------------------------------------------------------
 
-bool Watches::watch(BytesView routing_id, const Topic& topic, host::EventPlace after) {
+bool Watches::watch(BytesView routing_id, const Topic& topic, host::EventPlace after, std::size_t most) {
   auto& own = by_client_[Bytes(routing_id)];
-  if (!own.contains(topic) && own.size() >= kMostOfOne) return false;
+  if (!own.contains(topic) && own.size() >= most) return false;
   size_ += own.insert(topic).second ? 1 : 0;
   auto& seen = watches_[topic].watchers[Bytes(routing_id)];
   if (seen.place != after) seen = {after, false};

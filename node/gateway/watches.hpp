@@ -19,10 +19,11 @@ namespace gavel::gateway {
 
 class Watches {
  public:
-  static constexpr std::size_t kMostOfOne = 64;  ///< topics that one client watches
-  static constexpr std::size_t kAtOnce = 64;     ///< events pushed to one watcher at a time
-  static constexpr Duration kBehind = 2ms;       ///< until one that was pushed so many is pushed more
-  static constexpr Duration kPace = 50ms;        ///< between two events of which the later replaces the earlier
+  static constexpr std::size_t kMostOfOne = 64;       ///< topics that one client watches
+  static constexpr std::size_t kMostOfServer = 1024;  ///< and a web server
+  static constexpr std::size_t kAtOnce = 64;          ///< events pushed to one watcher at a time
+  static constexpr Duration kBehind = 2ms;            ///< until one that was pushed so many is pushed more
+  static constexpr Duration kPace = 50ms;             ///< between two events of which the later replaces the earlier
 
   struct Topic {
     GroupId group;
@@ -32,7 +33,7 @@ class Watches {
   using Push = std::function<void(const Bytes& routing_id, const wire::ToClient& message)>;
 
   /// Replaces the client's earlier watch of the topic. False: it watches too many.
-  bool watch(BytesView routing_id, const Topic& topic, host::EventPlace after);
+  bool watch(BytesView routing_id, const Topic& topic, host::EventPlace after, std::size_t most = kMostOfOne);
   void unwatch(BytesView routing_id, const Topic& topic);
   void forget(BytesView routing_id);
   /// Nobody watches the group any more; returns who did, and what.

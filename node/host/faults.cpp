@@ -15,13 +15,19 @@ std::string milliseconds(Duration duration) { return std::to_string(duration.cou
 std::string Faults::apply(const wire::SetFaults& faults, NodeEffects& effects) {
   if (!allowed_) return "this node takes no faults: it was started without --allow-faults";
   if (faults.drop_percent > 100) return "drop " + std::to_string(faults.drop_percent) + " %: 0 to 100 is right";
-  for (const Duration delay : {faults.delay, faults.sync_delay})
+  for (const Duration delay : {faults.delay, faults.sync_delay, faults.freeze})
     if (delay < Duration{} || delay > kMostDelay)
       return "a delay of " + milliseconds(delay) + ": 0 to " + milliseconds(kMostDelay) + " is right";
   if (faults.sync_delay != faults_.sync_delay) effects.sync_delay = faults.sync_delay;
+  effects.freeze = faults.freeze;
+  effects.kill = faults.kill;
   faults_ = faults;
   const auto now = summary();
-  effects.notes.push_back({{}, {}, now.empty() ? "no faults are injected any more" : now});
+  if (faults.kill || faults.freeze > Duration{})
+    effects.notes.push_back(
+        {{}, {}, faults.kill ? "a fault: killed" : "a fault: frozen for " + milliseconds(faults.freeze)});
+  else
+    effects.notes.push_back({{}, {}, now.empty() ? "no faults are injected any more" : now});
   return {};
 }
 

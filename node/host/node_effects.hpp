@@ -108,6 +108,8 @@ struct NodeEffects {
   std::vector<std::string> alarms;      ///< for the operator, once each; the node also keeps them for its status
   std::optional<Bytes> beacon;          ///< what the UDP beacon says from now on
   std::optional<Duration> sync_delay;   ///< each sync of the disk takes so much longer from now on: a fault
+  Duration freeze{};                    ///< the process is to stand still for so long: a fault
+  bool kill = false;                    ///< it is to die: a fault
   std::optional<ClusterId> belongs_to;  ///< the node learned of which cluster it is: to be kept for its next life
   std::optional<LogLevel> log_level;    ///< what is logged from now on
   /// This life takes part from now on. To be kept as NodeSetup::former of the next one, durably, before anything else
@@ -133,6 +135,8 @@ struct NodeEffects {
     alarms.clear();
     beacon.reset();
     sync_delay.reset();
+    freeze = {};
+    kill = false;
     belongs_to.reset();
     log_level.reset();
     takes_part = false;

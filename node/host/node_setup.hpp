@@ -67,9 +67,10 @@ struct NodeSetup {
   std::function<Bytes()> draw_secret;
   /// With the house key. May be empty: this node has none.
   std::function<Bytes(BytesView)> sign;
-  std::vector<Bytes> operators;   ///< their open keys
-  bool key_required = false;      ///< otherwise everybody operates
-  std::uint32_t client_rate = 0;  ///< calls a second of a client that is no operator; 0: any number
+  std::vector<Bytes> operators;    ///< their open keys
+  std::vector<Bytes> web_servers;  ///< and theirs
+  bool key_required = false;       ///< otherwise everybody operates
+  std::uint32_t client_rate = 0;   ///< calls a second of a client that is no operator; 0: any number
 
   /// For the machine of a group that this node keeps.
   MachineSetup machine_of(GroupId group) const { return {group, data_directory}; }

@@ -211,6 +211,7 @@ Answer answer(const SaleBook& book, const AskBidders& ask) {
 }  // namespace
 
 Bytes SaleService::query(BytesView question) const {
+  if (wire::claims_to_be<chat::Question>(question)) return wire::encode_any(room_.answer(question));
   auto asked = wire::decode_any<Question>(question);
   if (!asked) return wire::encode_any(Answer{Refused{"not a question to a sale: " + asked.error().message}});
   const auto answer_to = [this](auto& ask) {

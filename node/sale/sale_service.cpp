@@ -99,7 +99,7 @@ void push(Events& events, const Event& event) { events.push_back({wire::encode_a
 
 }  // namespace
 
-SaleService::SaleService(Terms terms) : book_(std::make_unique<SaleBook>(std::move(terms))) {
+SaleService::SaleService(Terms terms) : SaleService(std::make_unique<SaleBook>(std::move(terms))) {
   digest_ = digest_of(wire::encode(book_->terms()));
 }
 
@@ -107,7 +107,11 @@ Bytes SaleService::apply(const Context& context, BytesView command, Events& even
   book_->record().now = context.time;
   const auto notices = book_->notices().last();
   advance(context, context.time, events);
-  Bytes reply = wire::encode_any(execute(context, command, events));
+  const bool talks = wire::claims_to_be<chat::Command>(command);
+  Bytes reply = !talks ? wire::encode_any(execute(context, command, events))
+                : book_->record().archived == WallTime{}
+                    ? wire::encode_any(room_.execute(context, command, events))
+                    : wire::encode_any(chat::Reply{chat::Refused{"the sale is archived"}});
   announce_notices(context, notices, events);
   digest_ = fold(digest_, context, command, reply);
   return reply;
@@ -206,7 +210,10 @@ Reply SaleService::on(const Context& context, const Bid& bid, Events& events) {
 
 // ---- what happens by itself -------------------------------------------------------------------------------------
 
-Reply SaleService::on(const Context& /*context*/, const Tick& /*tick*/, Events& /*events*/) { return Done{}; }
+Reply SaleService::on(const Context& context, const Tick& /*tick*/, Events& events) {
+  room_.sweep(context, events);
+  return Done{};
+}
 
 void SaleService::advance(const Context& context, WallTime now, Events& events) {
   bool opened = false;
@@ -248,6 +255,8 @@ std::optional<WallTime> SaleService::next_deadline() const {
     const WallTime rest = record.clerk + book_->terms().patience;
     first = first ? std::min(*first, rest) : rest;
   }
+  if (const auto lapse = room_.next_lapse(); lapse && record.archived == WallTime{})
+    first = first ? std::min(*first, *lapse) : *lapse;
   return first;
 }
 
@@ -256,6 +265,7 @@ Bytes SaleService::deadline_command() const { return wire::encode_any(Command{Ti
 void SaleService::on_view(const Context& context, const GroupView& view, Events& events) {
   digest_ = fold(digest_, context, view);
   book_->record().now = context.time;
+  room_.on_view(context, view, events);
   if (view.outage <= Duration{} || view.outage > kMaxSpan || book_->is_paused()) return;
   const auto notices = book_->notices().last();
   advance(context, context.time + -view.outage, events);
@@ -292,6 +302,7 @@ Rope SaleService::snapshot() const {
   RopeBuilder snapshot;
   append_record(snapshot.text(), wire::encode(SnapshotHead{digest_}));
   book_->append_to(snapshot);
+  room_.append_to(snapshot.text());
   return std::move(snapshot).finish();
 }
 
@@ -301,9 +312,9 @@ Result<SaleService> SaleService::read(BytesView snapshot) {
   if (!head) return tl::unexpected<Error>(head.error());
   auto book = SaleBook::read_from(reader);
   if (!book) return tl::unexpected<Error>(book.error());
+  SaleService sale(*std::move(book));
+  if (auto room = sale.room_.restore(reader); !room) return tl::unexpected<Error>(room.error());
   if (!reader.done()) return fail("the snapshot goes on after its end");
-  SaleService sale;
-  sale.book_ = *std::move(book);
   sale.digest_ = head->digest;
   return sale;
 }

@@ -13,6 +13,7 @@
 #include "common/base/plain_text.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/sale/sale_book.hpp"
+#include "node/sale/sale_room.hpp"
 #include "node/services/service.hpp"
 
 namespace gavel::sale {
@@ -40,7 +41,7 @@ class SaleService {
   const SaleBook& book() const { return *book_; }
 
  private:
-  SaleService() = default;
+  explicit SaleService(std::unique_ptr<SaleBook> book) : book_(std::move(book)), room_(book_->terms().sale) {}
   Reply execute(const Context& context, BytesView bytes, Events& events);
 
   // Bids, and what happens by itself (sale_service.cpp).
@@ -90,6 +91,7 @@ class SaleService {
   Done done(LotIndex index) const;
 
   std::unique_ptr<SaleBook> book_;
+  SaleRoom room_;
   Digest digest_;
   Slot announced_;  ///< of the last NewNotices; snapshots are made between slots, and need not have it
 };

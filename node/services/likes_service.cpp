@@ -5,6 +5,7 @@
 #include <limits>
 #include <utility>
 
+#include "common/sale/lot_number.hpp"
 #include "node/services/mistakes.hpp"
 #include "node/services/records.hpp"
 #include "node/services/text.hpp"
@@ -32,6 +33,13 @@ bool is_thing(std::string_view id) {
   return point == std::string_view::npos || is_later_run(id.substr(point + 1));
 }
 
+/// "winter/12A".
+bool is_lot(std::string_view id) {
+  const auto slash = id.find('/');
+  return slash != std::string_view::npos && is_item_id(id.substr(0, slash)) &&
+         sale::is_lot_number(id.substr(slash + 1));
+}
+
 }  // namespace
 
 Bytes LikesService::apply(const Context& context, BytesView command, Events& events) {
@@ -43,11 +51,11 @@ Bytes LikesService::apply(const Context& context, BytesView command, Events& eve
 likes::Reply LikesService::execute(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<likes::Command>(bytes, context.level);
   if (!command) return likes::Refused{"not a command of the likes: " + command.error().message};
-  return on_like(std::get<likes::Like>(*command), events);
+  return on_like(std::get<likes::Like>(*command), context.level, events);
 }
 
-likes::Liked LikesService::on_like(const likes::Like& like, Events& events) {
-  if (!is_thing(like.thing))
+likes::Liked LikesService::on_like(const likes::Like& like, Level level, Events& events) {
+  if (!is_thing(like.thing) && !(level > kFirstLevel && is_lot(like.thing)))
     return refuse(likes::Verdict::bad_thing, like.thing,
                   quoted(like.thing) + " is neither an item nor an auction: lot-7, or lot-7.2 for its second auction");
   if (like.count == 0 || like.count > likes::kMostAtOnce)
@@ -124,7 +132,7 @@ Result<void> LikesService::restore(BytesView snapshot) {
     auto count = reader.next_as<likes::Count>();
     if (!count) return tl::unexpected<Error>(count.error());
     const bool in_order = totals.empty() || totals.rbegin()->first < count->thing;
-    if (!in_order || !is_thing(count->thing) || count->total == 0)
+    if (!in_order || !(is_thing(count->thing) || is_lot(count->thing)) || count->total == 0)
       return fail("the counts are of no things, or out of order");
     totals.emplace_hint(totals.end(), std::move(count->thing), count->total);
   }

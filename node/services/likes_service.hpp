@@ -35,7 +35,7 @@ class LikesService {
 
  private:
   likes::Reply execute(const Context& context, BytesView bytes, Events& events);
-  likes::Liked on_like(const likes::Like& like, Events& events);
+  likes::Liked on_like(const likes::Like& like, Level level, Events& events);
   likes::Liked refuse(likes::Verdict verdict, const std::string& thing, std::string message) const;
   /// 0 if nobody likes it.
   std::uint64_t total_of(const std::string& thing) const;

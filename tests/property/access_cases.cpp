@@ -94,6 +94,31 @@ TEST_CASE("only the operators' key operates a cluster with a key") {
   CHECK(house.world.node(1).log_level() == LogLevel::warn);
 }
 
+TEST_CASE("a web server's visitors have their own rates, and none of its rights") {
+  const bool keyed = GENERATE(true, false);
+  GuardedHouse house(1, keyed, 10);
+  const Visitor web = house.visit(1, 'w');
+  const auto ask = [&](const Visitor& server, char who, GroupId group, const auto& question) {
+    house.send(server, wire::VisitorCall{{{Bytes(wire::kLeastSecret, who)}, "192.0.2.1"},
+                                         {1, group, wire::CallKind::local, {}, {}, wire::encode_any(question)}});
+    return house.world.next<wire::Answer>(server.routing_id).value();
+  };
+  const auto look = [&](const Visitor& server, char who) {
+    return ask(server, who, kDirectoryGroup, directory::Question(directory::AskNodes{})).status;
+  };
+  const Visitor other = house.visit(1, 'x');
+  CHECK(look(web, 'a') == wire::AnswerStatus::forbidden);
+  for (const Visitor& server : {web, other}) house.send(server, wire::Hello{{77}, "web", false, 0, true});
+  CHECK(house.world.next<wire::Refused>(other.routing_id).has_value() == keyed);
+
+  for (int i = 0; i < 60; ++i) look(web, 'a');
+  CHECK(look(web, 'a') == wire::AnswerStatus::busy);
+  CHECK(look(web, 'b') == wire::AnswerStatus::ok);
+  CHECK_THAT(forbidden(ask(web, 'b', house.people, customers::Question(customers::AskAccounts{}))),
+             Contains("role house"));
+  CHECK_THAT(forbidden(ask(web, 'b', house.lot, auction::Command(auction::Bid{}))), Contains("a log-in"));
+}
+
 TEST_CASE("without a key accounts are managed by the house, or from the node's own machine") {
   GuardedHouse house(1, false);
   auto boss = house.visit(1, 'a', house.account("boss", AccountRole::house));

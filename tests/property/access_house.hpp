@@ -38,7 +38,7 @@ class GuardedHouse {
     world.start(node, false, [this](host::NodeSetup& setup) { set_up(setup); });
   }
 
-  /// With the key of that letter; 'o' is the operators'. All have the same secret.
+  /// With the key of that letter; 'o' is the operators', 'w' the web servers'. All have the same secret.
   Visitor visit(std::uint64_t node, char key, const shop::Caller& log_in = {}) {
     Visitor visitor{node, "visitor " + std::to_string(++count_), key_of(key)};
     send(visitor, wire::Hello{{count_}, "anybody"});
@@ -101,6 +101,7 @@ class GuardedHouse {
     if (!keyed_) return;
     setup.client_key = [this] { return shown_; };
     setup.operators = {key_of('o')};
+    setup.web_servers = {key_of('w')};
   }
 
   bool keyed_;

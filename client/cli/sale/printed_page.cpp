@@ -17,6 +17,7 @@ h1 { font-size: 17pt; font-weight: normal }
 table { border-collapse: collapse; width: 100% }
 th, td { padding: .35em .5em; text-align: left; vertical-align: top; border-bottom: 1px solid #ccc }
 th { border-color: #111; text-transform: capitalize }
+td { max-width: 22em; overflow-wrap: break-word }
 tr { break-inside: avoid }
 img { max-width: 35mm; max-height: 35mm }
 .number { text-align: right; white-space: nowrap; font-variant-numeric: lining-nums tabular-nums }

@@ -38,7 +38,7 @@ sale::Terms with_typed_terms(sale::Terms terms, const TypedWords& typed) {
 }
 
 void takes_terms(SaleCommand& command) {
-  command.takes("--steps TABLE", "The increment table: \"5 100:10\" is by 5, from 100 on by 10 (default: 5 to 10 %)")
+  command.takes("--steps TABLE", "The increment table: \"5 100:10\" is by 5, from 100 on by 10 (default: 5 to 10 %, 5,000 at most)")
       .takes("--soft-close TIME", "A bid so close to a lot's end moves it to that much later (default: none)")
       .takes("--cap TIME", "By how much all bids together move an end at most (default: none)")
       .takes("--limit AMOUNT", "Of a bidder without one of their own, over all lots (default: none)")

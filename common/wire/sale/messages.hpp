@@ -22,7 +22,7 @@ inline constexpr std::uint32_t kMaxPage = 256;
 inline constexpr std::uint32_t kMaxList = 1'024;
 /// Of a picture, in one command.
 inline constexpr std::size_t kPicturePiece = std::size_t{48} << 10U;
-/// The topic of NewNotices; all other events have none.
+/// The topic of NewNotices; all other events but those of its room have none.
 inline constexpr std::string_view kNoticesTopic = "notices";
 /// Longest reason that the house gives, in bytes.
 inline constexpr std::size_t kMaxReason = 256;
@@ -181,7 +181,8 @@ struct Desk {
   std::optional<std::uint64_t> bids = {};
   GAVEL_FIELDS(call, lot, amount, paddle, bids);
 };
-/// Proposed by the leader when something is due. What is due happens before any command, so this one has nothing to do.
+/// Proposed by the leader when something is due. What is due happens before any command, so this one only sweeps the
+/// room.
 struct Tick {
   static constexpr std::uint64_t kKind = 508;
   static constexpr Level kSince = 2;

@@ -17,7 +17,7 @@
 namespace gavel::likes {
 
 /// Longest id of what is liked, in bytes: an item's id, with the number of the run after a point for its later
-/// auctions.
+/// auctions. From level 2 on a lot of a sale, too: "winter/12A", which may be one byte longer.
 inline constexpr std::size_t kMaxThing = 48;
 /// Things that have likes.
 inline constexpr std::size_t kMaxThings = 65'536;

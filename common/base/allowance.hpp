@@ -6,7 +6,7 @@
 
 #include "common/base/time.hpp"
 
-namespace gavel::gateway {
+namespace gavel {
 
 class Allowance {
  public:
@@ -24,4 +24,4 @@ class Allowance {
   TimePoint paid_until_ = kLongAgo;
 };
 
-}  // namespace gavel::gateway
+}  // namespace gavel
