@@ -9,7 +9,7 @@ PREFIX  ?= /usr/local
 
 packages = $(sort $(shell sed 's/\#.*//' $(1)))
 until    = $(sort $(shell sed '/^\# to $(1)/,$$d; s/\#.*//' tools/packages.txt))
-sources  = $(shell find common node client tools tests -name '*.[ch]pp')
+sources  = $(shell find common node client tools tests -name node_modules -prune -o -name '*.[ch]pp' -print)
 slow     = ^(sim|cluster|fuzz)$$
 cluster  = tools/cluster/cluster
 compile  = cmake --preset $(1) >/dev/null && cmake --build --preset $(1) -j $(JOBS)
@@ -29,23 +29,29 @@ help: ## list the targets
 deps: ## install the Debian packages that are missing (tools/packages.txt)
 	@$(call install,$(call packages,tools/packages.txt))
 
+# What the tests of the pages and of client/js need from npm.
+modules = client/js/node_modules tests/web/node_modules
+$(modules): %/node_modules: %/package-lock.json | deps
+	@command -v npm >/dev/null || { $(call install,nodejs npm); }
+	@cd $* && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error && touch node_modules
+
 deps-peers: ## install the systems to compare with, for bench-peers (tools/bench/peers/packages.txt)
 	@$(call install,$(call packages,tools/bench/peers/packages.txt))
 
-build: deps ## build the programs: gavel-node, gavel, gavel-payment, gavel-sniff, gavel-sim and gavel-bench land in build/bin/
-	@$(call compile,release) --target gavel-node gavel gavel-payment gavel-sniff gavel-sim gavel-bench
+build: deps ## build the programs: gavel-node, gavel, gavel-web, gavel-payment, gavel-sniff, gavel-sim and gavel-bench land in build/bin/
+	@$(call compile,release) --target gavel-node gavel gavel-web gavel-payment gavel-sniff gavel-sim gavel-bench
 
 house: deps
 	@$(call compile,release) --target gavel-node gavel gavel-sniff
 
-all: deps ## build everything, the tests too
+all: deps $(modules) ## build everything, the tests too
 	@$(call compile,release)
 
 demo: ## five nodes, one auction, two of its leaders killed: watch nothing get lost
 	@$(call install,$(call until,test))
 	@[ -x build/bin/gavel ] || echo "Gavel is compiled first: it takes some four minutes on two cores, and seconds the next time."
 	@cmake --preset release >/dev/null
-	@NINJA_STATUS='[%p, %es] ' cmake --build --preset release -j $(JOBS) --target gavel-node gavel
+	@NINJA_STATUS='[%p, %es] ' cmake --build --preset release -j $(JOBS) --target gavel-node gavel gavel-web
 	@$(cluster) demo
 
 up: house ## start a local cluster of N nodes (default 5)
@@ -54,6 +60,10 @@ up: house ## start a local cluster of N nodes (default 5)
 shop: deps ## the same with a payment service, for sellers and buyers: says what they type
 	@$(call compile,release) --target gavel-node gavel gavel-payment
 	@$(cluster) shop $(N)
+
+web: deps ## serve its pages at http://127.0.0.1:7480, with the cluster's picture, until Ctrl-C
+	@$(call compile,release) --target gavel-web
+	@$(cluster) web
 
 down: ## stop it
 	@$(cluster) down
@@ -108,15 +118,19 @@ bench-peers: deps ## compare with the systems of deps-peers that are installed (
 test: all ## the quick tests: unit, property, trace, architecture, installation
 	@$(call ctest,build) -LE '$(slow)'
 
-check: all ## the long ones: 2,000 simulated seeds, real processes under real faults, a minute of fuzzing each
+long-tests: all
 	@$(call ctest,build) -L '$(slow)'
+
+check: long-tests ## the long ones: 2,000 simulated seeds, real processes under real faults, a browser, a minute of fuzzing each
 	@$(MAKE) --no-print-directory fuzz MINUTES=1
 
 sim: build ## run the simulator over SEEDS (default 1..2000)
 	@build/bin/gavel-sim --seeds $(SEEDS) --jobs $(JOBS)
 
-fuzz: deps ## fuzz the decoders for MINUTES each (default 10)
+fuzz-programs: deps
 	@cmake --preset fuzz -D GAVEL_FUZZ_MINUTES=$(MINUTES) >/dev/null && cmake --build --preset fuzz -j $(JOBS)
+
+fuzz: fuzz-programs ## fuzz the decoders for MINUTES each (default 10)
 	@$(call ctest,build/fuzz)
 
 tsan: export TSAN_OPTIONS = ignore_noninstrumented_modules=1:halt_on_error=1
@@ -129,15 +143,16 @@ lint: tidy ## check format and architecture, and the new files; with LINT_TIDY=1
 	@python3 tests/lint/architecture.py
 	@$(if $(LINT_TIDY),$(call compile,dev) && run-clang-tidy -quiet -p build/dev '$(CURDIR)/(common|node|client|tools)/')
 
-tidy: deps ## check the files that are not in tests/lint/released.txt: clang-tidy, flake8, mypy (ONLY="common/wire node")
+tidy: deps $(modules) ## check the files that are not in tests/lint/released.txt: clang-tidy, flake8, mypy, ESLint, tsc (ONLY="common/wire node")
 	@cmake --preset release >/dev/null
 	@python3 tests/lint/new_files.py build $(ONLY)
+	@$(if $(ONLY),,npm run --silent --prefix tests/web lint)
 
 format: deps ## reformat all sources
 	@clang-format -i $(sources)
 
 install: install-lib deps ## install the programs and the library under PREFIX (default /usr/local)
-	@$(call compile,release) --target gavel-node gavel gavel-payment gavel-sniff gavel-bench
+	@$(call compile,release) --target gavel-node gavel gavel-web gavel-payment gavel-sniff gavel-bench
 	@cmake --install build --prefix $(PREFIX) --component programs
 
 install-lib: ## install the library alone, for projects that build on it (common/README.md)
@@ -145,7 +160,17 @@ install-lib: ## install the library alone, for projects that build on it (common
 	@$(call compile,library)
 	@cmake --install build/library --prefix $(PREFIX) --component library
 
-clean: ## remove everything that was built
-	@rm -rf build
+package: ## write the Debian packages into build/package/ (tools/package/README.md; REVISION=2 for later ones)
+	@$(call install,$(call until,test) debhelper build-essential)
+	@$(call compile,release) --target gavel-node gavel gavel-web gavel-payment gavel-sniff gavel-bench
+	@$(call compile,library)
+	@tools/package/build $(REVISION)
 
-.PHONY: help deps deps-peers build house all demo up shop down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test check sim fuzz asan tsan lint tidy format install install-lib clean
+check-package: package ## install, use, upgrade and remove them on three fresh Debian 12 with systemd (root; five minutes)
+	@$(call install,debootstrap systemd-container iproute2)
+	@tests/install/packages_test
+
+clean: ## remove everything that was built
+	@rm -rf build $(modules)
+
+.PHONY: help deps deps-peers build house all demo up shop web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean

@@ -24,7 +24,7 @@ endfunction()
 # gavel_add_tests_by_layer(<label> [<library>...]): the files <layer>_*.cpp here become one program for each layer,
 # <label>_<layer>, with that layer's library and the given ones.
 function(gavel_add_tests_by_layer label)
-  foreach(layer IN ITEMS base wire order store database bus keys group services host client sniffer bench payment)
+  foreach(layer IN ITEMS base wire order store database bus keys group services host client sniffer bench payment web)
     file(GLOB sources CONFIGURE_DEPENDS ${layer}_*.cpp)
     if(sources AND TARGET gavel_${layer})
       # Tests of real sockets and disks have deadlines, and would meet in them: one at a time.
@@ -42,7 +42,7 @@ function(gavel_add_tests_by_layer label)
   endforeach()
 endfunction()
 
-gavel_add_directories(unit property sim trace cluster terminal released fuzz lint install)
+gavel_add_directories(unit property sim trace cluster terminal web released fuzz lint install)
 
 # The simulator, a hundred seeds at a time, so that all cores have something to do. A failing seed prints its replay.
 set(GAVEL_SIM_SEEDS 2000 CACHE STRING "How many seeds the tests simulate")

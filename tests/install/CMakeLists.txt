@@ -16,3 +16,7 @@ add_test(NAME "install: the example's store outlives the death of its leader"
 set_tests_properties("install: projects elsewhere build on the installed library" PROPERTIES FIXTURES_SETUP examples)
 set_tests_properties("install: the example's store outlives the death of its leader"
                      PROPERTIES LABELS install TIMEOUT 120 FIXTURES_REQUIRED examples)
+
+set(name "install: examples, alerts, man pages and completions of the packages work")
+add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/package_files_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 120)

@@ -64,7 +64,7 @@ MAY_INCLUDE = {
     CLI: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, CORE, BUS, KEYS, ORDER, SERVICES, STORE, SURVIVOR, PRINT, REMOTE,
           SALE_MESSAGES, SALE_RULES, SALE, SHEET],
     SIM: NODE + [CORE, "tests/sim"],
-    TOOLS: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, ORDER, STORE, CORE, PRINT, REMOTE, BUS, KEYS],
+    TOOLS: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, ORDER, STORE, CORE, PRINT, REMOTE, BUS, KEYS],
     "tests/sim": NODE + [CORE, SIM, TOOLS],
     "tests/trace": NODE + [CORE, SIM, "tests/sim"],
     "tests/property": NODE + [CORE, SIM, "tests"],
@@ -201,7 +201,7 @@ def read_tree(root):
     if git.returncode == 0 and git.stdout:
         paths = [root / name for name in git.stdout.split("\0") if name]
     else:
-        paths = [p for p in root.rglob("*") if not {".git", "build", "__pycache__"} & set(p.relative_to(root).parts)]
+        paths = [p for p in root.rglob("*") if not {".git", "build", "__pycache__", "node_modules"} & set(p.relative_to(root).parts)]
     return {p.relative_to(root).as_posix(): p.read_text(errors="replace") for p in paths if p.is_file()}
 
 

@@ -49,7 +49,7 @@ def released_since(commit: str) -> list[str]:
 def new_files(below: list[str]) -> list[str]:
     released = set(LIST.read_text().splitlines())
     paths = [path for top in ("common", "node", "client", "tools", "tests") for path in (ROOT / top).rglob("*")]
-    names = [path.relative_to(ROOT).as_posix() for path in paths if path.suffix in SUFFIXES]
+    names = [path.relative_to(ROOT).as_posix() for path in paths if path.suffix in SUFFIXES and "node_modules" not in path.parts]
     return sorted(name for name in names if name not in released and (not below or name.startswith(tuple(below))))
 
 

@@ -119,6 +119,17 @@ class Bench(BenchTest):
         [row] = self.ask("bids", "--for", "500ms", "--warm-up", "100ms", "--clients", 200, "--in-flight", 50, "--auctions", 4)
         self.check_load(row)
 
+    def test_lots_of_a_sale(self):
+        [row] = self.ask("bids", "--lots", 20, "--for", "300ms")
+        self.check_load(row)
+        self.assertEqual(row["lots"], 20)
+
+    def test_visitors(self):
+        alone, crowd = self.ask("web", "--visitors", 500, "--for", "500ms")
+        self.assertEqual((alone["visitors"], crowd["visitors"], crowd["bids"]), (1, 500, 25))
+        self.assertTrue(0 < crowd["p50_ms"] <= crowd["p99_ms"] <= crowd["max_ms"])
+        self.assertLess(crowd["visitor_kb"], 60)
+
     def test_tables_lines_and_values(self):
         table = self.run_bench("bids", "--for", "300ms", "--warm-up", "100ms").stdout
         self.assertIn("OPS/S", table)

@@ -103,6 +103,8 @@ int main(int argc, char** argv) {
   add_shop_command(app, context);
   add_keys_command(app, context);
   add_sales_command(app, context);
+  add_web_command(app, context);
+  add_released_command(app, context);
   add_goals_command(app, context);
   try {
     gavel::take_words_as_typed(app);

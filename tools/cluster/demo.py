@@ -5,10 +5,12 @@ What it does is in `run`, in order. Its last line is a contract: see `the_accoun
 
 import contextlib
 import pathlib
+import select
 import signal
 import sys
 import time
 
+import web_server
 from bidders import Bidders
 from client import DIRECTORY, DIRECTORY_GROUP
 from checks import compare, failover_milliseconds
@@ -22,6 +24,7 @@ AUCTION_SECONDS = 15
 KILL_AUCTIONEER_AFTER = 4.0   # seconds of bidding
 KILL_MANAGER_AFTER = 8.0
 BIDDERS = 3
+PAGE_STAYS = 60  # seconds after the end, at a terminal
 
 
 class Demo:
@@ -32,6 +35,8 @@ class Demo:
         self.bidders = None
         self.auction = None
         self.failover = None
+        self.web = None
+        self.page = None
 
     # -- the acts
 
@@ -54,6 +59,9 @@ class Demo:
             "--log-format", "json", "--log-level", "info",
             # Node 1 founds the cluster and stays its idle node manager until it is killed, although uids above it are near.
             "--hold-down", "60000"])
+        self.web, address = web_server.launch(self.cluster)
+        self.page = f"{address}/house"
+        say(f"watch it at {paint(self.page, 'bold')}")
         self.cluster.start(NODES, options_of=lambda number: ["--priority", number])
         self.cluster.wait_joined()
         self.notes = Notes(self.cluster)
@@ -158,7 +166,18 @@ class Demo:
               f"lost {comparison.lost}, doubled {comparison.doubled}, failover {self.failover or 0:.0f} ms", flush=True)
         return clean
 
+    def keep_the_page(self):
+        """For who did not open it in time. A page that is open replays all of it afterwards, too."""
+        if self.screen.terminal and sys.stdin.isatty():
+            self.screen.tick(f"{self.page} replays it: open it within {PAGE_STAYS} s, or press Enter")
+            with contextlib.suppress(KeyboardInterrupt):
+                if select.select([sys.stdin], [], [], PAGE_STAYS)[0]:
+                    sys.stdin.readline()
+            self.screen.tick("")
+
     def clear_up(self):
+        if self.web is not None:
+            self.web.kill()
         if self.bidders is not None:
             self.bidders.end()
         if self.cluster is not None:
@@ -174,6 +193,7 @@ def run(directory):
     signal.signal(signal.SIGTERM, interrupted)
     try:
         clean = demo.run()
+        demo.keep_the_page()
     except Failure as failure:
         print(f"demo: {failure}", file=sys.stderr)
         clean = False

@@ -190,6 +190,7 @@ Result<void> Sniffing::end() {
 
 void Sniffing::say(const std::vector<Violation>& violations) {
   for (const Violation& violation : violations) {
+    if (violation.rule == Rule::answers) ++lost_;
     if (options_.colours_messages) messages_ << "\x1b[1;31m";
     messages_ << kMe << "VIOLATION at " << shown_time(violation.at) << " in " << names_.group(violation.group) << ": "
               << name_of(violation.rule) << ": " << cli::harmless(violation.text);

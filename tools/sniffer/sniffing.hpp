@@ -64,6 +64,9 @@ class Sniffing {
   Result<void> end();
 
   std::uint64_t violations() const { return watch_.found(); }
+  /// Of them: acknowledged commands that are not in the order.
+  std::uint64_t lost() const { return lost_; }
+  std::uint64_t missed() const { return losses_.total(); }
   /// Nodes of the cluster that were heard on the bus itself: beacons tell that there is one, and nothing else.
   std::size_t nodes_heard() const { return losses_.missed().size(); }
 
@@ -98,6 +101,7 @@ class Sniffing {
   std::uint64_t seen_ = 0;
   std::uint64_t left_out_ = 0;  ///< of the recording that is read
   std::uint64_t shown_ = 0;
+  std::uint64_t lost_ = 0;
   std::uint64_t foreign_ = 0;
   std::uint64_t not_understood_ = 0;
   std::map<Uid, std::uint64_t> unsaid_;  ///< missed, and not said yet

@@ -116,12 +116,33 @@ OwnCluster::OwnCluster(OwnClusterOptions options) : options_(std::move(options))
 
 OwnCluster::~OwnCluster() { end_all(); }
 
-std::string OwnCluster::launch_payment() {
-  const fs::path program = fs::path(options_.program).parent_path() / "gavel-payment";
+std::string OwnCluster::program_beside(const char* name) const {
+  const fs::path program = fs::path(options_.program).parent_path() / name;
   if (::access(program.c_str(), X_OK) != 0)
     cli::fail_with(cli::Exit::usage, "there is no program " + program.string() + "; `make build` builds it");
+  return program;
+}
+
+OwnCluster::Web OwnCluster::launch_web() {
+  std::vector<std::string> command{program_beside("gavel-web"), "--cluster", name_,        "--node",
+                                   nodes_.front().address,      "--listen",  "127.0.0.1:0"};
+  if (const auto house = keys::read_key(options_.key); house && house->key.holder == keys::Holder::nodes)
+    command.push_back("--key=" + written(directory_ / "web.key", keys::share_of(house->key, keys::Holder::web)));
+  web_ = std::make_unique<NodeProcess>(command, directory_ / "web.log");
+  constexpr std::string_view kAt = "http://127.0.0.1:";
+  std::string said;
+  wait_until("gavel-web listens", kToServe, [&] {
+    said = last_lines("web");
+    if (!web_->alive()) cli::fail_with(cli::Exit::internal, "gavel-web ended:" + said);
+    return said.find(kAt) != std::string::npos;
+  });
+  return {web_->pid(), static_cast<std::uint16_t>(std::stoi(said.substr(said.find(kAt) + kAt.size())))};
+}
+
+std::string OwnCluster::launch_payment() {
   const fs::path data = directory_ / "payment";
-  std::vector<std::string> command{program, "--data-dir", data, "--cluster", name_, "--listen", "127.0.0.1"};
+  std::vector<std::string> command{
+      program_beside("gavel-payment"), "--data-dir", data, "--cluster", name_, "--listen", "127.0.0.1"};
   if (const auto house = keys::read_key(options_.key); house && house->key.holder == keys::Holder::nodes)
     command.push_back("--key=" + written(directory_ / "pay.key", keys::share_of(house->key, keys::Holder::payments)));
   payment_ = std::make_unique<NodeProcess>(command, directory_ / "payment.log");

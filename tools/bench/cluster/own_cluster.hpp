@@ -59,6 +59,13 @@ class OwnCluster {
   /// The node's index by what people call it ("n3"); nothing if there is none.
   std::optional<std::size_t> find(const std::string& name) const;
 
+  struct Web {
+    pid_t pid = 0;
+    std::uint16_t port = 0;
+  };
+  /// A gavel-web beside the nodes; returns when it listens.
+  Web launch_web();
+
  private:
   struct Node {
     std::string name;
@@ -68,6 +75,7 @@ class OwnCluster {
   };
   /// Where it listens.
   std::string launch_payment();
+  std::string program_beside(const char* name) const;
   void launch(Node& node, bool founds);
   void wait_serving(Node& node);
   void wait_joined();
@@ -81,6 +89,7 @@ class OwnCluster {
   std::uint16_t beacon_port_;
   std::filesystem::path directory_;
   std::unique_ptr<NodeProcess> payment_;
+  std::unique_ptr<NodeProcess> web_;
   std::vector<Node> nodes_;
 };
 

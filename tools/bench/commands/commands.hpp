@@ -45,6 +45,8 @@ void add_growth_command(CLI::App& app, Context& context);
 void add_shop_command(CLI::App& app, Context& context);
 void add_keys_command(CLI::App& app, Context& context);
 void add_sales_command(CLI::App& app, Context& context);
+void add_web_command(CLI::App& app, Context& context);
+void add_released_command(CLI::App& app, Context& context);
 void add_goals_command(CLI::App& app, Context& context);
 
 }  // namespace gavel::bench

@@ -6,6 +6,7 @@
 #include "tools/bench/figures/median.hpp"
 #include "tools/bench/load/bids_run.hpp"
 #include "tools/bench/runs/idle.hpp"
+#include "tools/bench/runs/paired.hpp"
 
 namespace gavel::bench {
 namespace {
@@ -21,6 +22,11 @@ struct SalesTyped {
   std::size_t sales = 100;
   std::string length = "3s";
 };
+
+double accepted_percent(const Measured& measured) {
+  return 100 * static_cast<double>(measured.load.accepted) /
+         std::max(static_cast<double>(measured.load.accepted + measured.load.refused), 1.0);
+}
 
 void compare_lots(const Context& context, const SalesTyped& typed, Amounts amounts, cli::Section& section) {
   constexpr std::array<std::size_t, 3> kLots{0, 1, 500};
@@ -43,8 +49,7 @@ void compare_lots(const Context& context, const SalesTyped& typed, Amounts amoun
                                           .length = length});
       values[0][i].push_back(measured.load.per_second());
       values[1][i].push_back(measured.node_cpu_us().value_or(0));
-      values[2][i].push_back(100 * static_cast<double>(measured.load.accepted) /
-                             std::max(static_cast<double>(measured.load.accepted + measured.load.refused), 1.0));
+      values[2][i].push_back(accepted_percent(measured));
     }
   }
   for (std::size_t i = 0; i < kFigures.size(); ++i) {
@@ -56,6 +61,27 @@ void compare_lots(const Context& context, const SalesTyped& typed, Amounts amoun
                             {"many", rounded(many)},
                             {"ratio", i < 2 && one > 0 ? cli::Row(rounded(many / one)) : cli::Row()}});
   }
+}
+
+cli::Section compare_sales(const Context& context, const SalesTyped& typed) {
+  const Duration length = length_option("--for", typed.length);
+  return compare_in_turns(
+      "sales", {"one", "1 LOT"}, {"many", "20 SALES"}, typed.runs, [&](std::size_t run, bool many) -> NamedFigures {
+        context.say("20 sales: run " + std::to_string(run) + " of " + std::to_string(typed.runs));
+        TargetOptions five = context.target;
+        five.own.nodes = directory::kMaxMembers + 1;
+        Target target(five);
+        BidsRun bids(target, {.load = {},
+                              .bidding = {.with_maxima = 100},
+                              .clients = 40,
+                              .lots = many ? 300U : 1U,
+                              .sales = many ? 20U : 1U});
+        const auto measured =
+            bids.measure({.in_flight = 2000, .share = 50, .warm_up = std::min<Duration>(length, 1s), .length = length});
+        return {{"2,000 maxima in flight: bids a second", measured.load.per_second()},
+                {"nodes' processor time a bid, us", measured.node_cpu_us().value_or(0)},
+                {"% accepted", accepted_percent(measured)}};
+      });
 }
 
 /// From a new connection to that gateway until all lots are there, in ms.
@@ -106,7 +132,7 @@ cli::Exit measure_sales(const Context& context, const SalesTyped& typed) {
       {},
       ""};
   for (const Amounts amounts : {Amounts::race, Amounts::rising}) compare_lots(context, typed, amounts, lots);
-  context.show({lots, measure_many_sales(context, typed)});
+  context.show({lots, compare_sales(context, typed), measure_many_sales(context, typed)});
   return cli::Exit::ok;
 }
 

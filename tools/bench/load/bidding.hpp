@@ -22,6 +22,8 @@ struct BiddingOptions {
   Amounts amounts = Amounts::race;
   /// Bytes of a bid's command body; as far as its fields can be made longer.
   std::size_t size = 128;
+  /// In each sale so many bidders leave maxima, through any client; 0: each client bids exactly, under its own name.
+  std::size_t with_maxima = 0;
 };
 
 /// A bid of that size, or as near to it as its fields allow.

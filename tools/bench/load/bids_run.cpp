@@ -18,8 +18,9 @@ BidsRun::BidsRun(Target& target, const BidsOptions& options)
   if (options.lots == 0) return;
   if (target.policy() != wire::Policy::sequencer)
     cli::fail_with(cli::Exit::usage, "a sale is ordered by the sequencer: --policy is for auctions");
-  sales_.push_back(begin_sale().get());
-  lot_bidding_.emplace(options.bidding, group(), options.lots, options.clients);
+  std::vector<GroupId> groups;
+  while (groups.size() < options.sales) groups.push_back(sales_.emplace_back(begin_sale().get()).group);
+  lot_bidding_.emplace(options.bidding, groups, options.lots, options.clients);
 }
 
 CrowdOptions BidsRun::crowd(const LoadOptions& load, std::size_t clients) {
@@ -79,7 +80,8 @@ std::future<directory::Sale> BidsRun::begin_sale() {
   return std::async(std::launch::async,
                     [settings = target_.settings(), length = auction_length(target_), options = options_] {
                       auto cluster = cli::need(cli::Cluster::at(settings));
-                      return make_sale(cluster, options.lots, options.clients, options.bidding, length);
+                      return make_sale(cluster, options.lots, std::max(options.clients, options.bidding.with_maxima),
+                                       options.bidding, length);
                     });
 }
 

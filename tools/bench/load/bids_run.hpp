@@ -24,7 +24,8 @@ struct BidsOptions {
   std::size_t clients = 8;
   std::size_t auctions = 1;
   Through through = Through::all;
-  std::size_t lots = 0;  ///< of one sale, instead of auctions; 0: none
+  std::size_t lots = 0;   ///< of one sale, instead of auctions; 0: none
+  std::size_t sales = 1;  ///< with that many lots each; a client keeps to one
 };
 
 class BidsRun {

@@ -39,39 +39,46 @@ directory::Sale make_sale(cli::Cluster& cluster, std::size_t lots, std::size_t b
   return calls.listed();
 }
 
-LotBidding::LotBidding(const BiddingOptions& options, GroupId sale, std::size_t lots, std::size_t clients)
-    : amounts_(options.amounts), sale_(sale), enough_(lots, kLotsStartAt.minor), verdicts_(sale::kVerdicts) {
-  for (std::size_t i = 0; i < clients; ++i)
-    bids_.emplace_back(sale::Bid{"1", name_of_bidder(i, options), kLotsStartAt});
+LotBidding::LotBidding(const BiddingOptions& options, std::vector<GroupId> sales, std::size_t lots, std::size_t clients)
+    : amounts_(options.amounts),
+      sales_(std::move(sales)),
+      lots_(lots),
+      maxima_(options.with_maxima > 0),
+      enough_(sales_.size() * lots, kLotsStartAt.minor),
+      verdicts_(sale::kVerdicts) {
+  for (std::size_t i = 0; i < std::max(clients, options.with_maxima); ++i)
+    bids_.emplace_back(sale::Bid{"1", name_of_bidder(i, options), kLotsStartAt, maxima_});
   body_size_ = wire::encode_any(bids_.front()).size();
 }
 
 Work::Request LotBidding::next(std::size_t client) {
-  const std::size_t lot = turn_++ % enough_.size();
-  sale::Command& command = bids_[client % bids_.size()];
+  const std::size_t lot = turn_++ % lots_;
+  const std::size_t sale = client % sales_.size();
+  sale::Amount& enough = enough_[sale * lots_ + lot];
+  sale::Command& command = bids_[(maxima_ ? random_.next() : client) % bids_.size()];
   auto& bid = std::get<sale::Bid>(command);
   bid.lot = std::to_string(lot + 1);
-  bid.amount.minor = amounts_ == Amounts::rising ? ++enough_[lot] : enough_[lot] + random_.between(0, 2);
-  return {sale_, wire::encode_any(command)};
+  bid.amount.minor = amounts_ == Amounts::rising ? ++enough : enough + random_.between(0, 2);
+  return {sales_[sale], wire::encode_any(command)};
 }
 
-Judged LotBidding::judge(std::size_t /*client*/, const client::Outcome& outcome) {
+Judged LotBidding::judge(std::size_t client, const client::Outcome& outcome) {
   if (outcome.kind != client::OutcomeKind::ok) return Judged::failed;
   const auto reply = wire::decode_any<sale::Reply>(outcome.body);
   const auto* bid = reply ? std::get_if<sale::BidReply>(&*reply) : nullptr;
   if (bid == nullptr || !bid->lot) return Judged::failed;
   ++verdicts_[static_cast<std::size_t>(bid->verdict)];
-  sale::Amount& enough = enough_.at(std::stoul(bid->lot->number) - 1);
+  sale::Amount& enough = enough_.at(client % sales_.size() * lots_ + std::stoul(bid->lot->number) - 1);
   enough = std::max(enough, bid->lot->enough);
   if (!is_recorded(bid->verdict)) return Judged::refused;
-  ++recorded_;
+  if (client % sales_.size() == 0) ++recorded_;
   return Judged::accepted;
 }
 
-bool LotBidding::is_nearly_full() const { return recorded_ >= 800'000 * std::min<std::size_t>(enough_.size(), 3); }
+bool LotBidding::is_nearly_full() const { return recorded_ >= 800'000 * std::min<std::size_t>(lots_, 3); }
 
 void LotBidding::go_on_in(GroupId sale) {
-  sale_ = sale;
+  sales_.front() = sale;
   recorded_ = 0;
 }
 

@@ -14,12 +14,12 @@ directory::Sale make_sale(cli::Cluster& cluster, std::size_t lots, std::size_t b
 
 class LotBidding final : public Work {
  public:
-  LotBidding(const BiddingOptions& options, GroupId sale, std::size_t lots, std::size_t clients);
+  LotBidding(const BiddingOptions& options, std::vector<GroupId> sales, std::size_t lots, std::size_t clients);
 
   Request next(std::size_t client) override;
   Judged judge(std::size_t client, const client::Outcome& outcome) override;
 
-  /// The sale, or one of its lots, has nearly as many bids as it can hold.
+  /// The first sale, or one of its lots, has nearly as many bids as it can hold.
   bool is_nearly_full() const;
   void go_on_in(GroupId sale);
   std::size_t body_size() const { return body_size_; }
@@ -28,9 +28,11 @@ class LotBidding final : public Work {
 
  private:
   Amounts amounts_;
-  GroupId sale_;
-  std::vector<sale::Command> bids_;   ///< one for each client
-  std::vector<sale::Amount> enough_;  ///< by lot
+  std::vector<GroupId> sales_;
+  std::size_t lots_;
+  bool maxima_;
+  std::vector<sale::Command> bids_;   ///< one for each bidder
+  std::vector<sale::Amount> enough_;  ///< by sale, then by lot
   std::size_t turn_ = 0;
   std::uint64_t recorded_ = 0;
   std::vector<std::uint64_t> verdicts_;

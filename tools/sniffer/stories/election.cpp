@@ -162,6 +162,7 @@ void Election::on_token(const Seen& seen, const wire::Token& token) {
   told.direct = token.direct;
   told.by_request = token.hand_over;
   told.id = token.id;
+  for (const auto& vote : token.votes) told.promised.push_back(vote.voter);
   tell(std::move(told));
 }
 
@@ -338,7 +339,7 @@ Story Election::story() const {
   story.left_out = left_out_;
   story.ring = ring_;
   std::size_t voters = own_log();
-  for (const auto& told : in_order_of_cause(with_deciding_votes())) {
+  for (const auto& told : steps()) {
     for (const auto& actor : {told.step.from, told.step.to})
       if (actor.node && actor.uid && is_gone(actor.uid)) story.gone.insert(actor);
     story.add(as_it_ended(told).step);

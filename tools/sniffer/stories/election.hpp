@@ -35,6 +35,8 @@ class Election {
   bool is_followed_by(const Seen& seen) const;
   /// As far as it was seen.
   Story story() const;
+  /// The same without words, causes first.
+  std::vector<Told> steps() const { return in_order_of_cause(with_deciding_votes()); }
   /// To the next one.
   void go_on();
 

@@ -1,0 +1,147 @@
+// A client of the nodes themselves, after "A client in another language" in common/wire/WIRE.md, whose steps the numbers
+// name. It bids for an auction again and again, and prints each bid when it comes back as an event, whichever node dies.
+//   node zeromq.js CLUSTER HOST:PORT AUCTION NAME COUNT
+import { randomBytes } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { decode, encode } from '@msgpack/msgpack';
+import { Dealer } from 'zeromq';
+
+const Kind = {
+  Hello: 60, Welcome: 61, Refused: 62, Call: 63, Answer: 64, Watch: 65, Pushed: 67, PushedGap: 68, Redirect: 73, Bye: 74,
+  Answers: 85, Credential: 86, AskAuction: 123, AuctionAnswer: 133, Bid: 152, NewHighest: 170,
+};
+const Call = { open: 1, command: 2, query: 3 };
+const Status = { ok: 1, expired: 2, stale: 3, busy: 4, unknown_group: 5, lost: 7 };
+const directory = 1;
+
+/** Text is `bin`, and no number is a float. @param {unknown} value @returns {unknown} */
+const onWire = value => Array.isArray(value) ? value.map(onWire)
+  : typeof value === 'string' ? Buffer.from(value) : typeof value === 'number' ? BigInt(value) : value;
+const pack = (/** @type {unknown} */ value) => encode(onWire(value), { useBigInt64: true });
+const unpack = (/** @type {Uint8Array} */ bytes) => /** @type {any[]} */ (decode(bytes, { useBigInt64: true }));
+const text = (/** @type {Uint8Array} */ bytes) => Buffer.from(bytes).toString();
+
+class Client {
+  id = randomBytes(8).readBigUInt64BE() | 1n;
+  secret = randomBytes(16);
+  lastCall = 0;
+  /** Who waits for which answer; under 0, for the Welcome. @type {Map<number, (fields: any[]) => void>} */
+  waiting = new Map();
+  /** @type {Map<bigint, {id: bigint, last: number}>} */
+  sessions = new Map();
+  /** @type {{place: unknown[], tell: (event: any[]) => void} | undefined} */
+  watched;
+  /** @type {Dealer | undefined} */
+  socket;
+
+  /** @param {string} cluster @param {string} endpoint */
+  constructor(cluster, endpoint) {
+    this.cluster = cluster;
+    this.gateways = [endpoint];
+  }
+
+  /** @param {number} kind @param {unknown[]} fields */
+  async send(kind, fields) {
+    await this.socket?.send(pack([1, this.cluster, 0, this.id, 2, kind, fields]));
+  }
+
+  /** Nothing after a second. @param {number} id @param {number} kind @param {unknown[]} fields @returns {Promise<any[] | void>} */
+  async ask(id, kind, fields) {
+    const answer = new Promise(resolve => this.waiting.set(id, resolve));
+    await this.send(kind, fields);
+    return Promise.race([answer, sleep(1000)]).finally(() => this.waiting.delete(id));
+  }
+
+  /** 2. A new socket each time, to the next gateway. */
+  async connect() {
+    for (let tries = 0; tries < 10; ++tries) {
+      this.gateways.push(...this.gateways.splice(0, 1));
+      this.socket?.close();
+      this.socket = new Dealer({ linger: 50 });
+      this.socket.connect(this.gateways[0]);
+      void this.listen(this.socket);
+      const welcome = await this.ask(0, Kind.Hello, [this.id, '', false, 0]);
+      if (!welcome) continue;
+      this.gateways = welcome[2].map(text);
+      if (welcome[3] >= 2) await this.send(Kind.Credential, [this.secret]);
+      if (this.watched) await this.send(Kind.Watch, [...this.watched.place, '']);
+      return;
+    }
+    throw new Error('no gateway takes this client');
+  }
+
+  /** @param {Dealer} socket */
+  async listen(socket) {
+    for await (const [frame] of socket) {
+      const [, , , , , kind, fields] = unpack(frame);
+      const answers = kind === Kind.Answer ? [fields] : kind === Kind.Answers ? fields[0] : [];
+      for (const answer of answers) this.waiting.get(Number(answer[0]))?.(answer);
+      if (kind === Kind.Welcome) this.waiting.get(0)?.(fields);
+      if (kind === Kind.Refused) console.error(text(fields[0]));
+      if (kind === Kind.PushedGap) console.error('events were missed');
+      if (kind === Kind.Redirect) this.gateways.splice(1, 0, ...fields[0].map(text));
+      if (kind === Kind.Pushed && this.watched) {
+        this.watched.place = fields.slice(0, 3);
+        this.watched.tell(unpack(fields[3]));
+      }
+    }
+  }
+
+  /**
+   * 3 and 6. The same again, under a new id, until it is decided. Null: the session is over, and nothing was done.
+   * @param {bigint | number} group @param {number} kind @param {unknown[]} [body] @param {unknown[]} [request] session and number
+   */
+  async call(group, kind, body, request = [0, 0]) {
+    let uncertain = false;
+    for (const deadline = Date.now() + 20000; Date.now() < deadline;) {
+      const id = ++this.lastCall;
+      const answer = await this.ask(id, Kind.Call, [id, group, kind, ...request, body ? pack(body) : '']);
+      if (!answer) await this.connect();
+      const [, status = Status.lost, slot, reply, session, retryAfter = 0, message] = answer ?? [];
+      if (status === Status.ok) return { slot, session, reply: reply.length ? unpack(reply) : [] };
+      uncertain ||= status === Status.lost;
+      if (status === Status.expired || status === Status.stale) {
+        if (uncertain) break;
+        return null;
+      }
+      if (![Status.busy, Status.unknown_group, Status.lost].includes(status)) throw new Error(text(message));
+      await sleep(Math.max(Number(retryAfter) / 1000, 20));
+    }
+    throw new Error(uncertain ? 'the outcome is unknown' : 'nothing was done');
+  }
+
+  /** 4 and 5. @param {bigint} group @param {unknown[]} body */
+  async command(group, body) {
+    for (; ; this.sessions.delete(group)) {
+      const session = this.sessions.get(group) ?? { id: (await this.call(group, Call.open))?.session, last: 0 };
+      this.sessions.set(group, session);
+      const answer = await this.call(group, Call.command, body, [session.id, ++session.last]);
+      if (answer) return answer;
+    }
+  }
+
+  /** 7. All that comes after that slot. @param {bigint} group @param {bigint} slot @param {(event: any[]) => void} tell */
+  async watch(group, slot, tell) {
+    this.watched = { place: [group, slot, 4294967295], tell };
+    await this.send(Kind.Watch, [...this.watched.place, '']);
+  }
+}
+
+const [cluster, address, auction, name, count] = process.argv.slice(2);
+const client = new Client(cluster, `tcp://${address}`);
+await client.connect();
+const [found, fields] = (await client.call(directory, Call.query, [Kind.AskAuction, [auction]]))?.reply ?? [];
+if (found !== Kind.AuctionAnswer) throw new Error(text(fields[1]));
+const group = fields[0][1];
+
+// A bid of nothing is refused, and its reply says what would be enough.
+let { slot, reply: [, [, enough]] } = await client.command(group, [Kind.Bid, [name, [0, 'EUR']]]);
+await client.watch(group, slot, ([kind, [, bid]]) => kind === Kind.NewHighest && console.log(`${bid[0]} ${text(bid[3])} ${bid[4][0]}`));
+for (let made = 0; made < Number(count); ++made) {
+  const { reply } = await client.command(group, [Kind.Bid, [name, enough]]);
+  enough = reply[1][1];
+  await sleep(20);
+}
+await sleep(200);
+await client.send(Kind.Bye, []);
+client.socket?.close();

@@ -1,0 +1,533 @@
+// Written by `npm run types` in tests/web.
+export type paths = Record<string, never>;
+export type webhooks = Record<string, never>;
+export interface components {
+    schemas: {
+        /** @description A number of 64 bits, in decimal digits */
+        Id: string;
+        /** @description Milliseconds since 1970 by the cluster's clock; 0: none */
+        Time: number;
+        /** @description Milliseconds */
+        Duration: number;
+        /** @description Hexadecimal */
+        Bytes: string;
+        Refusal: {
+            /** @description For programs */
+            verdict: string;
+            /** @description For people */
+            message: string;
+        };
+        Session: {
+            session: components["schemas"]["Id"];
+        };
+        LoggedIn: components["schemas"]["SessionNow"] & {
+            token?: string;
+        };
+        SaleBrief: {
+            sale: string;
+            /** @description False: it does not answer, and the rest says nothing */
+            available: boolean;
+            title: string;
+            start: components["schemas"]["Time"];
+            lots: number;
+            planned: number;
+            open: number;
+        };
+        SaleBoard: {
+            place: components["schemas"]["Id"];
+            now: components["schemas"]["Time"];
+            /** @description The sale has a leader and a majority */
+            available?: boolean;
+            sale?: components["schemas"]["SaleView"];
+            /** @description Of its currency */
+            decimals?: number;
+            /** @description The numbers of the lots */
+            order?: string[];
+            /** @description Without descriptions */
+            lots?: {
+                [key: string]: components["schemas"]["LotTerms"];
+            };
+            views?: {
+                [key: string]: components["schemas"]["LotView"];
+            };
+            /** @description A lot's latest one, of those that this server has seen */
+            notes?: {
+                [key: string]: components["schemas"]["Note"];
+            };
+            likes?: {
+                [key: string]: number;
+            };
+            /** @description The room's last 50 */
+            lines?: {
+                [key: string]: components["schemas"]["Line"];
+            };
+            /** @description At this server */
+            visitors?: number;
+        };
+        NodeSeen: {
+            name: string;
+            alive: boolean;
+        };
+        GroupSeen: {
+            name: string;
+            leader: string;
+            members: {
+                name: string;
+                last: components["schemas"]["Id"];
+                hears: string[];
+            }[];
+        };
+        Moment: {
+            time: components["schemas"]["Time"];
+            /** @description In the order of their uids */
+            nodes: components["schemas"]["NodeSeen"][];
+            groups: components["schemas"]["GroupSeen"][];
+            acknowledged: number;
+            lost: number;
+            doubled: number;
+            violations: number;
+            /** @description Messages that were not seen */
+            missed: number;
+        };
+        ElectionStep: {
+            /** @enum {string} */
+            kind: "last_beat" | "silent" | "hand_over" | "token" | "rejected" | "question" | "answer" | "ask_vote" | "vote" | "view" | "ack";
+            ms: number;
+            from: string;
+            to: string;
+            term: string;
+            candidate: string;
+            promised: string[];
+            label: string;
+        };
+        Election: {
+            time: components["schemas"]["Time"];
+            nodes: components["schemas"]["NodeSeen"][];
+            voters: string[];
+            gone: string[];
+            before: components["schemas"]["GroupSeen"];
+            after: components["schemas"]["GroupSeen"];
+            steps: components["schemas"]["ElectionStep"][];
+            /** @description Milliseconds until the next bid was answered, if one came within a second */
+            answered: number | null;
+        };
+        Flight: {
+            group: string;
+            slot: components["schemas"]["Id"];
+            hops: {
+                kind: string;
+                ms: number;
+                node: string;
+            }[];
+        };
+        HouseBoard: {
+            place: components["schemas"]["Id"];
+            now: components["schemas"]["Time"];
+            about?: {
+                since: components["schemas"]["Time"];
+                recorded: boolean;
+                takes_faults: boolean;
+            };
+            /** @description Nodes that are cut or slow */
+            hurt?: {
+                [key: string]: string;
+            };
+            moments?: {
+                [key: string]: components["schemas"]["Moment"];
+            };
+            elections?: {
+                [key: string]: components["schemas"]["Election"];
+            };
+            flight?: components["schemas"]["Flight"];
+        };
+        Money: {
+            minor: number;
+            currency: string;
+        };
+        Row: {
+            from: number;
+            step: number;
+        };
+        Band: {
+            from: number;
+            rate: number;
+        };
+        Terms: {
+            sale: string;
+            title: string;
+            limit: components["schemas"]["Money"];
+            steps: components["schemas"]["Row"][];
+            window: components["schemas"]["Duration"];
+            cap: components["schemas"]["Duration"];
+            factor: number;
+            patience: components["schemas"]["Duration"];
+            premium: components["schemas"]["Band"][];
+            commission: components["schemas"]["Band"][];
+            tax: number;
+            zone: string;
+            conditions: string;
+            letterhead: string;
+            secret: components["schemas"]["Bytes"];
+            endorsement: components["schemas"]["Bytes"];
+        };
+        Note: {
+            slot: components["schemas"]["Id"];
+            time: components["schemas"]["Time"];
+            what: string;
+            reason: string;
+            bids: number;
+            round: number;
+            outcome: components["schemas"]["Bytes"];
+        };
+        SaleView: {
+            terms: components["schemas"]["Terms"];
+            revision: number;
+            edition: number;
+            signer: components["schemas"]["Bytes"];
+            start: components["schemas"]["Time"];
+            paused: components["schemas"]["Time"];
+            archived: components["schemas"]["Time"];
+            lots: number[];
+            bidders: number;
+            hammer: number;
+            live: string;
+            notices: number;
+            notes: components["schemas"]["Note"][];
+        };
+        Line: {
+            number: number;
+            slot: components["schemas"]["Id"];
+            time: components["schemas"]["Time"];
+            /** @enum {string} */
+            kind: "said" | "entered" | "left" | "lapsed" | "notice" | "bid" | "going" | "closed" | "serving";
+            who: string;
+            text: string;
+            node: components["schemas"]["Id"];
+        };
+        LotTerms: {
+            number: string;
+            title: string;
+            seller: string;
+            /** @enum {string} */
+            kind: "english" | "dutch" | "sealed" | "vickrey";
+            start_price: components["schemas"]["Money"];
+            reserve: number;
+            buy_now: number;
+            steps: components["schemas"]["Row"][];
+            floor: number;
+            fall: number;
+            every: components["schemas"]["Duration"];
+            /** @enum {string} */
+            taxed: "premium" | "both";
+            quantity: number;
+            description: string;
+            estimate_low: number;
+            estimate_high: number;
+            picture: string;
+            picture_hash: components["schemas"]["Bytes"];
+        };
+        Outcome: {
+            terms: components["schemas"]["LotTerms"];
+            /** @enum {string} */
+            state: "planned" | "open" | "paused" | "sold" | "passed" | "withdrawn";
+            opened: components["schemas"]["Time"];
+            voided: number[];
+            buyer: number;
+            price: number;
+            offered_on: boolean;
+        };
+        LotView: {
+            number: string;
+            /** @enum {string} */
+            state: "planned" | "open" | "paused" | "sold" | "passed" | "withdrawn";
+            price: components["schemas"]["Money"];
+            enough: number;
+            bids: number;
+            leader: number;
+            /** @enum {string} */
+            reserve: "none" | "not_met" | "met" | "untold";
+            start: components["schemas"]["Time"];
+            end: components["schemas"]["Time"];
+            calls: number;
+            offered_to: number;
+        };
+        LotEntry: {
+            terms: components["schemas"]["LotTerms"];
+            view: components["schemas"]["LotView"];
+            has_bids: boolean;
+        };
+        Story: {
+            number: string;
+            notes: components["schemas"]["Note"][];
+            outcome: components["schemas"]["Outcome"] | null;
+            keys: components["schemas"]["Bytes"][];
+            chain: components["schemas"]["Bytes"];
+            lot: components["schemas"]["LotEntry"];
+        };
+        Offer: {
+            ordinal: number;
+            slot: components["schemas"]["Id"];
+            time: components["schemas"]["Time"];
+            paddle: number;
+            amount: number;
+            maximum: boolean;
+            session: components["schemas"]["Id"];
+            request: components["schemas"]["Id"];
+            /** @enum {string} */
+            via: "online" | "absentee" | "floor" | "telephone";
+        };
+        Bids: {
+            bids: components["schemas"]["Offer"][];
+            voided: number[];
+            next: number;
+        };
+        Done: {
+            /** @enum {string} */
+            verdict: "accepted" | "too_low" | "below_increment" | "not_open" | "closed" | "own_item" | "wrong_currency" | "unknown_sale" | "limit_exceeded" | "busy" | "bad_name" | "outbid" | "unknown_lot" | "not_registered" | "paused" | "withdrawn" | "far_above" | "refused";
+            message: string;
+            lot: components["schemas"]["LotView"] | null;
+            paddle: number;
+            invoice: number;
+        };
+        BidReply: {
+            /** @enum {string} */
+            verdict: "accepted" | "too_low" | "below_increment" | "not_open" | "closed" | "own_item" | "wrong_currency" | "unknown_sale" | "limit_exceeded" | "busy" | "bad_name" | "outbid" | "unknown_lot" | "not_registered" | "paused" | "withdrawn" | "far_above" | "refused";
+            slot: components["schemas"]["Id"];
+            ordinal: number;
+            lot: components["schemas"]["LotView"] | null;
+            message: string;
+            chain: components["schemas"]["Bytes"];
+        };
+        Receipt: {
+            sale: string;
+            lot: string;
+            bidder: string;
+            currency: string;
+            bid: components["schemas"]["Offer"];
+            chain: components["schemas"]["Bytes"];
+            signer: components["schemas"]["Bytes"];
+            endorsement: components["schemas"]["Bytes"];
+            signature: components["schemas"]["Bytes"];
+        };
+        MyLot: {
+            title: string;
+            /** @enum {string} */
+            taxed: "premium" | "both";
+            view: components["schemas"]["LotView"];
+            /** @enum {string} */
+            fate: "waits" | "leads" | "outbid" | "won" | "lost" | "offered";
+            highest: number;
+        };
+        Mine: {
+            paddle: number;
+            limit: number;
+            committed: number;
+            lots: components["schemas"]["MyLot"][];
+            next: number | null;
+        };
+        Notice: {
+            number: number;
+            time: components["schemas"]["Time"];
+            /** @enum {string} */
+            occasion: "outbid" | "won" | "extended" | "withdrawn" | "offered" | "leads" | "revoked" | "reopened";
+            to: number[];
+            lot: string;
+            title: string;
+            price: components["schemas"]["Money"];
+            end: components["schemas"]["Time"];
+        };
+        Notices: {
+            notices: components["schemas"]["Notice"][];
+            missed: number;
+            upto: number;
+            more: boolean;
+            paddle: number;
+        };
+        Charges: {
+            hammer: number;
+            premium: number;
+            tax: number;
+        };
+        InvoiceLine: {
+            lot: string;
+            title: string;
+            charges: components["schemas"]["Charges"];
+            /** @enum {string} */
+            taxed: "premium" | "both";
+            tax_rate: number;
+        };
+        Payment: {
+            time: components["schemas"]["Time"];
+            amount: number;
+            /** @enum {string} */
+            method: "bank" | "cash" | "service" | "offset";
+            /** @enum {string} */
+            state: "made" | "pending" | "declined" | "cancelling" | "cancelled";
+            reference: string;
+        };
+        Invoice: {
+            number: number;
+            corrects: number;
+            time: components["schemas"]["Time"];
+            paddle: number;
+            bidder: string;
+            lines: components["schemas"]["InvoiceLine"][];
+            credited: number;
+            payments: components["schemas"]["Payment"][];
+        };
+        Invoices: {
+            invoices: components["schemas"]["Invoice"][];
+            next: number;
+        };
+        RoomRules: {
+            keep: number;
+            bytes: number;
+            burst: number;
+            pace: components["schemas"]["Duration"];
+            lease: components["schemas"]["Duration"];
+        };
+        RoomReply: {
+            /** @enum {string} */
+            verdict: "done" | "unknown_room" | "bad_room" | "room_taken" | "bad_name" | "name_taken" | "not_present" | "bad_text" | "too_long" | "too_fast" | "muted" | "not_invited" | "not_moderator" | "room_full" | "limit_exceeded" | "bad_rules" | "bad_secret";
+            room: string;
+            number: number;
+            topic: components["schemas"]["Bytes"];
+            wait: components["schemas"]["Duration"];
+            present: number;
+            rules: components["schemas"]["RoomRules"];
+            message: string;
+        };
+        BidderEntry: {
+            paddle: number;
+            name: string;
+            limit: number;
+            accepted: components["schemas"]["Time"];
+        };
+        Bidders: {
+            total: number;
+            bidders: components["schemas"]["BidderEntry"][];
+        };
+        Liked: {
+            /** @enum {string} */
+            verdict: "counted" | "bad_thing" | "bad_count" | "limit_exceeded";
+            total: number;
+            message: string;
+        };
+        AccountDone: {
+            changed: boolean;
+        };
+        Profile: {
+            /** @enum {string} */
+            role: "usual" | "guest" | "bidder" | "seller" | "house";
+            limit: components["schemas"]["Money"];
+            alias: string;
+        };
+        SessionNow: {
+            account: string;
+            until: components["schemas"]["Time"];
+            profile: components["schemas"]["Profile"];
+        };
+        LoggedOut: {
+            sessions: number;
+        };
+        CartLine: {
+            item: number;
+            units: number;
+        };
+        CartNow: {
+            lines: components["schemas"]["CartLine"][];
+        };
+        Rating: {
+            seller: string;
+            thumbs_up: number;
+            thumbs_down: number;
+        };
+        Categories: {
+            categories: string[];
+            next: string | null;
+        };
+        ShopItem: {
+            id: number;
+            seller: string;
+            name: string;
+            category: string;
+            keywords: string[];
+            /** @enum {string} */
+            condition: "as_new" | "used";
+            price: components["schemas"]["Money"];
+            units: number;
+            thumbs_up: number;
+            thumbs_down: number;
+        };
+        Rank: {
+            matches: number;
+            item: number;
+        };
+        Found: {
+            items: components["schemas"]["ShopItem"][];
+            matches: number[];
+            next: components["schemas"]["Rank"] | null;
+        };
+        Items: {
+            items: components["schemas"]["ShopItem"][];
+            next: number | null;
+        };
+        ItemNow: {
+            item: components["schemas"]["ShopItem"];
+        };
+        ShopLine: {
+            item: number;
+            name: string;
+            seller: string;
+            units: number;
+            price: components["schemas"]["Money"];
+        };
+        Purchase: {
+            number: number;
+            key: string;
+            buyer: string;
+            lines: components["schemas"]["ShopLine"][];
+            total: components["schemas"]["Money"];
+            /** @enum {string} */
+            state: "due" | "reserved" | "cancelling" | "paid" | "done" | "declined" | "expired";
+            made: components["schemas"]["Time"];
+            due: components["schemas"]["Time"];
+            until: components["schemas"]["Time"];
+            attempt: number;
+        };
+        PurchaseNow: {
+            purchase: components["schemas"]["Purchase"];
+        };
+        Wanted: {
+            item: number;
+            units: number;
+            price: components["schemas"]["Money"];
+        };
+        Purchases: {
+            purchases: components["schemas"]["Purchase"][];
+            next: number | null;
+        };
+    };
+    responses: {
+        /** @description Not done; after 504 that is not known. A refused bid has the fields of BidReply, too. */
+        Refused: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/json": components["schemas"]["Refusal"];
+            };
+        };
+    };
+    parameters: {
+        /** @description SESSION/NUMBER. Sent again under the same, through any server, a command counts once and has the same reply. */
+        Request: string;
+        /** @description Asks for a token in the place of the cookie. */
+        Token: "1";
+    };
+    requestBodies: never;
+    headers: never;
+    pathItems: never;
+}
+export type $defs = Record<string, never>;
+export type operations = Record<string, never>;

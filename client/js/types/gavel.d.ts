@@ -1,0 +1,79 @@
+// Written by `npm run types` in tests/web.
+export { Watch };
+/** @typedef {import('../types/api.js').components['schemas']} Api */
+/** Something was not done; with the verdict `unknown`, that is not known. */
+export class Refusal extends Error {
+    /** @param {number} status of HTTP; 0: no server answered @param {Api['Refusal'] & Record<string, any>} body */
+    constructor(status: number, body: Api["Refusal"] & Record<string, any>);
+    status: number;
+    verdict: string;
+    body: {
+        verdict: string;
+        message: string;
+    } & Record<string, any>;
+}
+export class Gavel {
+    /**
+     * @param {string | string[]} servers such as `https://bid.example`; when one fails, the next is tried
+     * @param {object} [options]
+     * @param {string} [options.token] of an earlier log-in
+     * @param {boolean} [options.cookie] for pages of the server itself: the log-in is a cookie, which no script sees
+     * @param {any} [options.WebSocket] before Node 22: that of the package `ws`
+     * @param {number} [options.patience] for how many milliseconds a call is tried again (15,000)
+     */
+    constructor(servers: string | string[], options?: {
+        token?: string | undefined;
+        cookie?: boolean | undefined;
+        WebSocket?: any;
+        patience?: number | undefined;
+    });
+    token: string | undefined;
+    /** @param {string} path @param {Record<string, unknown>} [query] @returns {Promise<any>} */
+    get(path: string, query?: Record<string, unknown>): Promise<any>;
+    /**
+     * A command of who is logged in. It is sent until it is answered, and counts once.
+     * @param {string} path @param {object} [fields] @returns {Promise<any>}
+     */
+    command(path: string, fields?: object): Promise<any>;
+    /** What needs no log-in; it is sent once. @param {string} path @param {object} fields @returns {Promise<any>} */
+    post(path: string, fields: object): Promise<any>;
+    /** @param {string} name @param {string} password @returns {Promise<Api['LoggedIn']>} */
+    logIn(name: string, password: string): Promise<Api["LoggedIn"]>;
+    logOut(): Promise<void>;
+    /**
+     * Reads a board, and keeps it up to date, across breaks and servers, until it is closed.
+     * @template {{place: string, now: number}} [Board=Api['SaleBoard']]
+     * @param {string} path `/api/sales/winter`, or `/api/house`
+     * @returns {Promise<Watch<Board>>}
+     */
+    watch<Board extends {
+        place: string;
+        now: number;
+    } = {
+        place: import("../types/api.js").components["schemas"]["Id"];
+        now: import("../types/api.js").components["schemas"]["Time"];
+        available?: boolean;
+        sale?: import("../types/api.js").components["schemas"]["SaleView"];
+        decimals?: number;
+        order?: string[];
+        lots?: {
+            [key: string]: import("../types/api.js").components["schemas"]["LotTerms"];
+        };
+        views?: {
+            [key: string]: import("../types/api.js").components["schemas"]["LotView"];
+        };
+        notes?: {
+            [key: string]: import("../types/api.js").components["schemas"]["Note"];
+        };
+        likes?: {
+            [key: string]: number;
+        };
+        lines?: {
+            [key: string]: import("../types/api.js").components["schemas"]["Line"];
+        };
+        visitors?: number;
+    }>(path: string): Promise<Watch<Board>>;
+    #private;
+}
+export type Api = import("../types/api.js").components["schemas"];
+import { Watch } from './watch.js';

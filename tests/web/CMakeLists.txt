@@ -1,0 +1,11 @@
+# Each *.test.js here is a test of ctest, named by the claim in its first line. `make all` installs what they need from npm.
+file(GLOB tests CONFIGURE_DEPENDS *.test.js)
+foreach(test IN LISTS tests)
+  file(STRINGS ${test} claim LIMIT_COUNT 1)
+  string(REGEX REPLACE "^// (.*)\\.$" "web: \\1" name "${claim}")
+  add_test(NAME ${name} COMMAND node ${test})
+  set_tests_properties(${name} PROPERTIES LABELS unit TIMEOUT 300 ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  if(NOT test MATCHES "/(words|story|openapi)\\.")
+    set_tests_properties(${name} PROPERTIES LABELS cluster RESOURCE_LOCK "cluster-timed;cluster-patient")
+  endif()
+endforeach()

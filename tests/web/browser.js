@@ -1,0 +1,62 @@
+// Chromium for the tests: $CHROMIUM, or that on the PATH. With $PICTURES, a directory, each look leaves its pictures there.
+import assert from 'node:assert/strict';
+import { execSync } from 'node:child_process';
+import axe from 'axe-core';
+import { chromium } from 'playwright-core';
+import { password, patience } from './house.js';
+
+/** @typedef {import('playwright-core').Page} Page */
+
+export const phone = { viewport: { width: 320, height: 640 } };
+const laptop = { viewport: { width: 1280, height: 720 } };
+
+/** Returns what opens an address for a new visitor. @param {import('./house.js').House} house */
+export async function browserFor(house) {
+  const browser = await chromium.launch({
+    executablePath: process.env.CHROMIUM ?? String(execSync('command -v chromium')).trim(),
+    args: ['--disable-gpu', '--disable-quic', '--no-proxy-server', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
+  });
+  house.atEnd.push(() => browser.close());
+  return async (/** @type {string} */ url, options = {}) => {
+    const page = await browser.newPage({ ...laptop, locale: 'en-GB', ...options });
+    page.setDefaultTimeout(patience);
+    page.errors = [];
+    page.on('pageerror', error => page.errors.push(error.stack));
+    page.on('console', message => /Content Security/.test(message.text()) && page.errors.push(message.text()));
+    await page.goto(url);
+    return page;
+  };
+}
+
+/** @param {Page} page @param {string} selector @param {string | RegExp} text */
+export const shows = (page, selector, text) => page.locator(selector, { hasText: text }).first().waitFor().catch(async () =>
+  assert.fail(`${selector} does not show ${text}, but ${await page.locator(`${selector}, #notice, .wrong`).allTextContents()} ${page.errors}`));
+
+/** @param {Page} page @param {string | RegExp} name */
+export const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
+
+/** Into the dialog that is open. @param {Page} page @param {string} name */
+export async function logIn(page, name, typed = password) {
+  await page.fill('dialog[open] [name=name]', name);
+  await page.fill('dialog[open] [name=password]', typed);
+  await page.keyboard.press('Enter');
+}
+
+/**
+ * It fits 320 pixels in the dark and a laptop in the light, keeps WCAG's AA as far as axe can tell, and has had no error.
+ * @param {Page} page @param {string} name
+ */
+export async function look(page, name) {
+  const before = page.viewportSize();
+  await page.evaluate(axe.source);
+  for (const [colorScheme, { viewport }] of [['dark', phone], ['light', laptop]]) {
+    await page.emulateMedia({ colorScheme });
+    await page.setViewportSize(viewport);
+    const { violations } = await page.evaluate(() => window.axe.run({ preload: false, runOnly: ['wcag2a', 'wcag2aa', 'wcag21aa'] }));
+    if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/${name}-${viewport.width}.png`, fullPage: name === 'house' });
+    assert.deepEqual(violations.map(({ id, nodes }) => `${name}: ${id} at ${nodes[0].html}`), []);
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), viewport.width, `${name} fits ${viewport.width} pixels`);
+  }
+  await page.setViewportSize(before);
+  assert.deepEqual(page.errors, []);
+}

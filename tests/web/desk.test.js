@@ -1,0 +1,69 @@
+// A clerk sells by the keyboard while the hall looks on, and the shop sells and buys.
+import assert from 'node:assert/strict';
+import { browserFor, logIn, look, press, shows } from './browser.js';
+import { eur, inHouse } from './house.js';
+
+await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
+  await house.sale('live', 6);
+  await house.gavel('sale start live --live');
+  const { url } = await house.web();
+  const open = await browserFor(house);
+  const ann = await house.client(url, 'ann', 'live');
+  await ann.command('/api/sales/live/lots/2/bids', { amount: eur(200), maximum: true });
+  const [desk, hall] = [await open(`${url}/sales/live/desk`), await open(`${url}/sales/live/hall`)];
+
+  await claim('floor, telephone and online bids stand in one order', async () => {
+    await logIn(desk, 'office');
+    await shows(desk, '#next', 'Bids: 1');
+    await desk.keyboard.type('  t t');
+    await shows(hall, '#price', '€130');
+    await ann.command('/api/sales/live/lots/1/bids', { amount: eur(150) });
+    await shows(desk, '#bids li', /€150Paddle 1online/);
+    await desk.keyboard.press('g');
+    await shows(hall, '#call', 'Going once');
+    await look(desk, 'desk');
+    await look(hall, 'hall');
+    assert.equal(await desk.evaluate(() => document.documentElement.scrollHeight), 720, 'the desk fits a laptop');
+  });
+
+  await claim('the hammer asks for the floor’s paddle, and can be undone', async () => {
+    await desk.keyboard.press('a');
+    await desk.locator('dialog input').pressSequentially('155\n');
+    await shows(desk, 'body:not(:has(dialog)) #asking', '€155');
+    await desk.keyboard.press(' ');
+    await shows(desk, '#have', '€155');
+    await desk.keyboard.press('h');
+    await desk.locator('dialog input').pressSequentially('9\n');
+    await shows(desk, 'dialog .wrong', 'Nobody has paddle 9');
+    await desk.fill('dialog input', '1');
+    await desk.keyboard.press('Enter');
+    await shows(hall, '.state', 'SoldPaddle 1');
+    await shows(desk, 'body:not(:has(dialog)) #sold', '€155');
+    await desk.keyboard.press('u');
+    await shows(desk, '#call', 'Live');
+    await desk.keyboard.type('p ');
+    await shows(hall, '#title', /^2 /);
+    assert.equal((await ann.get('/api/sales/live/lots/1')).lot.view.state, 'passed');
+  });
+
+  await claim('an item is offered, found, bought once and rated', async () => {
+    await desk.goto(`${url}/shop`);
+    await press(desk, 'Offer an item');
+    for (const [name, value] of Object.entries({ name: 'Brass lamp', category: 'Lamps', keywords: 'brass, red', price: '25.50', units: '3' }))
+      await desk.fill(`dialog [name=${name}]`, value);
+    await press(desk, 'Save');
+    await shows(desk, '#items', 'Brass lamp');
+    await hall.goto(`${url}/shop`);
+    await press(hall, 'Into the cart');
+    await logIn(hall, 'ann');
+    await shows(hall, '#total', '€25.50');
+    await hall.dblclick('#buy');
+    await shows(hall, '#purchases', 'Paid');
+    assert.equal((await ann.get('/api/shop/purchases')).purchases.length, 1);
+    await press(hall, 'Into the cart');
+    await shows(hall, '#cart', '1 × Brass lamp');
+    await look(hall, 'shop');
+    await press(hall, 'Good');
+    await shows(hall, '#notice', 'Thank you');
+  });
+});

@@ -1,0 +1,130 @@
+// A house of real processes for one file of tests: nodes, a payment service, web servers, and the command `gavel`.
+import { execFile, spawn } from 'node:child_process';
+import { randomInt } from 'node:crypto';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import WebSocket from 'ws';
+import { Gavel } from '../../client/js/src/gavel.js';
+
+export const root = fileURLToPath(new URL('../..', import.meta.url));
+export const programs = process.env.GAVEL_BIN ?? `${root}build/bin`;
+export const patience = Number(process.env.PATIENCE ?? 30000);
+export const password = 'correct horse';
+export const eur = (/** @type {number} */ euros) => ({ minor: 100 * euros, currency: 'EUR' });
+
+/** Its first true value. @template T @param {() => T} condition @returns {Promise<Awaited<T>>} */
+export async function until(condition) {
+  let cause;
+  for (const deadline = Date.now() + patience; Date.now() < deadline; await sleep(30)) {
+    const value = await Promise.resolve().then(condition).catch(error => void (cause = error));
+    if (value) return value;
+  }
+  throw new Error(`waited in vain for ${condition}: ${cause}`);
+}
+
+export class House {
+  directory = mkdtempSync(`${tmpdir()}/gavel-web-test-`);
+  env = { PATH: process.env.PATH, HOME: this.directory, GAVEL_CLUSTER: `web-${randomInt(1e9)}`, GAVEL_BEACON_PORT: randomInt(20000, 30000) };
+  /** @type {Record<string, import('node:child_process').ChildProcess>} */
+  nodes = {};
+  /** @type {(() => unknown)[]} */
+  atEnd = [];
+
+  /** Its account `office` has the role house. @param {{nodes?: number, keyed?: boolean}} options */
+  async open({ nodes = 3, keyed = true } = {}) {
+    if (keyed) await this.gavel('keygen house.key --operator ops.key --web web.key --payment pay.key');
+    this.key = (file, option = '--key') => keyed ? [option, file] : [];
+    this.start('gavel-payment', '--data-dir', 'pay', '--listen', '127.0.0.1', '--approve', '100', ...this.key('pay.key'));
+    const payment = (await this.card('pay/payment.json')).endpoint.slice('tcp://'.length);
+    for (let n = 1; n <= nodes; ++n) {
+      this.nodes[`n${n}`] = this.start('gavel-node', '--data-dir', `n${n}`, '--name', `n${n}`, '--priority', n, '--payment', payment,
+        '--hold-down', '600000', '--allow-faults', ...this.key('house.key'), ...n === 1 ? ['--bootstrap'] : []);
+      await this.card(`n${n}/node.json`);
+    }
+    await this.allVoteIn('directory');
+    await this.gavel('account add office --role house');
+    await this.allVoteIn('shop/customers');
+    return this;
+  }
+
+  /** @param {string} group */
+  allVoteIn(group) {
+    return until(async () => (await this.gavel(`ring ${group}`))[0].ring.length === Object.keys(this.nodes).length);
+  }
+
+  /** @param {string} group @returns {Promise<string>} */
+  leaderOf(group) {
+    return until(async () => (await this.gavel(`ring ${group}`))[0].leader);
+  }
+
+  /** @param {string} file */
+  card(file) {
+    return until(() => JSON.parse(readFileSync(`${this.directory}/${file}`)));
+  }
+
+  /** It dies with this process; `said` is what it has printed. @param {string} program @param {unknown[]} words */
+  start(program, ...words) {
+    const path = program.startsWith('gavel') ? `${programs}/${program}` : program;
+    const child = spawn('setpriv', ['--pdeathsig', 'KILL', path, ...words], { cwd: this.directory, env: this.env, stdio: ['ignore', 'pipe', 'pipe'] });
+    child.said = '';
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', text => child.said += text);
+    child.on('close', (_, signal) => signal && signal !== 'SIGKILL' && console.error(`${program} died of ${signal}: ${child.said}`));
+    this.atEnd.push(() => child.kill('SIGKILL'));
+    return child;
+  }
+
+  /** As an operator. @param {string} line @param {string[]} words those with spaces */
+  async gavel(line, ...words) {
+    const run = promisify(execFile)(`${programs}/gavel`, ['-o', 'json', '--timeout', '15', ...this.key?.('ops.key') ?? [], ...line.split(' '), ...words],
+      { cwd: this.directory, env: this.env });
+    run.child.stdin.on('error', () => {}).end(`${password}\n`);
+    return JSON.parse((await run).stdout);
+  }
+
+  /** @param {string[]} options */
+  async web(...options) {
+    const server = this.start('gavel-web', ...options.includes('--listen') ? [] : ['--listen', '127.0.0.1:0'],
+      ...this.key('web.key'), ...this.key('ops.key', '--operator-key'), ...options);
+    server.url = await until(() => server.said.match(/serves (https?:\/\/[^\s/]+)/)?.[1]);
+    return server;
+  }
+
+  /** Its lots start at 100 euros, and rise by 10. @param {string} id @param {number} lots @param {string[]} terms */
+  async sale(id, lots, ...terms) {
+    const things = ['marine chronometer', 'compass in gimbals', 'banjo barometer', 'sextant with vernier', 'telescope', 'terrestrial globe', 'assay balance'];
+    const kinds = ['Two-day', 'Brass', 'Mahogany', 'Victorian', 'Small'];
+    writeFileSync(`${this.directory}/lots.csv`, ['lot;title;start;estimate;description', ...Array.from({ length: lots }, (_, i) =>
+      `${i + 1};${kinds[i % 5]} ${things[i % 7]}, about ${1780 + i * 37 % 131};100;${200 + i * 10}-${300 + i * 20};With its key and a certificate.`)].join('\n'));
+    await this.gavel(`sale add ${id} --steps 10`, 'Winter sale', ...terms);
+    await this.gavel(`sale import ${id} lots.csv`);
+  }
+
+  /** Logged in, and registered for the sale. @param {string | string[]} servers @param {string} name @param {string} [sale] */
+  async client(servers, name, sale) {
+    const gavel = new Gavel(servers, { WebSocket });
+    await gavel.post('/api/account/create', { name, password }).catch(error => error.verdict === 'name_taken' || Promise.reject(error));
+    await gavel.logIn(name, password);
+    if (sale) await gavel.command(`/api/sales/${sale}/register`, { revision: (await gavel.get(`/api/sales/${sale}`)).sale.revision });
+    return gavel;
+  }
+
+  async close() {
+    for (const end of this.atEnd.reverse()) await end();
+    await sleep(100);
+    rmSync(this.directory, { recursive: true, maxRetries: 5 });
+  }
+}
+
+/** Runs the claims one after the other in one house. @param {object} options @param {(house: House, claim: Function) => Promise<void>} claims */
+export const inHouse = (options, claims) => test('in a house', async t => {
+  const house = new House();
+  try {
+    await claims(await house.open(options), (name, claim) => t.test(name, claim));
+  } finally {
+    await house.close();
+  }
+});

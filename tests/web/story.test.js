@@ -1,0 +1,17 @@
+// The steps of an election become the sentences that tell it.
+import assert from 'node:assert/strict';
+import { phasesOf, scenesOf } from '../../tools/web/pages/house/story.js';
+
+const voters = ['n1', 'n2', 'n3'];
+const group = { name: 'winter', leader: 'n3', members: voters.map(name => ({ name, last: '7', hears: [] })) };
+const steps = [['last_beat', 'n3'], ['silent', 'n1'], ['silent', 'n2'], ['token', 'n1', 'n2', 'n1'], ['token', 'n2', 'n3', 'n2'], ['token', 'n2', 'n1', 'n2'],
+  ['token', 'n1', 'n2', 'n2', 'n1'], ['answer', 'n1', 'n2'], ['view', 'n2'], ['ack', 'n2'], ['ack', 'n1'],
+].map(([kind, from, to = '', ...promised], ms) => ({ kind, ms, from, to, promised, candidate: promised[0], term: `2.${promised[0]}`, label: '' }));
+const election = { nodes: voters.map(name => ({ name, alive: true })), voters, gone: ['n3'], before: group, after: group, steps, answered: 15 };
+
+const scenes = scenesOf(election);
+assert.deepEqual(scenes.map(scene => scene.say), ['n3 leads winter', 'n3 falls silent', 'n1 misses its leader', 'n1 sends a token to n2',
+  'n2 swallows n1’s token', 'n2’s token tries n3', 'n2 sends a token to n1', 'n2’s token is home', 'n2 takes the log’s end from n1', 'n2 leads',
+  'A majority holds n2’s log', 'The next bid is answered']);
+assert.deepEqual([0, 1, 9].map(i => [scenes[i].group.leader, scenes[i].nodes[2].alive]), [['n3', true], ['', false], ['n2', false]]);
+assert.deepEqual(phasesOf(election), [3, 6, 10, 15]);

@@ -1,0 +1,24 @@
+// Each sentence of the pages is there in German, and an amount is read as its writer means it, or not at all.
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import german from '../../tools/web/pages/all/german.js';
+import { root } from './house.js';
+
+const pages = `${root}tools/web/pages`;
+const used = readdirSync(pages).filter(page => page !== 'house').flatMap(page => readdirSync(`${pages}/${page}`).flatMap(file =>
+  [...String(readFileSync(`${pages}/${page}/${file}`)).matchAll(file.endsWith('.html') ? /(?:>|aria-label="|placeholder=")([^<>"]+)/g : /\bt\('([^']+)'/g)]));
+assert.deepEqual(Object.keys(german).sort(), [...new Set(used.map(([, words]) => words.trim()).filter(words => words.length > 1))].sort());
+for (const pair of Object.entries(german)) assert.deepEqual(...pair.map(words => words.match(/\{\d\}/g)?.sort()));
+
+const amounts = {
+  'en-GB': { '1,200': 120000, '1.200': NaN, '1,200.5': 120050, '€ 12,50': 1250, '1.200,50': NaN, '1,2,3': NaN, '-5': NaN, '1e3': NaN, '': NaN },
+  'de-DE': { '1.200': 120000, '1,200': NaN, '1 200,50 €': 120050, '12.50': 1250, '25,-': 2500, '12€50': NaN, '0.500': NaN, '99999999999999999': NaN },
+};
+for (const [language, cases] of Object.entries(amounts)) {
+  Object.defineProperty(globalThis, 'navigator', { value: { languages: ['fr', language] }, configurable: true });
+  const { readAmount } = await import(`${pages}/all/words.js?${language}`);
+  for (const [typed, minor] of Object.entries(cases)) assert.equal(readAmount(typed, 'EUR'), minor, `${typed} in ${language}`);
+  const currencies = [...String(readFileSync(`${root}common/base/money.cpp`)).matchAll(/\{"([A-Z]{3})", (\d)\}/g)];
+  assert.ok(currencies.length > 10);
+  for (const [, code, decimals] of currencies) assert.equal(readAmount('1', code), 10 ** decimals, code);
+}

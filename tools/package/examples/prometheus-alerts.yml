@@ -1,0 +1,54 @@
+# For rule_files. They expect one cluster, whose nodes are scraped as the job "gavel".
+groups:
+  - name: gavel
+    rules:
+      - alert: GavelNodeDown
+        expr: up{job="gavel"} == 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} does not answer"}
+      - alert: GavelNoLeader
+        expr: max by (group) (gavel_group_has_leader) == 0
+        for: 15s
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.group }} has no leader and takes no bids; see gavel health"}
+      - alert: GavelVoterMissing
+        expr: max by (group) (gavel_group_voters) > max by (group) (gavel_group_voters_heard)
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.group }} lacks a voter, and no node takes its seat"}
+      - alert: GavelAlarm
+        expr: gavel_alarms > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has an alarm; see gavel status"}
+      - alert: GavelStatesDiffered
+        expr: increase(gavel_divergences_total[15m]) > 0
+        for: 0s
+        labels: {severity: critical}
+        annotations: {summary: "a replica on {{ $labels.instance }} differed from the others; see gavel verify"}
+      - alert: GavelReplicaBehind
+        expr: gavel_group_applied_lag_slots > 1000
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} stays behind in {{ $labels.group }}"}
+      - alert: GavelBidsSlow
+        expr: histogram_quantile(0.99, sum by (le) (rate(gavel_command_seconds_bucket[5m]))) > 0.25
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "one command in a hundred takes longer than 250 ms"}
+      - alert: GavelDiskSlow
+        expr: histogram_quantile(0.99, sum by (instance, le) (rate(gavel_disk_sync_seconds_bucket[5m]))) > 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "syncs on {{ $labels.instance }} take longer than 100 ms"}
+      - alert: GavelDiskNearlyFull
+        expr: gavel_disk_free_bytes / gavel_disk_size_bytes < 0.1
+        for: 5m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} has less than a tenth of its disk left"}
+      - alert: GavelClientsNearlyFull
+        expr: sum(gavel_clients) / sum(gavel_clients_room) > 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "the nodes have room for few more clients"}

@@ -1,0 +1,42 @@
+// JSON, and bytes in it.
+#pragma once
+
+#include <sodium.h>
+
+#include <charconv>
+#include <nlohmann/json.hpp>
+#include <optional>
+
+#include "common/base/bytes.hpp"
+
+namespace gavel::web {
+
+using Json = nlohmann::ordered_json;
+
+/// What is no UTF-8 is replaced.
+inline std::string text_of(const Json& json, int indent = -1) {
+  return json.dump(indent, ' ', false, Json::error_handler_t::replace);
+}
+
+inline std::string to_hex(BytesView bytes) {
+  std::string out(2 * bytes.size(), '\0');
+  sodium_bin2hex(out.data(), out.size() + 1, reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size());
+  return out;
+}
+
+inline std::optional<Bytes> from_hex(std::string_view text) {
+  Bytes out(text.size() / 2, '\0');
+  if (sodium_hex2bin(reinterpret_cast<unsigned char*>(out.data()), out.size(), text.data(), text.size(), nullptr,
+                     nullptr, nullptr) != 0)
+    return {};
+  return out;
+}
+
+template <class Number = std::uint64_t>
+std::optional<Number> number_in(std::string_view text) {
+  Number number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
+}
+
+}  // namespace gavel::web

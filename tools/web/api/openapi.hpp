@@ -1,0 +1,10 @@
+// The OpenAPI document: what openapi.base.json says, and the operations with their shapes.
+#pragma once
+
+#include <string>
+
+namespace gavel::web {
+
+std::string openapi_document();
+
+}  // namespace gavel::web

@@ -1,0 +1,47 @@
+// What a page shows, as pieces of JSON that replace their former selves. Whoever has seen it up to a version, or at
+// another server up to a slot, is told the newest of each piece that changed since. So nothing is queued for anybody.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "common/base/ids.hpp"
+
+namespace gavel::web {
+
+class Board {
+ public:
+  using Version = std::uint64_t;
+  /// Of a piece that is not in the order of the board's group: it is told after each break.
+  static constexpr Slot kUnplaced{~std::uint64_t{0}};
+
+  /// With an empty key the piece is the whole section. False: it is as it was.
+  bool put(const std::string& section, const std::string& key, std::string json, Slot slot = kUnplaced);
+  /// Only those who come later do not see it.
+  void drop(const std::string& section, const std::string& key);
+
+  Version version() const { return version_; }
+  /// Each as members of an object, with a comma before them.
+  std::string since(Version version) const;
+  /// Those of that slot and later ones.
+  std::string from(Slot slot) const;
+  std::size_t count_from(Slot slot) const;
+
+ private:
+  struct Piece {
+    std::string member;  ///< with its key, if it has one
+    Version version = 0;
+    Slot slot;
+  };
+  using Pieces = std::map<std::pair<std::string, std::string>, Piece>;
+  static std::string members(std::vector<const Pieces::value_type*> pieces);
+
+  Pieces pieces_;
+  std::map<Version, const Pieces::value_type*> by_version_;
+  Version version_ = 0;
+};
+
+}  // namespace gavel::web

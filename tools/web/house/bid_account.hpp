@@ -1,0 +1,38 @@
+// Counts the bids that gateways acknowledge, as the sniffer sees them. A bid is doubled if it is acknowledged at two
+// slots. Pure; it remembers the last kRemembered to 2 × kRemembered requests.
+#pragma once
+
+#include <map>
+#include <tuple>
+
+#include "tools/sniffer/message/seen.hpp"
+
+namespace gavel::web {
+
+class BidAccount {
+ public:
+  /// Returns the group in which this message answers a bid; 0: it does not.
+  GroupId take(const sniffer::Seen& seen);
+  bool is_bid(GroupId group, SessionId session, RequestNumber number) {
+    return slot_of({group, session, number}) != nullptr;
+  }
+
+  std::uint64_t acknowledged() const { return acknowledged_; }
+  std::uint64_t doubled() const { return doubled_; }
+
+ private:
+  static constexpr std::size_t kRemembered = 65536;
+  using Name = std::tuple<GroupId, SessionId, RequestNumber>;
+
+  void note(GroupId group, const std::vector<wire::Request>& requests);
+  /// Null: no bid of that name is known.
+  Slot* slot_of(const Name& name);
+
+  std::map<Name, Slot> bids_;
+  std::map<Name, Slot> older_;
+  std::map<std::tuple<Uid, ClientId, std::uint64_t>, Name> calls_;
+  std::uint64_t acknowledged_ = 0;
+  std::uint64_t doubled_ = 0;
+};
+
+}  // namespace gavel::web

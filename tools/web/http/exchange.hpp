@@ -1,0 +1,83 @@
+// A request, and the ways to answer it: all that the rest of the program sees of HTTP and WebSocket.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "common/base/bytes.hpp"
+
+namespace gavel::web {
+
+inline constexpr std::size_t kMaxHeader = 16 * 1024;
+inline constexpr std::size_t kMaxBody = 128 * 1024;
+
+using Fields = std::map<std::string, std::string, std::less<>>;
+
+/// Without spaces around the parts, and without empty ones.
+std::vector<std::string_view> split(std::string_view text, char at);
+
+struct Request {
+  std::string method;             ///< GET for HEAD, too
+  std::vector<std::string> path;  ///< between the slashes, decoded
+  Fields query;
+  Fields headers;  ///< by names in lower case
+  std::string body;
+  std::string address;  ///< of who sends it
+  bool secure = false;
+  bool upgrades = false;  ///< to a WebSocket
+
+  /// Empty if it has none.
+  std::string_view header(std::string_view name) const;
+  /// Takes path and query from "/a/b?c=d". False: it is no such thing.
+  bool read_target(std::string_view target);
+};
+
+/// What is sent to many is compressed once.
+struct Content {
+  std::string_view type;
+  SharedBytes plain;
+  SharedBytes gzip = {};
+};
+Content compressed(std::string_view type, SharedBytes plain);
+inline constexpr std::string_view kJson = "application/json";
+
+struct Response {
+  unsigned status = 200;
+  Content content = {};
+  Fields headers = {};
+};
+Response json_response(std::string json, unsigned status = 200);
+/// `verdict` is for programs, `message` for people.
+Response refusal(unsigned status, std::string_view verdict, std::string_view message);
+
+/// A WebSocket on which the server alone speaks.
+class Channel {
+ public:
+  virtual ~Channel() = default;
+  /// The last text has left.
+  virtual bool is_ready() const = 0;
+  virtual void send(SharedBytes text) = 0;
+  virtual void close() = 0;
+};
+
+/// Counts against a limit for as long as it is held.
+using Seat = std::shared_ptr<void>;
+
+/// One of answer() and upgrade() is called, once.
+class Exchange {
+ public:
+  virtual ~Exchange() = default;
+  virtual void answer(Response response) = 0;
+  /// The channel lives as long as its connection. If the handshake fails, nobody is called.
+  virtual void upgrade(std::function<void(const std::shared_ptr<Channel>&)> opened) = 0;
+
+  Request request;
+  Fields headers;  ///< of the response, whichever it will be
+  std::vector<Seat> seats;
+};
+using Visit = std::shared_ptr<Exchange>;
+
+}  // namespace gavel::web

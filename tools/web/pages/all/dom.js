@@ -1,0 +1,55 @@
+// The pages are made of elements and text nodes, never of markup in strings: what somebody typed cannot become a script.
+
+/** @typedef {Node | string | number | false | null | undefined} Child */
+
+export const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
+export const input = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ ($(id));
+
+/** @param {Child[]} children */
+const nodes = children => children.flatMap(child => child instanceof Node ? [child] : child || child === 0 ? [new Text(String(child))] : []);
+
+/**
+ * @template {HTMLElement | SVGElement} E
+ * @param {E} element @param {Record<string, unknown>} attributes listeners as `onclick`, and variables of CSS as `--at`, too
+ */
+export function set(element, attributes) {
+  for (const [name, value] of Object.entries(attributes)) {
+    if (typeof value === 'function') Object.assign(element, { [name]: value });
+    else if (name.startsWith('--')) element.style.setProperty(name, String(value));
+    else if (value === false || value === undefined) element.removeAttribute(name);
+    else if (element.getAttribute(name) !== String(value)) element.setAttribute(name, String(value));
+  }
+  return element;
+}
+
+/**
+ * Leaves it alone if it has these children: focus stays, and a screen reader does not say it again.
+ * @template {Element} E @param {E} element @param {Child[]} children
+ */
+export function fill(element, ...children) {
+  const wanted = nodes(children);
+  const same = wanted.length === element.childNodes.length && wanted.every((node, i) => node.isEqualNode(element.childNodes[i]));
+  if (!same) element.replaceChildren(...wanted);
+  return element;
+}
+
+/** @param {string} name with classes: `span.fig.small` @param {Child[]} children */
+export function el(name, ...children) {
+  const [tag, ...classes] = name.split('.');
+  return fill(set(document.createElement(tag), { class: classes.join(' ') || undefined }), ...children);
+}
+
+/** @param {string} tag @param {Record<string, unknown>} attributes @param {Child[]} children */
+export const svg = (tag, attributes, ...children) => fill(set(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes), ...children);
+
+/** @param {string} name @param {Child} label @param {() => unknown} onclick */
+export const button = (name, label, onclick) => set(el(name, label), { type: 'button', onclick });
+
+/** @param {string} label @param {Record<string, unknown>} attributes */
+export const field = (label, attributes) => el('label', el('span.small', label), set(el('input'), { required: '', ...attributes }));
+
+export const percent = (/** @type {number} */ share) => `${(100 * Math.max(0, Math.min(1, share))).toFixed(2)}%`;
+
+/** 1, 2 or 5 with zeros, and no less than that: the step of a scale. */
+export const roundStep = (/** @type {number} */ least) =>
+  [1, 2, 5, 10].map(times => times * 10 ** Math.floor(Math.log10(least))).find(step => step >= least) || 1;

@@ -1,0 +1,20 @@
+// The big screen: the lot on the clerk's desk, or in a timed sale the one that ends next.
+import { $, el, fill, set } from '../all/dom.js';
+import { amount, atTheDesk, bidderOf, board, estimateOf, follow, pictureOf, priceOf, timeLeft, views } from '../all/sale.js';
+import { t } from '../all/words.js';
+
+follow(() => {
+  const { live, last, next } = atTheDesk();
+  const timed = views().filter(view => view.state === 'open' && view.end).sort((a, b) => a.end - b.end);
+  const view = live ?? timed.at(0) ?? last ?? views().at(0);
+  const after = [...timed, ...next].find(other => other !== view);
+  fill($('sale'), board.sale.terms.title);
+  fill($('next'), ...after ? [`${t('Next')}: `, el('span.fig', after.number), ' ', el('span.serif', board.lots[after.number].title)] : []);
+  if (!view) return;
+  const price = amount(priceOf(view));
+  set($('picture'), { src: pictureOf(view.number) });
+  fill($('title'), el('span.fig', view.number), ' ', board.lots[view.number].title);
+  set(fill($('price'), price), { '--n': price.length });
+  fill($('call'), timeLeft(view));
+  fill($('who'), view.state !== 'passed' && (view.bids ? bidderOf(view.leader) : estimateOf(view.number)));
+});

@@ -1,0 +1,65 @@
+// The sale's room, and a lot's likes. Everybody listens; a visitor enters the room only to speak.
+import { $, button, el, fill, input, set } from '../all/dom.js';
+import { api, board, id } from '../all/sale.js';
+import { account, explain, gavel, loggedIn, verdictOf } from '../all/site.js';
+import { number, t } from '../all/words.js';
+import { remembered } from './mine.js';
+
+const liked = remembered('likes');
+let lastLine = 0;
+let moderates = false;
+let busy = false;
+
+/** @param {() => Promise<unknown>} deed */
+async function attempt(deed) {
+  if (busy) return;
+  busy = true;
+  fill($('unsaid'));
+  if (await loggedIn()) await deed().catch(error => fill($('unsaid'), explain(error)));
+  busy = false;
+}
+
+/** @param {string} what @param {object} fields */
+const inRoom = (what, fields) => gavel.command(`${api}/room/${what}`, fields).catch(async error => {
+  if (verdictOf(error) !== 'not_present') throw error;
+  await gavel.command(`${api}/room/enter`);
+  return gavel.command(`${api}/room/${what}`, fields);
+});
+
+/** @param {import('../all/words.js').Api['Line']} line */
+function lineOf({ kind, who, text }) {
+  if (kind !== 'said') return el('li.call', text);
+  return el('li', el('b', el('bdi', who)), ' ', el('bdi', text), ' ', moderates && who !== account.me?.account
+    && button('button.link.small', t('Mute for a day'), () => attempt(() => inRoom('mute', { name: who, length: 86400000 }))));
+}
+
+/** @param {string} lot */
+async function like(lot) {
+  board.likes[lot] = (await gavel.command(`/api/likes/${id}/${lot}`)).total;
+  liked.toggle(lot);
+}
+
+/** @param {string} lot */
+export function drawRoom(lot) {
+  fill($('h-talk'), t('The room, {0} here', number(board.visitors || 1)));
+  fill($('likes'), number(board.likes[lot] ?? 0));
+  set($('like'), { 'aria-pressed': String(liked.has(lot)), onclick: () => liked.has(lot) || attempt(() => like(lot)) });
+  const talk = $('talk');
+  if (moderates !== (account.me?.profile.role === 'house')) {
+    [moderates, lastLine] = [!moderates, 0];
+    fill(talk);
+  }
+  const news = Object.values(board.lines).filter(line => line.number > lastLine);
+  if (!news.length) return;
+  const atEnd = talk.scrollHeight - talk.scrollTop - talk.clientHeight < 40;
+  lastLine = news[news.length - 1].number;
+  talk.append(...news.map(lineOf));
+  while (talk.children.length > 200) talk.children[0].remove();
+  if (atEnd) talk.scrollTop = talk.scrollHeight;
+}
+
+$('say').onsubmit = event => {
+  event.preventDefault();
+  const text = input('text').value.trim();
+  if (text) void attempt(() => inRoom('say', { text }).then(() => input('text').value = ''));
+};

@@ -1,0 +1,124 @@
+// The shop: search, cart and purchases.
+import { $, button, el, fill, input, set } from '../all/dom.js';
+import { account, accountButton, complain, gavel, loggedIn, notice, recognise } from '../all/site.js';
+import { date, money, t, translatePage } from '../all/words.js';
+import { entryOf, listed } from './items.js';
+import { drawOwnItems } from './selling.js';
+
+/** @import { Api } from '../all/words.js' */
+
+/** @type {Api['CartLine'][]} */
+let inCart = [];
+
+const attempt = (/** @type {() => Promise<unknown>} */ deed) => () => deed().catch(complain);
+
+/** @param {Api['Rank'] | null} [after] @param {Api['ShopItem'][]} [before] */
+async function search(after = null, before = []) {
+  const category = input('category').value;
+  /** @type {Api['Found']} */
+  const found = category ? await gavel.get('/api/shop/search', { category, keywords: input('q').value.split(/[\s,]+/), after }) : { items: [] };
+  const items = [...before, ...found.items];
+  fill($('items'), ...items.map(item => entryOf(item, button('button', t('Into the cart'), attempt(() => changeCart('add', item))))));
+  $('further').replaceChildren(found.next ? button('button', t('More'), attempt(() => search(found.next, items))) : items.length ? '' : t('Nothing was found.'));
+}
+
+async function drawShelves() {
+  const chosen = input('category').value;
+  const categories = await listed('/api/shop/categories', 'categories', 'after');
+  fill($('category'), ...categories.map(name => set(el('option', name), { selected: name === chosen && '' })));
+  await search();
+}
+
+/** @param {'add' | 'remove'} how @param {Api['ShopItem']} item */
+async function changeCart(how, item) {
+  if (!await loggedIn()) return;
+  if (how === 'add' && inCart.some(line => line.item === item.id && line.units >= item.units)) return notice('out', t('Not enough are left.'), item.name);
+  await gavel.command(`/api/account/cart/${how}`, { line: { item: item.id, units: 1 } });
+  await drawCart(await gavel.command('/api/account/cart/save'));
+  if (how === 'add') notice('lead', t('In your cart'), item.name);
+}
+
+/** @param {Api['CartNow']} cart */
+async function drawCart({ lines }) {
+  inCart = lines;
+  /** @type {Api['Items']} */
+  const { items } = lines.length ? await gavel.get('/api/shop/items', { items: lines.map(line => line.item) }) : { items: [] };
+  const wanted = items.map(item => ({ item: item.id, price: item.price, units: lines.find(line => line.item === item.id)?.units ?? 0 }));
+  const totals = [...new Set(items.map(item => item.price.currency))].map(currency =>
+    money({ currency, minor: wanted.reduce((sum, { price, units }) => sum + (price.currency === currency ? price.minor * units : 0), 0) }, true));
+  $('in-cart').hidden = !items.length;
+  fill($('cart'), ...items.map((item, i) =>
+    entryOf({ ...item, name: `${wanted[i].units} × ${item.name}` }, button('button', t('One less'), attempt(() => changeCart('remove', item))))));
+  fill($('total'), totals.join(' + '));
+  $('buy').onclick = attempt(() => buy(wanted));
+}
+
+/** Its key is kept until the cart is empty: so it is bought once, also after a reload. @param {Api['Wanted'][]} wanted */
+async function buy(wanted) {
+  const cart = `cart ${account.me?.account} ${JSON.stringify(wanted)}`;
+  const key = localStorage[cart] ??= [...crypto.getRandomValues(new Uint32Array(4))].map(part => part.toString(36)).join('-');
+  input('buy').disabled = true;
+  try {
+    const made = await gavel.command('/api/shop/purchases', { key, wanted });
+    await gavel.command('/api/account/cart/clear');
+    await gavel.command('/api/account/cart/save');
+    localStorage.removeItem(cart);
+    if (await settle(made)) return;
+    for (const { item, units } of wanted) await gavel.command('/api/account/cart/add', { line: { item, units } });
+    await gavel.command('/api/account/cart/save');
+  } finally {
+    input('buy').disabled = false;
+    await drawOwn();
+  }
+}
+
+/** @param {Api['Purchase']} purchase @returns {['lead' | 'out' | 'watch', string]} */
+function stateOf({ state }) {
+  if (state === 'paid' || state === 'done') return ['lead', t('Paid')];
+  if (state === 'reserved' || state === 'cancelling') return ['watch', t('Payment under way')];
+  return ['out', { due: t('To be paid'), declined: t('Payment declined'), expired: t('Expired') }[state]];
+}
+
+/** Follows a purchase to its end, and returns whether it is paid. @param {Api['PurchaseNow']} made */
+async function settle({ purchase }) {
+  await drawOwn();
+  while (stateOf(purchase)[0] === 'watch') {
+    await new Promise(resolve => setTimeout(resolve, 500));
+    ({ purchase } = await gavel.get(`/api/shop/purchases/${encodeURIComponent(purchase.key)}`));
+  }
+  const [shape, word] = stateOf(purchase);
+  notice(shape === 'out' ? 'out' : 'lead', word, money(purchase.total, true));
+  await Promise.all([drawOwn(), drawShelves()]);
+  return shape === 'lead';
+}
+
+/** @param {Api['Purchase']} purchase */
+function purchaseOf(purchase) {
+  const [shape, word] = stateOf(purchase);
+  const pay = () => gavel.command(`/api/shop/purchases/${encodeURIComponent(purchase.key)}/pay`).then(settle);
+  const rating = (/** @type {number} */ item, /** @type {boolean} */ up) => button('button', up ? t('Good') : t('Not good'),
+    attempt(() => gavel.command('/api/account/feedback', { item, up }).then(() => notice('lead', t('Thank you')))));
+  return el('li.entry', el('span.small', el(`span.st.${shape}`, word), ` ${date(purchase.made)}`), el('span.fig', money(purchase.total, true)),
+    ...purchase.lines.flatMap(({ item, units, name }) => [el('span.serif', `${units} × ${name}`), el('span.acts',
+      purchase.state === 'due' && button('button', t('Pay {0}', money(purchase.total)), attempt(pay)),
+      ...shape === 'lead' && item ? [rating(item, true), rating(item, false)] : [])]));
+}
+
+async function drawOwn() {
+  fill($('me'), accountButton());
+  await drawCart(account.me ? await gavel.get('/api/account/cart') : { lines: [] });
+  const purchases = account.me ? await listed('/api/shop/purchases', 'purchases', 'before') : [];
+  $('bought').hidden = !purchases.length;
+  fill($('purchases'), ...purchases.map(purchaseOf));
+  await drawOwnItems(drawShelves);
+}
+
+translatePage();
+$('category').onchange = attempt(search);
+$('find').onsubmit = event => {
+  event.preventDefault();
+  search().catch(complain);
+};
+account.onchange = attempt(drawOwn);
+void recognise();
+drawShelves().catch(complain);

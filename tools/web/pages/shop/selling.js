@@ -1,0 +1,42 @@
+// A seller's own items.
+import { $, button, el, field, fill, set } from '../all/dom.js';
+import { account, ask, gavel } from '../all/site.js';
+import { money, readAmount, t } from '../all/words.js';
+import { entryOf, listed } from './items.js';
+
+/** @param {string} typed @param {string} currency */
+function priceIn(typed, currency) {
+  const minor = readAmount(typed, currency);
+  if (minor > 0) return { minor, currency };
+  throw new Error(t('Write an amount such as {0}.', money({ minor: 2550, currency })).slice(0, -1));
+}
+
+const offer = () => ask(t('Offer an item'), [
+  field(t('Name'), { name: 'name', maxlength: 32 }),
+  el('div.pair', field(t('Category'), { name: 'category', maxlength: 32 }), field(t('Keywords'), { name: 'keywords', required: false })),
+  el('div.pair', field(t('Price'), { name: 'price', inputmode: 'decimal' }), field(t('Currency'), { name: 'currency', value: 'EUR', pattern: '[A-Z]{3}' })),
+  el('div.pair', field(t('Units'), { name: 'units', type: 'number', min: 1, value: 1 }), el('label', el('span.small', t('Condition')),
+    set(el('select', set(el('option', t('new')), { value: 'as_new' }), set(el('option', t('used')), { value: 'used' })), { name: 'condition' }))),
+], t('Save'), ({ price, currency, units, keywords, ...rest }) => gavel.command('/api/shop/items',
+  { ...rest, price: priceIn(price, currency), units: Number(units), keywords: keywords.split(/[\s,]+/).filter(Boolean) }));
+
+/** @param {import('../all/words.js').Api['ShopItem']} item */
+const change = item => ask(item.name, [
+  field(t('Price'), { name: 'price', inputmode: 'decimal', required: false, placeholder: money(item.price) }),
+  field(t('Units more, or with a minus fewer'), { name: 'more', type: 'number', required: false }),
+], t('Save'), async ({ price, more }) => {
+  if (price) await gavel.command(`/api/shop/items/${item.id}/price`, { price: priceIn(price, item.price.currency) });
+  if (Number(more)) await gavel.command(`/api/shop/items/${item.id}/units`, { difference: Number(more) });
+});
+
+/** @param {() => Promise<unknown>} onchange */
+export async function drawOwnItems(onchange) {
+  const seller = account.me && ['seller', 'house'].includes(account.me.profile.role) && account.me.account;
+  $('selling').hidden = !seller;
+  if (!seller) return;
+  // What everybody sees is up to a quarter of a second old.
+  const again = () => setTimeout(() => Promise.all([drawOwnItems(onchange), onchange()]), 300);
+  $('offer').onclick = () => offer().then(again);
+  const items = await listed(`/api/shop/sellers/${encodeURIComponent(seller)}`, 'items', 'from');
+  fill($('own'), ...items.map(item => entryOf(item, button('button', t('Change it'), () => change(item).then(again)))));
+}
