@@ -236,12 +236,6 @@ std::int64_t Currency::scale() const {
   return scale;
 }
 
-std::optional<Money> checked_add(Money a, Money b) {
-  Money sum{0, a.currency};
-  if (a.currency != b.currency || __builtin_add_overflow(a.minor, b.minor, &sum.minor)) return {};
-  return sum;
-}
-
 Result<Money> parse_money(std::string_view typed, Currency otherwise) {
   const std::string all = plain(typed);
   std::string_view text = trimmed(all);

@@ -22,7 +22,7 @@ class Currency {
   /// Three upper-case letters of a known currency; an error names the known ones.
   static Result<Currency> parse(std::string_view code);
 
-  std::string_view code() const { return {letters_.data(), letters_.size()}; }
+  std::string_view code() const { return {letters_.data(), letters_.size() - 1}; }
   /// Digits after the decimal point, 0 to 3.
   int exponent() const;
   /// Minor units in one major unit: 1, 10, 100 or 1000.
@@ -31,9 +31,10 @@ class Currency {
   constexpr auto operator<=>(const Currency&) const = default;
 
  private:
-  explicit constexpr Currency(std::array<char, 3> letters) : letters_(letters) {}
+  explicit constexpr Currency(std::array<char, 4> letters) : letters_(letters) {}
 
-  std::array<char, 3> letters_{'E', 'U', 'R'};
+  /// And a zero: a whole word is copied and compared at once.
+  alignas(4) std::array<char, 4> letters_{'E', 'U', 'R'};
 };
 
 /// An amount; may be negative. Comparing amounts of two currencies is meaningless: compare the currencies first.
@@ -45,7 +46,11 @@ struct Money {
 };
 
 /// The sum, or nothing if it overflows or the currencies differ.
-std::optional<Money> checked_add(Money a, Money b);
+inline std::optional<Money> checked_add(Money a, Money b) {
+  Money sum{0, a.currency};
+  if (a.currency != b.currency || __builtin_add_overflow(a.minor, b.minor, &sum.minor)) return {};
+  return sum;
+}
 
 /// Reads an amount as people write it: "120.5", "1.234,56", "25,-", "120.00 USD", "€25"; `otherwise` is the currency
 /// when none is written. Refused, in words for the person who typed it: what may mean two things ("1,234"), signs, more

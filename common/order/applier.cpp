@@ -58,6 +58,7 @@ void Applier::apply_batch(Slot slot, WallTime time, BytesView payload, bool own,
   // A payload that cannot be read is the same nothing on every replica.
   const auto list = wire::decode<wire::RequestViews>(payload);
   if (!list) return;
+  if (own) outcomes.reserve(list->requests.size());
   for (const auto& request : list->requests) {
     auto outcome = apply_request(slot, time, request, own, index++);
     if (own) outcomes.push_back(std::move(outcome));

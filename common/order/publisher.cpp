@@ -34,6 +34,7 @@ std::optional<wire::Batch> Publisher::next_batch(TimePoint now) {
 
   Flying batch;
   batch.number = last_ = last_.next();
+  batch.requests.reserve(std::min<std::size_t>(waiting_.size(), wire::kMaxBatchRequests));
   std::size_t bytes = 0;
   while (!waiting_.empty() && batch.requests.size() < wire::kMaxBatchRequests && bytes < wire::kMaxBatchBytes) {
     bytes += waiting_.front().request.body.size();

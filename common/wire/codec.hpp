@@ -88,7 +88,13 @@ void put(Writer& w, const std::optional<T>& value) {
 template <class T>
 void put(Writer& w, const std::vector<T>& values) {
   w.array(values.size());
-  for (const auto& value : values) put(w, value);
+  constexpr std::size_t kMany = 8;
+  bool guesses = values.size() >= kMany;  // that all are as long as the first
+  const std::size_t before = w.size();
+  for (const auto& value : values) {
+    put(w, value);
+    if (std::exchange(guesses, false)) w.expect((w.size() - before) * values.size());
+  }
 }
 
 // ---- decoding ---------------------------------------------------------------------------------------------------

@@ -4,10 +4,13 @@
 // that it refuses more costs time alone (tests/property holds the two against each other).
 #pragma once
 
+#include <endian.h>
+
 #include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 
 #include "common/base/bytes.hpp"
 #include "common/base/level.hpp"
@@ -59,9 +62,16 @@ class Cursor {
 
 inline bool Cursor::tail(std::size_t size, std::uint64_t& value) {
   if (left() < size + 1) return false;
-  ++at_;
-  value = 0;
-  for (std::size_t i = 0; i < size; ++i) value = value << 8U | static_cast<unsigned char>(*at_++);
+  const char* const from = at_ + 1;
+  std::uint64_t read = 0;
+  if (left() > sizeof read) {
+    std::memcpy(&read, from, sizeof read);
+    read = be64toh(read) >> (8 * (sizeof read - size));
+  } else {
+    for (std::size_t i = 0; i < size; ++i) read = read << 8U | static_cast<unsigned char>(from[i]);
+  }
+  at_ = from + size;
+  value = read;
   return true;
 }
 

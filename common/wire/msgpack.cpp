@@ -106,30 +106,35 @@ class Builder : public msgpack::null_visitor {
 
 }  // namespace
 
-void Writer::array(std::size_t elements) {
+// Flat, so that the sizes of what the library appends are constants.
+[[gnu::flatten]] void Writer::array(std::size_t elements) {
   Appender appender{out_};
   packer(appender).pack_array(static_cast<std::uint32_t>(elements));
 }
-void Writer::number(std::uint64_t value) {
+[[gnu::flatten]] void Writer::number(std::uint64_t value) {
   Appender appender{out_};
   packer(appender).pack(value);
 }
-void Writer::signed_number(std::int64_t value) {
+[[gnu::flatten]] void Writer::signed_number(std::int64_t value) {
   Appender appender{out_};
   packer(appender).pack(value);
 }
-void Writer::boolean(bool value) {
+[[gnu::flatten]] void Writer::boolean(bool value) {
   Appender appender{out_};
   packer(appender).pack(value);
 }
-void Writer::nil() {
+[[gnu::flatten]] void Writer::nil() {
   Appender appender{out_};
   packer(appender).pack_nil();
 }
-void Writer::bin(BytesView value) {
+[[gnu::flatten]] void Writer::bin(BytesView value) {
   Appender appender{out_};
   packer(appender).pack_bin(static_cast<std::uint32_t>(value.size()));
   packer(appender).pack_bin_body(value.data(), static_cast<std::uint32_t>(value.size()));
+}
+void Writer::expect(std::size_t bytes) {
+  constexpr std::size_t kMostGuessed = 64U << 10U;
+  if (rope_ == nullptr) out_.reserve(out_.size() + std::min(bytes, kMostGuessed));
 }
 void Writer::rope(const Rope& value) {
   Appender appender{out_};
@@ -221,6 +226,7 @@ Document::~Document() = default;
 Value Document::root() const { return Value(&parsed_->root); }
 
 std::optional<std::uint64_t> claimed_kind(BytesView bytes) {
+  if (std::uint64_t usual = 0; bytes.starts_with('\x92') && Cursor(bytes.substr(1)).number(usual)) return usual;
   constexpr BytesView kArraysOfTwo[] = {{"\x92", 1}, {"\xdc\0\x02", 3}, {"\xdd\0\0\0\x02", 5}};
   const auto* const header = std::find_if(std::begin(kArraysOfTwo), std::end(kArraysOfTwo),
                                           [bytes](BytesView form) { return bytes.starts_with(form); });

@@ -35,6 +35,11 @@ class Writer {
   /// As a bin.
   void rope(const Rope& value);
 
+  /// Bytes in the string so far.
+  std::size_t size() const { return out_.size(); }
+  /// About so many will follow.
+  void expect(std::size_t bytes);
+
  private:
   Bytes& out_;
   RopeBuilder* rope_ = nullptr;

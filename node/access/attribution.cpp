@@ -54,6 +54,17 @@ std::string of_room(Bytes& body, const Author& author, const directory::HouseRul
   return objection;
 }
 
+/// Nothing if that is no bid as this project writes one.
+std::optional<BytesView> bidder_in(BytesView body) {
+  wire::Cursor cursor(body);
+  std::size_t fields = 0;
+  std::uint64_t kind = 0;
+  BytesView name;
+  const bool bids = cursor.array(fields) && cursor.number(kind) && kind == auction::Bid::kKind &&
+                    cursor.array(fields) && cursor.bin(name);
+  return bids ? std::optional(name) : std::nullopt;
+}
+
 std::string above_limit(const Money& amount, const std::string& account, const Money& limit) {
   if (limit.minor == 0 || broken(Mistake::knows_no_limit)) return {};
   if (amount.currency != limit.currency)
@@ -87,13 +98,15 @@ std::string Attribution::attribute(std::uint64_t kind, Bytes& body, GroupId grou
 }
 
 std::string Attribution::of_auction(Bytes& body, GroupId group, const Author& author, const DirectoryState& directory) {
+  const auto* lot = auction_of(directory, group);
+  if (const auto bidder = bidder_in(body); bidder && !author.log_in && lot && !are_one(*bidder, lot->terms.seller))
+    return {};
   auto command = wire::decode_any<auction::Command>(body);
   if (!command) return {};
   auto* bid = std::get_if<auction::Bid>(&*command);
   auto* join = std::get_if<auction::Join>(&*command);
   std::string& name = bid ? bid->bidder : join ? join->name : std::get<auction::Leave>(*command).name;
-  const auto* lot = bid ? auction_of(directory, group) : nullptr;
-  if (lot && are_one(author.log_in ? author.log_in->account : name, lot->terms.seller)) {
+  if (bid && lot && are_one(author.log_in ? author.log_in->account : name, lot->terms.seller)) {
     name = lot->terms.seller;  // whom the auction refuses
   } else if (author.log_in) {
     const auto profile = shop::in_effect(author.log_in->profile, directory.rules);

@@ -465,18 +465,18 @@ void Gateway::on_answer(Now now, order::Answered answered) {
   finish(now, answered.id, std::move(message));
 }
 
-void Gateway::finish(Now now, order::SubmitId id, wire::Answer message) {
+void Gateway::finish(Now now, order::SubmitId id, wire::Answer&& message) {
   const auto finished = calls_.finish(id);
   if (!finished) return;
   if (finished->commands && !node_named(finished->waiter.routing_id)) {  // those count where the client is
     ++counters_.metrics.commands[static_cast<std::size_t>(message.status)];
     if (message.status == wire::AnswerStatus::ok) counters_.metrics.command.observe(now.at - finished->since);
   }
-  for (const auto& waiter : finished->others) answer_waiter(waiter, message);
+  for (const auto& waiter : finished->others) answer_waiter(waiter, wire::Answer(message));
   answer_waiter(finished->waiter, std::move(message));
 }
 
-void Gateway::answer_waiter(const Waiter& waiter, wire::Answer message) {
+void Gateway::answer_waiter(const Waiter& waiter, wire::Answer&& message) {
   auto* client = find(waiter.routing_id);
   if (!client || client->visit != waiter.visit) return;
   if (client->calls > 0) --client->calls;
@@ -504,7 +504,7 @@ void Gateway::on_group_gone(Now now, GroupId group) {
   }
 }
 
-void Gateway::answer(BytesView routing_id, wire::Answer answer) {
+void Gateway::answer(BytesView routing_id, wire::Answer&& answer) {
   ++counters_.answers;
   gathered_.add(routing_id, std::move(answer));
 }

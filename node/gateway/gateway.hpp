@@ -106,7 +106,7 @@ class Gateway {
   void on(Now now, const wire::Member& from, wire::PassedAnswers& passed, host::NodeEffects& effects);
   /// What became of a call that was passed on.
   void on_passed_answer(Now now, wire::Answer answer, host::NodeEffects& effects);
-  void finish(Now now, order::SubmitId id, wire::Answer message);
+  void finish(Now now, order::SubmitId id, wire::Answer&& message);
   /// To a client, or to a node that passed on what its clients asked.
   void send_answers(BytesView routing_id, const wire::ToClient& answers, host::NodeEffects& effects);
   Client* find(BytesView routing_id);
@@ -123,8 +123,8 @@ class Gateway {
   };
   Doubt doubt_about_directory(Now now) const;
   void answer_locally(Now now, BytesView routing_id, const wire::Call& call);
-  void answer(BytesView routing_id, wire::Answer answer);
-  void answer_waiter(const Waiter& waiter, wire::Answer message);
+  void answer(BytesView routing_id, wire::Answer&& answer);
+  void answer_waiter(const Waiter& waiter, wire::Answer&& message);
   Watches::Push pusher(host::NodeEffects& effects);
   /// `level`: as it announced, if the client is not known.
   void refuse(BytesView routing_id, wire::RefusedFor why, std::string reason, host::NodeEffects& effects,

@@ -28,7 +28,7 @@ class Gathered {
   /// The group's replica went; whoever asked is told.
   void forget(GroupId group) { requests_.erase(group); }
 
-  void add(BytesView routing_id, wire::Answer answer) {
+  void add(BytesView routing_id, wire::Answer&& answer) {
     auto at = answers_.find(routing_id);
     if (at == answers_.end()) at = answers_.emplace(Bytes(routing_id), wire::Answers()).first;
     bytes_ += wire::gathered_bytes(answer);
@@ -57,6 +57,9 @@ class Gathered {
   static void send_frames(BytesView routing_id, std::vector<wire::Answer>& answers, const Send& send) {
     wire::Answers frame;
     std::size_t bytes = 0;
+    for (const auto& answer : answers) bytes += wire::gathered_bytes(answer);
+    if (std::exchange(bytes, 0) < wire::kGatheredBytes && answers.size() <= wire::kMostGathered)
+      frame.answers.swap(answers);
     for (auto& answer : answers) {
       bytes += wire::gathered_bytes(answer);
       frame.answers.push_back(std::move(answer));

@@ -162,7 +162,7 @@ void Replicas::step_all(Now now, const order::Event& event, NodeEffects& effects
 
 void Replicas::tick(Now now, NodeEffects& effects) {
   for (auto& [group, hosted] : hosted_)
-    if (hosted.replica->next_deadline() <= now.at) step(now, hosted, order::Tick{}, effects);
+    if (hosted.deadline <= now.at) step(now, hosted, order::Tick{}, effects);
 }
 
 void Replicas::beat_along(Now now, NodeEffects& effects) {
@@ -182,6 +182,7 @@ void Replicas::step(Now now, Hosted& hosted, order::Event event, NodeEffects& ef
   beats_pass_ = beats_pass_ || is_beat(event);
   scratch_.clear();
   hosted.replica->step(now, std::move(event), scratch_);
+  hosted.deadline = hosted.replica->next_deadline();
   count_verdicts(hosted, applied);
   time_commits(now, hosted, last);
   note_beat(now, hosted);
@@ -228,6 +229,7 @@ void Replicas::emit(Hosted& hosted, NodeEffects& effects) {
     write(hosting::operation_for(hosted.group, persist), effects);
     awaited_.push_back({last_ticket_, hosted.group, hosted.life, persist.ticket});
   }
+  if (answers_.empty()) answers_.reserve(scratch_.answers.size());
   for (auto& answer : scratch_.answers) answers_.emplace_back(hosted.group, std::move(answer));
   narrate(hosted, effects);
   for (auto& event : scratch_.events) hosted.history.append({event.slot, event.index}, std::move(event.event));
@@ -299,7 +301,7 @@ void Replicas::share_memory(Now now, NodeEffects& effects) {
 
 TimePoint Replicas::next_deadline() const {
   TimePoint next = kNever;
-  for (const auto& [group, hosted] : hosted_) next = std::min(next, hosted.replica->next_deadline());
+  for (const auto& [group, hosted] : hosted_) next = std::min(next, hosted.deadline);
   return next;
 }
 

@@ -36,6 +36,7 @@ struct Hosted {
   TimePoint beaten = kLongAgo;  ///< its last beat
   std::size_t log_room = 0;     ///< as it was told last
   CommitTimes times = {};
+  TimePoint deadline = replica->next_deadline();  ///< as of its last step: each turn asks that of all
 
   const ServiceMachine& machine() const { return static_cast<const ServiceMachine&>(replica->machine()); }
 };

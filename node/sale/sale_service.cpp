@@ -203,7 +203,10 @@ Reply SaleService::on(const Context& context, const Bid& bid, Events& events) {
   const bool shows = lot.state() != State::planned && !lot.is_sealed();
   if (shows && lot.standing().leader != offer.paddle) reply.verdict = Verdict::outbid;
   // Who raises her own maximum changes nothing that others may see.
-  if (*reply.lot != before) tell(context, *index, events);
+  if (has_ended(lot.state()))
+    tell(context, *index, events);
+  else if (*reply.lot != before)
+    push(events, LotNews{*reply.lot, {}});
   if (lot.record().live && offer.via >= Via::floor) remember(Call::ask, *index);
   return reply;
 }

@@ -1,27 +1,19 @@
 #include "node/services/service.hpp"
 
+#include <endian.h>
+
 #include <array>
 
 #include "common/base/digest.hpp"
 
 namespace gavel {
-namespace {
-
-/// Little-endian.
-char* append(char* at, std::uint64_t number) {
-  for (unsigned shift = 0; shift < 64; shift += 8) *at++ = static_cast<char>((number >> shift) & 0xffU);
-  return at;
-}
-
-}  // namespace
 
 Digest fold(Digest before, const Context& context, BytesView command, BytesView reply) {
-  std::array<char, 4 * sizeof(std::uint64_t)> place{};
-  char* at = append(place.data(), context.slot.value);
-  at = append(at, static_cast<std::uint64_t>(context.time.micros));
-  at = append(at, context.session.value);
-  append(at, context.number.value);
-  return digest_of(digest_of(digest_of(before, BytesView(place.data(), place.size())), command), reply);
+  const std::array<std::uint64_t, 4> numbers{htole64(context.slot.value),
+                                             htole64(static_cast<std::uint64_t>(context.time.micros)),
+                                             htole64(context.session.value), htole64(context.number.value)};
+  const BytesView place(reinterpret_cast<const char*>(numbers.data()), sizeof numbers);
+  return digest_of(digest_of(digest_of(before, place), command), reply);
 }
 
 }  // namespace gavel

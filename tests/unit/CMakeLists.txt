@@ -12,6 +12,9 @@ endforeach()
 gavel_add_test(unit_peers LABEL unit SOURCES peers_comparison_test.cpp peers_etcd_messages_test.cpp LIBRARIES gavel_peers)
 gavel_unity(unit_peers)
 target_link_libraries(unit_host PRIVATE gavel_survivor)
+# A program of its own, for it counts all that is allocated.
+gavel_add_test(unit_counts LABEL unit SOURCES counts_test.cpp host_cluster.cpp host_small_world.cpp LIBRARIES gavel_host)
+gavel_unity(unit_counts)
 # The node's way to the payment service.
 target_sources(unit_payment PRIVATE ${PROJECT_SOURCE_DIR}/node/payment_client.cpp
                                     ${PROJECT_SOURCE_DIR}/node/host/payment_calls.cpp)

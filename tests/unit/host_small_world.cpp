@@ -51,8 +51,10 @@ void SmallWorld::kill(std::uint64_t uid) {
 void SmallWorld::act(Member& m, const std::function<void(Node&, NodeEffects&)>& what) {
   if (std::exchange(m.awake, at_) != at_) ++m.wakes;
   off_ = m.off;
+  node_acts_ = true;
   what(*m.node, m.effects);
   m.node->end_turn(now(), m.effects);
+  node_acts_ = false;
   carry_out(m);
 }
 

@@ -53,6 +53,8 @@ class SmallWorld {
   WallTime true_time() const { return {1'700'000'000'000'000 + at_.time_since_epoch().count()}; }
 
   void act(Member& m, const std::function<void(Node&, NodeEffects&)>& what);
+  /// What happens now is done by a node, not by the world around it.
+  bool node_acts() const { return node_acts_; }
   /// Lets time pass.
   void run(Duration duration);
   /// Lets time pass until it holds; false if it does not within the limit.
@@ -114,6 +116,7 @@ class SmallWorld {
 
   TimePoint at_{};
   Duration off_{};
+  bool node_acts_ = false;
   std::map<Uid, Member> members_;
   std::multimap<TimePoint, Event> events_;
   std::map<std::string, Uid> where_;
