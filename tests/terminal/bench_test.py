@@ -217,6 +217,12 @@ class Bench(BenchTest):
         self.assertAlmostEqual(rows[0]["ratio"], rows[0]["keyed"] / rows[0]["plain"], delta=0.02)
         self.assertEqual((rows[-1]["what"], rows[-1]["keyed"]), ("in a flood: bids that failed", 0))
 
+    def test_a_former_node_is_measured_beside_todays(self) -> None:
+        node = pathlib.Path(BENCH).with_name("gavel-node")
+        bids, *_ = self.ask("released", "--node-program", node, "--runs", 1, "--for", "200ms", "--at-least", 1000, code=1)
+        self.assertAlmostEqual(bids["ratio"], bids["today"] / bids["released"], delta=0.02)
+        self.assertIn("--node-program", self.run_bench("released", code=2).stderr)
+
     def test_killed_its_nodes_die_with_it(self):
         with subprocess.Popen([BENCH, "bids", "--for", "60s", "--dir", str(self.place)], stdout=subprocess.DEVNULL,
                               stderr=subprocess.DEVNULL, stdin=subprocess.DEVNULL, env=self.environment) as running:

@@ -29,23 +29,23 @@ TEST_CASE("the middle of an even number of values lies between the two in the mi
 TEST_CASE("the median of the rounds' own ratios counts, so that a slow minute hits both sides alike") {
   Comparison comparison(512);
   const Needed full{LoadKind::full, false};
-  comparison.add("nats", full, rate(10'000), rate(70'000));  // 7
-  comparison.add("nats", full, rate(1'000), rate(5'000));    // 5: a minute in which all was slow
-  comparison.add("nats", full, rate(10'000), rate(65'000));  // 6.5
+  comparison.add("nats", full, rate(10'000), rate(140'000));  // 14
+  comparison.add("nats", full, rate(1'000), rate(9'000));     // 9: a minute in which all was slow
+  comparison.add("nats", full, rate(10'000), rate(130'000));  // 13
   const cli::Row row = only_pair(comparison.sections(false));
   CHECK(row["rounds"] == 3);
-  CHECK(row["ratio"] == 6.5);
-  CHECK(row["ratio_min"] == 5);
-  CHECK(row["ratio_max"] == 7);
+  CHECK(row["ratio"] == 13);
+  CHECK(row["ratio_min"] == 9);
+  CHECK(row["ratio_max"] == 14);
   CHECK(row["theirs"] == 10'000);
-  CHECK(row["ours"] == 65'000);
+  CHECK(row["ours"] == 130'000);
   CHECK(row["reached"] == true);
   CHECK(comparison.all_reached());
 }
 
 TEST_CASE("a rate is to be above its goal, a latency below it") {
   Comparison slow(512);
-  slow.add("nats", {LoadKind::full, false}, rate(10'000), rate(59'000));
+  slow.add("nats", {LoadKind::full, false}, rate(10'000), rate(99'000));
   CHECK_FALSE(slow.all_reached());
 
   for (const int ours : {500, 700}) {
@@ -73,7 +73,7 @@ TEST_CASE("a load of which two figures are compared runs once, and gives both") 
   CHECK(loads_for("postgresql") == std::vector<Needed>{{LoadKind::full, true}, {LoadKind::single, true}});
   Comparison comparison(512);
   const cli::Row theirs{{"per_second", 1000}, {"p50_us", 1000}};
-  comparison.add("postgresql", {LoadKind::full, true}, theirs, {{"per_second", 4000}, {"p50_us", 600}});
+  comparison.add("postgresql", {LoadKind::full, true}, theirs, {{"per_second", 6000}, {"p50_us", 600}});
   const auto pairs = comparison.sections(false)[0].rows;
   REQUIRE(pairs.size() == 2);
   CHECK(pairs[0]["reached"] == true);

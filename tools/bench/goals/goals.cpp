@@ -74,8 +74,8 @@ void failover(std::vector<Goal>& goals, const GoalsOptions& options, const Say& 
   const auto figures = measure_failover(target, {options.runs * kKillsARun, 0}, say);
   const std::string times = std::to_string(figures.runs.size());
   goals.push_back({"SIGKILL to the active auctioneer, until the next bid is acknowledged: median of " + times,
-                   figures.median_ms(), "ms", 60, at_most});
-  goals.push_back({"... worst", figures.worst_ms(), "ms", 200, at_most});
+                   figures.median_ms(), "ms", 15, at_most});
+  goals.push_back({"... worst", figures.worst_ms(), "ms", 50, at_most});
   goals.push_back(
       {"... acknowledged bids lost or doubled", static_cast<double>(figures.lost + figures.doubled), "", 0, at_most});
 }

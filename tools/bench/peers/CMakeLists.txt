@@ -16,6 +16,8 @@ find_package(Threads REQUIRED)
 add_executable(gavel-bench-peers EXCLUDE_FROM_ALL child.cpp cluster_nodes.cpp known.cpp load.cpp main.cpp ours.cpp rounds.cpp scratch.cpp turn.cpp
   waiting.cpp)
 target_link_libraries(gavel-bench-peers PRIVATE gavel_peers gavel_bench Threads::Threads)
+# The peers' libraries bring flags of their own.
+set_target_properties(gavel-bench-peers PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 
 # gavel_peer(<NAME> <source>... LIBRARIES <library>...): a peer's client, whose libraries were found.
 function(gavel_peer name)

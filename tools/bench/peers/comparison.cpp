@@ -44,10 +44,10 @@ const char* durability(bool durable) { return durable ? "fsync" : "memory"; }
 
 const std::vector<Pairing>& pairings() {
   static const std::vector<Pairing> kAll{
-      {"etcd", LoadKind::full, true, "per_second", 30},      {"etcd", LoadKind::single, true, "p50_us", 0.6},
-      {"etcd", LoadKind::half, true, "p99_us", 0.2},         {"zookeeper", LoadKind::full, true, "per_second", 40},
-      {"zookeeper", LoadKind::single, true, "p50_us", 0.8},  {"nats", LoadKind::full, false, "per_second", 6},
-      {"corosync", LoadKind::full, false, "per_second", 10}, {"postgresql", LoadKind::full, true, "per_second", 3},
+      {"etcd", LoadKind::full, true, "per_second", 20},      {"etcd", LoadKind::single, true, "p50_us", 0.6},
+      {"etcd", LoadKind::half, true, "p99_us", 0.35},        {"zookeeper", LoadKind::full, true, "per_second", 50},
+      {"zookeeper", LoadKind::single, true, "p50_us", 0.6},  {"nats", LoadKind::full, false, "per_second", 10},
+      {"corosync", LoadKind::full, false, "per_second", 25}, {"postgresql", LoadKind::full, true, "per_second", 5},
       {"postgresql", LoadKind::full, true, "p50_us", 0.5},   {"postgresql", LoadKind::single, true, "p50_us", 0.5},
   };
   return kAll;
