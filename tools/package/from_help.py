@@ -31,7 +31,7 @@ class Help(NamedTuple):
 
 
 def output(program: pathlib.Path, *words: str) -> str:
-    return subprocess.run([program, *words], capture_output=True, text=True, check=True, env={}).stdout
+    return subprocess.run([program, *words], capture_output=True, text=True, check=True, env={"LC_ALL": "C"}).stdout
 
 
 def helps(program: pathlib.Path, *command: str) -> Iterator[Help]:
