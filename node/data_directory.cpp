@@ -14,6 +14,7 @@
 
 #include "common/base/digest.hpp"
 #include "common/base/print.hpp"
+#include "common/order/options.hpp"
 #include "common/store/committed.hpp"
 #include "common/store/durable_store.hpp"
 #include "common/store/memory_store.hpp"
@@ -142,6 +143,7 @@ Result<void> open_volatile(DataDirectory& directory) {
 
 Result<void> recover_into(DataDirectory& directory, bool must_exist) {
   store::DurableOptions options;
+  options.ready_bytes = order::Options().compact_bytes + 3 * options.segment_bytes;  // one busy group's log
   options.must_exist = must_exist;
   directory.store = std::make_unique<store::DurableStore>(directory.identity.log_directory(), options);
   auto kept = directory.store->recover();

@@ -215,40 +215,59 @@ Result<void> DurableStore::end_round() {
   ++log_.round;
   if (auto marked = mark_->write(log_.head(), log_.end, log_.round); !marked) return marked;
   recycle(round.floor);
-  if (log_.spare.empty() && log_bytes() < options_.log_bytes) make_spare();  // the log still grows
+  if (spares_are_made()) collect_spares();
+  if (log_.spare.empty() && round.opens_segment && log_.live.begin()->first == floor())
+    make_spares(1);  // the log still grows
   return {};
 }
 
-/// Whether the log is over its bound, and something older than the head can be carried to it.
+/// Whether something older than the head is to be carried to it: the log is over its bound, or a trifle makes it grow.
 bool DurableStore::carries(std::uint64_t floor) const {
-  return floor < log_.head() && log_bytes() > std::max(options_.log_bytes, 3 * index_.live_bytes());
+  if (floor >= log_.head()) return false;
+  const bool outgrows = options_.ready_bytes != 0 && log_bytes() + options_.segment_bytes >= options_.ready_bytes;
+  if (outgrows && index_.live_bytes(floor) <= options_.carry_bytes / 2) return true;
+  return log_bytes() > std::max(options_.log_bytes, 3 * index_.live_bytes());
 }
 
-/// What lives in the next frames of the oldest segment, when the log is over its bound.
+/// The next live records of the oldest segment. The round waits for them, so they take a few bounded reads.
 Result<std::vector<DurableStore::Carried>> DurableStore::choose_carried(std::uint64_t floor, std::uint64_t body) {
+  constexpr int kMostReads = 4;
   std::vector<Carried> carried;
   if (!carries(floor)) return carried;
-  if (carry_from_.segment != floor) carry_from_ = {floor, kBlock};
-  const auto& segment = log_.live.at(floor);
   const auto budget = std::max(options_.carry_bytes, 2 * body);
-  for (std::uint64_t bytes = 0; bytes < budget && index_.oldest_segment() == floor;) {
-    const auto frame = read_frame(segment, carry_from_.offset);
-    if (!frame) return tl::unexpected(frame.error());
-    if (!*frame && carried.empty()) {
-      return damaged(segment.file.path() + ": damaged at offset " + std::to_string(carry_from_.offset) +
-                     ": live records of it cannot be read any more");
+  const auto extents = index_.extents(floor);
+  const auto lives = [](const Extent& extent) { return extent.size != 0; };
+  std::uint64_t bytes = 0;
+  auto first = extents.begin();
+  for (int reads = 0; reads < kMostReads && bytes < budget && first != extents.end(); ++reads) {
+    auto end = first;
+    for (auto next = first; next != extents.end() && next->offset - first->offset < budget && bytes < budget; ++next) {
+      bytes += next->size;
+      if (lives(*next)) end = next + 1;
     }
-    if (!*frame) break;
-    for (const auto& record : records_of(**frame)) {
-      if (!index_.is_live(record.header, record.place)) continue;
-      carried.push_back({record.header, record.place, Rope(Bytes(record.bytes))});
-      carried.back().header.carried = true;
-      carried.back().header.keep_tail = true;  // what a snapshot cleared then is gone; what is there now came later
-      bytes += kRecordHeaderBytes + record.bytes.size();
-    }
-    carry_from_.offset = (*frame)->end();
+    if (auto read = read_live(log_.live.at(floor), {first, end}, carried); !read) return tl::unexpected(read.error());
+    first = std::find_if(end, extents.end(), lives);
   }
   return carried;
+}
+
+/// The first and the last of `extents` live.
+Result<void> DurableStore::read_live(const Segment& segment, std::span<const Extent> extents,
+                                     std::vector<Carried>& out) {
+  const auto begin = extents.front().offset;
+  const auto bytes = segment.file.read_once(begin, extents.back().offset + extents.back().size - begin);
+  if (!bytes) return tl::unexpected(bytes.error());
+  for (const auto& extent : extents) {
+    if (extent.size == 0) continue;
+    auto record = parse_record(BytesView(*bytes).substr(std::min<std::size_t>(extent.offset - begin, bytes->size())));
+    if (!record || record->header.checksum != extent.checksum)
+      return damaged(segment.file.path() + ": damaged at offset " + std::to_string(extent.offset) +
+                     ": live records of it cannot be read any more");
+    record->header.carried = true;
+    record->header.keep_tail = true;  // what a snapshot cleared then is gone; what is there now came later
+    out.push_back({record->header, {segment.header.segment, extent.offset}, Rope(Bytes(record->bytes))});
+  }
+  return {};
 }
 
 bool DurableStore::head_has_room(std::uint64_t body) const {
@@ -278,7 +297,7 @@ Result<Segment> DurableStore::take_spare(std::uint64_t capacity) {
   const auto fits = [&](const Segment& segment) { return segment.capacity >= capacity; };
   auto at = std::find_if(log_.spare.begin(), log_.spare.end(), fits);
   if (at == log_.spare.end()) {
-    collect_spare();
+    collect_spares();
     at = std::find_if(log_.spare.begin(), log_.spare.end(), fits);
   }
   if (at == log_.spare.end()) return create_segment(directory_, capacity, options_.faults);
@@ -287,23 +306,43 @@ Result<Segment> DurableStore::take_spare(std::uint64_t capacity) {
   return segment;
 }
 
-/// Begins to make a spare segment, in a thread of its own. If there is none to be had, or under test faults, it is made
-/// when it is collected.
-void DurableStore::make_spare() {
-  if (making_.valid()) return;
+/// Begins to make spare segments, in a thread of its own. If there is none to be had, or under test faults, they are
+/// made when they are collected.
+void DurableStore::make_spares(std::uint64_t count) {
+  if (making_.valid() || count == 0) return;
+  awaited_ = false;
   constexpr auto kIfPossible = std::launch::async | std::launch::deferred;
-  making_ = std::async(options_.faults == nullptr ? kIfPossible : std::launch::deferred,
-                       [this] { return create_segment(directory_, options_.segment_bytes, options_.faults); });
+  making_ = std::async(options_.faults == nullptr ? kIfPossible : std::launch::deferred, [this, count] {
+    std::vector<Result<Segment>> made;
+    while (made.size() < count && (made.empty() || (made.back() && !awaited_)))
+      made.push_back(create_segment(directory_, options_.segment_bytes, options_.faults));
+    return made;
+  });
 }
 
-/// Waits for the spare segment that is being made.
-void DurableStore::collect_spare() {
+std::uint64_t DurableStore::spares_missing() const {
+  constexpr std::uint64_t kPlenty = 16;
+  const auto there = log_bytes() + spare_bytes();
+  if (there >= options_.ready_bytes) return 0;
+  std::error_code error;
+  if (fs::space(directory_, error).available < kPlenty * options_.ready_bytes || error) return 0;
+  return (options_.ready_bytes - there) / options_.segment_bytes;
+}
+
+bool DurableStore::spares_are_made() const {
+  return making_.valid() && making_.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
+}
+
+/// Waits for the one that is being made, and takes those before it.
+void DurableStore::collect_spares() {
   if (!making_.valid()) return;
-  auto spare = making_.get();
-  if (spare)
-    log_.spare.push_back(std::move(*spare));
-  else  // no failure yet: perhaps there is room again when it is needed
-    notes_.push_back("no spare segment could be made: " + spare.error().message);
+  awaited_ = true;
+  for (auto& spare : making_.get()) {
+    if (spare)
+      log_.spare.push_back(std::move(*spare));
+    else  // no failure yet: perhaps there is room again when it is needed
+      notes_.push_back("no spare segment could be made: " + spare.error().message);
+  }
 }
 
 void DurableStore::add(const RecordHeader& record, const Rope& bytes) {
@@ -324,8 +363,9 @@ Result<void> DurableStore::idle() {
   GAVEL_CHECK(mark_, "store: a store is recovered before it is idle");
   if (auto synced = mark_->sync(); !synced) return stop(synced.error(), Condition::failed);
   if (auto dropped = drop_surplus(); !dropped) return stop(dropped.error(), Condition::failed);
-  if (log_.spare.empty()) make_spare();
-  collect_spare();
+  if (log_.spare.empty()) make_spares(1);
+  if (log_.spare.empty() || spares_are_made()) collect_spares();
+  if (log_.head() != 0) make_spares(spares_missing());
   return {};
 }
 
@@ -333,7 +373,8 @@ Result<void> DurableStore::idle() {
 Result<void> DurableStore::drop_surplus() {
   std::uint64_t kept = 0;
   const auto stays = [&](const Segment& segment) {
-    if (segment.capacity != options_.segment_bytes || kept >= options_.log_bytes) return false;
+    if (segment.capacity != options_.segment_bytes || kept >= std::max(options_.log_bytes, options_.ready_bytes))
+      return false;
     kept += segment.capacity;
     return true;
   };

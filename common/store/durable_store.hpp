@@ -4,6 +4,7 @@
 // forward when the log grows over its bound, so a group that never snapshots pins nothing (invariants 6 and 10).
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <future>
 #include <memory>
@@ -30,12 +31,16 @@ struct DurableOptions {
   bool must_exist = false;
   /// Failures on purpose, for tests; null in production. Must outlive the store.
   Faults* faults = nullptr;
+  /// Bytes of segments, in use or spare, that an idle store gets ready where the disk has plenty of room: to fill new
+  /// files with zeros under load takes a fifth of the throughput. The log stays within them where that costs little.
+  std::uint64_t ready_bytes = 0;
 };
 
 class DurableStore final : public LogStore {
  public:
   /// `directory` is made if it is not there. Nothing is read before recover().
   explicit DurableStore(std::string directory, DurableOptions options = {});
+  ~DurableStore() override { awaited_ = true; }
 
   Result<Image> recover() override;
   Result<void> write(std::span<const Operation> operations) override;
@@ -80,12 +85,15 @@ class DurableStore final : public LogStore {
   std::uint64_t round_offset() const { return round_->opens_segment ? 0 : log_.end; }
   bool carries(std::uint64_t floor) const;
   Result<std::vector<Carried>> choose_carried(std::uint64_t floor, std::uint64_t body);
+  Result<void> read_live(const Segment& segment, std::span<const Extent> extents, std::vector<Carried>& out);
   bool head_has_room(std::uint64_t body) const;
   std::uint64_t capacity_for(std::uint64_t body) const;
   Result<std::optional<SegmentHeader>> make_room(std::uint64_t body, std::uint64_t floor);
   Result<Segment> take_spare(std::uint64_t capacity);
-  void make_spare();
-  void collect_spare();
+  void make_spares(std::uint64_t count);
+  std::uint64_t spares_missing() const;
+  bool spares_are_made() const;
+  void collect_spares();
   void add(const RecordHeader& record, const Rope& bytes);
   void recycle(std::uint64_t floor);
   Result<void> drop_surplus();
@@ -106,8 +114,8 @@ class DurableStore final : public LogStore {
   FrameBuilder frame_;
   std::optional<Round> round_;  // begun, and not durable yet
   DirectBuffer direct_;
-  Place carry_from_;                     // the next frame of the oldest segment to look at
-  std::future<Result<Segment>> making_;  // the next spare, while others are written
+  std::atomic<bool> awaited_ = false;                 // one of them will do
+  std::future<std::vector<Result<Segment>>> making_;  // the next spares, while others are written
 };
 
 /// Moves the log in `directory`, damaged files and all, to a new directory beside it, whose path it returns, so that it

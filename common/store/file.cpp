@@ -139,6 +139,13 @@ Result<Bytes> File::read(std::uint64_t offset, std::size_t length) const {
   return bytes;
 }
 
+Result<Bytes> File::read_once(std::uint64_t offset, std::size_t length) const {
+  ::posix_fadvise(fd_, 0, 0, POSIX_FADV_RANDOM);
+  auto bytes = read(offset, length);
+  drop_cache();
+  return bytes;
+}
+
 Result<void> File::write(std::uint64_t offset, std::span<iovec> parts) {
   bool torn = false;
   if (faults_ != nullptr) {

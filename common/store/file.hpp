@@ -62,6 +62,8 @@ class File {
 
   /// Up to `length` bytes from `offset`; fewer only at the end of the file.
   Result<Bytes> read(std::uint64_t offset, std::size_t length) const;
+  /// The same; the kernel reads no further ahead, and keeps nothing that a write past its cache would have to wait for.
+  Result<Bytes> read_once(std::uint64_t offset, std::size_t length) const;
   /// Writes all of `parts` one after the other from `offset`; changes the span's elements on its way.
   Result<void> write(std::uint64_t offset, std::span<iovec> parts);
   Result<void> write(std::uint64_t offset, BytesView bytes);

@@ -1,5 +1,6 @@
 #include "common/store/index.hpp"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -38,7 +39,7 @@ void Index::require(const Operation& op) const {
 
 void Index::put(const RecordHeader& record, Place place, SharedBytes bytes) {
   auto& group = groups_[record.group];
-  Item item{place, record.length, std::move(bytes)};
+  Item item{place, record.length, record.checksum, std::move(bytes)};
   switch (record.kind) {
     case Kind::meta:
       replace(group.meta, std::move(item));
@@ -102,6 +103,17 @@ std::optional<std::uint64_t> Index::oldest_segment() const {
   return live_in_segment_.begin()->first;
 }
 
+std::uint64_t Index::live_bytes(std::uint64_t segment) const {
+  const auto at = live_in_segment_.find(segment);
+  return at == live_in_segment_.end() ? 0 : at->second.live_bytes;
+}
+
+std::span<const Extent> Index::extents(std::uint64_t segment) const {
+  const auto at = live_in_segment_.find(segment);
+  if (at == live_in_segment_.end()) return {};
+  return std::span(at->second.extents).subspan(at->second.first_live);
+}
+
 Result<Image> Index::take_image() {
   Image image;
   for (auto& [id, group] : groups_) {
@@ -122,14 +134,21 @@ Result<Image> Index::take_image() {
 }
 
 void Index::count(const Item& item) {
-  ++live_in_segment_[item.place.segment];
+  auto& contents = live_in_segment_[item.place.segment];
+  contents.extents.insert(std::ranges::upper_bound(contents.extents, item.place.offset, {}, &Extent::offset),
+                          {item.place.offset, kRecordHeaderBytes + item.length, item.checksum});
+  contents.live_bytes += kRecordHeaderBytes + item.length;
   live_bytes_ += kRecordHeaderBytes + item.length;
 }
 
 void Index::forget(const Item& item) {
   const auto at = live_in_segment_.find(item.place.segment);
   GAVEL_CHECK(at != live_in_segment_.end(), "store: a live record is counted in its segment");
-  if (--at->second == 0) live_in_segment_.erase(at);
+  auto& [bytes, extents, first_live] = at->second;
+  std::ranges::lower_bound(extents, item.place.offset, {}, &Extent::offset)->size = 0;
+  while (first_live < extents.size() && extents[first_live].size == 0) ++first_live;
+  bytes -= kRecordHeaderBytes + item.length;
+  if (bytes == 0) live_in_segment_.erase(at);
   live_bytes_ -= kRecordHeaderBytes + item.length;
 }
 

@@ -7,6 +7,8 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
+#include <vector>
 
 #include "common/store/record.hpp"
 
@@ -18,6 +20,13 @@ struct Place {
   std::uint64_t offset = 0;
 
   auto operator<=>(const Place&) const = default;
+};
+
+/// A record of a segment, with its header.
+struct Extent {
+  std::uint64_t offset = 0;
+  std::uint64_t size = 0;  ///< 0: it is dead
+  std::uint64_t checksum = 0;
 };
 
 class Index {
@@ -33,6 +42,10 @@ class Index {
   std::optional<std::uint64_t> oldest_segment() const;
   /// Bytes of all live records with their headers.
   std::uint64_t live_bytes() const { return live_bytes_; }
+  /// The same in one segment.
+  std::uint64_t live_bytes(std::uint64_t segment) const;
+  /// Its records from the first live one on, in their order; until the next put().
+  std::span<const Extent> extents(std::uint64_t segment) const;
 
   /// What was replayed, bytes and all; an error if records are missing between others.
   Result<Image> take_image();
@@ -41,6 +54,7 @@ class Index {
   struct Item {
     Place place;
     std::uint32_t length = 0;
+    std::uint64_t checksum = 0;
     SharedBytes bytes;
   };
   struct Group {
@@ -53,6 +67,11 @@ class Index {
     bool empty() const { return !meta && !snapshot && records.empty(); }
   };
   using Records = std::map<Slot, Item>;
+  struct Contents {
+    std::uint64_t live_bytes = 0;
+    std::vector<Extent> extents;
+    std::size_t first_live = 0;
+  };
 
   void count(const Item& item);
   void forget(const Item& item);
@@ -63,7 +82,7 @@ class Index {
   void remove(Group& group);
 
   std::map<GroupId, Group> groups_;
-  std::map<std::uint64_t, std::uint64_t> live_in_segment_;  // records; no zeros
+  std::map<std::uint64_t, Contents> live_in_segment_;  // only those in which something lives
   std::uint64_t live_bytes_ = 0;
 };
 

@@ -4,6 +4,7 @@
 
 #include <catch2/catch.hpp>
 #include <csignal>
+#include <fstream>
 
 #include "common/store/durable_store.hpp"
 #include "tests/unit/store_directory.hpp"
@@ -117,6 +118,42 @@ TEST_CASE("P10 boundedness: the log of what is live grows to about three times t
   const auto again = recovered(directory.path(), options);
   REQUIRE(again);
   CHECK(same(*again, image));
+}
+
+TEST_CASE("a round that carries a record forward does not wait for the dead ones around it to be read") {
+  const auto bytes_read = [] {
+    std::string rchar;
+    std::uint64_t bytes = 0;
+    std::ifstream("/proc/self/io") >> rchar >> bytes;
+    return bytes;
+  };
+  const Directory directory;
+  const auto options = small(64, 2);
+  DurableStore store(directory.path(), options);
+  REQUIRE(store.recover());
+  const auto before = bytes_read();
+  for (std::uint64_t slot = 1; slot <= 300; ++slot) put(store, {snapshot(slot == 60 ? 2 : 1, slot, 3000)});
+  CHECK(bytes_read() - before < 4 * kBlock);
+  CHECK(store.log_bytes() <= options.log_bytes + options.segment_bytes);
+  CHECK(recovered(directory.path(), options)->at(GroupId{2}).snapshot.size() == 3000);
+}
+
+TEST_CASE("an idle store gets segments ready, and a log that is cut in time makes no others") {
+  const Directory directory;
+  auto options = small(16, 64);
+  options.ready_bytes = 7 * options.segment_bytes;
+  DurableStore store(directory.path(), options);
+  REQUIRE(store.recover());
+  put(store, {append(2, 1, 100)});
+  const auto give_up = std::chrono::steady_clock::now() + std::chrono::seconds(30);
+  while (store.log_bytes() + store.spare_bytes() < options.ready_bytes && std::chrono::steady_clock::now() < give_up)
+    REQUIRE(store.idle());
+  for (std::uint64_t slot = 1; slot <= 400; ++slot) {
+    put(store, {append(1, slot, 3000)});
+    if (slot % 45 == 0) put(store, {snapshot(1, slot, 100)});
+    CHECK(store.log_bytes() + store.spare_bytes() == options.ready_bytes);
+  }
+  CHECK(recovered(directory.path(), options)->at(GroupId{2}).last() == Slot{1});
 }
 
 TEST_CASE("a snapshot larger than a segment gets one of its own, which goes when it is no longer needed") {
