@@ -15,6 +15,7 @@ add_executable(gavel-node ${sources})
 find_package(Threads REQUIRED)
 target_link_libraries(gavel-node PRIVATE gavel_settings gavel_survivor gavel_host gavel_services gavel_order gavel_store gavel_bus gavel_keys spdlog::spdlog
                                          Threads::Threads)
+target_link_libraries(gavel-node PRIVATE gavel_own_pid)
 gavel_fast_malloc(gavel-node)
 gavel_one_unit(gavel-node)
 # Alone with its large library (Boost.Beast): who changes something else need not wait for it. It is asked every few seconds.

@@ -11,6 +11,7 @@ namespace gavel::node {
 class ProcessFaults {
  public:
   void take(TimePoint now, const host::NodeEffects& effects) {
+    if (kill_) return;
     due_ = now + 20ms;
     kill_ = effects.kill;
     freeze_ = effects.freeze;

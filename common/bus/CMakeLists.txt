@@ -26,5 +26,6 @@ gavel_one_unit(gavel_bus)
 # They have names that others have too.
 set_source_files_properties(beacon.cpp listener.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 if(GAVEL_PROGRAMS)
+  add_library(gavel_own_pid OBJECT own_pid.cpp)
   add_subdirectory(bench)
 endif()

@@ -11,6 +11,7 @@
 
 #include "common/base/check.hpp"
 #include "common/bus/bound_sockets.hpp"
+#include "common/bus/fewer_acks.hpp"
 #include "common/bus/gatekeeper.hpp"
 #include "common/bus/peers.hpp"
 #include "common/bus/poll_set.hpp"
@@ -105,6 +106,7 @@ class Bus::Impl {
   Listener* listener_at(int fd);
 
   Frames frames_;
+  FewerAcks fewer_acks_;
   std::vector<int> ready_;
 };
 
@@ -180,6 +182,7 @@ int Bus::Impl::drain_subscriptions(Sink& sink) {
 int Bus::Impl::drain_published(Sink& sink) {
   return take(published, [&](int frames) {
     if (frames == 2) {
+      fewer_acks_.on_message(frames_.connection());
       sink.on_published(frames_[0], frames_[1]);
     } else {
       ++counters.malformed;

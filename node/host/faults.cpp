@@ -19,8 +19,8 @@ std::string Faults::apply(const wire::SetFaults& faults, NodeEffects& effects) {
     if (delay < Duration{} || delay > kMostDelay)
       return "a delay of " + milliseconds(delay) + ": 0 to " + milliseconds(kMostDelay) + " is right";
   if (faults.sync_delay != faults_.sync_delay) effects.sync_delay = faults.sync_delay;
-  effects.freeze = faults.freeze;
-  effects.kill = faults.kill;
+  effects.freeze = std::max(effects.freeze, faults.freeze);
+  effects.kill = effects.kill || faults.kill;
   faults_ = faults;
   const auto now = summary();
   if (faults.kill || faults.freeze > Duration{})

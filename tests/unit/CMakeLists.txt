@@ -4,7 +4,7 @@ target_sources(unit_store PRIVATE ${PROJECT_SOURCE_DIR}/node/data_directory.cpp)
 target_link_libraries(unit_store PRIVATE gavel_survivor)
 # Parts of the program around the node that need neither sockets nor a disk.
 gavel_add_test(unit_program LABEL unit SOURCES program_proofs_test.cpp program_surroundings_test.cpp
-               LIBRARIES gavel_host gavel_bus gavel_keys)
+               LIBRARIES gavel_host gavel_bus gavel_keys gavel_own_pid)
 foreach(part IN ITEMS card descriptors isolation password_hashing proofs)
   target_sources(unit_program PRIVATE ${PROJECT_SOURCE_DIR}/node/${part}.cpp)
 endforeach()

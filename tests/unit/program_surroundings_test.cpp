@@ -1,5 +1,7 @@
 // What the program around the node makes of its surroundings: descriptors, neighbours, its former life.
 #include <poll.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include <catch2/catch.hpp>
@@ -12,11 +14,42 @@
 #include "node/isolation.hpp"
 #include "node/node_name.hpp"
 #include "node/password_hashing.hpp"
+#include "node/process_faults.hpp"
 
 namespace gavel::node {
 namespace {
 
 bool says(const std::string& text, const std::string& words) { return text.find(words) != std::string::npos; }
+
+/// How a child ends that does this.
+int status_after(int (*work)()) {
+  const pid_t child = ::fork();
+  if (child == 0) ::_exit(work());
+  int status = -1;
+  ::waitpid(child, &status, 0);
+  return status;
+}
+
+TEST_CASE("the id of the process that is remembered is the kernel's, after a fork too") {
+  const auto differs = []() -> int { return ::getpid() != ::syscall(SYS_getpid); };
+  CHECK(differs() == 0);
+  CHECK(status_after(differs) == 0);
+}
+
+TEST_CASE("a freeze does not take back a kill") {
+  const int status = status_after([] {
+    ProcessFaults faults;
+    host::NodeEffects effects;
+    effects.kill = true;
+    faults.take({}, effects);
+    effects.clear();
+    effects.freeze = 1ms;
+    faults.take({}, effects);
+    faults.tick(faults.next_deadline());
+    return 0;
+  });
+  CHECK(WTERMSIG(status) == SIGKILL);
+}
 
 constexpr std::uint64_t kUsual = 524'288;
 

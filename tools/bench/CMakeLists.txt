@@ -9,5 +9,6 @@ target_link_libraries(gavel_bench PUBLIC gavel_remote gavel_bus gavel_bus_bench 
 gavel_unity(gavel_bench)
 add_executable(gavel-bench main.cpp)
 target_link_libraries(gavel-bench PRIVATE gavel_bench)
+target_link_libraries(gavel-bench PRIVATE gavel_own_pid)
 gavel_fast_malloc(gavel-bench)
 install(TARGETS gavel-bench)
