@@ -20,6 +20,7 @@ Digest digest_of(Digest before, BytesView bytes) {
 Digest digest_of_rope(const Rope& rope) { return digest_of_rope(Digest{}, rope); }
 
 Digest digest_of_rope(Digest before, const Rope& rope) {
+  if (rope.pieces().size() == 1) return digest_of(before, *rope.pieces().front());
   XXH3_state_t state;
   XXH3_INITSTATE(&state);
   XXH3_64bits_reset_withSeed(&state, before.value);

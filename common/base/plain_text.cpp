@@ -1,8 +1,8 @@
 #include "common/base/plain_text.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
-#include <cstring>
 #include <optional>
 
 namespace gavel {
@@ -43,20 +43,18 @@ bool is_control(std::uint32_t point) {
          (point >= 0x2060 && point <= 0x2069) || point == 0xfeff;
 }
 
-/// How many printable ASCII letters there are at the front, in whole words of eight.
-std::size_t printable_words(std::string_view text) {
-  constexpr std::uint64_t kEach = 0x0101010101010101;
-  constexpr std::uint64_t kTop = 0x80 * kEach;
-  std::size_t at = 0;
-  for (; at + sizeof(std::uint64_t) <= text.size(); at += sizeof(std::uint64_t)) {
-    std::uint64_t word = 0;
-    std::memcpy(&word, text.data() + at, sizeof word);
-    // A letter's top bit stays clear, is set by what lifts ' ' over it, and is not set by what lifts DEL over it.
-    const std::uint64_t low = word & ~kTop;
-    const bool printable = ((word | ~(low + (0x80 - 0x20) * kEach) | (low + kEach)) & kTop) == 0;
-    if (!printable) break;
+/// Whether a text of 16 letters or more is printable ASCII throughout. The compiler makes one step of each block.
+bool is_long_and_printable(std::string_view text) {
+  std::array<unsigned char, 16> highest{};
+  if (text.size() < highest.size()) return false;
+  for (std::size_t at = 0; at < text.size(); at += highest.size()) {
+    const char* const block = text.data() + std::min(at, text.size() - highest.size());
+    for (std::size_t i = 0; i < highest.size(); ++i)
+      highest[i] = std::max(highest[i], static_cast<unsigned char>(block[i] - ' '));
   }
-  return at;
+  unsigned char of_all = 0;
+  for (const unsigned char one : highest) of_all = std::max(of_all, one);
+  return of_all <= '~' - ' ';
 }
 
 }  // namespace
@@ -64,7 +62,7 @@ std::size_t printable_words(std::string_view text) {
 bool is_plain_text(std::string_view text, std::size_t min, std::size_t max) {
   if (text.size() < min || text.size() > max) return false;
   if (!text.empty() && (text.front() == ' ' || text.back() == ' ')) return false;
-  text.remove_prefix(printable_words(text));
+  if (is_long_and_printable(text)) return true;
   while (!text.empty()) {
     const auto letter = static_cast<unsigned char>(text.front());
     if (letter >= 0x20 && letter < 0x7f) {  // most are

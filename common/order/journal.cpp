@@ -32,7 +32,10 @@ void Journal::promise(const wire::Term& term, std::vector<Persist>& out) {
 
 void Journal::append(Slot slot, const wire::FullEntry& entry, std::vector<Persist>& out) {
   if (!keeps_ || failed_) return;
-  push({{}, PersistKind::append, slot, false, {}}, Rope(wire::encode(entry)), true, out);
+  const bool large =
+      std::ranges::any_of(entry.payloads, [](const auto& one) { return one && one->size() >= wire::kWorthSharing; });
+  push({{}, PersistKind::append, slot, false, {}}, large ? wire::encode_shared(entry) : Rope(wire::encode(entry)), true,
+       out);
 }
 
 void Journal::cut(Slot last_kept, std::vector<Persist>& out) {

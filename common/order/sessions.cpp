@@ -41,11 +41,13 @@ const KeptReply* Sessions::kept(const Live& session, RequestNumber number) const
 }
 
 Sessions::Found Sessions::find(SessionId id, RequestNumber number, WallTime now) {
-  const auto found = sessions_.find(id);
-  if (found == sessions_.end()) return {Standing::expired};
-  auto& session = *found->second;
+  if (order_.empty() || order_.back().id != id) {  // a client's requests come in a row
+    const auto found = sessions_.find(id);
+    if (found == sessions_.end()) return {Standing::expired};
+    order_.splice(order_.end(), order_, found->second);
+  }
+  auto& session = order_.back();
   session.used = now;
-  order_.splice(order_.end(), order_, found->second);
   if (broken(Mistake::no_dedup)) return {Standing::fresh, nullptr, &session};
   const bool below = !number || number + options_.reply_window <= session.highest;
   if (below) return {Standing::stale, nullptr, &session};

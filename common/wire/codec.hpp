@@ -56,7 +56,7 @@ inline void put(Writer& w, Duration value) { w.signed_number(value.count()); }
 inline void put(Writer& w, WallTime value) { w.signed_number(value.micros); }
 inline void put(Writer& w, const Bytes& value) { w.bin(value); }
 inline void put(Writer& w, BytesView value) { w.bin(value); }
-inline void put(Writer& w, const SharedBytes& value) { w.bin(value ? BytesView(*value) : BytesView()); }
+inline void put(Writer& w, const SharedBytes& value) { w.shared(value); }
 inline void put(Writer& w, const Rope& value) { w.rope(value); }
 template <class T>
 void put(Writer& w, const std::optional<T>& value);
@@ -226,15 +226,13 @@ bool get(Value v, std::vector<T>& out, Fault& fault) {
 
 template <Fielded T>
 void encode_to(Bytes& out, const T& message) {
-  Writer writer(out);
-  put(writer, message);
+  Writer::append(out, [&message](Writer& writer) { put(writer, message); });
 }
-/// Room that most messages never outgrow.
+/// Room that most messages never outgrow, for a string that is given to encode_to().
 inline constexpr std::size_t kUsualBytes = 240;
 template <Fielded T>
 Bytes encode(const T& message) {
   Bytes out;
-  out.reserve(kUsualBytes);
   encode_to(out, message);
   return out;
 }
@@ -304,15 +302,15 @@ Result<Variant> decode_kind(std::uint64_t kind, Value body, Level level = kLevel
 template <class... T>
 Bytes encode_any(const std::variant<T...>& message) {
   Bytes out;
-  out.reserve(kUsualBytes);
-  Writer writer(out);
-  std::visit(
-      [&writer](const auto& alternative) {
-        writer.array(2);
-        writer.number(std::remove_cvref_t<decltype(alternative)>::kKind);
-        put(writer, alternative);
-      },
-      message);
+  Writer::append(out, [&message](Writer& writer) {
+    std::visit(
+        [&writer](const auto& alternative) {
+          writer.array(2);
+          writer.number(std::remove_cvref_t<decltype(alternative)>::kKind);
+          put(writer, alternative);
+        },
+        message);
+  });
   return out;
 }
 /// Whether bytes that should be [kind, body] say that they are one of these, without a look at the body: whom to hand

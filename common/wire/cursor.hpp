@@ -165,7 +165,7 @@ inline bool Cursor::skip_head(std::size_t& elements) {
   return signed_number(number);
 }
 
-inline bool Cursor::skip() {
+[[gnu::flatten]] inline bool Cursor::skip() {
   std::array<std::size_t, kMaxDepth> open{};  // elements that follow, of each array that is open
   std::size_t depth = 0;
   do {

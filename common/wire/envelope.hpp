@@ -35,17 +35,18 @@ struct Refusal {
 /// out.
 template <Kinded T>
 Bytes seal(const Envelope& envelope, const T& message, Level level = kLevel) {
+  const auto write = [&](Writer& writer) {
+    writer.array(7);
+    put(writer, kProtocolVersion);
+    put(writer, envelope.cluster);
+    put(writer, envelope.group);
+    put(writer, envelope.from);
+    put(writer, envelope.incarnation);
+    put(writer, T::kKind);
+    put(writer, message);
+  };
   Bytes out;
-  out.reserve(kUsualBytes);
-  Writer writer(out, level);
-  writer.array(7);
-  put(writer, kProtocolVersion);
-  put(writer, envelope.cluster);
-  put(writer, envelope.group);
-  put(writer, envelope.from);
-  put(writer, envelope.incarnation);
-  put(writer, T::kKind);
-  put(writer, message);
+  Writer::append(out, write, level);
   return out;
 }
 template <class... T>

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstring>
 #include <exception>
 #include <msgpack.hpp>
 #include <utility>
@@ -11,19 +12,6 @@
 
 namespace gavel::wire {
 namespace {
-
-struct Appender {
-  Bytes& out;
-  /// Most values are one byte, which takes no call.
-  void write(const char* bytes, std::size_t size) {
-    if (size == 1)
-      out.push_back(*bytes);
-    else
-      out.append(bytes, size);
-  }
-};
-
-msgpack::packer<Appender> packer(Appender& appender) { return msgpack::packer<Appender>(appender); }
 
 const msgpack::object& object_at(const void* object) { return *static_cast<const msgpack::object*>(object); }
 
@@ -106,41 +94,54 @@ class Builder : public msgpack::null_visitor {
 
 }  // namespace
 
+/// What the library writes to.
+struct Writer::Appender {
+  Writer& to;
+
+  msgpack::packer<Appender> packer() { return {*this}; }
+  bool has_room(std::size_t size) const { return size < static_cast<std::size_t>(to.end_ - to.at_); }
+  /// A head and its number, which are read as they were stored: a load that spans two stores waits for both.
+  void write(const char* bytes, std::size_t size) {
+    if (!has_room(size)) return to.flush({bytes, size});
+    char* const at = std::exchange(to.at_, to.at_ + size);
+    *at = *bytes;
+    std::memcpy(at + 1, bytes + 1, size - 1);
+  }
+  void append(BytesView bytes) {
+    if (!has_room(bytes.size())) return to.flush(bytes);
+    std::copy_n(bytes.data(), bytes.size(), std::exchange(to.at_, to.at_ + bytes.size()));
+  }
+};
+
+[[gnu::noinline]] void Writer::flush(BytesView more) {
+  if (at_ != begin_) out_.append(begin_, static_cast<std::size_t>(std::exchange(at_, begin_) - begin_));
+  if (!more.empty()) out_ += more;
+}
+
 // Flat, so that the sizes of what the library appends are constants.
 [[gnu::flatten]] void Writer::array(std::size_t elements) {
-  Appender appender{out_};
-  packer(appender).pack_array(static_cast<std::uint32_t>(elements));
+  Appender{*this}.packer().pack_array(static_cast<std::uint32_t>(elements));
 }
-[[gnu::flatten]] void Writer::number(std::uint64_t value) {
-  Appender appender{out_};
-  packer(appender).pack(value);
-}
-[[gnu::flatten]] void Writer::signed_number(std::int64_t value) {
-  Appender appender{out_};
-  packer(appender).pack(value);
-}
-[[gnu::flatten]] void Writer::boolean(bool value) {
-  Appender appender{out_};
-  packer(appender).pack(value);
-}
-[[gnu::flatten]] void Writer::nil() {
-  Appender appender{out_};
-  packer(appender).pack_nil();
-}
+[[gnu::flatten]] void Writer::number(std::uint64_t value) { Appender{*this}.packer().pack(value); }
+[[gnu::flatten]] void Writer::signed_number(std::int64_t value) { Appender{*this}.packer().pack(value); }
+[[gnu::flatten]] void Writer::boolean(bool value) { Appender{*this}.packer().pack(value); }
+[[gnu::flatten]] void Writer::nil() { Appender{*this}.packer().pack_nil(); }
 [[gnu::flatten]] void Writer::bin(BytesView value) {
-  Appender appender{out_};
-  packer(appender).pack_bin(static_cast<std::uint32_t>(value.size()));
-  packer(appender).pack_bin_body(value.data(), static_cast<std::uint32_t>(value.size()));
+  Appender{*this}.packer().pack_bin(static_cast<std::uint32_t>(value.size()));
+  Appender{*this}.append(value);
 }
 void Writer::expect(std::size_t bytes) {
   constexpr std::size_t kMostGuessed = 64U << 10U;
-  if (rope_ == nullptr) out_.reserve(out_.size() + std::min(bytes, kMostGuessed));
+  if (rope_ == nullptr) out_.reserve(size() + std::min(bytes, kMostGuessed));
 }
 void Writer::rope(const Rope& value) {
-  Appender appender{out_};
-  packer(appender).pack_bin(static_cast<std::uint32_t>(value.size()));
+  Appender{*this}.packer().pack_bin(static_cast<std::uint32_t>(value.size()));
   if (rope_ != nullptr) return rope_->add(value);
-  for (const auto& piece : value.pieces()) out_ += *piece;
+  for (const auto& piece : value.pieces()) flush(*piece);
+}
+void Writer::shared(const SharedBytes& value) {
+  if (value && rope_ != nullptr && value->size() >= kWorthSharing) return rope(value);
+  bin(value ? BytesView(*value) : BytesView());
 }
 
 std::optional<std::uint64_t> Value::number() const {
@@ -225,8 +226,7 @@ Document::~Document() = default;
 
 Value Document::root() const { return Value(&parsed_->root); }
 
-std::optional<std::uint64_t> claimed_kind(BytesView bytes) {
-  if (std::uint64_t usual = 0; bytes.starts_with('\x92') && Cursor(bytes.substr(1)).number(usual)) return usual;
+std::optional<std::uint64_t> claimed_kind_in_any_form(BytesView bytes) {
   constexpr BytesView kArraysOfTwo[] = {{"\x92", 1}, {"\xdc\0\x02", 3}, {"\xdd\0\0\0\x02", 5}};
   const auto* const header = std::find_if(std::begin(kArraysOfTwo), std::end(kArraysOfTwo),
                                           [bytes](BytesView form) { return bytes.starts_with(form); });

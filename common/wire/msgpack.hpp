@@ -2,6 +2,7 @@
 // compiled once. A document is parsed under the limits of limits.hpp; byte strings in it point into the input.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -12,9 +13,13 @@
 #include "common/base/level.hpp"
 #include "common/base/result.hpp"
 #include "common/base/rope.hpp"
+#include "common/wire/cursor.hpp"
 #include "common/wire/limits.hpp"
 
 namespace gavel::wire {
+
+/// Fewer bytes are sooner copied than made a piece of a rope.
+inline constexpr std::size_t kWorthSharing = 2048;
 
 /// Appends msgpack values to a byte string, or to a rope, of which it then shares the pieces that it is given. Signed
 /// and unsigned numbers take the shortest form.
@@ -23,6 +28,18 @@ class Writer {
   /// `level`: of the program that is to understand it, which gets no field that it does not know.
   explicit Writer(Bytes& out, Level level = kLevel) : out_(out), level_(level) {}
   explicit Writer(RopeBuilder& out) : out_(out.text()), rope_(&out) {}
+
+  /// Appends what `write` gives to a writer. The quickest way: values gather on the stack, and reach the string many at
+  /// a time.
+  template <class Write>
+  static void append(Bytes& out, const Write& write, Level level = kLevel) {
+    std::array<char, kGatheredBytes> room;
+    Writer writer(out, level);
+    writer.begin_ = writer.at_ = room.data();
+    writer.end_ = room.data() + room.size();
+    write(writer);
+    writer.flush();
+  }
 
   Level level() const { return level_; }
 
@@ -34,14 +51,22 @@ class Writer {
   void bin(BytesView value);
   /// As a bin.
   void rope(const Rope& value);
+  /// As a bin; null is empty.
+  void shared(const SharedBytes& value);
 
-  /// Bytes in the string so far.
-  std::size_t size() const { return out_.size(); }
+  /// Bytes in the string so far, or on their way there.
+  std::size_t size() const { return out_.size() + static_cast<std::size_t>(at_ - begin_); }
   /// About so many will follow.
   void expect(std::size_t bytes);
 
  private:
+  struct Appender;
+  static constexpr std::size_t kGatheredBytes = 2048;
+  /// Appends what has gathered, and then `more`.
+  void flush(BytesView more = {});
+
   Bytes& out_;
+  char *begin_ = nullptr, *at_ = nullptr, *end_ = nullptr;  ///< where values gather, if they do
   RopeBuilder* rope_ = nullptr;
   Level level_ = kLevel;
 };
@@ -88,6 +113,11 @@ class Document {
 };
 
 /// The kind that stands first in an array of two, whatever follows it: [kind, body]. Nothing if there is none.
-std::optional<std::uint64_t> claimed_kind(BytesView bytes);
+std::optional<std::uint64_t> claimed_kind_in_any_form(BytesView bytes);
+/// The same, and quick where it is written as this project does.
+[[gnu::always_inline]] inline std::optional<std::uint64_t> claimed_kind(BytesView bytes) {
+  if (std::uint64_t usual = 0; bytes.starts_with('\x92') && Cursor(bytes.substr(1)).number(usual)) return usual;
+  return claimed_kind_in_any_form(bytes);
+}
 
 }  // namespace gavel::wire

@@ -140,13 +140,16 @@ std::string Attribution::of_directory(Bytes& body, const customers::SessionNow& 
 }
 
 bool Attribution::are_one(std::string_view name, std::string_view other) {
+  if (last_answer_ && name == last_name_ && other == last_other_) return *last_answer_;
   if (likenesses_.size() >= kMostRemembered) likenesses_.clear();
   const auto remembered = [this](std::string_view one) -> const shop::Likeness& {
     auto& likeness = likenesses_[digest_of(one).value];
     if (likeness.empty()) likeness = likeness_of(one);
     return likeness;
   };
-  return look_alike(remembered(name), remembered(other));
+  last_name_ = name;
+  last_other_ = other;
+  return last_answer_.emplace(look_alike(remembered(name), remembered(other)));
 }
 
 }  // namespace gavel::access

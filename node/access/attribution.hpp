@@ -40,6 +40,9 @@ class Attribution {
   /// By the digest of the name: each bid asks, and most are by somebody who has bid before.
   static constexpr std::size_t kMostRemembered = 16384;
   std::unordered_map<std::uint64_t, shop::Likeness> likenesses_;
+  /// The bids of one frame ask the same.
+  std::string last_name_, last_other_;
+  std::optional<bool> last_answer_;
 };
 
 }  // namespace gavel::access

@@ -7,11 +7,13 @@
 
 namespace gavel::gateway {
 
-std::size_t Calls::Hash::operator()(const CommandName& name) const {
-  std::uint64_t hash = seed;
-  for (const std::uint64_t part : {name.group.value, name.session.value, name.number.value})
+template <class Command>
+Calls::Link& Calls::chain_of(const Command& command) {
+  constexpr std::uint64_t kRow = 32;  // a session's numbers lie side by side, in few lines of the cache
+  std::uint64_t hash = seed_;
+  for (const std::uint64_t part : {command.group.value, command.session.value, command.number.value / kRow})
     hash = Random(hash ^ part).next();
-  return hash;
+  return chains_[(hash + command.number.value % kRow) & (chains_.size() - 1)];
 }
 
 Calls::UnderWay* Calls::find(order::SubmitId id) {
@@ -21,10 +23,14 @@ Calls::UnderWay* Calls::find(order::SubmitId id) {
 
 Calls::Attached Calls::attach(const Waiter& waiter, const wire::Call& call, bool own) {
   if (call.kind != wire::CallKind::command) return Attached::no;
-  const auto known = commands_.find({call.group, call.session, call.number});
-  if (known == commands_.end()) return Attached::no;
-  auto& under_way = *find(known->second);
-  if (own && under_way.waiter.routing_id != waiter.routing_id) return Attached::no;
+  const auto is_it = [&](const UnderWay& one) {
+    return one.number == call.number && one.session == call.session && one.group == call.group &&
+           (!own || one.waiter.routing_id == waiter.routing_id);
+  };
+  Link known = chain_of(call);
+  while (known != 0 && !is_it(places_[known - 1U])) known = next_[known - 1U];
+  if (known == 0) return Attached::no;
+  auto& under_way = places_[known - 1U];
   auto& others = under_way.others;
   if (under_way.waiter == waiter || std::find(others.begin(), others.end(), waiter) != others.end())
     return Attached::already;
@@ -37,12 +43,13 @@ order::SubmitId Calls::begin(TimePoint at, Waiter waiter, const wire::Call& call
   if (free_.empty()) {
     free_.push_back(places_.size());
     places_.emplace_back();
+    next_.emplace_back();
   }
   const auto place = free_.back();
   free_.pop_back();
   const order::SubmitId id{++last_ * kMost + place};
   const bool commands = call.kind == wire::CallKind::command;
-  if (commands) commands_.emplace(CommandName{call.group, call.session, call.number}, id);
+  if (commands) next_[place] = std::exchange(chain_of(call), static_cast<Link>(place + 1));
   places_[place] = {id, at, call.group, call.session, call.number, commands, std::move(waiter), {}};
   return id;
 }
@@ -50,9 +57,15 @@ order::SubmitId Calls::begin(TimePoint at, Waiter waiter, const wire::Call& call
 std::optional<Calls::UnderWay> Calls::finish(order::SubmitId id) {
   auto* found = find(id);
   if (found == nullptr) return {};
-  if (found->commands) commands_.erase({found->group, found->session, found->number});
-  auto finished = std::exchange(*found, {});
-  free_.push_back(id.value % kMost);
+  const auto place = id.value % kMost;
+  if (found->commands) {
+    Link* link = &chain_of(*found);
+    while (*link != place + 1) link = &next_[*link - 1U];
+    *link = next_[place];
+  }
+  std::optional finished(std::move(*found));
+  found->id = {};
+  free_.push_back(place);
   return finished;
 }
 

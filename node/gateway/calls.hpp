@@ -7,7 +7,6 @@
 #include <functional>
 #include <map>
 #include <optional>
-#include <unordered_map>
 #include <vector>
 
 #include "common/base/time.hpp"
@@ -42,7 +41,7 @@ class Calls {
   static constexpr std::size_t kMostWaiters = 8;    ///< for one command
 
   /// `seed`: drawn for this process, so that no client can choose numbers that collide.
-  explicit Calls(std::uint64_t seed) : commands_(0, Hash{seed}) {}
+  explicit Calls(std::uint64_t seed) : seed_(seed) {}
 
   enum class Attached { no, yes, already, refused };
   /// If the same command is under way, waits for it too; refused if too many do already. `own`: only if it is the same
@@ -75,16 +74,11 @@ class Calls {
   std::map<GroupId, TimePoint> waited_for(const IsHere& is_here) const;
 
  private:
-  struct CommandName {
-    GroupId group;
-    SessionId session;
-    RequestNumber number;
-    bool operator==(const CommandName&) const = default;
-  };
-  struct Hash {
-    std::uint64_t seed;
-    std::size_t operator()(const CommandName& name) const;
-  };
+  /// Of a call in `places_`, from 1 on; 0: none.
+  using Link = std::uint16_t;
+  /// The first of the commands under way whose names have the same hash as this one's.
+  template <class Command>
+  Link& chain_of(const Command& command);
   /// Null if it is not under way (any more).
   UnderWay* find(order::SubmitId id);
 
@@ -92,7 +86,9 @@ class Calls {
   std::uint64_t last_ = 0;
   std::vector<UnderWay> places_;
   std::vector<std::size_t> free_;
-  std::unordered_map<CommandName, order::SubmitId, Hash> commands_;  // looked up in, never walked through
+  std::uint64_t seed_;
+  std::vector<Link> chains_ = std::vector<Link>(kMost / 4);
+  std::vector<Link> next_;  ///< in its chain, for each place
 };
 
 }  // namespace gavel::gateway

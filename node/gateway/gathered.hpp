@@ -19,7 +19,7 @@ class Gathered {
 
   void add(GroupId group, order::Submission submission) {
     bytes_ += submission.request.body.size() + sizeof submission;
-    requests_[group].push_back(std::move(submission));
+    append(requests_[group], std::move(submission));
   }
   std::map<GroupId, std::vector<order::Submission>> take_requests() {
     bytes_ = 0;
@@ -32,7 +32,7 @@ class Gathered {
     auto at = answers_.find(routing_id);
     if (at == answers_.end()) at = answers_.emplace(Bytes(routing_id), wire::Answers()).first;
     bytes_ += wire::gathered_bytes(answer);
-    at->second.answers.push_back(std::move(answer));
+    append(at->second.answers, std::move(answer));
   }
   /// Calls `send(routing_id, message)` for each frame that is to go out: one for a client, unless it became too long.
   template <class Send>
@@ -53,6 +53,12 @@ class Gathered {
   /// Of requests and answers together, in one turn.
   static constexpr std::size_t kMostBytes = 16U << 20U;
 
+  /// They come alone or by the dozen.
+  template <class T>
+  static void append(std::vector<T>& all, T&& one) {
+    if (all.size() == all.capacity()) all.reserve(all.size() * (all.size() < 64 ? 8 : 2));
+    all.push_back(std::forward<T>(one));
+  }
   template <class Send>
   static void send_frames(BytesView routing_id, std::vector<wire::Answer>& answers, const Send& send) {
     wire::Answers frame;

@@ -105,6 +105,8 @@ class MachineOf : public ServiceMachine {
 /// The service in a machine; null if it is another one, or has no state yet.
 template <Service S>
 const S* service_in(const order::StateMachine& machine) {
+  // Each call of a client asks for the directory, and this is quicker than a search through bases.
+  if (&typeid(machine) == &typeid(MachineOf<S>)) return static_cast<const MachineOf<S>&>(machine).service();
   const auto* outer = dynamic_cast<const ServiceMachine*>(&machine);
   const auto* found = outer ? dynamic_cast<const MachineOf<S>*>(outer->inner()) : nullptr;
   return found ? found->service() : nullptr;

@@ -1,6 +1,7 @@
 #include "node/sale/sale_book.hpp"
 
 #include <algorithm>
+#include <charconv>
 
 #include "common/base/check.hpp"
 #include "common/sale/receipt.hpp"
@@ -13,6 +14,11 @@ struct BiddersRecord {
   GAVEL_FIELDS(bidders);
 };
 
+void add_once(std::vector<LotIndex>& lots, LotIndex index) {
+  const auto at = std::ranges::lower_bound(lots, index);
+  if (at == lots.end() || *at != index) lots.insert(at, index);
+}
+
 }  // namespace
 
 SaleBook::SaleBook(Terms terms) : signer_(signer_for(terms.secret)) {
@@ -24,6 +30,12 @@ SaleBook::SaleBook(Terms terms) : signer_(signer_for(terms.secret)) {
 
 std::optional<LotIndex> SaleBook::find(std::string_view number) const {
   if (number.size() > kMaxLotNumber) return {};
+  LotIndex place = 0;  // most catalogues count from 1
+  std::from_chars(number.data(), number.data() + number.size(), place);
+  if (place != 0 && place <= lots_.size()) {
+    lots_[place - 1]->prefetch();
+    if (lots_[place - 1]->terms().number == number) return place - 1;
+  }
   const auto found = by_key_.find(lot_key(number));
   return found == by_key_.end() ? std::nullopt : std::optional(found->second);
 }
@@ -43,18 +55,19 @@ void SaleBook::forget(LotIndex index) {
   if (const auto due = lot.due()) due_.erase({*due, index});
   for (const auto& [paddle, amount] : lot.claims()) committed_[paddle] -= amount;
   if (const Paddle buyer = lot.record().buyer; !std::ranges::binary_search(lot.paddles(), buyer))
-    lots_of_[buyer].erase(index);
+    std::erase(lots_of_[buyer], index);
 }
 
 void SaleBook::note(LotIndex index) {
   const Lot& lot = *lots_[index];
   if (const auto due = lot.due()) due_.insert({*due, index});
   for (const auto& [paddle, amount] : lot.claims()) committed_[paddle] += amount;
-  if (lot.record().buyer != 0) lots_of_[lot.record().buyer].insert(index);
+  if (lot.record().buyer != 0) add_once(lots_of_[lot.record().buyer], index);
 }
 
 LotView SaleBook::take(LotIndex index, const Offer& offer, const LotView& before) {
   Lot& lot = *lots_[index];
+  __builtin_prefetch(lots_of_[offer.paddle].data());
   const Paddle leader = lot.is_sealed() ? offer.paddle : lot.standing().leader;
   const auto count = [&](Amount sign) {
     committed_[offer.paddle] += sign * lot.claim(offer.paddle);
@@ -66,7 +79,7 @@ LotView SaleBook::take(LotIndex index, const Offer& offer, const LotView& before
   lot.take(offer);
   count(1);
   ++offers_;
-  if (lot.paddles().size() != paddles) lots_of_[offer.paddle].insert(index);
+  if (lot.paddles().size() != paddles) add_once(lots_of_[offer.paddle], index);
   if (const auto due = lot.due(); due != was_due) {
     if (was_due) due_.erase({*was_due, index});
     if (due) due_.insert({*due, index});
@@ -156,7 +169,7 @@ Result<std::unique_ptr<SaleBook>> SaleBook::read_from(RecordReader& reader) {
     book->lots_.push_back(*std::move(lot));
     book->note(index);
     book->offers_ += book->lot(index).offers().size();
-    for (const Paddle paddle : book->lot(index).paddles()) book->lots_of_[paddle].insert(index);
+    for (const Paddle paddle : book->lot(index).paddles()) add_once(book->lots_of_[paddle], index);
   }
   auto read = book->notices_.read_from(reader, book->size());
   if (read) read = book->billing_.read_from(reader, *book);

@@ -128,8 +128,8 @@ class SaleBook {
   /// What the bidder may have to pay in all, and at most; 0 for the latter: any amount.
   Amount committed(Paddle paddle) const { return committed_[paddle]; }
   Amount limit(Paddle paddle) const;
-  /// For which the bidder has ever bid, or was given the hammer on the floor.
-  const std::set<LotIndex>& lots_of(Paddle paddle) const { return lots_of_[paddle]; }
+  /// For which the bidder has ever bid, or was given the hammer on the floor; ascending.
+  const std::vector<LotIndex>& lots_of(Paddle paddle) const { return lots_of_[paddle]; }
   /// There is room.
   Paddle put_bidder(Bidder bidder);
   /// As the sale has that bidder, or a new one.
@@ -155,9 +155,9 @@ class SaleBook {
   std::unordered_map<std::string, Paddle> paddles_;
   std::set<std::pair<WallTime, LotIndex>> due_;
   std::vector<Bidder> bidders_;
-  std::vector<std::set<LotIndex>> lots_of_{{}};  ///< by paddle, as the next
-  std::vector<Amount> committed_{0};             ///< by paddle; the first is the floor's
-  mutable SharedBytes bidders_piece_;            ///< in snapshots, as long as nobody new comes
+  std::vector<std::vector<LotIndex>> lots_of_{{}};  ///< by paddle, as the next
+  std::vector<Amount> committed_{0};                ///< by paddle; the first is the floor's
+  mutable SharedBytes bidders_piece_;               ///< in snapshots, as long as nobody new comes
 };
 
 }  // namespace gavel::sale

@@ -18,6 +18,16 @@ using cluster::Mistake;
 
 void push(Events& events, const auction::Event& event) { events.push_back({wire::encode_any(event)}); }
 
+/// Into the memory of the one before. False: it is another command, or for decode_any() to judge.
+[[gnu::flatten]] bool take_bid(BytesView bytes, Level level, auction::Bid& bid) {
+  static_assert(!wire::Grown<auction::Bid>, "an absent field would keep its former value");
+  wire::Cursor cursor(bytes, {}, level);
+  std::size_t elements = 0;
+  std::uint64_t kind = 0;
+  return cursor.array(elements) && elements == 2 && cursor.number(kind) && kind == auction::Bid::kKind &&
+         wire::take(cursor, bid) && cursor.done();
+}
+
 Verdict judge_name(const std::string& name) {
   if (name.size() > auction::kMaxName) return Verdict::limit_exceeded;
   return is_plain_text(name, 1, auction::kMaxName) ? Verdict::accepted : Verdict::bad_name;
@@ -94,18 +104,23 @@ AuctionService::AuctionService(const auction::Rules& rules, auction::Terms terms
     : book_(rules, std::move(terms)), digest_(book_.chain()) {}
 
 Bytes AuctionService::apply(const Context& context, BytesView command, Events& events) {
-  Bytes reply = wire::encode_any(execute(context, command, events));
+  Bytes reply = execute(context, command, events);
   digest_ = fold(digest_, context, command, reply);
   return reply;
 }
 
-auction::Reply AuctionService::execute(const Context& context, BytesView bytes, Events& events) {
+Bytes AuctionService::execute(const Context& context, BytesView bytes, Events& events) {
+  if (take_bid(bytes, context.level, bid_)) return on_bid(context, bid_, events);
   const auto command = wire::decode_any<auction::Command>(bytes, context.level);
-  if (!command) return auction::Refused{"not a command of an auction: " + command.error().message};
-  if (const auto* join = std::get_if<auction::Join>(&*command)) return on_join(context, *join, events);
-  if (const auto* leave = std::get_if<auction::Leave>(&*command)) return on_leave(*leave, events);
+  if (!command)
+    return wire::encode_any(
+        auction::Reply(auction::Refused{"not a command of an auction: " + command.error().message}));
   if (const auto* bid = std::get_if<auction::Bid>(&*command)) return on_bid(context, *bid, events);
-  return on_close(context, events);
+  refusal_.reset();
+  if (const auto* join = std::get_if<auction::Join>(&*command))
+    return wire::encode_any(on_join(context, *join, events));
+  if (const auto* leave = std::get_if<auction::Leave>(&*command)) return wire::encode_any(on_leave(*leave, events));
+  return wire::encode_any(on_close(context, events));
 }
 
 void AuctionService::welcome(const std::string& name, Events& events) {
@@ -137,26 +152,35 @@ auction::Reply AuctionService::on_leave(const auction::Leave& leave, Events& eve
   return auction::Presence{Verdict::accepted, leave.name, false, participants, std::move(message)};
 }
 
-auction::Reply AuctionService::on_bid(const Context& context, const auction::Bid& bid, Events& events) {
+Bytes AuctionService::on_bid(const Context& context, const auction::Bid& bid, Events& events) {
   auto judgement = judge(book_, context.time, bid);
+  const Verdict verdict = judgement.verdict;
+  if (verdict != Verdict::accepted) {
+    book_.count_rejection(verdict);
+    if (!judgement.message.empty()) return reply_to_bid(context, std::move(judgement), 0);
+    if (!refusal_ || refusal_->slot != context.slot || refusal_->time != context.time || refusal_->verdict != verdict)
+      refusal_ = {context.slot, context.time, verdict, reply_to_bid(context, std::move(judgement), 0)};
+    return refusal_->reply;
+  }
+  refusal_.reset();
+  welcome(bid.bidder, events);
+  const WallTime end = book_.end();
+  const auto& record = book_.record(context, bid);
+  if (book_.is_public()) push(events, auction::NewHighest{book_.terms().auction, record});
+  if (book_.end() > end) push(events, auction::PutOff{book_.terms().auction, book_.end(), {}});
+  return reply_to_bid(context, std::move(judgement), record.ordinal);
+}
+
+Bytes AuctionService::reply_to_bid(const Context& context, auction::Judgement judgement, std::uint64_t ordinal) const {
   auction::BidReply reply;
   reply.verdict = judgement.verdict;
   reply.slot = context.slot;
+  reply.ordinal = ordinal;
   reply.message = std::move(judgement.message);
-  if (reply.verdict == Verdict::accepted) {
-    welcome(bid.bidder, events);
-    const WallTime end = book_.end();
-    const auto& record = book_.record(context, bid);
-    reply.ordinal = record.ordinal;
-    if (book_.is_public()) push(events, auction::NewHighest{book_.terms().auction, record});
-    if (book_.end() > end) push(events, auction::PutOff{book_.terms().auction, book_.end(), {}});
-  } else {
-    book_.count_rejection(reply.verdict);
-  }
   if (!book_.has_ended(context.time)) reply.enough = book_.rules().enough(book_.terms(), book_.lead(), context.time);
   if (const auto* leading = book_.leading()) reply.leader = leading->bidder;
   reply.price = book_.price();
-  return reply;
+  return wire::encode_any(auction::Reply(std::move(reply)));
 }
 
 auction::Reply AuctionService::on_close(const Context& context, Events& events) {
@@ -169,6 +193,7 @@ Duration AuctionService::make_up_for(Duration outage, const Context& context, Ev
   const auto end = book_.end_after(context.time, outage);
   if (!end || broken(Mistake::outage_counts)) return {};
   const Duration delay = *end - book_.end();
+  refusal_.reset();
   book_.put_off(*end);
   push(events, auction::PutOff{book_.terms().auction, *end, outage});
   return delay;
@@ -235,6 +260,7 @@ Result<void> AuctionService::restore(BytesView snapshot) {
   auto book = AuctionBook::read_from(reader, book_.rules(), book_.terms());
   if (!book) return tl::unexpected<Error>(book.error());
   if (!reader.done()) return fail("the snapshot goes on after its end");
+  refusal_.reset();
   book_ = *std::move(book);
   digest_ = head->digest;
   return {};

@@ -40,10 +40,19 @@ class AuctionService {
   const AuctionBook& book() const { return book_; }
 
  private:
-  auction::Reply execute(const Context& context, BytesView bytes, Events& events);
+  /// In a race most bids of an entry are refused, in the same words: those are put together once.
+  struct Refusal {
+    Slot slot;
+    WallTime time;
+    auction::Verdict verdict;
+    Bytes reply;
+  };
+
+  Bytes execute(const Context& context, BytesView bytes, Events& events);
   auction::Reply on_join(const Context& context, const auction::Join& join, Events& events);
   auction::Reply on_leave(const auction::Leave& leave, Events& events);
-  auction::Reply on_bid(const Context& context, const auction::Bid& bid, Events& events);
+  Bytes on_bid(const Context& context, const auction::Bid& bid, Events& events);
+  Bytes reply_to_bid(const Context& context, auction::Judgement judgement, std::uint64_t ordinal) const;
   auction::Reply on_close(const Context& context, Events& events);
   void welcome(const std::string& name, Events& events);
   auction::Summary summary(Level level) const;
@@ -51,6 +60,8 @@ class AuctionService {
 
   AuctionBook book_;
   Digest digest_;
+  auction::Bid bid_;                ///< scratch
+  std::optional<Refusal> refusal_;  ///< the last one, if nothing else happened since; no part of the state
 };
 
 static_assert(Service<AuctionService>);

@@ -1,5 +1,6 @@
 #include <catch2/catch.hpp>
 
+#include "common/base/random.hpp"
 #include "common/wire/services/auction_chain.hpp"
 #include "common/wire/services/auction_words.hpp"
 #include "tests/unit/services_driver.hpp"
@@ -22,6 +23,24 @@ TEST_CASE("the first bid wins at the start price, the next ones by the increment
   CHECK(service.verdict("bob", eur(10499)) == Verdict::below_increment);
   CHECK(service.verdict("bob", eur(10500)) == Verdict::accepted);
   CHECK(service.verdict("ada", eur(99999)) == Verdict::accepted);
+}
+
+TEST_CASE("bids of one entry are answered as by a replica that was restored before each") {
+  Terms terms;
+  terms.start_price = terms.increment = eur(100);
+  terms.end = at_seconds(1000);
+  AuctionService running(terms);
+  Random random(1);
+  Events events;
+  for (std::int64_t i = 0; i < 400; ++i) {
+    AuctionService restored(terms);
+    REQUIRE(restored.restore(*running.snapshot().joined()));
+    const Context context{Slot{static_cast<std::uint64_t>(1 + i / 40)}, at_seconds(1), {}, {}};
+    const Bytes bid =
+        wire::encode_any(Command{Bid{random.chance(0.5) ? "ada" : "bob", eur(10 * i + random.between(0, 400))}});
+    REQUIRE(running.apply(context, bid, events) == restored.apply(context, bid, events));
+  }
+  CHECK(running.book().bids().size() > 20);
 }
 
 TEST_CASE("earlier in the order wins a tie") {
