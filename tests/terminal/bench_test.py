@@ -212,7 +212,7 @@ class Bench(BenchTest):
         self.assertEqual(list(self.place.iterdir()), [])
 
     def test_keys_are_measured_beside_none(self) -> None:
-        rows = self.ask("keys", "--runs", 1, "--for", "200ms")
+        rows = self.ask("keys", "--lots", 5, "--runs", 1, "--for", "200ms")
         self.assertEqual(rows[0]["what"], "bids a second, 512 in flight")
         self.assertAlmostEqual(rows[0]["ratio"], rows[0]["keyed"] / rows[0]["plain"], delta=0.02)
         self.assertEqual((rows[-1]["what"], rows[-1]["keyed"]), ("in a flood: bids that failed", 0))

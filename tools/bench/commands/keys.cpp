@@ -11,10 +11,12 @@ constexpr const char* kKeysAbout =
     "Measure clusters without a house key and with one, in turns; and a bidder while a hundred others flood\n\n"
     "Examples:\n"
     "  gavel-bench keys\n"
+    "  gavel-bench keys --lots 500\n"
     "  gavel-bench keys --runs 5 --for 5s -o json";
 
 struct KeysTyped {
   std::size_t runs = 3;
+  std::size_t lots = 0;
   std::string length = "3s";
 };
 
@@ -23,7 +25,7 @@ NamedFigures measure_flood(BidsRun& run, Duration length) {
   // A flood has used up what it may send at once within two seconds.
   const LoadOptions calm{.share = 32, .rate = 100, .warm_up = 4 * warm_up, .length = length};
   const auto quiet = run.measure(calm, 3);
-  const Flood flood(run.crowd(calm, 0), run.auctions().front().group);
+  const Flood flood(run.crowd(calm, 0), run.group());
   const auto flooded = run.measure(calm, 3);
 
   return {{"100 bids a second: median, us", micros_of(quiet, 50)},
@@ -43,7 +45,8 @@ cli::Exit compare_keys(const Context& context, const KeysTyped& typed) {
                 (keyed ? ", with a key" : ", without a key"));
     TargetOptions options = context.target;
     options.own.draws_key = keyed;
-    return measure_basics(options, length, [length](BidsRun& bids) { return measure_flood(bids, length); });
+    return measure_basics(
+        options, length, [length](BidsRun& bids) { return measure_flood(bids, length); }, typed.lots);
   };
   context.show({compare_in_turns("keys", {"plain", "WITHOUT"}, {"keyed", "WITH A KEY"}, typed.runs, measure)});
   return cli::Exit::ok;
@@ -59,6 +62,9 @@ void add_keys_command(CLI::App& app, Context& context) {
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--for", typed->length, "How long each load lasts")->capture_default_str()->type_name("DURATION");
+  command->add_option("--lots", typed->lots, "Of a sale with so many open lots, instead of an auction")
+      ->check(CLI::Range(1, 5000).description(""))
+      ->type_name("N");
   add_cluster_options(*command, context, 3);
   command->callback(
       [&context, typed] { context.action = [&context, typed] { return compare_keys(context, *typed); }; });

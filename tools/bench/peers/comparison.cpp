@@ -49,6 +49,7 @@ const std::vector<Pairing>& pairings() {
       {"zookeeper", LoadKind::single, true, "p50_us", 0.6},  {"nats", LoadKind::full, false, "per_second", 10},
       {"corosync", LoadKind::full, false, "per_second", 25}, {"postgresql", LoadKind::full, true, "per_second", 5},
       {"postgresql", LoadKind::full, true, "p50_us", 0.5},   {"postgresql", LoadKind::single, true, "p50_us", 0.5},
+      {"etcd", LoadKind::best, true, "per_second", 30},
   };
   return kAll;
 }
@@ -83,6 +84,8 @@ std::string described(LoadKind load, std::size_t in_flight) {
       return std::to_string(in_flight) + " in flight";
     case LoadKind::single:
       return "one at a time";
+    case LoadKind::best:
+      return "at its best depth";
     case LoadKind::half:
       break;
   }

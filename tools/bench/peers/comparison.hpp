@@ -16,8 +16,11 @@ namespace gavel::peers {
 enum class LoadKind : std::uint8_t {
   full,    ///< so many in flight as the run says: the most that it takes
   single,  ///< one at a time
-  half     ///< at a constant rate, half of the full load's of the same side in the same round
+  half,    ///< at a constant rate, half of the full load's of the same side in the same round
+  best     ///< the depth of kDepths at which that side takes the most
 };
+
+inline constexpr std::size_t kDepths[] = {512, 2048, 4096};
 
 struct Pairing {
   std::string peer;

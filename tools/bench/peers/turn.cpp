@@ -28,11 +28,19 @@ void warm_up(const Known& known, Peer& peer, std::size_t in_flight) {
 }
 
 /// `before`: rows of the same side, of which the first is under the full load.
-Load load_of(const Needed& needed, const RunOptions& options, const std::vector<cli::Row>& before) {
+cli::Row measure_under(const Needed& needed, const RunOptions& options, const std::vector<cli::Row>& before,
+                       const std::function<cli::Row(const Load&)>& measure_side) {
   Load load{options.in_flight, 0, options.warm_up, options.measured};
   if (needed.load == LoadKind::single) load.in_flight = 1;
   if (needed.load == LoadKind::half) load.rate = before.front().value("per_second", 0.0) / 2;
-  return load;
+  if (needed.load != LoadKind::best) return measure_side(load);
+  cli::Row best = before.front();
+  for (const std::size_t depth : kDepths) {
+    if (depth == options.in_flight) continue;
+    load.in_flight = depth;
+    if (auto one = measure_side(load); one["per_second"] > best["per_second"]) best = std::move(one);
+  }
+  return best;
 }
 
 }  // namespace
@@ -46,14 +54,16 @@ void Turn::run() {
   for (const Needed& load : needed) ours_.push_back(told("gavel", load, ours(place, load)));
   const auto peer = peer_.start(place);
   warm_up(peer_, *peer, options_.in_flight);
+  const auto theirs = [&peer](const Load& load) { return row(measure(*peer, load)); };
   for (const Needed& load : needed)
-    theirs_.push_back(told(peer_.name, load, row(measure(*peer, load_of(load, options_, theirs_)))));
+    theirs_.push_back(told(peer_.name, load, measure_under(load, options_, theirs_, theirs)));
 }
 
 cli::Row Turn::ours(const Place& place, const Needed& needed) const {
-  const Load load = load_of(needed, options_, ours_);
-  return peer_.purchases ? measure_our_purchases(options_.bench, place, load)
-                         : measure_ours(options_.bench, place, load, needed.durable);
+  return measure_under(needed, options_, ours_, [&](const Load& load) {
+    return peer_.purchases ? measure_our_purchases(options_.bench, place, load)
+                           : measure_ours(options_.bench, place, load, needed.durable);
+  });
 }
 
 cli::Row Turn::rows() const {

@@ -12,9 +12,9 @@ namespace gavel::bench {
 
 using NamedFigures = std::vector<std::pair<std::string, double>>;
 
-/// Idle, at full load, and one bid at a time. `more` goes on with the same auction.
+/// Idle, at full load, and one bid at a time. `more` goes on with the same auction, or sale of so many `lots`.
 NamedFigures measure_basics(const TargetOptions& options, Duration length,
-                            const std::function<NamedFigures(BidsRun&)>& more = {});
+                            const std::function<NamedFigures(BidsRun&)>& more = {}, std::size_t lots = 0);
 
 /// A row for each figure: the medians of both sides under the keys of their columns, and the second's ratio to the
 /// first.
