@@ -86,6 +86,7 @@ Result<void> Runtime::open_bus(const Whereabouts& place) {
   options.most_mesh_connections = shares.mesh_connections;
   options.most_peers = shares.peers;
   options.max_message_bytes = static_cast<std::int64_t>(wire::kMaxFrameBytes);
+  options.reconnect_interval = 1ms;  // a part of each failover
   options.locks = proofs_.locks();
   options.plain = !proofs_.required();
   options.beacon.enabled = settings_.beacon;
@@ -143,6 +144,7 @@ host::NodeSetup Runtime::setup() const {
   out.services = host::all_services();
   if (settings_.durable) out.data_directory = directory_.path;
   out.options.heartbeat = settings_.heartbeat;
+  out.options.beat_slack = settings_.heartbeat / 20;
   out.options.suspicion = settings_.suspicion;
   out.options.hold_down = settings_.hold_down;
   out.log_level = log_level_of(settings_.log_level).value_or(LogLevel::info);
@@ -441,7 +443,12 @@ void Runtime::submit_writes() {
   if (storage_->submit(unsubmitted_.back().ticket, std::move(operations))) unsubmitted_.clear();
 }
 
+/// Answers first: they end a wait, and an ack that leaves with them seldom does.
 void Runtime::carry_out_sends() {
+  for (const auto& send : effects_.clients) {
+    if (!bus_->send_client(send.routing_id, send.frame)) unreachable_.push_back(send.routing_id);
+    tap_->to_client(send.routing_id, send.frame);
+  }
   for (const auto& publish : effects_.publishes)
     bus_->publish(BytesView(publish.topic.data(), publish.topic.size()), publish.frame);
   for (const auto& send : effects_.peers) {
@@ -451,10 +458,6 @@ void Runtime::carry_out_sends() {
   for (const auto& seed : effects_.seeds) {
     seeds_.send(*bus_, seed.endpoint, seed.frame);
     tap_->sent({}, seed.frame);
-  }
-  for (const auto& send : effects_.clients) {
-    if (!bus_->send_client(send.routing_id, send.frame)) unreachable_.push_back(send.routing_id);
-    tap_->to_client(send.routing_id, send.frame);
   }
   for (auto& password : effects_.hashing) hashing_.give(std::move(password));
   if (effects_.beacon) bus_->announce(proofs_.sign(*std::move(effects_.beacon)));

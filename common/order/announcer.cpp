@@ -8,10 +8,8 @@ namespace gavel::order {
 
 void Announcer::on_time() {
   if (core_.silence.due(core_.now.at)) core_.silence.clear();
-  if (core_.observer()) {  // it tells nobody, and looks round as often
-    if (core_.beat.due(core_.now.at)) core_.beat.set(core_.now.at + core_.options.heartbeat);
-    return;
-  }
+  if (core_.rest.allowed() && !core_.idle()) core_.rest.busy(core_.now.at);
+  if (core_.observer()) return look_round();
   const bool hears = core_.hears_leader();
   if (heard_leader_ && !hears) {
     core_.beat_now();
@@ -23,9 +21,19 @@ void Announcer::on_time() {
   if (core_.beat.due(core_.now.at)) beat();
 }
 
+// An observer tells nobody, unless it misses a leader that may rest.
+void Announcer::look_round() {
+  if (!core_.beat.due(core_.now.at)) return;
+  core_.beat.set(core_.now.at + core_.rest.beat(core_.now.at));
+  const bool misses = !core_.hears_leader() || core_.now.at - core_.leader_heard > 2 * core_.options.heartbeat;
+  if (misses && core_.rest.allowed()) core_.cast(Lane::beat, wire::Rouse{});
+}
+
 void Announcer::beat() {
+  const Duration slack = core_.follows() && core_.hears_leader() ? core_.options.beat_slack : Duration{};
   // Of a new group's first beats some are lost: the others have not subscribed yet.
-  core_.beat.set(core_.now.at + (core_.founding() ? core_.options.hop_timeout / 3 : core_.options.heartbeat));
+  core_.beat.set(core_.now.at +
+                 (core_.founding() ? core_.options.hop_timeout / 3 : core_.rest.beat(core_.now.at) + slack));
   wire::Beat beat;
   beat.promised = core_.promised;
   beat.role = core_.role();
@@ -41,6 +49,7 @@ void Announcer::beat() {
   beat.held = core_.streams.complete_marks();
   beat.load = core_.load;
   beat.rank = core_.rank;
+  beat.rest = core_.rest.announced(core_.now.at);
   if (core_.leads() && core_.reign()->wanted > core_.log.last()) beat.wanted = core_.reign()->wanted;
   if (core_.journal.promising()) {  // as before the promise; a later term's commit slot must not go under the old one
     beat.promised = core_.journal.durable_promise();
@@ -51,7 +60,7 @@ void Announcer::beat() {
     beat.ack = core_.own_ack();
   }
   if (may_be_left_out(beat)) {
-    core_.beat.set_earlier(spoken_at_ + 2 * core_.options.heartbeat);
+    core_.beat.set_earlier(spoken_at_ + 2 * core_.options.heartbeat + slack);
     return;
   }
   spoken_at_ = core_.now.at;
@@ -63,13 +72,36 @@ bool Announcer::may_be_left_out(const wire::Beat& beat) const {
   const auto heartbeat = core_.options.heartbeat;
   const bool alone = core_.now.at - spoken_at_ < heartbeat + heartbeat / 2;
   const bool follows = beat.role == wire::Role::follower && beat.following;
-  return alone && follows && core_.options.suspicion >= 5 * heartbeat && beat == spoken_;
+  return alone && follows && beat.rest == Duration{} && core_.options.suspicion >= 5 * heartbeat && beat == spoken_;
+}
+
+bool Announcer::others_hold(Slot slot) const {
+  const auto holds = [&](Uid voter) {
+    const auto* peer = core_.peers.find(voter);
+    return peer != nullptr && peer->ack.term == core_.promised && peer->ack.durable >= slot &&
+           core_.peers.hears(voter, core_.now.at);
+  };
+  return is_majority(static_cast<std::size_t>(std::ranges::count_if(core_.config().voters, holds)), core_.config());
+}
+
+bool Announcer::may_wait(const wire::Ack& ack) const {
+  const Slot slot = ack.durable;
+  if (core_.policy() != wire::Policy::sequencer || ack.term != said_.term || slot > core_.commit) return false;
+  if (2 * slot.since(said_.durable) > core_.options.caught_up) return false;  // it would seem to lag
+  if (others_hold(slot)) return true;
+  if (slot != core_.log.last() || slot <= core_.log.base()) return false;
+  const auto& batches = core_.log.at(slot).entry.batches;
+  return batches.size() == 1 && batches.front().publisher == core_.self() && others_hold(slot.prev()) &&
+         core_.streams.orderable(core_.last_ordered()).batches == 0;
 }
 
 void Announcer::ack() {
+  const TimePoint latest = std::min(waiting_.at(), core_.now.at + core_.options.ack_delay);
+  waiting_.clear();
   if (core_.observer() || core_.journal.failed() || core_.journal.promising() || core_.log.blank()) return;
   const auto ack = core_.own_ack();
   if (ack.term == said_.term && ack.durable <= said_.durable) return;
+  if (core_.now.at < latest && may_wait(ack)) return waiting_.set(latest);
   said_ = ack;
   core_.carrier->ack(ack);
 }

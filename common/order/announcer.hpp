@@ -16,16 +16,22 @@ class Announcer {
   void ack();
 
  private:
+  void look_round();
   void beat();
   /// It says of a follower what the last one did, and the next comes within two heartbeats of that one. So losing one
   /// raises no suspicion.
   bool may_be_left_out(const wire::Beat& beat) const;
+  /// The others commit without it: they have, or it is of a lone request that was answered here and they keep up.
+  bool may_wait(const wire::Ack& ack) const;
+  /// A majority has acked that slot, this member not counted.
+  bool others_hold(Slot slot) const;
 
   Core& core_;
   bool heard_leader_ = false;
   wire::Beat spoken_;
   TimePoint spoken_at_ = kLongAgo;
   wire::Ack said_;
+  Alarm waiting_{core_.alarms};  ///< an ack has waited long enough
 };
 
 }  // namespace gavel::order

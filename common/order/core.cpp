@@ -83,6 +83,11 @@ bool Core::hears_leader() const {
   return !stalled && leader_term == promised && now.at - leader_heard < options.suspicion;
 }
 
+bool Core::idle() const {
+  return hears_leader() && !log.blank() && !diverged && commit == log.last() && publisher.waiting() == 0 &&
+         streams.orderable(last_ordered()).batches == 0 && (goal.voters.empty() || goal == config());
+}
+
 bool Core::mutually_heard() const {
   std::size_t mutual = 0;
   for (const auto voter : config().voters) {
@@ -139,10 +144,10 @@ const Streams::Marks& Core::last_ordered() const {
   return applied;
 }
 
-void Core::hear_leader(const wire::Term& term) {
-  leader_heard = now.at;
+void Core::hear_leader(const wire::Term& term, TimePoint at) {
+  leader_heard = at;
   leader_term = term;
-  silence.set(now.at + options.suspicion);
+  silence.set(at + options.suspicion);
 }
 
 void Core::lose_leader() {

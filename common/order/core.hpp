@@ -19,6 +19,7 @@
 #include "common/order/print.hpp"
 #include "common/order/publisher.hpp"
 #include "common/order/replica.hpp"
+#include "common/order/rest.hpp"
 #include "common/order/role.hpp"
 #include "common/order/streams.hpp"
 
@@ -61,7 +62,7 @@ struct Core {
   bool held = setup.held;  ///< it does not take part yet
 
   // ---- following
-  TimePoint leader_heard = kLongAgo;
+  TimePoint leader_heard = kLongAgo;  ///< as Peer::heard
   wire::Term leader_term;
   Alarm silence{alarms};         ///< the leader counts as dead if nothing is heard of it until then
   TimePoint leaderless_since;    ///< kNever while it hears a leader
@@ -85,6 +86,7 @@ struct Core {
   std::string unsaid;     ///< what was wrong when it started, until it can be said
   bool diverged = false;  ///< the applied state differs from the majority's; it is not served
   Alarm beat{alarms};     ///< the next one is due
+  Rest rest{options};
   TimePoint fetch_not_before = kLongAgo;
   TimePoint forget_at = kNever;                       ///< looks next for members and streams to forget
   TimePoint stamped_at;                               ///< when the log's last entry came
@@ -115,6 +117,8 @@ struct Core {
   bool is_voter() const { return config().is_voter(self()); }
   bool wants_to_leave() const;
   bool hears_leader() const;
+  /// It is led, and nothing waits.
+  bool idle() const;
   /// A founder that has not seen a leader yet.
   bool founding() const { return candidacy.founding(now.at) && !hears_leader(); }
   Standing standing(Uid uid) const { return uid == self() ? Standing{rank, uid} : peers.standing(uid); }
@@ -134,7 +138,8 @@ struct Core {
   /// stood still was said before.
   void note_service();
   /// The leader of that term lives.
-  void hear_leader(const wire::Term& term);
+  void hear_leader(const wire::Term& term) { hear_leader(term, now.at); }
+  void hear_leader(const wire::Term& term, TimePoint at);
   void lose_leader();
   /// The next beat leaves with this step.
   void beat_now() { beat.set(now.at); }

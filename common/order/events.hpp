@@ -76,8 +76,24 @@ struct LetIn {};
 struct Tick {};
 /// Beats now, though the beat is not due yet.
 struct BeatEarly {};
+/// While its group is idle, the replica beats only so often; 0: as ever. Well below Options::least_outage, and only
+/// where all speak feature level 2. The host owes the next two then.
+struct SetRest {
+  Duration pace{};
+};
+/// The host has not heard that node since then, which is longer than its beats explain, and less than the suspicion
+/// time.
+struct PeerSilent {
+  Uid uid;
+  TimePoint since;
+};
+/// The host's process stood still for so long, which a replica that rests cannot tell.
+struct StoodStill {
+  Duration time{};
+};
 
-using Event = std::variant<Received, Persisted, StorageFailed, Submit, PeerLost, SetGoal, SetDraining, SetLoad, SetRank,
-                           SetLogRoom, SetNarration, TransferTo, LetIn, Tick, BeatEarly>;
+using Event =
+    std::variant<Received, Persisted, StorageFailed, Submit, PeerLost, SetGoal, SetDraining, SetLoad, SetRank,
+                 SetLogRoom, SetNarration, TransferTo, LetIn, Tick, BeatEarly, SetRest, PeerSilent, StoodStill>;
 
 }  // namespace gavel::order

@@ -22,16 +22,30 @@ void Follower::on_beat(const wire::Member& from, const wire::Beat& beat) {
     core_.say(NoteKind::followed, "follows term " + print(beat.promised) + ", heard from " + print(from.uid));
   }
   if (leads && beat.promised == core_.promised && !core_.leads()) {
-    core_.hear_leader(beat.promised);
+    core_.hear_leader(beat.promised, core_.now.at + Rest::credit(beat));
     core_.note_service();
     if (!core_.stalled) core_.candidacy.leader_serves();
-    core_.candidacy.leader_heard(core_.now.at, core_.election->patience(true));
+    core_.candidacy.leader_heard(core_.leader_heard, core_.election->patience(true));
     if (!heard_before && !core_.stalled) {
       core_.stalled_since = core_.now.at;
       core_.beat_now();  // tell at once whom I follow
     }
+  } else if (from.uid == core_.leader_term.uid) {
+    doubt_leader(core_.now.at);
   }
   heard_commit(beat.promised, beat.commit);
+}
+
+void Follower::doubt(Uid member, TimePoint since) {
+  auto& heard = core_.peers.at(member).heard;
+  heard = std::min(heard, since);
+  if (member == core_.leader_term.uid) doubt_leader(since);
+}
+
+void Follower::doubt_leader(TimePoint since) {
+  if (core_.leader_heard <= since || core_.leader_term != core_.promised) return;
+  core_.hear_leader(core_.leader_term, since);
+  core_.candidacy.leader_heard(since, core_.election->patience(true));
 }
 
 void Follower::heard_commit(const wire::Term& term, Slot commit) {

@@ -18,6 +18,8 @@ class Follower {
   Follower(Core& core, Transfer& transfer) : core_(core), transfer_(transfer), lag_(core.alarms) {}
 
   void on_beat(const wire::Member& from, const wire::Beat& beat);
+  /// A member that rests counts as heard until `since`, and no longer.
+  void doubt(Uid member, TimePoint since);
   void on_order(const wire::Member& from, wire::Order order);
   void on_entries(const wire::Member& from, wire::Entries entries);
   void on_chunk(const wire::Member& from, const wire::SnapshotChunk& chunk);
@@ -42,6 +44,7 @@ class Follower {
   enum class Taken { all, waits_for_batch, mismatch };
   /// Appends what follows the own log; `from` is who sent it and, if `direct`, must own the slots.
   Taken take(Uid from, wire::Order& order, std::vector<wire::FullEntry>* full, bool direct);
+  void doubt_leader(TimePoint since);
   /// An order or entries of that term came.
   void hear_term(const wire::Member& from, const wire::Term& term);
   void park(const wire::Member& from, wire::Order order);

@@ -1,5 +1,6 @@
-// Every time and bound of the ordering protocol, in one place. The defaults are those of `gavel-node`; the simulator
-// and the tests set others. All of a group's members should agree on them, but nothing unsafe happens if they do not.
+// Every time and bound of the ordering protocol, in one place. The defaults are those of `gavel-node`, but for
+// the last two; the simulator and the tests set others. All of a group's members should agree on them, but nothing
+// unsafe happens if they do not.
 #pragma once
 
 #include <cstddef>
@@ -63,6 +64,10 @@ struct Options {
   std::uint64_t reply_window = 64;  ///< replies kept a session
   Duration session_ttl = 10min;     ///< of entry time, without a command
   std::size_t sessions = 65536;     ///< in one group; the one idle longest goes first
+
+  // -- fewer messages and wake-ups (§2, §3.5)
+  Duration beat_slack{};  ///< a follower waits so much longer for its leader's beat, to send its own along
+  Duration ack_delay{};   ///< an ack that no client waits for may stay so long, for the next to take its place
 };
 
 }  // namespace gavel::order

@@ -1,6 +1,7 @@
 #include "common/order/peers.hpp"
 
 #include "common/order/mistakes.hpp"
+#include "common/order/rest.hpp"
 
 namespace gavel::order {
 
@@ -32,7 +33,7 @@ bool Peers::beat(const wire::Member& from, const wire::Beat& beat, TimePoint now
   if (from.incarnation == peer.incarnation && now - peer.lost_at < deaf_) return false;
   if (from.incarnation != peer.incarnation || beat.rank != peer.beat.rank) peer.ranked_since = now;
   peer.incarnation = from.incarnation;
-  peer.heard = now;
+  peer.heard = now + Rest::credit(beat);
   if (beat.role == wire::Role::leader) peer.hand_over_backoff = {};  // it took over: what failed before is forgiven
   peer.beat = beat;
   peer.hop_failed = false;

@@ -20,7 +20,7 @@ struct Standing {
 };
 
 struct Peer {
-  TimePoint heard = kLongAgo;  ///< its last beat
+  TimePoint heard = kLongAgo;  ///< its last beat; ahead of the time while it rests (Rest::credit)
   Incarnation incarnation;
   TimePoint ranked_since = kLongAgo;  ///< since when this incarnation has been heard with its present rank
   wire::Beat beat;                    ///< the last one

@@ -114,6 +114,11 @@ struct Replica::Parts {
   void on(const SetRank& wish) { core.set_rank(wish.rank); }
   void on(const TransferTo& wish) { leadership.transfer(wish.uid); }
   void on(const LetIn& /*event*/) { core.held = false; }
+  void on(const SetRest& wish) { core.rest.allow(wish.pace); }
+  void on(const PeerSilent& silent) {
+    if (trusts(silent)) follower.doubt(silent.uid, silent.since);
+  }
+  void on(const StoodStill& /*event*/) {}
   void on(const Tick& /*tick*/) {}
   void on(const BeatEarly& /*event*/) { core.beat_now(); }
 
@@ -134,6 +139,7 @@ struct Replica::Parts {
     follower.catch_up();
     if (!core.hears_leader()) election->consider();  // the gate may have opened
   }
+  void on_message(const wire::Member& /*from*/, wire::Rouse& /*rouse*/) {}  // stir() did
   void on_message(const wire::Member& from, wire::Missing& missing) { repair.on_missing(from, missing); }
   void on_message(const wire::Member& from, wire::Repair& repaired) {
     for (auto& batch : repaired.batches) on_message(from, batch);
@@ -170,6 +176,27 @@ struct Replica::Parts {
     };
     core.streams.forget(core.last_ordered(), gone);
     repair.forget(gone);
+  }
+
+  bool trusts(const PeerSilent& silent) const {
+    const auto* peer = core.peers.find(silent.uid);
+    return peer != nullptr && peer->heard > silent.since;
+  }
+
+  // What an event means for a rest. One that ends, ends with a tick before the event: whatever is timed from the last
+  // look round is as fresh then as if there had been no rest.
+  void stir(const Event& event) {
+    if (std::holds_alternative<Tick>(event) || std::holds_alternative<BeatEarly>(event) ||
+        std::holds_alternative<SetLoad>(event) || std::holds_alternative<SetLogRoom>(event))
+      return;
+    if (const auto* silent = std::get_if<PeerSilent>(&event); silent && !trusts(*silent)) return;
+    const auto* received = std::get_if<Received>(&event);
+    const auto* beat = received ? std::get_if<wire::Beat>(&received->message) : nullptr;
+    if (beat && beat->rest > Duration{}) return;
+    beat ? core.rest.watched(core.now.at) : core.rest.busy(core.now.at);
+    if (!core.rest.resting()) return;
+    core.beat_now();
+    on_time();
   }
 
   // Whatever is due by now.
@@ -235,10 +262,13 @@ Replica::~Replica() = default;
 
 void Replica::step(Now now, Event event, Effects& effects) {
   auto& parts = *parts_;
-  const Duration since = now.at - std::exchange(parts.core.now, now).at;
+  Duration since = now.at - std::exchange(parts.core.now, now).at;
+  if (rests()) since = now.at - parts.core.beat.at();
+  if (const auto* stood = std::get_if<StoodStill>(&event)) since = stood->time;
   parts.core.out = &effects;
   if (!parts.core.unsaid.empty()) parts.core.say(NoteKind::diverged, std::exchange(parts.core.unsaid, {}));
   parts.leadership.wake(since);
+  parts.stir(event);
   std::visit([&](auto& happened) { parts.on(happened); }, event);
   if (!parts.core.held) {
     const bool urgent = std::holds_alternative<Tick>(event) || std::holds_alternative<PeerLost>(event);
@@ -269,6 +299,7 @@ Slot Replica::base() const { return parts_->core.log.base(); }
 bool Replica::blank() const { return parts_->core.log.blank(); }
 Slot Replica::last() const { return parts_->core.log.last(); }
 wire::Term Replica::last_term() const { return parts_->core.log.last_term(); }
+bool Replica::rests() const { return parts_->core.rest.resting(); }
 bool Replica::held() const { return parts_->core.held; }
 Acquaintance Replica::acquaintance(Uid uid) const {
   return order::acquaintance(parts_->core.log, parts_->core.peers, uid);

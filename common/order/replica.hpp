@@ -63,6 +63,8 @@ class Replica {
   // ---- for status, tests and checkers: the state as it stands
   wire::GroupStatus status(TimePoint at) const;
   wire::Role role() const;
+  /// Its group is idle, and it beats seldom (SetRest).
+  bool rests() const;
   bool leads() const { return role() == wire::Role::leader; }
   /// Whether it leads by the operator's word.
   bool appointed() const;

@@ -64,10 +64,18 @@ struct Beat {
   std::uint32_t load = 0;        ///< clients that the sender serves
   std::uint32_t rank = 0;        ///< who has a higher one is elected first, whatever the uids (idle nodes, §4)
   Slot wanted;                   ///< of a rotation (§5): the leader wants its turn there, though nothing else waits
+  Duration rest{};               ///< its group is idle, and its next beat may take so long (§2)
   GAVEL_FIELDS(promised, role, following, last, hears, heard_promise, draining, eligible, commit, ack, held, load, rank,
-               wanted);
-  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 13 : 14; }
+               wanted, rest);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 13 : 15; }
   bool operator==(const Beat&) const = default;
+};
+
+/// Lane `beat`: an observer, which has no beat to say so in, needs to hear the members of a group that may rest.
+struct Rouse {
+  static constexpr std::uint64_t kKind = 7;
+  static constexpr Level kSince = 2;
+  GAVEL_FIELDS();
 };
 
 /// Unicast: the sender lacks batches `from`..`to` of a stream.
@@ -189,7 +197,7 @@ struct SnapshotFetch {
 };
 
 using OrderMessage = std::variant<Batch, Order, Ack, Beat, Missing, Repair, Token, TokenAck, Rejected, HandOver,
-                                  AskVote, Voted, Fetch, Entries, SnapshotChunk, SnapshotFetch>;
+                                  AskVote, Voted, Fetch, Entries, SnapshotChunk, SnapshotFetch, Rouse>;
 
 // ---- what batches hold (§7) -------------------------------------------------------------------------------------
 

@@ -96,6 +96,7 @@ void Node::Parts::on_opened(Now now, const wire::Opened& opened, NodeEffects& ef
   const auto* hosted = knows_no_cluster ? replicas.find(envelope.group) : nullptr;
   if (hosted && is_of_former_life(*hosted->replica, *message)) return leave_former_life(envelope.group, effects);
   mesh.on_heard(now, envelope.from, envelope.incarnation);
+  if (opened.kind == wire::Beat::kKind) rest_watch.on_beat(now.at, envelope.from);
   const wire::Member from{envelope.from, envelope.incarnation};
   if (!replicas.step(now, envelope.group, order::Received{from, *std::move(message)}, effects))
     ++counters.for_unhosted_group;
@@ -204,7 +205,8 @@ void Node::Parts::deliver(Now now, NodeEffects& effects) {
 /// node wakes up for it alone a little later.
 void Node::Parts::keep_up(Now now, NodeEffects& effects) {
   static constexpr Duration kUpkeep = 50ms;
-  directory_changed = false;
+  const bool changed = std::exchange(directory_changed, false);
+  replicas.begin_upkeep(now, changed);
   const auto uses = [this](GroupId group) { return gateway.uses(group); };
   for (const GroupId group : placement.run(now, uses, effects)) {
     proposals.forget(group);
@@ -214,9 +216,11 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
   if (const auto* directory = placement.directory()) {
     if (directory->cluster() && directory->cluster() != kept_cluster) belong_to(now, directory->cluster(), effects);
     mesh.on_listed(now, directory->nodes(), effects);
+    if (changed) rest_watch.on_directory(now, *directory, effects);
     node_deaths.run(now, directory->nodes(), effects);
     if (!exiting) leave_if_unwanted(*directory, effects);
   }
+  rest_watch.run(now, effects);
   keep_time(now, effects);
   if (const auto* directory = placement.current() ? placement.directory() : nullptr) {
     registration.run(now, *directory, effects);
@@ -240,7 +244,7 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
     replicas.step_all(now, order::SetLoad{load_told}, effects);
   }
   replicas.share_memory(now, effects);
-  for (const auto& [group, hosted] : replicas.all()) hosted.machine().write_out();
+  for (const auto& [group, hosted] : replicas.in_upkeep()) hosted.machine().write_out();
   kept_up_until = leader_tasks.next_deadline(now, kUpkeep);
   upkeep_wakes_at = leader_tasks.next_deadline(now, kUpkeep + kUpkeep / 2);
 }

@@ -21,6 +21,7 @@
 #include "node/host/node_deaths.hpp"
 #include "node/host/purchases.hpp"
 #include "node/host/registration.hpp"
+#include "node/host/rest_watch.hpp"
 #include "node/host/restart_check.hpp"
 #include "node/host/upgrades.hpp"
 
@@ -87,6 +88,7 @@ struct Node::Parts {
   const TimePoint started;
   Counters counters;
   Replicas replicas;
+  RestWatch rest_watch{setup, replicas};
   Mesh mesh;
   ClusterClock clock;
   RestartCheck restart_check;

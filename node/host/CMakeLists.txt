@@ -22,6 +22,7 @@ add_library(gavel_host STATIC
   purchases.cpp
   registration.cpp
   replicas.cpp
+  rest_watch.cpp
   restart_check.cpp
   row_count.cpp
   upgrades.cpp

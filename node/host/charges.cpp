@@ -8,7 +8,9 @@ namespace gavel::host {
 
 void Charges::run(Now now, NodeEffects& effects) {
   auto before = std::exchange(asked_, {});
-  for (const auto& [group, hosted] : replicas_.all()) {
+  for (const auto& [key, asked] : before)
+    if (replicas_.find(asked.group) && !replicas_.in_upkeep().contains(asked.group)) asked_.emplace(key, asked);
+  for (const auto& [group, hosted] : replicas_.in_upkeep()) {
     if (hosted.observer || !leads_surely(*hosted.replica)) continue;
     for (auto& charge : hosted.machine().charges_due()) {
       const std::string key = std::visit([](const auto& one) { return one.key; }, charge);

@@ -38,7 +38,7 @@ void LeaderTasks::run(Now now, const DirectoryService& directory, NodeEffects& e
     leading_since_ = kNever;
     set_goal(now, kDirectoryGroup, {}, effects);  // a goal of an earlier reign must not be acted upon in the next one
   }
-  for (const auto& [group, hosted] : replicas_.all())
+  for (const auto& [group, hosted] : replicas_.in_upkeep())
     if (!hosted.observer && group != kDirectoryGroup) see_to(now, listed_group(directory, group), hosted, effects);
 }
 
@@ -57,7 +57,7 @@ void LeaderTasks::see_to(Now now, const std::optional<ListedGroup>& listed, cons
 
 TimePoint LeaderTasks::next_deadline(Now now, Duration interval) const {
   TimePoint next = now.at + interval;
-  for (const auto& [group, hosted] : replicas_.all()) {
+  for (const auto& [group, hosted] : replicas_.in_upkeep()) {
     if (hosted.observer || !hosted.replica->leads()) continue;
     const auto deadline = hosted.machine().next_deadline();
     const WallTime time = hosted.replica->time(now);

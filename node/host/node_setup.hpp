@@ -19,7 +19,7 @@
 namespace gavel::host {
 
 struct NodeSetup {
-  order::Options options;
+  order::Options options{.ack_delay = 5ms};
   Catalogue services;          ///< what it can run
   std::string data_directory;  ///< in which services may have files of their own; empty: they keep none
   std::string cluster = "gavel";
@@ -48,6 +48,8 @@ struct NodeSetup {
   Duration observer_idle = 30s;         ///< an observer that no client uses goes after this
   Duration replace_after = 5s;          ///< a node that is down for longer is lost: others take its seats
   Duration retain_closed = 1h;          ///< an auction's replica goes so long after its close was recorded
+  std::size_t rest_from = 10;           ///< auctions and sales of a house, from which on those that are idle rest
+  Duration rest_pace = 1s;              ///< and how often they beat then
   LogLevel log_level = LogLevel::info;
   bool allow_faults = false;    ///< takes faults to inject from whoever asks (SetFaults)
   bool allow_restore = false;   ///< takes an auction's state from whoever hands one over (RestorePiece)

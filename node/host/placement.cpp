@@ -76,7 +76,7 @@ void Placement::observe(Now now, const ListedGroup& listed, NodeEffects& effects
 std::vector<GroupId> Placement::run(Now now, const std::function<bool(GroupId)>& in_use, NodeEffects& effects) {
   std::vector<GroupId> gone;
   if (const auto* known = directory()) {
-    if (current()) start_what_is_new(now, *known, gone, effects);
+    if (current() && replicas_.all_in_upkeep()) start_what_is_new(now, *known, gone, effects);
     stop_what_is_old(now, *known, in_use, gone, effects);
   }
   return gone;
@@ -116,7 +116,7 @@ void Placement::take_seat(Now now, const ListedGroup& listed, NodeEffects& effec
 void Placement::stop_what_is_old(Now now, const DirectoryService& directory, const std::function<bool(GroupId)>& in_use,
                                  std::vector<GroupId>& gone, NodeEffects& effects) {
   std::vector<GroupId> old;
-  for (const auto& [group, hosted] : replicas_.all()) {
+  for (const auto& [group, hosted] : replicas_.in_upkeep()) {
     if (group == kDirectoryGroup) continue;
     const auto listed = listed_group(directory, group);
     if (!listed && current() && is_given_up(directory, group)) {

@@ -77,9 +77,13 @@ void Replicas::start(Now now, GroupId group, bool observer, order::Recovered rec
                                 now.at,
                                 now.at,
                                 room});
+  deadlines_.emplace(kNever, group);
+  note_deadline(hosted_.at(group));
+  in_upkeep_.emplace(group, hosted_.at(group));
   effects.subscriptions.push_back({topic_prefix(group), true});
   if (storage_failed_ && !observer) step(now, group, order::StorageFailed{}, effects);
   if (draining_ && !observer) step(now, group, order::SetDraining{true}, effects);
+  if (rest_ > Duration{} && group != kDirectoryGroup) step(now, group, order::SetRest{rest_}, effects);
   changed_.push_back(group);
 }
 
@@ -136,6 +140,9 @@ void Replicas::drop(GroupId group, std::optional<store::Operation> last_write, N
   const bool durable = last_write.has_value();
   if (last_write) write(*std::move(last_write), effects);
   effects.subscriptions.push_back({topic_prefix(group), false});
+  if (const auto* hosted = find(group)) deadlines_.erase({hosted->deadline, group});
+  in_upkeep_.erase(group);
+  all_kept_up_ = kLongAgo;  // they go one at a time
   hosted_.erase(group);
   if (durable) setup_.services.clear_away(setup_.machine_of(group));
 }
@@ -160,14 +167,45 @@ void Replicas::step_all(Now now, const order::Event& event, NodeEffects& effects
   for (auto& [group, hosted] : hosted_) step(now, hosted, event, effects);
 }
 
+void Replicas::note_deadline(Hosted& hosted) {
+  if (std::exchange(hosted.rests, hosted.replica->rests()) && !hosted.rests) in_upkeep_.emplace(hosted.group, hosted);
+  const TimePoint former = std::exchange(hosted.deadline, hosted.replica->next_deadline());
+  if (former == hosted.deadline) return;
+  auto entry = deadlines_.extract({former, hosted.group});
+  entry.value().first = hosted.deadline;
+  deadlines_.insert(std::move(entry));
+}
+
+const std::vector<GroupId>& Replicas::due_by(TimePoint at) {
+  due_.clear();
+  for (auto next = deadlines_.begin(); next != deadlines_.end() && next->first <= at; ++next)
+    due_.push_back(next->second);
+  std::sort(due_.begin(), due_.end());
+  return due_;
+}
+
+void Replicas::begin_upkeep(Now now, bool all) {
+  if (all || now.at - all_kept_up_ >= rest_) {
+    if (!all_in_upkeep()) in_upkeep_.insert(hosted_.begin(), hosted_.end());
+    all_kept_up_ = now.at;
+    return;
+  }
+  std::erase_if(in_upkeep_, [&](const auto& entry) {
+    const Hosted& hosted = entry.second;
+    if (!hosted.rests || hosted.log_room != log_room()) return false;
+    const auto due = hosted.replica->leads() ? hosted.machine().next_deadline() : std::nullopt;
+    return !due || *due - hosted.replica->time(now) > 2 * rest_;
+  });
+}
+
 void Replicas::tick(Now now, NodeEffects& effects) {
-  for (auto& [group, hosted] : hosted_)
-    if (hosted.deadline <= now.at) step(now, hosted, order::Tick{}, effects);
+  for (const GroupId group : due_by(now.at)) step(now, group, order::Tick{}, effects);
 }
 
 void Replicas::beat_along(Now now, NodeEffects& effects) {
   if (!beats_pass_) return;
-  for (auto& [group, hosted] : hosted_) {
+  for (const GroupId group : due_by(now.at + setup_.options.heartbeat)) {
+    Hosted& hosted = hosted_.at(group);
     if (now.at - hosted.beaten < setup_.options.heartbeat / 2) continue;
     hosted.beaten = now.at;  // an observer does not beat, and looks round as often
     step(now, hosted, order::BeatEarly{}, effects);
@@ -176,13 +214,17 @@ void Replicas::beat_along(Now now, NodeEffects& effects) {
 }
 
 void Replicas::step(Now now, Hosted& hosted, order::Event event, NodeEffects& effects) {
+  const Duration pause = now.at - std::exchange(stepped_at_, now.at);
+  if (pause >= setup_.options.least_outage)
+    for (auto& [group, each] : hosted_)
+      if (each.rests) step(now, each, order::StoodStill{pause}, effects);
   const Slot applied = hosted.replica->commit();
   const Slot last = hosted.replica->last();
   const wire::Role role = hosted.replica->role();
   beats_pass_ = beats_pass_ || is_beat(event);
   scratch_.clear();
   hosted.replica->step(now, std::move(event), scratch_);
-  hosted.deadline = hosted.replica->next_deadline();
+  note_deadline(hosted);
   count_verdicts(hosted, applied);
   time_commits(now, hosted, last);
   note_beat(now, hosted);
@@ -274,6 +316,12 @@ void Replicas::set_draining(Now now, bool draining, NodeEffects& effects) {
   step_all(now, order::SetDraining{draining}, effects);
 }
 
+void Replicas::set_rest(Now now, Duration pace, NodeEffects& effects) {
+  if (std::exchange(rest_, pace) == pace) return;
+  for (auto& [group, hosted] : hosted_)
+    if (group != kDirectoryGroup) step(now, hosted, order::SetRest{pace}, effects);
+}
+
 void Replicas::set_log_level(Now now, LogLevel level, NodeEffects& effects) {
   effects.log_level = level;
   const bool slots = level == LogLevel::trace;
@@ -290,8 +338,9 @@ std::size_t Replicas::log_room() const {
 void Replicas::share_memory(Now now, NodeEffects& effects) {
   const auto room = log_room();
   std::size_t told = 0;
-  for (auto& [group, hosted] : hosted_) {
-    if (hosted.log_room == room) continue;
+  for (const auto& [group, kept_up] : in_upkeep_) {
+    if (kept_up.log_room == room) continue;
+    Hosted& hosted = hosted_.at(group);
     if (told++ == kToldAtOnce) break;
     hosted.log_room = room;
     hosted.history.bound(bounds_beside(room));
@@ -299,10 +348,6 @@ void Replicas::share_memory(Now now, NodeEffects& effects) {
   }
 }
 
-TimePoint Replicas::next_deadline() const {
-  TimePoint next = kNever;
-  for (const auto& [group, hosted] : hosted_) next = std::min(next, hosted.deadline);
-  return next;
-}
+TimePoint Replicas::next_deadline() const { return deadlines_.empty() ? kNever : deadlines_.begin()->first; }
 
 }  // namespace gavel::host

@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -36,7 +37,8 @@ struct Hosted {
   TimePoint beaten = kLongAgo;  ///< its last beat
   std::size_t log_room = 0;     ///< as it was told last
   CommitTimes times = {};
-  TimePoint deadline = replica->next_deadline();  ///< as of its last step: each turn asks that of all
+  TimePoint deadline = kNever;  ///< as of its last step
+  bool rests = false;           ///< the same
 
   const ServiceMachine& machine() const { return static_cast<const ServiceMachine&>(replica->machine()); }
 };
@@ -72,6 +74,11 @@ class Replicas {
   Hosted* find(GroupId group);
   const Hosted* find(GroupId group) const;
   const std::map<GroupId, Hosted>& all() const { return hosted_; }
+  /// Upkeep begins. Of those that rest it sees to the ones in which something is due soon, and to all once in a while
+  /// or if `all`.
+  void begin_upkeep(Now now, bool all);
+  const std::map<GroupId, const Hosted&>& in_upkeep() const { return in_upkeep_; }
+  bool all_in_upkeep() const { return in_upkeep_.size() == hosted_.size(); }
 
   /// False: the group does not live here.
   bool step(Now now, GroupId group, order::Event event, NodeEffects& effects);
@@ -85,6 +92,8 @@ class Replicas {
   bool storage_failed() const { return storage_failed_; }
   /// They hand over what they lead, and lead no more; those that start later neither.
   void set_draining(Now now, bool draining, NodeEffects& effects);
+  /// For all but the directory's, and those that start later (order::SetRest).
+  void set_rest(Now now, Duration pace, NodeEffects& effects);
   /// What is logged from now on; at trace, replicas narrate every slot.
   void set_log_level(Now now, LogLevel level, NodeEffects& effects);
   LogLevel log_level() const { return log_level_; }
@@ -112,6 +121,9 @@ class Replicas {
   void start(Now now, GroupId group, bool observer, order::Recovered recovered, std::unique_ptr<ServiceMachine> machine,
              NodeEffects& effects);
   void step(Now now, Hosted& hosted, order::Event event, NodeEffects& effects);
+  void note_deadline(Hosted& hosted);
+  /// In the order of their groups; until the next call.
+  const std::vector<GroupId>& due_by(TimePoint at);
   void note_beat(Now now, Hosted& hosted);
   void emit(Hosted& hosted, NodeEffects& effects);
   void count_verdicts(const Hosted& hosted, Slot applied_before);
@@ -123,12 +135,19 @@ class Replicas {
   const NodeSetup& setup_;
   Counters& counters_;
   std::map<GroupId, Hosted> hosted_;
+  // So that a turn costs nothing for those that have no part in it.
+  std::set<std::pair<TimePoint, GroupId>> deadlines_;
+  std::vector<GroupId> due_;
+  std::map<GroupId, const Hosted&> in_upkeep_;
+  TimePoint all_kept_up_ = kLongAgo;
   order::Effects scratch_;
   DiskTicket last_ticket_ = 0;
   std::deque<Awaited> awaited_;
   std::uint64_t lives_ = 0;
   bool storage_failed_ = false;
   bool draining_ = false;
+  TimePoint stepped_at_ = kLongAgo;  ///< any of them
+  Duration rest_{};
   bool holds_new_ = false;
   bool beats_pass_ = false;  ///< some came or went
   LogLevel log_level_;

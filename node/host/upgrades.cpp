@@ -8,7 +8,7 @@ namespace gavel::host {
 
 void Upgrades::run(Now now, const DirectoryService& directory, NodeEffects& effects) {
   agreed_ = replicas_.find(kDirectoryGroup)->replica->level();
-  for (const auto& [group, hosted] : replicas_.all()) {
+  for (const auto& [group, hosted] : replicas_.in_upkeep()) {
     if (!leads_surely(*hosted.replica)) continue;
     const Level wanted = group == kDirectoryGroup ? reached_by_all(directory) : agreed_;
     if (wanted > hosted.replica->level()) proposals_.raise(now, group, wanted, effects);

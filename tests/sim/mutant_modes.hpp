@@ -26,7 +26,7 @@ inline MutantMode mutant_mode(const std::string& mistake) {
       {"config_two", {Mode::conf2, 1, 400}},
       {"keep_last_ordered", {Mode::figure8, 1, 2000}},
       {"swallow_keeps_votes", {Mode::safety, 1, 2000}},
-      {"stale_fetch", {Mode::figure8, 3960, 100}},
+      {"stale_fetch", {Mode::figure8, 101, 100}},
       {"best_slot", {Mode::safety, 1, 2000}},
       {"take_lower", {Mode::safety, 1, 2000}},
       {"keep_uid", {Mode::damage, 1, 400}},
@@ -70,7 +70,7 @@ inline MutantMode cluster_mutant_mode(const std::string& mistake) {
       {"oversells", {Mode::shop, 1, 100}},
       {"keeps_stock", {Mode::shop, 1, 100}},
       {"frees_stock_early", {Mode::shop, 1, 100}},
-      {"pays_refunded", {Mode::shop, 101, 20}},
+      {"pays_refunded", {Mode::shop, 141, 20}},
       {"charges_again", {Mode::shop, 1, 100}},
   };
   const auto it = kModesOf.find(mistake);

@@ -125,6 +125,8 @@ Plan plan_of(const RunOptions& run, Random& random) {
   if (plan.mode == Mode::conf1) plan.founders = 4;
   if (plan.mode == Mode::conf2) plan.founders = 3;
   plan.options = drawn_options(random);
+  if (Random(run.seed).chance(0.5)) plan.options.ack_delay = 5ms;
+  plan.rests = Random(~run.seed).chance(0.5);
 
   const double force = static_cast<double>(random.between(0, 3)) / 3.0;
   plan.weather.loss = random.chance(0.5) ? 0 : 0.05 * force;

@@ -84,6 +84,7 @@ struct Plan {
   std::size_t founders = 3;
   wire::Policy policy = wire::Policy::sequencer;
   order::Options options;
+  bool rests = false;  ///< the idle groups of a cluster do, however few they are
   Weather weather;
   Aim aim;
   Duration sync_least = 100us;

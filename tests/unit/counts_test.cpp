@@ -120,8 +120,8 @@ struct CountedHouse {
 TEST_CASE_METHOD(CountedHouse, "counts: a lone bid costs one round") {
   enter(start_auction(world, 1, 1h).group);
   const auto last = check(1, [](std::int64_t i) { return bid_of(1000 + 100 * i); },
-                          {.allocations = 102,
-                           .allocated_bytes = 12100,
+                          {.allocations = 101,
+                           .allocated_bytes = 7800,
                            .frames = 6.3,
                            .sent_bytes = 350,
                            .writes = 3,
@@ -133,8 +133,8 @@ TEST_CASE_METHOD(CountedHouse, "counts: a lone bid costs one round") {
 TEST_CASE_METHOD(CountedHouse, "counts: 64 bids that come too late share a round") {
   enter(start_auction(world, 1, 1h).group);
   const auto last = check(64, [](std::int64_t /*i*/) { return bid_of(1000); },
-                          {.allocations = 7,
-                           .allocated_bytes = 2050,
+                          {.allocations = 5.7,
+                           .allocated_bytes = 1200,
                            .frames = 0.1,
                            .sent_bytes = 79,
                            .writes = 0.05,
@@ -152,8 +152,8 @@ TEST_CASE_METHOD(CountedHouse, "counts: 64 accepted bids share a round, whicheve
     return wire::encode_any(sale::Command{one});
   };
   const auto last = check(64, bid,
-                          {.allocations = 20.6,
-                           .allocated_bytes = 4500,
+                          {.allocations = 19.2,
+                           .allocated_bytes = 3100,
                            .frames = 0.1,
                            .sent_bytes = 158,
                            .writes = 0.05,

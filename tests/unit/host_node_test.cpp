@@ -427,4 +427,18 @@ TEST_CASE("a group that orders nothing while a client waits is an alarm, for as 
   CHECK(world.run_until([&] { return alarms().empty(); }, 2s));
 }
 
+TEST_CASE("an ack that waits is sent after all when the member that was counted on falls silent") {
+  SmallWorld world;
+  found_three(world);
+  const GroupId group = start_auction(world, 1, 1h).group;
+  world.run(5s);
+  REQUIRE(world.node(3).replica(group)->leads());
+  world.client_sends(1, "ann", wire::Hello{{8}, "ann"});
+  const auto session = world.open_session(1, "ann", group);
+  world.run(GENERATE(100ms, 120ms, 140ms));
+  world.at(2).stopped = true;
+  const Slot slot = world.call(1, "ann", command(group, session, 1, bid_of(1000))).slot;
+  CHECK(world.run_until([&] { return world.node(3).replica(group)->commit() >= slot; }, 7ms));
+}
+
 }  // namespace gavel::host

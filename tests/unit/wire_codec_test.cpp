@@ -2,6 +2,7 @@
 
 #include "common/wire/order_messages.hpp"
 #include "common/wire/services/auction.hpp"
+#include "common/wire/services/directory.hpp"
 
 namespace gavel::wire {
 namespace {
@@ -26,6 +27,21 @@ std::string refusal_of(const Bytes& bytes) {
 TEST_CASE("a message is the array of its fields, numbers in their shortest form") {
   const Fetch fetch{{2, Uid{300}}, Slot{70000}, true};
   CHECK(encode(fetch) == BytesView("\x93\x92\x02\xcd\x01\x2c\xce\x00\x01\x11\x70\xc3", 12));
+}
+
+TEST_CASE("a message has the same bytes whether they were gathered, shared or written one by one") {
+  for (std::size_t size = 0; size < 4200; ++size) {
+    const Batch batch{{Uid{size << 30U}, Incarnation{size}, BatchNumber{70000}}, share(Bytes(size, 'x'))};
+    const Repair message{{batch, batch}};
+    const Bytes plain = written([&](Writer& writer) { put(writer, message); });
+    REQUIRE(encode(message) == plain);
+    REQUIRE(*encode_shared(message).joined() == plain);
+  }
+}
+
+TEST_CASE("house rules without a zone are read") {
+  CHECK(decode<directory::SetHouseRules>("\x93\xc3\xc0\xc0").value().accounts_required == true);
+  CHECK(decode<directory::HouseRules>("\x93\xc3\xc2\x92\x05\xc4\x03JPY").value().limit.minor == 5);
 }
 
 TEST_CASE("a number that is not in its shortest form is read all the same") {

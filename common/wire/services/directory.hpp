@@ -130,6 +130,7 @@ struct SetHouseRules {
   std::optional<Money> limit = {};
   std::optional<std::string> zone = {};
   GAVEL_FIELDS(accounts_required, bidders_approved, limit, zone);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 3 : 4; }
 };
 /// Gives a sale its group. The gateway puts the secret and the endorsement into its terms.
 struct AddSale {

@@ -173,6 +173,7 @@ struct HouseRules {
   std::string zone = {};
   bool operator==(const HouseRules&) const = default;
   GAVEL_FIELDS(accounts_required, bidders_approved, limit, zone);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 3 : 4; }
 };
 
 }  // namespace gavel::directory

@@ -106,6 +106,8 @@ void ClusterWorld::start(ClusterNode& node, bool bootstrap) {
   if (!kept->empty()) setup.belongs_to = node.belongs_to;
   setup.log_memory = 4 * plan.options.compact_bytes;  // of more than four groups each has less
   setup.seed = random.next();
+  if (plan.rests) setup.rest_from = 0;
+  setup.rest_pace = 2 * plan.options.suspicion;
   setup.observer_idle = 2s;
   setup.slots = cluster.slots[node.index];
   setup.room = cluster.room;

@@ -21,6 +21,8 @@ inline constexpr bool kMayBeTold<wire::Ack> = true;
 template <>
 inline constexpr bool kMayBeTold<wire::Beat> = true;
 template <>
+inline constexpr bool kMayBeTold<wire::Rouse> = true;
+template <>
 inline constexpr bool kMayBeTold<wire::Missing> = true;
 template <>
 inline constexpr bool kMayBeTold<wire::Repair> = true;

@@ -54,6 +54,7 @@ std::string told(const wire::Beat& m, const Names& names) {
   said += ", hears " + (m.hears.empty() ? std::string("nobody")
                                         : each_of(m.hears, " ", [&names](Uid uid) { return names.node(uid); }));
   if (m.heard_promise > m.promised) said += ", heard of " + shown_term(m.heard_promise, names);
+  if (m.rest > Duration{}) said += ", resting";
   if (m.draining) said += ", draining";
   if (!m.eligible) said += ", not eligible";
   return said;

@@ -1,0 +1,29 @@
+// Lets the idle groups of a large house rest, and keeps watch for them (PROTOCOL.md §2, "Rest"). Every node beats in
+// the directory, which never rests: a node that falls silent is suspected in all groups, as soon as without a
+// rest.
+#pragma once
+
+#include <map>
+
+#include "node/host/replicas.hpp"
+#include "node/services/directory_service.hpp"
+
+namespace gavel::host {
+
+class RestWatch {
+ public:
+  RestWatch(const NodeSetup& setup, Replicas& replicas) : setup_(setup), replicas_(replicas) {}
+
+  /// In any group.
+  void on_beat(TimePoint at, Uid from) { beaten_[from] = at; }
+  void on_directory(Now now, const DirectoryService& directory, NodeEffects& effects);
+  /// About once a heartbeat.
+  void run(Now now, NodeEffects& effects);
+
+ private:
+  const NodeSetup& setup_;
+  Replicas& replicas_;
+  std::map<Uid, TimePoint> beaten_;  ///< without those whose silence was told
+};
+
+}  // namespace gavel::host
