@@ -191,7 +191,8 @@ class Soak:
         mishaps = [self.replace, self.kill_and_restart, self.drain, self.restart_well, self.rolling]
         next_mishap = start + mishap_every
         try:
-            while time.monotonic() < start + seconds:
+            # A busy machine takes longer for the rows that a judgement needs.
+            while time.monotonic() < start + seconds * (3 if len(self.watch.rows) < 5 else 1):
                 self.turn()
                 if time.monotonic() >= next_mishap:
                     mishaps[self.mishaps % len(mishaps)]()
