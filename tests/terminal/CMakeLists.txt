@@ -57,3 +57,7 @@ if(TARGET gavel-bench AND TARGET gavel-node)
   set_tests_properties("terminal: gavel-bench measures the goals of its page" PROPERTIES LABELS cluster
                        TIMEOUT 300 RESOURCE_LOCK cluster-patient)
 endif()
+
+add_test(NAME "terminal: the commands, flags, targets and links of the manual are there"
+         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/manual_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+set_tests_properties("terminal: the commands, flags, targets and links of the manual are there" PROPERTIES LABELS unit TIMEOUT 120)

@@ -1,0 +1,77 @@
+"""manual_test.py BIN: the commands, flags, make targets and links that the pages name are there."""
+
+import pathlib
+import re
+import sys
+import unittest
+from typing import Iterator
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / "tools/package"))
+from from_help import helps, output  # noqa: E402
+
+BIN = pathlib.Path(sys.argv.pop(1))
+PROGRAMS = ("gavel", "gavel-node", "gavel-web", "gavel-payment", "gavel-sniff", "gavel-bench", "gavel-sim")
+HELPS = {tuple(page.words): page for program in PROGRAMS for page in helps(BIN / program)}
+FLAG = re.compile(r"(?<![\w=-])--[a-z][\w-]*")
+FLAGS = {words: set(FLAG.findall(output(BIN / words[0], *words[1:], "--help"))) for words in HELPS}
+TARGETS = " ".join(re.findall(r"(?m)^([a-z][a-z -]*):", (ROOT / "Makefile").read_text())).split()
+PAGES = [ROOT / "README.md", *(page for folder in ("common", "node", "client", "tools", "tests")
+                               for page in sorted((ROOT / folder).rglob("*.md")) if "node_modules" not in page.parts)]
+
+
+def typed_in(text: str) -> Iterator[list[str]]:
+    """The words of whatever is set as code, command by command, without what explains it."""
+    parts = text.split("```")
+    prose = "".join(parts[::2])
+    lines = "".join(parts[1::2]).splitlines() + re.findall(r"(?m)^    (.*)", prose)
+    for line in lines + [" ".join(code.split()) for code in re.findall(r"`([^`]*)`", prose)]:
+        bare = re.sub(r'"[^"]*"', "TEXT", re.split(r"  | #", line.strip())[0])
+        for command in re.split(r"&&|;| \| ", bare):
+            if words := command.removeprefix("$ ").removeprefix("build/bin/").split():
+                yield words
+
+
+def objections_to(words: list[str]) -> Iterator[str]:
+    if words[0] == "make":
+        yield from (f"no target {word}" for word in words[1:] if re.fullmatch(r"[a-z][a-z-]*", word) and word not in TARGETS)
+    if words[0] not in PROGRAMS:
+        return
+    command: tuple[str, ...] = (words[0],)
+    known = set(FLAGS[command])
+    for place, word in enumerate(words[1:], 1):
+        here = HELPS[command]
+        if (*command, word) in HELPS:
+            command += (word,)
+            known |= FLAGS[command]
+        elif place == len(command) and re.fullmatch(r"[a-z][a-z-]*", word) and here.commands() and "Positionals" not in here.lists:
+            yield f"no command {' '.join(command)} {word}"
+    yield from (f"no flag {flag} of {' '.join(command)}" for flag in FLAG.findall(" ".join(words)) if flag not in known)
+
+
+def anchors_of(page: pathlib.Path) -> set[str]:
+    return {re.sub(r"[^\w -]", "", title.lower()).replace(" ", "-") for title in re.findall(r"(?m)^#+ (.*)", page.read_text())}
+
+
+def mistakes_in(page: pathlib.Path, text: str) -> list[str]:
+    found = [objection for words in typed_in(text) for objection in objections_to(words)]
+    for file, anchor in re.findall(r"\]\(([\w./-]*)(?:#([\w-]+))?\)", re.sub(r"(?s)```.*?```", "", text)):
+        target = page.parent / file if file else page
+        if not target.exists() or (anchor and anchor not in anchors_of(target)):
+            found.append(f"no page {file}#{anchor}")
+    return found
+
+
+class Manual(unittest.TestCase):
+    def test_what_the_pages_name_is_there(self) -> None:
+        found = [f"{page.relative_to(ROOT)}: {mistake}" for page in PAGES for mistake in mistakes_in(page, page.read_text())]
+        self.assertFalse(found, "\n".join(["", *found]))
+
+    def test_each_kind_of_mistake_is_found(self) -> None:
+        text = "```\nmake upp && gavel sale ad\n```\n`gavel bid lot-7 5 --as ann --az`, [a](#limits), [b](#limit), [c](NO.md)"
+        self.assertEqual(mistakes_in(ROOT / "README.md", text),
+                         ["no target upp", "no command gavel sale ad", "no flag --az of gavel bid", "no page #limit", "no page NO.md#"])
+
+
+if __name__ == "__main__":
+    unittest.main()
