@@ -49,7 +49,8 @@ Seats seats_of(Cluster& cluster, Uid node) {
     if (std::binary_search(members.begin(), members.end(), node)) {
       seats.staying.push_back(id);
     } else if (is_listed(nodes, group, node)) {
-      const auto steps = healing(members, leaders_word(nodes, group), records);
+      const auto* word = leaders_word(nodes, group);  // none while the lead is handed over
+      const auto steps = word ? healing(members, word, records) : std::vector<std::string>{"electing its next leader"};
       seats.moving.push_back(id + (steps.empty() ? "" : ": " + joined(steps)));
     }
   };

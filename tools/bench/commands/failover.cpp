@@ -70,7 +70,7 @@ void add_failover_command(CLI::App& app, Context& context) {
   command->add_option("--rate", options->rate, "Bids a second (default: half of what there is at most)")
       ->check(CLI::Range(1.0, 1e7).description(""))
       ->type_name("R");
-  command->add_option("--lots", options->lots, "Of a sale with so many open lots, instead of an auction")
+  command->add_option("--lots", options->lots, "Bid in a sale of so many lots (1 to 5000), not in an auction")
       ->check(CLI::Range(1, 5000).description(""))
       ->type_name("N");
   add_cluster_options(*command, context, 5);

@@ -62,7 +62,7 @@ void add_keys_command(CLI::App& app, Context& context) {
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--for", typed->length, "How long each load lasts")->capture_default_str()->type_name("DURATION");
-  command->add_option("--lots", typed->lots, "Of a sale with so many open lots, instead of an auction")
+  command->add_option("--lots", typed->lots, "Bid in a sale of so many lots (1 to 5000), not in an auction")
       ->check(CLI::Range(1, 5000).description(""))
       ->type_name("N");
   add_cluster_options(*command, context, 3);
