@@ -62,15 +62,6 @@ void Lot::close_if_bought(WallTime now) {
 
 // ---- how it is --------------------------------------------------------------------------------------------------
 
-void Lot::prefetch() const {
-  constexpr std::size_t kLine = 64;
-  for (std::size_t at = 0; at < sizeof *this; at += kLine) __builtin_prefetch(reinterpret_cast<const char*>(this) + at);
-  for (const void* part : std::initializer_list<const void*>{
-           reckoning_.get(), key_.data(), record_.chain.data(), paddles_.data(), offers_.data() + offers_.size(),
-           links_.data() + links_.size(), tail_.data() + tail_.size()})
-    __builtin_prefetch(part);
-}
-
 bool Lot::is_voided(std::uint64_t ordinal) const {
   return std::binary_search(record_.voided.begin(), record_.voided.end(), ordinal) && !broken(Mistake::keeps_voided);
 }

@@ -82,8 +82,6 @@ class Lot {
   Standing standing() const { return reckoning_->standing(); }
   bool is_sealed() const { return reckoning_->is_sealed() && !has_ended(state()); }
 
-  /// One of thousands is in no cache: asks for all that a bid touches at once, which would else be waited for in turn.
-  void prefetch() const;
   /// The least amount that it takes at `now`.
   Amount enough(WallTime now) const;
   Judgement judge(const Offer& offer) const;

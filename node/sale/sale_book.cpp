@@ -32,10 +32,7 @@ std::optional<LotIndex> SaleBook::find(std::string_view number) const {
   if (number.size() > kMaxLotNumber) return {};
   LotIndex place = 0;  // most catalogues count from 1
   std::from_chars(number.data(), number.data() + number.size(), place);
-  if (place != 0 && place <= lots_.size()) {
-    lots_[place - 1]->prefetch();
-    if (lots_[place - 1]->terms().number == number) return place - 1;
-  }
+  if (place != 0 && place <= lots_.size() && lots_[place - 1]->terms().number == number) return place - 1;
   const auto found = by_key_.find(lot_key(number));
   return found == by_key_.end() ? std::nullopt : std::optional(found->second);
 }
