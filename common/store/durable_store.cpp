@@ -310,11 +310,11 @@ Result<Segment> DurableStore::take_spare(std::uint64_t capacity) {
 /// made when they are collected.
 void DurableStore::make_spares(std::uint64_t count) {
   if (making_.valid() || count == 0) return;
-  awaited_ = false;
+  awaited_ = std::stop_source();
   constexpr auto kIfPossible = std::launch::async | std::launch::deferred;
   making_ = std::async(options_.faults == nullptr ? kIfPossible : std::launch::deferred, [this, count] {
     std::vector<Result<Segment>> made;
-    while (made.size() < count && (made.empty() || (made.back() && !awaited_)))
+    while (made.size() < count && (made.empty() || (made.back() && !awaited_.stop_requested())))
       made.push_back(create_segment(directory_, options_.segment_bytes, options_.faults));
     return made;
   });
@@ -336,7 +336,7 @@ bool DurableStore::spares_are_made() const {
 /// Waits for the one that is being made, and takes those before it.
 void DurableStore::collect_spares() {
   if (!making_.valid()) return;
-  awaited_ = true;
+  awaited_.request_stop();
   for (auto& spare : making_.get()) {
     if (spare)
       log_.spare.push_back(std::move(*spare));

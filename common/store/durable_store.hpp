@@ -4,11 +4,11 @@
 // forward when the log grows over its bound, so a group that never snapshots pins nothing (invariants 6 and 10).
 #pragma once
 
-#include <atomic>
 #include <cstdint>
 #include <future>
 #include <memory>
 #include <optional>
+#include <stop_token>
 #include <string>
 #include <vector>
 
@@ -32,7 +32,7 @@ struct DurableOptions {
   /// Failures on purpose, for tests; null in production. Must outlive the store.
   Faults* faults = nullptr;
   /// Bytes of segments, in use or spare, that an idle store gets ready where the disk has plenty of room: to fill new
-  /// files with zeros under load takes a fifth of the throughput. The log stays within them where that costs little.
+  /// files with zeros under load holds up the syncs. The log stays within them where that costs little.
   std::uint64_t ready_bytes = 0;
 };
 
@@ -40,7 +40,6 @@ class DurableStore final : public LogStore {
  public:
   /// `directory` is made if it is not there. Nothing is read before recover().
   explicit DurableStore(std::string directory, DurableOptions options = {});
-  ~DurableStore() override { awaited_ = true; }
 
   Result<Image> recover() override;
   Result<void> write(std::span<const Operation> operations) override;
@@ -114,7 +113,7 @@ class DurableStore final : public LogStore {
   FrameBuilder frame_;
   std::optional<Round> round_;  // begun, and not durable yet
   DirectBuffer direct_;
-  std::atomic<bool> awaited_ = false;                 // one of them will do
+  std::stop_source awaited_;                          // one of them will do
   std::future<std::vector<Result<Segment>>> making_;  // the next spares, while others are written
 };
 

@@ -13,6 +13,8 @@
 namespace gavel::store {
 namespace {
 
+static_assert(std::is_move_constructible_v<DurableStore>, "as it was released");
+
 DurableOptions small(std::uint64_t segment_blocks = 4, std::uint64_t log_segments = 6) {
   DurableOptions options;
   options.segment_bytes = segment_blocks * kBlock;
