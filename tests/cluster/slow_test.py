@@ -10,8 +10,11 @@ from bidders import Bidders
 from harness import AUCTION_SECONDS, ClusterTest
 from measures import answers_per_second
 from processes import wait_until
+from zmtp import Gateway, pack
 
 LEAST = 0.6  # of the throughput with all members; measured on a quiet machine it is above 0.8
+CALL, ANSWER, ASK_RESULT = 63, 64, 182
+QUERY = 3  # a kind of call: ordered, and without effect
 
 
 class Slow(ClusterTest):
@@ -38,6 +41,13 @@ class Slow(ClusterTest):
                  f"{100 * one_slow / all_well:.0f} %")
         return one_slow / all_well
 
+    def fill_log(self, node, auction):
+        """By some megabytes. How many entries the bids alone make in a given time depends on the disk."""
+        group = self.client.members(auction)[node.name]["id"]
+        with Gateway(node.address(), self.cluster.name, timeout=30) as gateway:
+            for _ in range(64):
+                gateway.ask(CALL, ANSWER, group, QUERY, 0, 0, pack([ASK_RESULT, [bytes(60_000)]]))
+
     def test_stopped(self):
         """a follower that is stopped slows nobody, and catches up from a snapshot when the log it needs is gone"""
         auction = self.auction()
@@ -51,10 +61,11 @@ class Slow(ClusterTest):
         leader = self.leader(auction)
 
         def cut():
+            self.fill_log(leader, auction)
             first = self.client.members(auction).get(leader.name, {}).get("first", 0)
             cut.problem = f"the log begins at {first}, the stopped one ends at {last}"
             return first > last + 1
-        wait_until("the log that the stopped one needs is gone", cut, 120, 0.3)
+        wait_until("the log that the stopped one needs is gone", cut, 120)
         start = time.monotonic()
         self.resume(slow)
         self.caught_up(slow, auction)
