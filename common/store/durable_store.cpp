@@ -229,7 +229,7 @@ bool DurableStore::carries(std::uint64_t floor) const {
   return log_bytes() > std::max(options_.log_bytes, 3 * index_.live_bytes());
 }
 
-/// The next live records of the oldest segment. The round waits for them, so they take a few bounded reads.
+/// The next live records of the oldest segment. The round waits for them, so they take a few reads.
 Result<std::vector<DurableStore::Carried>> DurableStore::choose_carried(std::uint64_t floor, std::uint64_t body) {
   constexpr int kMostReads = 4;
   std::vector<Carried> carried;
@@ -300,7 +300,10 @@ Result<Segment> DurableStore::take_spare(std::uint64_t capacity) {
     collect_spares();
     at = std::find_if(log_.spare.begin(), log_.spare.end(), fits);
   }
-  if (at == log_.spare.end()) return create_segment(directory_, capacity, options_.faults);
+  if (at == log_.spare.end()) {
+    const auto create = capacity > options_.segment_bytes ? reserve_segment : create_segment;
+    return create(directory_, capacity, options_.faults);
+  }
   auto segment = std::move(*at);
   log_.spare.erase(at);
   return segment;
@@ -312,12 +315,14 @@ void DurableStore::make_spares(std::uint64_t count) {
   if (making_.valid() || count == 0) return;
   awaited_ = std::stop_source();
   constexpr auto kIfPossible = std::launch::async | std::launch::deferred;
-  making_ = std::async(options_.faults == nullptr ? kIfPossible : std::launch::deferred, [this, count] {
+  // With copies, for the store may be moved meanwhile.
+  auto make = [count, directory = directory_, options = options_, awaited = awaited_.get_token()] {
     std::vector<Result<Segment>> made;
-    while (made.size() < count && (made.empty() || (made.back() && !awaited_.stop_requested())))
-      made.push_back(create_segment(directory_, options_.segment_bytes, options_.faults));
+    while (made.size() < count && (made.empty() || (made.back() && !awaited.stop_requested())))
+      made.push_back(create_segment(directory, options.segment_bytes, options.faults));
     return made;
-  });
+  };
+  making_ = std::async(options_.faults == nullptr ? kIfPossible : std::launch::deferred, std::move(make));
 }
 
 std::uint64_t DurableStore::spares_missing() const {

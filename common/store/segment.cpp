@@ -47,6 +47,30 @@ Result<void> fill_with_zeros(File& file, std::uint64_t bytes) {
   return file.sync();
 }
 
+Result<void> lengthen(File& file, std::uint64_t bytes) {
+  if (auto written = file.write(bytes - kBlock, Bytes(kBlock, '\0')); !written) return written;
+  return file.sync();
+}
+
+Result<Segment> make_segment(const std::string& directory, std::uint64_t capacity, Faults* faults,
+                             Result<void> (*fill)(File&, std::uint64_t)) {
+  const auto numbers = list(directory);
+  if (!numbers) return tl::unexpected(numbers.error());
+  const auto path = path_of(directory, numbers->empty() ? 1 : numbers->back() + 1);
+  auto file = File::open(path, true, faults);
+  if (!file) return tl::unexpected(file.error());
+  // From the first piece on: a cache full of zeros, synced at once, would hold up every other sync.
+  file->bypass_cache();
+  auto made = fill(*file, capacity);
+  if (made) made = sync_directory(directory);
+  if (!made) {
+    std::error_code ignored;
+    fs::remove(path, ignored);  // the space that it took is better free
+    return tl::unexpected(made.error());
+  }
+  return Segment{std::move(*file), capacity, {}};
+}
+
 Result<Segment> segment_in(File file) {
   const auto size = file.size();
   if (!size) return tl::unexpected(size.error());
@@ -146,21 +170,11 @@ Result<std::vector<Segment>> open_segments_to_read(const std::string& directory)
 }
 
 Result<Segment> create_segment(const std::string& directory, std::uint64_t capacity, Faults* faults) {
-  const auto numbers = list(directory);
-  if (!numbers) return tl::unexpected(numbers.error());
-  const auto path = path_of(directory, numbers->empty() ? 1 : numbers->back() + 1);
-  auto file = File::open(path, true, faults);
-  if (!file) return tl::unexpected(file.error());
-  // From the first piece on: a cache full of zeros, synced at once, would hold up every other sync.
-  file->bypass_cache();
-  auto made = fill_with_zeros(*file, capacity);
-  if (made) made = sync_directory(directory);
-  if (!made) {
-    std::error_code ignored;
-    fs::remove(path, ignored);  // the space that it took is better free
-    return tl::unexpected(made.error());
-  }
-  return Segment{std::move(*file), capacity, {}};
+  return make_segment(directory, capacity, faults, fill_with_zeros);
+}
+
+Result<Segment> reserve_segment(const std::string& directory, std::uint64_t capacity, Faults* faults) {
+  return make_segment(directory, capacity, faults, lengthen);
 }
 
 }  // namespace gavel::store

@@ -51,5 +51,7 @@ Result<std::vector<Segment>> open_segments(const std::string& directory, Faults*
 Result<std::vector<Segment>> open_segments_to_read(const std::string& directory);
 /// Makes a new file of `capacity` bytes of zeros, so that writing into it later changes no metadata; durable on return.
 Result<Segment> create_segment(const std::string& directory, std::uint64_t capacity, Faults* faults);
+/// The same without writing the zeros, for a file that its first frame fills.
+Result<Segment> reserve_segment(const std::string& directory, std::uint64_t capacity, Faults* faults);
 
 }  // namespace gavel::store

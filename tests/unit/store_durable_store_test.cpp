@@ -170,6 +170,36 @@ TEST_CASE("a snapshot larger than a segment gets one of its own, which goes when
   CHECK(store.log_bytes() + store.spare_bytes() < 20 * kBlock);
 }
 
+TEST_CASE("the round of a large snapshot writes its bytes once") {
+  constexpr std::size_t kLarge = 1000000;
+  const Directory directory;
+  Faults faults;
+  auto options = small();
+  options.faults = &faults;
+  DurableStore store(directory.path(), options);
+  REQUIRE(store.recover());
+  faults.writable_bytes = kLarge + 16 * kBlock;
+  put(store, {snapshot(1, 1, kLarge)});
+  CHECK(recovered(directory.path())->at(GroupId{1}).snapshot.size() == kLarge);
+}
+
+TEST_CASE("a store may be moved while it gets segments ready") {
+  const Directory directory;
+  auto options = small(16, 64);
+  options.ready_bytes = 30 * options.segment_bytes;
+  auto first = std::make_unique<DurableStore>(directory.path(), options);
+  REQUIRE(first->recover());
+  put(*first, {append(1, 1, 100)});
+  REQUIRE(first->idle());
+  DurableStore store(std::move(*first));
+  first.reset();
+  const auto give_up = std::chrono::steady_clock::now() + std::chrono::seconds(30);
+  while (store.log_bytes() + store.spare_bytes() < options.ready_bytes && std::chrono::steady_clock::now() < give_up)
+    REQUIRE(store.idle());
+  CHECK(store.log_bytes() + store.spare_bytes() == options.ready_bytes);
+  CHECK(store.take_notes().empty());
+}
+
 TEST_CASE("bytes in more pieces than one system call takes are read back as one") {
   const Directory directory;
   Rope pieces;
