@@ -91,7 +91,7 @@ export function estimateOf(lot) {
 
 export const reserveOf = (/** @type {Api['LotView']} */ view) =>
   ({ none: '', met: t('Reserve met'), not_met: t('Reserve not met'), untold: t('With a reserve') })[view.reserve];
-export const bidderOf = (/** @type {number} */ paddle) => paddle ? t('Paddle {0}', paddle) : t('In the hall');
+export const bidderOf = (/** @type {number} */ paddle) => paddle ? t('Paddle {0}', paddle) : t('From the floor');
 
 /** Of a sale by the hammer: the lot on the desk, the one that was there last, and those to come. */
 export function atTheDesk() {

@@ -34,15 +34,26 @@ export function money({ minor, currency }, exactly = false) {
   return format.format(major);
 }
 
-/** Minor units; NaN if it is no amount, or might mean two. @param {string} typed @param {string} currency */
+/** As the terminal takes them (common/base/money.cpp). @type {Record<string, string>} */
+const signs = { EUR: '€', GBP: '£', KRW: '₩', PLN: 'zł', CZK: 'Kč', CHF: 'Fr.', AUD: '$', CAD: '$', USD: '$', CNY: '¥', JPY: '¥', DKK: 'kr', NOK: 'kr', SEK: 'kr' };
+
+/** Minor units; NaN if it is no amount, is of another currency, or might mean two. @param {string} typed @param {string} currency */
 export function readAmount(typed, currency) {
   const decimals = decimalsOf(currency);
   const [point, group] = number(0.5).includes(',') ? [',', '.'] : ['.', ','];
-  const text = typed.trim().replace(RegExp(`^(${currency}|\\p{Sc})|(${currency}|\\p{Sc})$`, 'u'), '').trim().replace(/[.,]-$/, '');
+  const unit = `(${currency}|${signs[currency]?.replace(/[$.]/, '\\$&') ?? currency})`;
+  const text = typed.trim().replace(RegExp(`^${unit}|${unit}$`, 'i'), '').trim().replace(/[.,]-$/, '');
   const parts = text.match(`^([1-9]\\d{0,2}(?:[${group}\\s'’]\\d{3})+|\\d+)(?:[${point}](\\d+))?$`) ?? text.match(/^(\d+)[.,](\d\d?)$/);
   if (!parts || (parts[2] ?? '').length > decimals) return NaN;
   const minor = Number(parts[1].replace(/\D/g, '') + (parts[2] ?? '').padEnd(decimals, '0'));
   return Number.isSafeInteger(minor) ? minor : NaN;
+}
+
+/** What a form's field says; an error if that is no amount. @param {string} typed @param {string} currency */
+export function priceIn(typed, currency) {
+  const minor = readAmount(typed, currency);
+  if (minor > 0) return { minor, currency };
+  throw new Error(t('Write an amount such as {0}.', money({ minor: 2550, currency })).slice(0, -1));
 }
 
 export const number = new Intl.NumberFormat(locale).format;

@@ -2,7 +2,7 @@
 import { $, el, field, fill, set } from '../all/dom.js';
 import { amount, api, atTheDesk, bidderOf, bidsAt, board, currency, estimateOf, follow, hasEnded, id, pictureOf, reserveOf, timeLeft, watch } from '../all/sale.js';
 import { account, accountButton, ask, complain, explain, gavel, loggedIn, notice, recognise } from '../all/site.js';
-import { readAmount, t, time } from '../all/words.js';
+import { priceIn, t, time } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
 
@@ -40,11 +40,11 @@ const bidFrom = (via, view) => tell(`/lots/${view.number}/bids`, { bidder: '', v
 
 /** @param {Api['LotView']} view */
 const askAnother = view => ask(t('Ask for another amount'), [field(currency, { name: 'typed', inputmode: 'decimal', autocomplete: 'off' })], t('Enter'),
-  ({ typed }) => tell('/desk', { call: 'ask', lot: view.number, amount: readAmount(typed, currency) || 0 }));
+  ({ typed }) => tell('/desk', { call: 'ask', lot: view.number, amount: priceIn(typed, currency).minor }));
 
 /** @param {Api['LotView']} view */
 const hammer = view => view.leader || view.reserve === 'not_met' ? callAt('hammer', view)
-  : ask(t('Sold in the hall for {0}', amount(view.price.minor)),
+  : ask(t('Sold to the floor for {0}', amount(view.price.minor)),
     [field(t('Paddle number'), { name: 'paddle', inputmode: 'numeric', pattern: '[0-9]{1,9}', autocomplete: 'off' })], t('Enter'),
     ({ paddle }) => callAt('hammer', view, Number(paddle)));
 

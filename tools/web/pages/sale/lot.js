@@ -69,7 +69,7 @@ function drawScale(view) {
 function afterStanding(view) {
   const fate = fateAt(view);
   const highest = mine.lots.get(view.number)?.highest ?? 0;
-  if (fate === 'outbid' && !isVoided(view)) return view.leader ? t('by paddle {0}', view.leader) : t('in the hall');
+  if (fate === 'outbid' && !isVoided(view)) return view.leader ? t('by paddle {0}', view.leader) : t('from the floor');
   return (fate === 'waits' || (fate === 'leads' && highest > view.price.minor)) && t('up to {0}', amount(highest));
 }
 

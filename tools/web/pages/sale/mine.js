@@ -75,7 +75,7 @@ export const favourites = remembered('favourites');
 /** What comes on top of the hammer price; empty if nothing does. */
 export function charges() {
   const { premium, tax } = board.sale.terms;
-  const bands = premium.map(band => band.from ? t('{0} from {1}', rate(band.rate), amount(band.from)) : rate(band.rate));
+  const bands = premium.map(band => band.from ? t('{0} of what is above {1}', rate(band.rate), amount(band.from)) : rate(band.rate));
   return [bands.length > 0 && t('Buyer’s premium {0}.', bands.join(', ')), tax > 0 && t('Tax {0}.', rate(tax))].filter(Boolean).join(' ');
 }
 

@@ -1,15 +1,8 @@
 // A seller's own items.
 import { $, button, el, field, fill, set } from '../all/dom.js';
 import { account, ask, gavel } from '../all/site.js';
-import { money, readAmount, t } from '../all/words.js';
+import { money, priceIn, t } from '../all/words.js';
 import { entryOf, listed } from './items.js';
-
-/** @param {string} typed @param {string} currency */
-function priceIn(typed, currency) {
-  const minor = readAmount(typed, currency);
-  if (minor > 0) return { minor, currency };
-  throw new Error(t('Write an amount such as {0}.', money({ minor: 2550, currency })).slice(0, -1));
-}
 
 const offer = () => ask(t('Offer an item'), [
   field(t('Name'), { name: 'name', maxlength: 32 }),
