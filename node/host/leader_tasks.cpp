@@ -89,6 +89,9 @@ directory::Life LeaderTasks::life_of(Now now, const directory::NodeRecord& node)
   // Of a node whose program cannot follow the cluster any more, beacons are all that is heard.
   const bool follows = !mesh_.is_behind(node.uid, replicas_.find(kDirectoryGroup)->replica->level());
   const TimePoint heard = follows ? mesh_.heard(node.uid) : kLongAgo;
+  // Another has just taken its address: what was heard of it was said before that.
+  const Duration given_up_for = replicas_.find(kDirectoryGroup)->replica->time(now) - node.down_since;
+  if (node.life == directory::Life::lost && given_up_for <= patience) return node.life;
   if (node.uid == setup_.self.uid || now.at <= heard + patience) return directory::Life::up;
   const Duration silent = now.at - std::max(heard, leading_since_);
   if (broken(Mistake::never_lost)) return silent > patience ? directory::Life::down : node.life;

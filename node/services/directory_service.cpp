@@ -59,7 +59,7 @@ Reply DirectoryService::execute(const Context& context, BytesView bytes, Events&
 
 // ---- nodes ------------------------------------------------------------------------------------------------------
 
-Reply DirectoryService::on(const Context& /*context*/, const directory::RegisterNode& node, Events& events) {
+Reply DirectoryService::on(const Context& context, const directory::RegisterNode& node, Events& events) {
   if (auto objection = check_node(state_, node)) return *objection;
   const auto at = state_.nodes.find(node.uid);
   const auto* known = at == state_.nodes.end() ? nullptr : &at->second;
@@ -82,6 +82,7 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::Register
   state_.joined = std::max(state_.joined, record.joined);
   state_.nodes[node.uid] = record;
   push(events, directory::NodeChanged{record, true});
+  if (anew && context.level >= 2 && !broken(Mistake::keeps_forerunner)) give_up_forerunners(context, record, events);
   staff(events);
   return Done{true};
 }
@@ -129,6 +130,18 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::RemoveNo
   staff(events);
   for (const auto& id : shrink(state_, remove.uid)) push(events, directory::AuctionChanged{state_.auctions.at(id)});
   return Done{true};
+}
+
+/// One process listens at an address. Who was there before is lost at once, so that the newcomer takes its seats, and
+/// does not get further ones beside them.
+void DirectoryService::give_up_forerunners(const Context& context, const directory::NodeRecord& newcomer,
+                                           Events& events) {
+  for (auto& [uid, node] : state_.nodes) {
+    if (uid == newcomer.uid || node.endpoints != newcomer.endpoints || node.life == directory::Life::lost) continue;
+    node.life = directory::Life::lost;
+    if (!node.down_since.micros) node.down_since = context.time;
+    push(events, directory::NodeChanged{node, true});
+  }
 }
 
 void DirectoryService::forget(Uid uid, Events& events) {

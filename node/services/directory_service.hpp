@@ -71,6 +71,7 @@ class DirectoryService {
   void forget(Uid uid, Events& events);
   /// Moves the seats that are due, and tells of it.
   void staff(Events& events);
+  void give_up_forerunners(const Context& context, const directory::NodeRecord& newcomer, Events& events);
 
   DirectoryState state_;
   Digest digest_ = digest_of("directory");

@@ -9,6 +9,7 @@ namespace gavel::cluster {
   X(seats_twice, "a node without a free slot is given a seat")                                               \
   X(staffs_draining, "a draining node is given seats")                                                       \
   X(shrinks_quietly, "a lost member is dropped although nobody can take its seat")                           \
+  X(keeps_forerunner, "a node stays listed as up when a new one has come to its address")                    \
   X(forgets_sold, "a sold item counts as unsold, and is offered again")                                      \
   X(keeps_slots, "an auction that ends gives its slots back to nobody")                                      \
   X(forgets_drain, "a drained node that is started again is back in the pool")                               \

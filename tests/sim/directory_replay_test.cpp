@@ -14,7 +14,7 @@ directory::RegisterNode node(std::uint64_t uid) {
   out.uid = Uid{uid};
   out.name = "n" + std::to_string(uid);
   out.incarnation = Incarnation{1};
-  out.endpoints = {"tcp://127.0.0.1:1", "tcp://127.0.0.1:2", "tcp://127.0.0.1:3"};
+  out.endpoints = {"tcp://127.0.0.1:1", "tcp://127.0.0.1:2", "tcp://127.0.0.1:3" + std::to_string(uid)};
   out.slots = 1;
   return out;
 }

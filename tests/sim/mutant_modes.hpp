@@ -55,6 +55,7 @@ inline MutantMode mutant_mode(const std::string& mistake) {
 inline MutantMode cluster_mutant_mode(const std::string& mistake) {
   static const std::map<std::string, MutantMode> kModesOf = {
       {"acts_on_the_past", {Mode::house, 1, 400}},
+      {"keeps_forerunner", {Mode::heal, 1, 200}},
       {"late_founder_stays_away", {Mode::heal, 301, 100}},
       {"founds_with_members", {Mode::manager, 1, 400}},
       {"archives_anything", {Mode::house, 1, 400}},

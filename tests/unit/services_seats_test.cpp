@@ -199,6 +199,17 @@ TEST_CASE("with the operator's word an auction shrinks, but never to nobody") {
   CHECK(service.record(1).used == 1);
 }
 
+TEST_CASE("a new node at the address of another takes its seats, and gets none beside them") {
+  DirectoryDriver service(3);
+  service.start(service.add("lot-1"));
+  auto successor = node_record(4);
+  successor.endpoints = service.record(2).endpoints;
+  service.expect<Done>(successor);
+  CHECK(service.record(2).life == Life::lost);
+  CHECK(service.auction("lot-1").members == uids({1, 3, 4}));
+  CHECK(service.remove(2));
+}
+
 TEST_CASE("an item that was sold is never given back by any change of nodes") {
   DirectoryDriver service(6);
   service.start(service.add());

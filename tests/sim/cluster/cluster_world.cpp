@@ -24,7 +24,7 @@ client::Options client_options(std::size_t index, const ClusterNode& known) {
 }  // namespace
 
 directory::Endpoints ClusterNode::endpoints() const {
-  const auto port = std::to_string(1000 + 1000 * cluster + 100 * index + starts % 100);
+  const auto port = std::to_string(1000 + 1000 * cluster + 100 * index + (starts - starts_in_place) % 100);
   return {"tcp://127.0.0.1:3" + port, "tcp://127.0.0.1:2" + port, "tcp://127.0.0.1:1" + port};
 }
 
@@ -193,6 +193,7 @@ void ClusterWorld::lose_disk(ClusterNode& node, bool damaged) {
     node.disk->erase();
   node.retired.push_back(node.uid);
   node.uid = Uid{++next_uid_};
+  if (node.uid.value % 2 == 0 && node.starts > node.starts_in_place) ++node.starts_in_place;
   node.took_part = {};
   node.directory_config = {};
 }

@@ -104,6 +104,11 @@ void DirectoryHistory::follow(Slot slot, const DirectoryState& state) {
 void DirectoryHistory::check_step(const DirectoryState& next) {
   for (const auto& [id, item] : newest_.items)
     if (!next.items.contains(id)) throw Violation(Invariant::durability, "the item " + id + " is forgotten");
+  for (const auto& [uid, newcomer] : next.nodes)
+    for (const auto& [other, before] : newest_.nodes)
+      if (!newest_.nodes.contains(uid) && !newcomer.endpoints.client.empty() && next.nodes.contains(other) &&
+          next.nodes.at(other).endpoints == newcomer.endpoints && next.nodes.at(other).life != directory::Life::lost)
+        misplaced(show(uid) + " has come to the address of " + show(other) + ", which is not lost");
   for (const auto& [name, before] : newest_.standing) {
     const auto at = next.standing.find(name);
     if (at == next.standing.end() || at->second.fields() != before.fields())
