@@ -8,6 +8,7 @@
 #include "client/cli/piped_line.hpp"
 #include "client/cli/sale/lots.hpp"
 #include "client/remote/auction_ids.hpp"
+#include "client/remote/shop_calls.hpp"
 #include "client/remote/state_place.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
@@ -209,7 +210,9 @@ void Shell::add_own_commands(CLI::App& app) {
 
 void Shell::greet() {
   const client::Client& client = context_.cluster().connection().client();
-  context_.output().text("you are " + harmless(context_.settings.as) + " in cluster " + context_.settings.cluster +
+  std::string name = context_.settings.as;
+  if (client.welcomed()) name = own_names(context_.cluster()).value_or(OwnNames{name, name}).name;
+  context_.output().text("you are " + harmless(name) + " in cluster " + context_.settings.cluster +
                          (client.welcomed()
                               ? ", gateway " + harmless(client.gateway_name()) + " at " + client.gateway_endpoint()
                               : ", without a gateway"));

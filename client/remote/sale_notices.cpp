@@ -64,13 +64,15 @@ void SaleNotices::on_notices(const std::string& id, const client::Outcome& outco
   followed.asking.reset();
   auto page = expect<sale::Notices, sale::Answer>(outcome);
   if (!page) {
-    if (page.error().kind == ErrorKind::not_allowed) come_.push_back({id, page});
+    if (page.error().kind == ErrorKind::not_allowed)
+      come_.push_back({id, page, std::exchange(followed.is_told, false)});
     return;
   }
   // Another gateway may be behind the last one.
   followed.after = followed.after == kFromNowOn ? page->upto : std::max(followed.after, page->upto);
   followed.due = followed.due || page->more;
   if (page->paddle == 0 && !bidder_.empty()) return;
+  followed.is_told = true;
   come_.push_back({id, std::move(page)});
   if (followed.watch || cluster_.connection().watched() >= kMostForNotices) return;
   followed.watch =

@@ -28,6 +28,7 @@ class SaleNotices {
   struct Page {
     std::string sale;
     ClusterResult<sale::Notices> notices;  ///< error: this user may not have them
+    bool follows_others = false;           ///< such an error, after pages that came
   };
   /// Asks what is due, and returns what has come. To be called after each turn of the connection.
   std::vector<Page> take();
@@ -42,6 +43,7 @@ class SaleNotices {
     bool due = true;
     std::optional<client::CallId> asking = {};
     std::optional<std::uint64_t> watch = {};
+    bool is_told = false;
   };
   void on_sales(const client::Outcome& outcome);
   void on_notices(const std::string& id, const client::Outcome& outcome);

@@ -130,6 +130,11 @@ class CatalogueReader {
   Result<Comparison> read() {
     if (auto sound = check_header(); !sound) return fail(sound.error().message);
     if (reading_.decimal_mark == 0) reading_.decimal_mark = evident_decimal_mark();
+    have_decimals_ = std::ranges::all_of(body(), [this](const Line& line) {
+      const std::string number = text_at(line, header_.lot);
+      return number.empty() || number.find_first_not_of(".0123456789") != std::string::npos ||
+             has_needless_decimals(number);
+    });
     for (const Line& line : body()) {
       if (line.fault.empty() && is_no_lot(line))
         out_.remarks.push_back("line " + std::to_string(line.number) + " is no lot, and is left out");
@@ -200,6 +205,10 @@ class CatalogueReader {
     return marks.size() == 1 ? *marks.begin() : '\0';
   }
 
+  bool has_needless_decimals(const std::string& number) const {
+    return (number.ends_with(".0") || number.ends_with(".00")) && !present_.contains(sale::lot_key(number));
+  }
+
   /// A heading between the lots, a sum or a note below them, or the header once more.
   bool is_no_lot(const Line& line) const {
     const std::string number = text_at(line, header_.lot);
@@ -240,6 +249,8 @@ class CatalogueReader {
     if (!line.cells[header_.lot].fault.empty()) return "its number: " + line.cells[header_.lot].fault;
     if (table_.name.empty() && looks_like_date(number))
       return "a spreadsheet has made a date of its number: format the column as text, and type it again";
+    if (have_decimals_ && has_needless_decimals(number))
+      return "the lot numbers end in .0, as if a program had added that: format the column as text, and save it again";
     const auto [first, is_first] = seen_.try_emplace(sale::lot_key(number), line.number);
     return is_first ? "" : "line " + std::to_string(first->second) + " has the same lot";
   }
@@ -280,6 +291,7 @@ class CatalogueReader {
   Reading reading_;
   std::map<std::string, const sale::LotEntry*> present_;
   std::map<std::string, std::size_t> seen_;
+  bool have_decimals_ = false;
   Comparison out_;
 };
 

@@ -35,6 +35,8 @@ std::string without_last_zeros(std::string number) {
 Result<sale::Amount> amount_in(const Cell& cell, const Reading& reading) {
   if (cell.text.empty() || bare_word(cell.text) == "ol") return 0;  // ohne Limit
   std::string text = cell.is_number ? without_last_zeros(cell.text) : cell.text;
+  if (text.find("E+") != std::string::npos || text.find("e+") != std::string::npos)
+    return fail(gavel::quoted(text) + " has an exponent, and may be rounded: format the column as a number");
   const auto mark = text.find_first_of(".,");
   if (mark != std::string::npos && mark == text.find_last_of(".,")) {
     const auto digits = std::min(text.find_first_not_of("0123456789", mark + 1), text.size()) - mark - 1;

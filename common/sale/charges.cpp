@@ -35,6 +35,11 @@ bool is_dearer(const Bands& these, const Bands& those) {
   return at(kMaxAmount) || std::ranges::any_of(these, at_start) || std::ranges::any_of(those, at_start);
 }
 
+std::string invoice_name(const std::string& sale, std::uint32_t number) {
+  const std::string digits = std::to_string(number);
+  return number == 0 ? "" : sale + "-" + std::string(4 - std::min<std::size_t>(digits.size(), 4), '0') + digits;
+}
+
 Charges sum_of(const Invoice& invoice) {
   Charges sum;
   for (const auto& line : invoice.lines) {

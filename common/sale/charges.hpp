@@ -18,6 +18,8 @@ struct Proceeds {
 };
 Proceeds proceeds_of(Amount hammer, const Terms& sale);
 
+/// "winter-0007"; empty for 0.
+std::string invoice_name(const std::string& sale, std::uint32_t number);
 Charges sum_of(const Invoice& invoice);
 Amount paid_of(const Invoice& invoice);
 /// What is still to be paid; negative: to be paid back. A credit note counts with its invoice, and has nothing open.

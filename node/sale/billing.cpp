@@ -28,6 +28,11 @@ void cancel_charge(Invoice& invoice) {
     if (one.state == PaymentState::pending) one.state = PaymentState::cancelling;
 }
 
+/// The lot is sold to that bidder, for what the line says.
+bool still_holds(const InvoiceLine& line, Paddle paddle, const LotRecord& lot, const Terms& terms) {
+  return paddle == lot.buyer && line.charges == charges_for(lot.price, lot.terms.taxed, terms);
+}
+
 /// Its amounts add up without overflow.
 bool is_within_bounds(const Invoice& invoice) {
   constexpr Amount kMostOfInvoice = 4 * kMaxAmount * static_cast<Amount>(Billing::kMostLines);
@@ -53,16 +58,17 @@ std::vector<Invoice> Billing::due(const SaleBook& book, Paddle only) const {
   std::map<Paddle, std::vector<InvoiceLine>> to_bill;
   for (const auto& [number, index] : book.by_number()) {
     const LotRecord& lot = book.lot(index).record();
-    const Charges charges = charges_for(lot.price, lot.terms.taxed, book.terms());
     const bool bills = lot.state == State::sold && (only == 0 || only == lot.buyer);
     if (const auto billed = billed_.find(number); billed != billed_.end()) {
       const Invoice& invoice = invoices_[billed->second.invoice - 1];
       const InvoiceLine& line = invoice.lines[billed->second.line];
-      if (invoice.paddle == lot.buyer && line.charges == charges) continue;
+      if (still_holds(line, invoice.paddle, lot, book.terms())) continue;
       if ((bills || only == 0 || only == invoice.paddle) && !broken(Mistake::never_credits))
         to_credit[invoice.number].push_back(taken_back(line));
     }
-    if (bills) to_bill[lot.buyer].push_back({number, lot.terms.title, charges, lot.terms.taxed, book.terms().tax});
+    if (!bills) continue;
+    const Charges charges = charges_for(lot.price, lot.terms.taxed, book.terms());
+    to_bill[lot.buyer].push_back({number, lot.terms.title, charges, lot.terms.taxed, book.terms().tax});
   }
   std::vector<Invoice> all;
   const auto write = [&](std::uint32_t corrects, Paddle paddle, const std::vector<InvoiceLine>& lines) {
@@ -122,18 +128,27 @@ void Billing::file(Invoice invoice) {
 
 // ---- payments ---------------------------------------------------------------------------------------------------
 
-Result<Invoice*> Billing::payable(std::uint32_t number) {
+bool Billing::awaits_credit(const SaleBook& book, const Invoice& invoice) const {
+  return std::ranges::any_of(invoice.lines, [&](const InvoiceLine& line) {
+    const auto billed = billed_.find(line.lot);
+    return billed != billed_.end() && billed->second.invoice == invoice.number &&
+           !still_holds(line, invoice.paddle, book.lot(book.by_number().at(line.lot)).record(), book.terms());
+  });
+}
+
+Result<Invoice*> Billing::payable(const SaleBook& book, std::uint32_t number) {
+  const std::string& sale = book.terms().sale;
   if (number == 0 || number > invoices_.size()) return fail("there is no invoice " + std::to_string(number));
   Invoice& invoice = invoices_[number - 1];
   if (invoice.corrects != 0)
-    return fail(std::to_string(number) + " is a credit note: it counts with invoice " +
-                std::to_string(invoice.corrects));
+    return fail(invoice_name(sale, number) + " is a credit note: it counts with " +
+                invoice_name(sale, invoice.corrects));
   if (invoice.payments.size() >= kMostPayments) return fail("the invoice has as many payments as it can have");
   return &invoice;
 }
 
 Result<void> Billing::enter(const SaleBook& book, const EnterPayment& payment) {
-  const auto found = payable(payment.invoice);
+  const auto found = payable(book, payment.invoice);
   if (!found) return fail(found.error().message);
   Invoice& invoice = **found;
   if (payment.method >= Method::service) return fail("only payments by bank and in cash are entered");
@@ -159,12 +174,14 @@ Result<void> Billing::enter(const SaleBook& book, const EnterPayment& payment) {
 }
 
 Result<void> Billing::begin(const SaleBook& book, const Pay& pay) {
-  const auto found = payable(pay.invoice);
+  const auto found = payable(book, pay.invoice);
   if (!found) return fail(found.error().message);
   Invoice& invoice = **found;
   if (invoice.bidder != pay.bidder) return fail("that is no invoice of " + gavel::quoted(pay.bidder));
   if (is_being_paid(invoice) && !broken(Mistake::charges_twice)) return {};
   if (open_of(invoice) <= 0) return fail("nothing of the invoice is open");
+  if (awaits_credit(book, invoice))
+    return fail("a result or the terms have changed since that invoice: pay when the house has corrected it");
   if (invoice.payments.size() >= kMostPayments / 2) return fail("it was tried too often: pay by bank or in cash");
   // The same again in a sale that goes on from a backup, and in no other sale.
   const std::string key = "sale-" + print(digest_of(book.signer())) + "-" + std::to_string(invoice.number) + "-" +

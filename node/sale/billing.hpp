@@ -33,6 +33,7 @@ class Billing {
 
   /// A charge that is under way is cancelled, as it is when its invoice is credited.
   Result<void> enter(const SaleBook& book, const EnterPayment& payment);
+  /// Not while the invoice is to be corrected.
   Result<void> begin(const SaleBook& book, const Pay& pay);
   /// Said again, it changes nothing.
   void end(const Charged& charged);
@@ -45,7 +46,8 @@ class Billing {
  private:
   void file(Invoice invoice);
   void offset(WallTime now);
-  Result<Invoice*> payable(std::uint32_t number);
+  bool awaits_credit(const SaleBook& book, const Invoice& invoice) const;
+  Result<Invoice*> payable(const SaleBook& book, std::uint32_t number);
 
   struct Place {
     std::uint32_t invoice = 0;

@@ -239,7 +239,7 @@ Reply SaleService::on(const Context& context, const Archive& archive, Events& ev
   if (!archive.unsettled) {
     if (!book_->billing().due(*book_, 0).empty()) return refused("not all that is sold is billed");
     for (const Invoice& invoice : book_->billing().invoices())
-      if (open_of(invoice) != 0) return refused("invoice " + std::to_string(invoice.number) + " is not settled");
+      if (open_of(invoice) != 0) return refused(invoice_name(book_->terms().sale, invoice.number) + " is not settled");
   }
   book_->record().archived = context.time;
   push_note(context, "archived", {}, events);

@@ -109,7 +109,8 @@ class Week(SaleTest):
         self.typed("sale end winter --reason 'it is late'")
         self.assertEqual(self.data("sale bill winter")[0]["total"], "1947.33 EUR")  # 310 + 77.50 + 14.73, and 1200 + 290 + 55.10
 
-        self.typed("lot offer winter/7.1 --for 1h --reason 'the buyer steps back'")
+        self.assertIn("sale bill", self.typed("lot offer winter/7.1 --for 1h --reason 'the buyer steps back'"))
+        self.assertIn("has corrected it", self.typed("sale pay winter-0001 --as ann", REJECTED))
         self.typed("lot accept winter/7.1 --as bob")
         self.assertEqual([row["total"] for row in self.data("sale bill winter")], ["-402.23 EUR", "389.25 EUR"])
         self.assertEqual(self.data("mine --as ann")["sales"][0]["owed"], "1545.10 EUR")
@@ -155,6 +156,9 @@ class Catalogues(SaleTest):
         (self.directory / "more.csv").write_text("lot,title,start\n1,New,5\n7.10,Clock,40\n")
         self.assertIn("has bids", self.typed("sale import winter more.csv", REJECTED))
         self.assertEqual(self.data("sale show winter")["lots"], 3)
+        for lot, seller in (("20", "Müller"), ("21", "MÜLLER")):
+            self.typed(f"lot add winter/{lot} --title Jug --start 5 --seller {seller}")
+        self.assertEqual([row["lot"] for row in self.data("sale export winter settlements --for müller")], ["20", "21"])
         self.typed("items add skis --start 5 --id winter", REJECTED)
         self.typed("lot picture winter/7.1 again.png")
         self.assertEqual((self.directory / "again.png").read_bytes(), PICTURE)

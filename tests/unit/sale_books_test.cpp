@@ -36,6 +36,8 @@ TEST_CASE("what was paid for a lot that is taken back is owed to its buyer, also
         "that is more than the 50.00 EUR that are open");
   CHECK(room.refusal(Pay{1, "bob"}) == "that is no invoice of 'bob'");
   room.done(VoidBid{"1", 2, "not of age"});
+  const auto stale = room.question<Invoices>(AskInvoices{}).invoices.at(0);
+  CHECK(room.refusal(Pay{1, stale.bidder}).ends_with("pay when the house has corrected it"));
   REQUIRE(room.sale.restore(*room.sale.snapshot().joined()));
   room.done(IssueInvoices{"bob"});
   const auto all = room.question<Invoices>(AskInvoices{}).invoices;
@@ -45,7 +47,7 @@ TEST_CASE("what was paid for a lot that is taken back is owed to its buyer, also
   CHECK(open_of(all[2]) == 10'000);
   CHECK(room.question<Invoices>(AskInvoices{"bob"}).invoices.size() == 1);
   room.done(EnterPayment{1, 0, true, Method::bank, {}});
-  CHECK(room.refusal(Archive{}) == "invoice 3 is not settled");
+  CHECK(room.refusal(Archive{}) == "winter-0003 is not settled");
   room.done(Archive{true});
   CHECK(room.refusal(VoidBid{"1", 1, "late"}) == "the sale is archived");
 }
@@ -221,7 +223,8 @@ TEST_CASE("nodes share sales evenly whatever their slots, and the directory tell
   const auto tell = [&](const directory::Command& command) {
     return service.apply({}, wire::encode_any(command), events);
   };
-  for (std::uint64_t i = 1; i <= 8; ++i) tell(directory::RegisterNode{{i}, {1}, "n", {"a", "b", "c"}, 1, {}, 1});
+  for (std::uint64_t i = 1; i <= 8; ++i)
+    tell(directory::RegisterNode{{i}, {1}, "n", {"a", "b", std::to_string(i)}, 1, {}, 1});
   Terms terms = winter_sale();
   for (std::size_t i = 0; i <= directory::kMaxSales; ++i) {
     terms.sale = std::to_string(i);

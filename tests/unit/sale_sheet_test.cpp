@@ -90,6 +90,9 @@ TEST_CASE("each bad line of a catalogue is named, with why") {
     CHECK_THAT(read_as(Bytes("lot,title,start\n1,\"a\nb\",5\n") + line), Contains(Bytes("4: ") + why));
   CHECK_THAT(read_as("lot,title,start,reserve\n1,a,5,9\nlot,title,reserve,start\n2,b,9,5"),
              Contains("3: it is a second header"));
+  CHECK_THAT(read_as("lot,title,start\n1.0,a,5\n2.0,b,5\n6A,c,5"), Contains("2: the lot numbers end in .0"));
+  CHECK(read_as("lot,title,start\n1.0,a,5\n1.1,b,5") == "1.0|a|500\n1.1|b|500\n");
+  CHECK_THAT(read_as("lot,title,start\n1,a,6.505E+02"), Contains("has an exponent"));
   CHECK_THAT(read_as("lot,title,estimate\n1,a,8/1200"), Contains("looks shortened"));
   CHECK(read_as("lot,title,start\n7,a,5\nlot,title,start\n1,Summe,5") == "7|a|500\n");
   CHECK_THAT(read_as("lot,title,start (USD)\n1,a,5"), Contains("the sale is in EUR"));

@@ -14,8 +14,15 @@ namespace {
 
 void accept_terms(Context& context, const OpenedSale& opened) {
   const std::string& conditions = opened.view.terms.conditions;
-  const std::string terms = as_lines(sale_row(opened.view).row, "title currency steps soft_close cap premium tax") +
-                            (conditions.empty() ? "" : "\n\n" + conditions);
+  Row row = sale_row(opened.view).row;
+  std::vector<std::string> steps;
+  for (const auto& step : opened.view.terms.steps)
+    steps.push_back(format_amount({step.step, opened.currency()}) +
+                    (step.from == 0 ? "" : " from " + format_amount({step.from, opened.currency()})));
+  row["steps"] = joined(steps);
+  if (!row["tax"].is_null()) row["tax"] = cell(row["tax"]) + ", on the premium unless the lot says otherwise";
+  const std::string terms = as_lines(row, "title currency steps soft_close cap premium tax") +
+                            "\n\nEach bid binds you." + (conditions.empty() ? "" : "\n\n" + conditions);
   if (!somebody_is_there(context))
     fail_with(Exit::rejected, "these are the terms of " + opened.id() + "; --accept accepts them\n" + terms);
   if (!agrees(context, terms + "\n\naccept these terms?")) fail_with(Exit::rejected, "you were not registered");

@@ -17,7 +17,8 @@ constexpr const char* kDeskKeys =
     "g going      h hammer      p pass\n"
     "u undo       r resume      q quit\n"
     "a number first: 250f bids, 250a asks,\n"
-    "17h sells to paddle 17, 12An opens 12A\n";
+    "17h sells to paddle 17, 12An opens 12A,\n"
+    "Esc forgets it\n";
 
 /// Five lines high, if that fits.
 std::string big_figures(const std::string& amount, std::size_t columns) {
@@ -223,7 +224,7 @@ class ClerksDesk {
     picture +=
         line(next == board_.lots().end() ? "" : "next: " + next->terms.number + "  " + next->terms.title, Ink::faint);
     picture += line(message_.empty() && opened_.view.paused != WallTime{} ? "the sale is paused" : message_, Ink::bad) +
-               line("> " + entry_) + (has_rows(21) ? std::string("\n") + kDeskKeys : "");
+               line("> " + entry_) + (has_rows(22) ? std::string("\n") + kDeskKeys : "");
     if (picture != shown_) screen_->show(shown_ = picture);
   }
 

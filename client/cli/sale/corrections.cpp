@@ -5,9 +5,18 @@
 namespace gavel::cli {
 namespace {
 
+bool is_billed(OpenedSale& opened, const std::string& lot) {
+  int times = 0;
+  for (const auto& invoice : opened.calls.invoices({}).value_or(std::vector<sale::Invoice>{}))
+    if (std::ranges::count(invoice.lines, lot, &sale::InvoiceLine::lot) > 0) times += invoice.corrects == 0 ? 1 : -1;
+  return times > 0;
+}
+
 void tell_of_lot(Context& context, OpenedSale& opened, const sale::Command& command) {
   const auto lot = need(opened.calls.tell(command)).lot.value();
   context.output().record(lot_row(opened.id(), lot).row, describe_lot(opened.id(), lot));
+  if (!std::holds_alternative<sale::Respond>(command) && is_billed(opened, lot.number))
+    std::cerr << "gavel: the lot stands on an invoice, which gavel sale bill " << opened.id() << " corrects\n";
 }
 
 void intervene_in_lot(Context& context, const TypedWords& typed, sale::Action action) {

@@ -2,6 +2,7 @@
 #include <sodium.h>
 #include <unistd.h>
 
+#include <cwctype>
 #include <filesystem>
 #include <set>
 
@@ -12,6 +13,7 @@
 #include "client/cli/sale/rows.hpp"
 #include "client/print/zones.hpp"
 #include "client/sheet/lot_fields.hpp"
+#include "common/bus/clock.hpp"
 #include "common/sale/charges.hpp"
 
 namespace gavel::cli {
@@ -39,6 +41,16 @@ void amounts_as_numbers(Section& section, Currency currency) {
     for (const Column& column : section.columns)
       if (const auto minor = one.find(column.key + "_minor"); minor != one.end())
         one[column.key] = minor->get<double>() / static_cast<double>(currency.scale());
+}
+
+/// By the locale, which is one of UTF-8.
+std::wstring in_small_letters(const std::string& name) {
+  std::wstring letters(name.size(), L'\0');
+  const std::size_t length = std::mbstowcs(letters.data(), name.c_str(), letters.size());
+  if (length > letters.size()) return {name.begin(), name.end()};
+  letters.resize(length);
+  for (wchar_t& letter : letters) letter = static_cast<wchar_t>(std::towlower(static_cast<std::wint_t>(letter)));
+  return letters;
 }
 
 class SaleBooks {
@@ -138,8 +150,8 @@ class SaleBooks {
         "invoice type corrects date paddle buyer lot title hammer premium tax total currency tax_rate tax_on",
         "there is no invoice yet: gavel sale bill issues them");
     for (const auto& invoice : invoices_in_sight(context_, opened_, only_)) {
-      const std::string name = invoice_name(opened_.id(), invoice.number);
-      const std::string corrects = invoice_name(opened_.id(), invoice.corrects);
+      const std::string name = sale::invoice_name(opened_.id(), invoice.number);
+      const std::string corrects = sale::invoice_name(opened_.id(), invoice.corrects);
       Section own;
       for (const auto& line : invoice.lines)
         own.rows.push_back(new_row()
@@ -153,7 +165,8 @@ class SaleBooks {
                                .text("title", line.title)
                                .charges(line.charges)
                                .text("tax_rate", print_rate(line.tax_rate))
-                               .text("tax_on", words_for(line.taxed))
+                               .text("tax_on", documents && line.taxed == sale::Taxed::both ? "hammer and premium"
+                                                                                            : words_for(line.taxed))
                                .row);
       section.rows.insert(section.rows.end(), own.rows.begin(), own.rows.end());
       add_document((corrects.empty() ? "Invoice " : "Credit note ") + name,
@@ -170,7 +183,7 @@ class SaleBooks {
     for (const auto& invoice : invoices_in_sight(context_, opened_, only_))
       for (const auto& one : invoice.payments)
         section.rows.push_back(new_row()
-                                   .text("invoice", invoice_name(opened_.id(), invoice.number))
+                                   .text("invoice", sale::invoice_name(opened_.id(), invoice.number))
                                    .text("buyer", invoice.bidder)
                                    .text("date", date_of(one.time))
                                    .money("amount", one.amount)
@@ -188,9 +201,9 @@ class SaleBooks {
       const bool is_paid = invoice.corrects == 0 && sale::open_of(invoice) <= 0;
       for (const auto& line : invoice.lines) paid_by[line.lot] = is_paid ? invoice.paddle : 0;
     }
-    std::map<std::string, Section> by_seller;
+    std::map<std::wstring, Section> by_seller;  // a catalogue may write one seller with other capitals
     for (const auto& [lot, view, has_bids] : need(opened_.calls.catalogue())) {
-      if (!only_.empty() && lot.seller != only_) continue;
+      if (!only_.empty() && in_small_letters(lot.seller) != in_small_letters(only_)) continue;
       SaleRow one = new_row()
                         .text("seller", lot.seller)
                         .text("lot", lot.number)
@@ -203,15 +216,21 @@ class SaleBooks {
             .money("tax", proceeds.tax)
             .money("payout", proceeds.payout())
             .flag("buyer_paid", paid_by[lot.number] == view.leader);
-      by_seller[lot.seller].rows.push_back(one.row);
+      by_seller[in_small_letters(lot.seller)].rows.push_back(one.row);
     }
     Section section =
         sale_section("settlements", "seller lot title state hammer commission tax payout currency buyer_paid");
     if (by_seller.empty() && !only_.empty()) fail_with(Exit::not_found, "no lot has the seller " + harmless(only_));
+    const sale::Terms& terms = opened_.view.terms;
+    const std::string as_of = "\nAs of " + date_of(bus::wall_now()) + "\n";
+    const std::string rates = terms.commission.empty()
+                                  ? ""
+                                  : "Commission: " + print_bands(terms.commission, opened_.currency()) +
+                                        "\nTax on it: " + print_rate(terms.tax);
     for (const auto& [seller, own] : by_seller) {
       section.rows.insert(section.rows.end(), own.rows.begin(), own.rows.end());
-      add_document("Settlement", (seller.empty() ? "Lots without a seller" : seller) + "\n", own,
-                   "lot title state buyer_paid hammer commission tax payout", true);
+      add_document("Settlement", (seller.empty() ? "Lots without a seller" : cell(own.rows[0]["seller"])) + as_of, own,
+                   "lot title state buyer_paid hammer commission tax payout", true, rates);
     }
     return section;
   }

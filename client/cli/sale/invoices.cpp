@@ -16,9 +16,9 @@ Row invoice_row(const OpenedSale& opened, const sale::Invoice& invoice) {
                       : invoice.credited == sale::sum_of(invoice).total() ? "credited"
                                                                           : "settled";
   return SaleRow(opened.currency())
-      .text("invoice", invoice_name(opened.id(), invoice.number))
+      .text("invoice", sale::invoice_name(opened.id(), invoice.number))
       .text("state", state)
-      .text("corrects", invoice_name(opened.id(), invoice.corrects))
+      .text("corrects", sale::invoice_name(opened.id(), invoice.corrects))
       .time("time", invoice.time)
       .number("paddle", invoice.paddle)
       .text("buyer", invoice.bidder)
@@ -81,6 +81,9 @@ void enter_payment(Context& context, const TypedWords& typed) {
       Remedy::see_invoices));
   if (was_being_paid) std::cerr << "gavel: the charge that was under way at the payment service is cancelled\n";
   const auto now = invoice_numbered(opened, {}, number);
+  if (now && typed.has("--refund") && sale::open_of(*now) > 0)
+    std::cerr << "gavel: the refund is entered, and is more than was due: the buyer owes "
+              << opened.money(sale::open_of(*now)) << " now\n";
   if (now)
     tell_invoice(context, opened, *now);
   else
@@ -99,7 +102,9 @@ void pay_invoice(Context& context, const TypedWords& typed) {
     const auto invoice = invoice_numbered(opened, bidder, number);
     if (!invoice || sale::is_being_paid(*invoice)) continue;
     if (sale::open_of(*invoice) > 0)
-      fail_with(Exit::rejected, "the charge was declined or cancelled; nothing was charged");
+      fail_with(Exit::rejected, invoice->payments.back().state == sale::PaymentState::declined
+                                    ? "the charge was declined; nothing was charged, and you may try again"
+                                    : "the charge was cancelled, as the invoice has changed; nothing was charged");
     return tell_invoice(context, opened, *invoice);
   }
   fail_with({ErrorKind::unknown,
@@ -139,7 +144,7 @@ void add_sale_invoices(const SaleGroups& under, Context& context) {
       .needs("--by METHOD", "How")
       .one_of({"bank", "cash"})
       .takes("--reference TEXT", "The bank's; an invoice takes each once")
-      .flag("--refund", "The house has paid it back");
+      .flag("--refund", "The house has paid it back, or entered it by mistake; it is open again");
 }
 
 }  // namespace gavel::cli

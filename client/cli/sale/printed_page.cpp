@@ -33,6 +33,13 @@ std::string as_html(std::string text) {
   return text;
 }
 
+/// "208 647.25", with spaces that no line breaks at.
+std::string with_thousands(std::string number) {
+  const std::size_t sign = number.starts_with('-') ? 1 : 0;
+  for (std::size_t at = std::min(number.find('.'), number.size()); at > sign + 3;) number.insert(at -= 3, "\u202f");
+  return number;
+}
+
 /// Without the columns that are empty.
 void print_table(std::ostream& out, const std::vector<sheet::Line>& lines) {
   std::vector<const char*> attributes(lines.front().cells.size());
@@ -44,6 +51,7 @@ void print_table(std::ostream& out, const std::vector<sheet::Line>& lines) {
     out << (is_header ? "<thead><tr>" : "<tr>");
     for (std::size_t i = 0; i < attributes.size(); ++i) {
       std::string text = as_html(line.cells[i].text);
+      if (line.cells[i].is_number && lines.front().cells[i].text != "paddle") text = with_thousands(text);
       if (is_header) std::ranges::replace(text, '_', ' ');
       if (!is_header && !text.empty() && lines.front().cells[i].text == "picture")
         text.insert(0, "<img alt=\"\" src=\"").append("\">");

@@ -15,14 +15,6 @@ std::string from_price(sale::Amount from, Currency currency) {
   return from == 0 ? "" : format_amount({from, currency}) + ":";
 }
 
-std::string print_bands(const sale::Bands& bands, Currency currency) {
-  std::vector<std::string> words;
-  for (const auto& band : bands)
-    words.push_back(print_rate(band.rate) +
-                    (band.from == 0 ? "" : " of what is above " + format_amount({band.from, currency})));
-  return joined(words);
-}
-
 std::string shown_value(const std::string& key, const Row& value) {
   const bool is_time = key == "time" || key == "starts" || key == "ends" || key == "accepted" || key == "added";
   std::string text = is_time ? moment_in(value) : cell(value);
@@ -230,9 +222,12 @@ std::string hex_of(BytesView bytes) {
 
 std::string signer_name(BytesView signer) { return hex_of(signer.substr(0, 16)); }
 
-std::string invoice_name(const std::string& sale, std::uint32_t number) {
-  const std::string digits = std::to_string(number);
-  return number == 0 ? "" : sale + "-" + std::string(4 - std::min<std::size_t>(digits.size(), 4), '0') + digits;
+std::string print_bands(const sale::Bands& bands, Currency currency) {
+  std::vector<std::string> words;
+  for (const auto& band : bands)
+    words.push_back(print_rate(band.rate) +
+                    (band.from == 0 ? "" : " of what is above " + format_amount({band.from, currency})));
+  return joined(words);
 }
 
 std::string so_many(std::uint64_t count, const char* thing) {

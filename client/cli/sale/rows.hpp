@@ -50,14 +50,14 @@ std::string describe_note(const sale::Note& note);
 /// "4m10s", "in 2h", "going once", "sold".
 std::string time_left(const sale::LotView& lot, WallTime now);
 
+/// "25%, 20% of what is above 1000.00".
+std::string print_bands(const sale::Bands& bands, Currency currency);
 /// As they are typed.
 std::string print_steps(const sale::Steps& steps, Currency currency);
 std::string print_rate(sale::Rate rate);
 std::string hex_of(BytesView bytes);
 /// Stands for the key that signs a sale's receipts.
 std::string signer_name(BytesView signer);
-/// "winter-0007".
-std::string invoice_name(const std::string& sale, std::uint32_t number);
 /// "1 lot", "2 lots".
 std::string so_many(std::uint64_t count, const char* thing);
 /// Cut or padded to that width.

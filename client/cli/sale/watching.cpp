@@ -23,7 +23,8 @@ void show_whole_sale(Context& context, OpenedSale& opened, WallTime now) {
   for (const auto& lot : need(opened.calls.lots())) lots.rows.push_back(lot_row(opened.id(), lot, now).row);
   Row all = sale_row(opened.view).row;
   std::string text = as_lines(
-      all, "title state starts zone lots open sold hammer bidders steps soft_close cap limit premium tax signer");
+      all,
+      "title state starts zone lots open sold hammer bidders steps soft_close cap limit premium tax commission signer");
   add_notes(opened.view.notes, all, text);
   if (context.output().for_people()) {
     context.output().list(lots);
@@ -162,14 +163,18 @@ void watch_sale(Context& context, const std::string& typed, bool go_on) {
   const auto is_meant = [&](const sale::LotEntry& lot) {
     return address.lot.empty() || sale::compare_lot_numbers(lot.terms.number, address.lot) == 0;
   };
+  std::map<std::string, WallTime> ends;
   board.on_lot = [&](const sale::LotEntry& lot, const std::optional<sale::Note>& note) {
     if (!is_meant(lot)) return;
+    const bool has_new_end = std::exchange(ends[lot.terms.number], lot.view.end) != lot.view.end &&
+                             lot.view.end != WallTime{} && !has_ended(lot.view.state);
     context.output().line(lot_row(opened.id(), lot, board.now())
                               .text("event", "lot")
                               .text("what", note ? note->what : "")
                               .text("reason", note ? note->reason : "")
                               .row,
                           describe_lot(opened.id(), view_at(lot, board.now())) +
+                              (has_new_end ? "; ends " + moment(lot.view.end) : "") +
                               (note && !note->reason.empty() ? " (" + describe_note(*note) + ")" : ""));
   };
   board.on_sale = [&](const sale::Note& note) {
@@ -218,11 +223,15 @@ std::vector<Telling> own_notices(Context& context) {
     context.notices = std::make_unique<SaleNotices>(cluster, own ? own->name : cluster.settings().account);
   }
   std::vector<Telling> all;
-  for (const auto& page : context.notices->take())
+  for (const auto& page : context.notices->take()) {
     if (page.notices)
       for (auto& told :
            describe_notices(page.sale, *page.notices, [&](sale::Paddle /*own*/) { return context.notices->bidder(); }))
         all.push_back(std::move(told));
+    else if (page.follows_others)
+      all.push_back({SaleRow().text("event", "logged_out").text("sale", page.sale).row,
+                     "no more notices of " + page.sale + ": your log-in has ended; login NAME brings them back"});
+  }
   return all;
 }
 
