@@ -74,7 +74,7 @@ class Databases {
  private:
   Result<void> begin(const wire::ArchivedGroup& group) {
     if (directory_.empty())
-      return fail("holds the marketplace, which a node with --durability memory cannot keep: leave that out");
+      return fail("holds the shop, which a node with --durability memory cannot keep: leave that out");
     const auto path = database::StateDatabase::backup_path(directory_, host::database_name(group.group));
     paths_[group.group] = path;
     std::error_code ignored;
@@ -90,7 +90,7 @@ class Databases {
       if (const auto again = shop::record_again(products, customers); again > 0)
         tell_(std::to_string(again) + " purchases that were made during the backup are recorded once more");
     } catch (const SQLite::Exception& error) {
-      return fail("is damaged: the marketplace's databases cannot be used: " + std::string(error.what()));
+      return fail("is damaged: the shop's databases cannot be used: " + std::string(error.what()));
     }
     return {};
   }

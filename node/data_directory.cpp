@@ -1,6 +1,7 @@
 #include "node/data_directory.hpp"
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -303,6 +304,10 @@ Result<DataDirectory> DataDirectory::open(const Settings& settings, WallTime now
   if (!identity) return tl::unexpected<Error>(identity.error());
   DataDirectory out{*std::move(identity), nullptr, {}, {}, {}, {}, {}, settings.data_directory};
   out.is_new = out.identity.starts() == 1 && out.identity.was_replaced().empty();
+  if (struct stat place{}; ::geteuid() == 0 && ::stat(out.path.c_str(), &place) == 0 && place.st_uid != 0)
+    out.notes.push_back(out.path +
+                        " is another user's, who cannot read what root writes into it: run the node as that "
+                        "user (runuser -u NAME), or chown -R the directory afterwards");
   if (auto read = read_retired(out); !read) return tl::unexpected<Error>(read.error());
   read_cluster(out);
   read_life(out);

@@ -12,6 +12,8 @@ namespace {
 constexpr Duration kConnectPatience = 1s;
 /// From a loss to the next attempt.
 constexpr Duration kReconnectPause = 200ms;
+/// While calls wait: noticed when one is made again.
+constexpr Duration kSilence = 4s;
 /// Looks at the socket in one turn.
 constexpr int kMostLooks = 16;
 
@@ -20,7 +22,10 @@ constexpr int kMostLooks = 16;
 PaymentClient::PaymentClient(PaymentService service, std::uint64_t seed, host::PaymentOptions options)
     : service_(std::move(service)), calls_(options, Random(seed)) {}
 
-bool PaymentClient::ask(Call call, TimePoint now) { return calls_.ask(std::move(call), now); }
+bool PaymentClient::ask(Call call, TimePoint now) {
+  if (!waits()) silent_since_ = now;
+  return calls_.ask(std::move(call), now);
+}
 
 TimePoint PaymentClient::next() const {
   if (came_) return kLongAgo;  // and there may be more
@@ -40,6 +45,8 @@ std::vector<PaymentClient::Outcome> PaymentClient::turn(TimePoint now) {
     came_ = false;
     socket_.poll(kLongAgo, *this);
   }
+  if (waits() && trouble_.empty() && now - silent_since_ >= kSilence)
+    trouble_ = "the payment service at " + service_.endpoint + " does not answer";
   return std::exchange(outcomes_, {});
 }
 
@@ -56,11 +63,13 @@ void PaymentClient::connect(TimePoint now) {
 void PaymentClient::on_connected() {
   came_ = true;
   connect_at_ = kNever;
+  if (std::exchange(is_lost_, false)) trouble_.clear();
 }
 
 void PaymentClient::on_lost() {
   came_ = true;
   open_ = false;
+  is_lost_ = true;
   connect_at_ = now_ + kReconnectPause;
   way_ = (way_ + 1) % service_.ways.size();
   trouble_ = "the payment service at " + service_.endpoint + " cannot be reached" +
@@ -69,6 +78,7 @@ void PaymentClient::on_lost() {
 
 void PaymentClient::on_message(BytesView payload) {
   came_ = true;
+  silent_since_ = now_;
   const auto opened = wire::open(payload, service_.cluster);
   const auto answer = opened ? opened->body<payment::Answer>() : fail(opened.error().message);
   if (!answer) {

@@ -58,9 +58,11 @@ class PaymentClient final : private bus::ClientSink {
   std::string trouble_;
   TimePoint now_ = kLongAgo;         ///< of the present turn
   TimePoint connect_at_ = kLongAgo;  ///< anew, if there is something to ask; kNever: it is connected
+  TimePoint silent_since_ = kLongAgo;
   std::size_t way_ = 0;
-  bool open_ = false;  ///< connected, or about to be
-  bool came_ = false;  ///< something, since this was last set
+  bool open_ = false;     ///< connected, or about to be
+  bool is_lost_ = false;  ///< which is the trouble
+  bool came_ = false;     ///< something, since this was last set
 };
 
 }  // namespace gavel::node

@@ -44,6 +44,10 @@ void Payments::turn(Now now, host::Node& node, host::NodeEffects& effects) {
   if (std::exchange(came_, false)) find();
   if (!client_) return;
   for (const auto& outcome : client_->turn(now.at)) node.on_payment(now, outcome, effects);
+  const bool is_out = client_->waits() && !client_->trouble().empty();
+  if (is_out == std::exchange(was_out_, is_out)) return;
+  is_out ? log_.warn("purchases wait to be paid: " + client_->trouble())
+         : log_.info("no purchase waits for the payment service any more");
 }
 
 void Payments::add_alarms(std::vector<std::string>& alarms) const {

@@ -46,6 +46,7 @@ class Payments {
   std::optional<bus::Resolver> resolver_;
   std::string address_;                  ///< where the service is; empty: not known yet
   std::optional<PaymentClient> client_;  ///< to that address
+  bool was_out_ = false;                 ///< as the log has it
   bool came_ = false;                    ///< something, since the last turn
 };
 

@@ -99,10 +99,10 @@ Result<Digest> read_service(const wire::SnapshotRecord& snapshot, BytesView mach
     case ServiceKind::products:
     case ServiceKind::customers:
       return read_database(snapshot, machine, database, out);
-    default:
-      return fail("it is the state of service " + std::to_string(snapshot.service) +
-                  ", which this program does not know");
+    case ServiceKind::directory:
+      break;
   }
+  return fail("it is the state of service " + std::to_string(snapshot.service) + ", which this program does not know");
 }
 
 bool write_all(int fd, BytesView bytes) {

@@ -58,11 +58,10 @@ void start(Context& context, const StartOptions& options) {
 void refuse_group(const std::string& name) {
   if (!is_database(name)) return;
   const bool sells = standing_service(name) == ServiceKind::products;
-  fail_with(Exit::not_found,
-            name + " is no auction: it is the group that keeps " +
-                (sells ? "what the marketplace sells, which gavel buyer search shows"
-                       : "the marketplace's accounts and carts, of which gavel buyer cart shows yours") +
-                "; gavel members " + name + " shows who serves it");
+  fail_with(Exit::not_found, name + " is no auction: it is the group that keeps " +
+                                 (sells ? "what the shop sells, which gavel buyer search shows"
+                                        : "the shop's accounts and carts, of which gavel buyer cart shows yours") +
+                                 "; gavel members " + name + " shows who serves it");
 }
 
 void show(Context& context, const std::string& id) {

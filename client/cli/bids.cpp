@@ -42,6 +42,9 @@ void bid(Context& context, const BidOptions& options) {
   const std::string& bidder = own.bidder;
   if (context.settings.as_given && own.name != context.settings.as)
     std::cerr << "gavel: this house takes bids from who is logged in, and that is " << harmless(own.name) << '\n';
+  if (!context.settings.as_given && !context.settings.account.empty() && own.name != context.settings.account)
+    std::cerr << "gavel: names are free in this house, so this bid is by " << harmless(own.name) << "; --as "
+              << harmless(context.settings.account) << " bids under the account's name\n";
   const bool asks = !options.meant && somebody_is_there(context);
   if (asks) ask_leader(context, auction, bidder, amount);
   const auto told = need(context.cluster().bid(auction, {bidder, amount}));

@@ -22,8 +22,8 @@ void search(Context& context, const SearchOptions& options) {
   }
   const auto found = need(calls.search({options.category, options.keywords, {}}, options.most));
   Section section = shop_items_section(
-      "nothing like that is for sale; the categories that there are shows: gavel buyer "
-      "search");
+      options.keywords.empty() ? "nothing is for sale in that category; gavel buyer search lists the categories"
+                               : "nothing in that category has such keywords; names are not searched");
   if (!options.keywords.empty()) section.columns.push_back({"matches", "MATCHES"});
   for (const auto& hit : found.hits) {
     section.rows.push_back(row(hit.item));

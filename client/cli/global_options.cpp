@@ -61,7 +61,7 @@ void add_commands(CLI::App& app, Context& context) {
                                  "watch", "chat", "say", "who", "rooms", "room", "like", "likes"});
   gather("Sales", {"sale", "lot", "mine", "view", "clerk", "audit", "receipt"});
   gather("Accounts", {"account", "login", "logout", "whoami", "house"});
-  gather("The marketplace", {"seller", "buyer"});
+  gather("The shop", {"seller", "buyer"});
   gather("Operating a cluster",
          {"status", "health", "ring", "find", "report", "servers", "clients", "drain", "undrain", "remove",
           "transfer-leader", "log-level", "members", "replicas", "verify", "backup", "restore", "keygen"});

@@ -14,6 +14,7 @@ namespace {
 struct HealthOptions {
   std::string wait;
   std::uint64_t most_lag = kUsualLag;
+  bool upgrading = false;
 };
 
 struct Verdict {
@@ -49,6 +50,9 @@ Verdict examine(Context& context, const HealthOptions& options) {
   const auto groups = groups_in(sight);
   auto findings = findings_in(sight, groups, options.most_lag);
   if (!seen) findings.front().what += ": " + with_advice(seen.error());
+  for (Finding& finding : findings)
+    if (finding.kind == "versions" && options.upgrading) finding.health = Health::healthy;
+  std::ranges::stable_sort(findings, std::greater(), &Finding::health);
   Row summary = summary_row(sight, groups, findings);
   return {std::move(findings), std::move(summary)};
 }
@@ -110,6 +114,7 @@ void add_health_command(CLI::App& app, Context& context) {
   auto options = std::make_shared<HealthOptions>();
   command->add_option("--wait", options->wait, "Look again until it is healthy, for so long at most: 30s, 2m")
       ->type_name("DURATION");
+  command->add_flag("--upgrading", options->upgrading, "Nodes of different versions count as healthy");
   command->add_option("--lag", options->most_lag, "A member may be so many slots behind its leader")
       ->check(CLI::Range(0, 1'000'000'000).description(""))
       ->capture_default_str()

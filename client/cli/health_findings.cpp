@@ -5,6 +5,7 @@
 #include <set>
 
 #include "client/print/rows.hpp"
+#include "common/base/print.hpp"
 #include "common/wire/key_messages.hpp"
 #include "common/wire/standstill.hpp"
 
@@ -44,6 +45,7 @@ class Search {
 
   void look_at(const NodeAnswer& one);
   void look_at(const GroupView& group);
+  void look_at_links();
   void look_at_versions();
   void look_at_keys();
   std::vector<Finding> take();
@@ -84,7 +86,9 @@ void Search::look_at(const NodeAnswer& one) {
         "is " + std::string(directory::words_for(node.life)) +
             (node.down_since == WallTime{} ? "" : ", not heard since " + moment(node.down_since)) +
             (one.report ? ", but answers" : "") + seats +
-            (node.life == directory::Life::lost && seats.empty() ? "; gavel remove strikes it off" : ""));
+            (one.report                           ? "; if that stays, look at the network between it and the manager"
+             : node.life == directory::Life::lost ? "; if it is gone for good: gavel remove " + hex(node.uid.value)
+                                                  : ""));
   else if (!one.report)
     add(Health::degraded, "silent", name, "", "does not answer" + seats);
   if (up && node.uid && node.slots == 0) add(Health::degraded, "node", name, "", "serves nothing: its disk has failed");
@@ -134,6 +138,24 @@ void Search::look_at(const GroupView& group) {
   if (group.leader && group.healing.empty() && group.config.voters.size() < possible)
     add(Health::degraded, "smaller", "", group.title,
         "has " + counted(group.config.voters.size(), "member") + ", and could have " + std::to_string(possible));
+}
+
+/// Between followers: all is served while the leader reaches both, and nothing may be once it stops.
+void Search::look_at_links() {
+  const auto* leader = leaders_word(sight_.nodes, kDirectoryGroup);
+  const auto hears = [](const wire::GroupStatus& word, Uid uid) {
+    const auto member = std::ranges::find(word.members, uid, &wire::MemberStatus::uid);
+    return member == word.members.end() || member->heard;
+  };
+  for (const NodeAnswer& one : sight_.nodes) {
+    const auto* word = serving(one, kDirectoryGroup);
+    if (!leader || !word || word->leader != leader->leader || !leader->config.is_voter(one.node.uid)) continue;
+    for (const NodeAnswer& other : sight_.nodes)
+      if (other.report && leader->config.is_voter(other.node.uid) && hears(*leader, other.node.uid) &&
+          !hears(*word, other.node.uid))
+        add(Health::degraded, "cut", one.node.name, "",
+            "does not hear " + other.node.name + ": look at the network between them before you stop a node");
+  }
 }
 
 void Search::look_at_versions() {
@@ -205,6 +227,7 @@ std::vector<Finding> findings_in(const Sight& sight, const std::vector<GroupView
   Search search(sight, groups, most_lag);
   for (const NodeAnswer& one : sight.nodes) search.look_at(one);
   for (const GroupView& group : groups) search.look_at(group);
+  search.look_at_links();
   search.look_at_versions();
   search.look_at_keys();
   return search.take();
@@ -232,8 +255,11 @@ std::string summary_of(const Sight& sight, const std::vector<GroupView>& groups,
                             : stalled == there ? ", nothing is ordered"
                                                : ", " + std::to_string(stalled) + " at a standstill";
   const Health worst = worst_of(findings);
+  const auto troubles =
+      std::ranges::count_if(findings, [](const Finding& one) { return one.health != Health::healthy; });
   return nodes + " up, " + counted(there, "group") + ", " + led + still + ", " +
-         (worst == Health::healthy ? "all healthy" : word_for(worst) + ": " + counted(findings.size(), "finding"));
+         (worst == Health::healthy ? "all healthy"
+                                   : word_for(worst) + ": " + counted(static_cast<std::size_t>(troubles), "finding"));
 }
 
 Row summary_row(const Sight& sight, const std::vector<GroupView>& groups, const std::vector<Finding>& findings) {

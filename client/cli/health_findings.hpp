@@ -19,7 +19,8 @@ struct Finding {
   Health health = Health::degraded;
   /// Stable, for programs: "no_leader", "no_majority", "no_answer", "node" (down, lost, disk failed), "silent",
   /// "alarm", "smaller", "healing", "suspect", "lag", "versions", "draining", "stalled" (a group orders nothing),
-  /// "deaf" (a member hears nothing of what its group orders), "no_key" (which is healthy).
+  /// "deaf" (a member hears nothing of what its group orders), "cut" (a follower does not hear another), "no_key"
+  /// (which is healthy).
   std::string kind;
   std::string node;   ///< empty if it is of none
   std::string group;  ///< likewise

@@ -46,8 +46,11 @@ void house_rules(Context& context, const HouseOptions& options) {
                                                "rules hold only for visitors of the pages";
   text += rules.bidders_approved ? "\nbidders   approved: an account is a guest until the house gives it a role"
                                  : "\nbidders   everybody who has an account";
-  text += "\nlimit     " + (rules.limit.minor == 0 ? "none" : format(rules.limit) + " a bid") +
-          ", unless an account has its own";
+  text +=
+      "\nlimit     " +
+      (rules.limit.minor == 0 ? "none"
+                              : format(rules.limit) + " for each bid in an auction, for all lots together in a sale") +
+      ", unless an account has its own";
   all["zone"] = rules.zone.empty() ? Row() : Row(rules.zone);
   if (!rules.zone.empty()) text += "\nzone      " + harmless(rules.zone);
   context.output().record(all, text);

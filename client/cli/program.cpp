@@ -68,6 +68,7 @@ int run_program(int argc, char** argv) {
   try {
     const auto cluster = wire::checked_cluster_name(context.settings.cluster);
     if (!cluster) fail_with(Exit::usage, "--cluster: " + cluster.error().message);
+    if (app.got_subcommand("keygen")) context.settings.key.clear();  // GAVEL_KEY may name what it is to make
     if (const auto checked = check_key(context.settings); !checked) fail_with(checked.error());
     recall_log_in(context.settings);
     try {

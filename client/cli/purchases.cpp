@@ -152,7 +152,12 @@ void tell(Context& context, const shop::Purchase& purchase) {
     fail_with(Exit::rejected,
               "the payment was declined: nothing was charged, and nothing was bought; another try is a "
               "new purchase");
-  fail_with(Exit::rejected, number + " came to nothing: it was not paid in time, and nothing was charged");
+  fail_with(
+      Exit::rejected,
+      number +
+          (purchase.due == WallTime{}
+               ? " came to nothing: the payment service did not answer in time; whatever it had charged is given back"
+               : " came to nothing: it was not paid in time, and nothing is charged"));
 }
 
 void purchase(Context& context, const std::vector<std::uint64_t>& items) {
@@ -187,6 +192,9 @@ void pay(Context& context, const std::string& auction) {
   Shopping shopping(context);
   auto told = shopping.calls().pay({shopping.by(), key_meant(shopping, auction)});
   if (!told && leaves_open(told.error().kind)) fail_open(shopping, std::move(told.error()), "it may have been paid");
+  if (!told && told.error().kind == ErrorKind::not_found)
+    fail_with(Exit::not_found, "there is no order of " + harmless(auction) + " for " + harmless(shopping.by().account) +
+                                   ": it has not ended, or was won under another name; gavel result shows which");
   tell(context, follow(shopping, shopping.done(std::move(told))));
 }
 

@@ -56,6 +56,7 @@ void explain(Context& context, const std::string& file) {
       "  gavel-node --cluster " +
       harmless(archive.cluster) +
       " --data-dir DIRECTORY --name n2\n\n"
+      "With the packages' service: /usr/share/doc/gavel/tools/package/README.md, \"Restoring\".\n"
       "What was acknowledged after the backup is not in it. Auctions that run in it go on, and those that it does not\n"
       "hold go back on offer.");
 }

@@ -117,6 +117,8 @@ const UnpackedGroup& auction_among(const std::vector<UnpackedGroup>& groups, con
     if (one.auction) auctions[one.title()] = &one;
   if (wanted.empty() && auctions.size() == 1) return *auctions.begin()->second;
   if (const auto found = auctions.find(wanted); found != auctions.end()) return *found->second;
+  if (std::ranges::any_of(groups, [&](const UnpackedGroup& one) { return one.sale && one.title() == wanted; }))
+    fail_with(Exit::not_found, harmless(wanted) + " is a sale: name one of its lots, like " + harmless(wanted) + "/1");
   std::string ids;
   for (const auto& [id, one] : auctions) ids += (ids.empty() ? "" : ", ") + harmless(id);
   if (wanted.empty() && !auctions.empty()) fail_with(Exit::usage, place + " holds several auctions; name one: " + ids);

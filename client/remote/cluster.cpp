@@ -308,7 +308,7 @@ ClusterResult<Cluster::Group> Cluster::group(const std::string& title) {
     if (!open) return fail(open.error());
     if (*open) return Group{(*open)->group, title, {}};
     if (is_database(title))
-      return fail(ErrorKind::not_found, "there is no marketplace yet, and so no " + title, {Remedy::fill_shop});
+      return fail(ErrorKind::not_found, "there is no shop yet, and so no " + title, {Remedy::fill_shop});
     return title == "lobby"
                ? fail(ErrorKind::not_found, "the lobby is not open yet", {Remedy::enter_lobby})
                : fail(ErrorKind::not_found, "nothing has been liked yet, and so there is no group that counts",

@@ -52,7 +52,10 @@ std::vector<NodeAnswer> ask_nodes(Cluster& cluster, std::vector<directory::NodeR
     Settings settings = settings_for_one_node(cluster.settings());
     if (all[i].node.life != directory::Life::up) settings.timeout = std::min<Duration>(settings.timeout, kToTheDead);
     Connection connection(settings, all[i].node.endpoints.client);
-    if (auto report = report_of(connection))
+    auto report = report_of(connection);
+    if (report && all[i].node.uid && report->node != all[i].node.uid)
+      report = fail(ErrorKind::unavailable, "another node is at its address now");
+    if (report)
       all[i].report = *std::move(report);
     else
       all[i].silence = std::move(report.error());

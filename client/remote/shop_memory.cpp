@@ -16,7 +16,7 @@ namespace {
 
 constexpr const char* kSession = "session-";
 constexpr const char* kPurchase = "purchase-";
-constexpr const char* kDanger = "speak for you in the marketplace";
+constexpr const char* kDanger = "speak for you in the shop";
 
 struct KeptSession {
   std::string cluster;

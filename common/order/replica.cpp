@@ -337,6 +337,7 @@ Uid Replica::leader(TimePoint at) const {
   return hears ? core.leader_term.uid : Uid{};
 }
 
+bool Replica::retakes_state() const { return parts_->core.diverged; }
 bool Replica::accepts_requests() const { return !parts_->core.diverged && !parts_->core.publisher.full(); }
 
 const char* Replica::overfull() const {

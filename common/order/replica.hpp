@@ -113,6 +113,8 @@ class Replica {
   void apply_all(Now now);
   /// Whether a request can be submitted without being answered Busy.
   bool accepts_requests() const;
+  /// Its state differed from the others', or its file failed: it serves nothing until it has the state again.
+  bool retakes_state() const;
   /// Every bounded queue within its bound (invariant 10); empty, or the name of one that is not.
   const char* overfull() const;
 

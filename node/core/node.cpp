@@ -265,6 +265,8 @@ std::string Node::name_of(GroupId group) const { return parts_->name_of(group); 
 std::string Node::ailment(Now now) const {
   if (parts_->replicas.storage_failed()) return "the disk failed";
   if (parts_->drain_until != kNever || parts_->gateway.leaving()) return "draining";
+  for (const auto& [group, hosted] : parts_->replicas.all())
+    if (hosted.replica->retakes_state()) return name_of(group) + " is not served here until its state is back";
   return leaderless(now);
 }
 

@@ -303,7 +303,9 @@ std::optional<wire::Answer> Gateway::objection_to_session(TimePoint at, const Cl
   const auto& replica = *replicas_.find(call.group)->replica;
   const auto owner = replica.owner_of(call.session);
   if (owner && !owner->empty() && *owner != client.owner)
-    return declined(call, wire::AnswerStatus::malformed, "another client opened that session: open one of your own");
+    return declined(
+        call, wire::AnswerStatus::malformed,
+        "another client opened that session: open one of your own, or if it is yours, send its Credential first");
   // Whose it is may stand in an entry that this node has not applied yet.
   const Slot opened = order::Sessions::slot_of(call.session);
   if (!owner && opened > replica.commit() && (opened <= replica.heard_of() || !replica.leader(at)))

@@ -283,7 +283,7 @@ void Replicas::narrate(Hosted& hosted, NodeEffects& effects) {
     if (note.kind == order::NoteKind::snapshot_installed) hosted.history.restart(hosted.replica->base());
     if (note.kind == order::NoteKind::diverged)
       effects.alarms.push_back("group " + print(hosted.group) +
-                               ": this node's state differs from the others': " + note.text);
+                               ": this node's state was damaged or could not be kept: " + note.text);
     effects.notes.push_back({hosted.group, note.kind, std::move(note.text), hosted.replica->promised()});
   }
 }

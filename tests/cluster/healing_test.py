@@ -2,6 +2,7 @@
 voters.
 """
 
+import shutil
 import time
 
 import faults
@@ -126,6 +127,32 @@ class NobodyFree(ClusterTest):
 
     def life(self, node):
         return next(row for row in self.client.ask("status")["nodes"] if row["node"] == node.name)["state"]
+
+
+class NewDisk(ClusterTest):
+    LANE = "patient"
+    NODES = 3
+
+    def test_back_at_once(self):
+        """a node that is back at once with an empty disk takes its own former seat, and another may die"""
+        auction = self.auction()
+        load = self.load(auction)
+        emptied = next(node for node in self.followers(auction) if node.number != 1)
+        address = emptied.address()
+        self.kill(emptied)
+        shutil.rmtree(emptied.data)
+        self.cluster.listen_address = lambda _node: address
+        self.restart(emptied)
+        for group in (DIRECTORY, auction):
+            wait_until(f"the new one votes in {group}", lambda group=group: self.client.members(group).get(emptied.name, {}).get("role")
+                       in ("follower", "leader"), 20)
+            self.client.wait_for_voters(group, ["n1", "n2", "n3"])
+        _, said, _ = self.client.run("health")
+        self.assertIn("3 of 4 nodes up", said)
+        self.assertIn("gavel remove", said)
+        self.kill(next(node for node in self.cluster.live() if node is not emptied))
+        self.bids(load, 20)
+        self.assert_nothing_lost(auction, load)
 
 
 class OneSlot(ClusterTest):

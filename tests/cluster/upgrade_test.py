@@ -110,6 +110,8 @@ class Upgrade(MixedClusterTest):
         self.bids(load, 50)
         self.upgrade(second)
         self.assertEqual(self.levels(), {1}, "as long as one node knows no more")
+        findings = self.client.ask("health", "--wait", "25s", "--upgrading")["findings"]
+        self.assertEqual([row["finding"] for row in findings], ["versions"])
         self.upgrade(third)
         wait_until("all groups take what the new programs can", lambda: self.levels() == {2}, 15)
         newest = self.load(auction, count=1, seed=3)  # under a session of its own, which only level 2 keeps

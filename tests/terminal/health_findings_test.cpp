@@ -220,6 +220,14 @@ TEST_CASE("terminal: lag counts from the leader's commit and from its last slot,
   CHECK(cluster.kinds() == Kinds{"lag", "lag", "lag", "lag"});  // the leader's own report is part of the script
 }
 
+TEST_CASE("terminal: followers that do not hear each other are named, though the leader hears both") {
+  SmallCluster cluster;
+  cluster.said(2, kDirectoryGroup).members[2].heard = false;
+  REQUIRE(cluster.kinds() == Kinds{"cut"});
+  CHECK(cluster.findings().front().node == "n2");
+  CHECK(cluster.findings().front().what.starts_with("does not hear n3"));
+}
+
 TEST_CASE("terminal: mixed versions, draining and a group that could be larger are findings") {
   SmallCluster cluster;
   cluster.node(2).report->version = "0.2.0";

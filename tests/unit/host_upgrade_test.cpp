@@ -99,7 +99,7 @@ TEST_CASE("a session serves only who opened it, and whoever has no secret goes o
   for (const auto& [uid, client] : {std::pair{2, "eve"}, std::pair{3, "released"}}) {
     const auto answer = bid(static_cast<std::uint64_t>(uid), client, session, 4'000'000'000);
     CHECK(answer.status == wire::AnswerStatus::malformed);
-    CHECK(answer.message == "another client opened that session: open one of your own");
+    CHECK(answer.message.starts_with("another client opened that session: open one of your own"));
   }
   CHECK(bid(1, "ann", session, 2).status == wire::AnswerStatus::ok);
   greet(world, 3, "ann elsewhere", kLevel, Bytes(16, 'a'));

@@ -92,6 +92,13 @@ TEST_CASE("charges outlast a service that is gone for a while, and its answers t
   CHECK(market.client->trouble().empty());
 }
 
+TEST_CASE("a service that takes charges and answers none is a trouble") {
+  Market market({.delay = {}, .outage = Outage::mute, .length = {}});
+  market.charge("one");
+  REQUIRE(market.run_until([&] { return !market.client->trouble().empty(); }, 20s));
+  CHECK(market.client->trouble().ends_with("does not answer"));
+}
+
 TEST_CASE("a charge is answered when an outage ends by itself, of whatever kind") {
   for (const Outage outage : {Outage::silent, Outage::mute, Outage::refusing}) {
     Market market({.delay = {}, .outage = outage, .length = 400ms});

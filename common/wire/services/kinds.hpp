@@ -30,12 +30,13 @@ struct StandingService {
   wire::Policy order = wire::Policy::sequencer;
   Level since = kFirstLevel;  ///< of the directory's group: until then nobody can open it
 };
-inline constexpr std::array<StandingService, 4> kStandingServices{{
+inline constexpr auto kStandingServices = std::to_array<StandingService>({
     {"lobby", ServiceKind::lobby},
     {"likes", ServiceKind::likes},
     {"shop/products", ServiceKind::products, wire::Policy::raft, 2},
     {"shop/customers", ServiceKind::customers, wire::Policy::rotating, 2},
-}};
+});
+static_assert(is_known(kStandingServices.back().kind), "is_known() names the highest kind");
 
 /// Null if there is no standing service of that name.
 constexpr const StandingService* standing_named(std::string_view name) {
