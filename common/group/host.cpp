@@ -127,6 +127,9 @@ Result<void> Host::Impl::start() {
     const auto& [group, kept] = *image->begin();  // there is one
     auto recovered = hosting::recovered_from(kept);
     if (!recovered) return tl::unexpected<Error>(recovered.error());
+    if (recovered->snapshot && !machine_->become(recovered->snapshot->service))
+      return fail(settings_.data + " holds a state machine of kind " + std::to_string(recovered->snapshot->service) +
+                  ", and this one is of kind " + std::to_string(machine_->kind()) + ": give it a directory of its own");
     attendance_.join(group);
     begin(*std::move(recovered), true);
     attendance_.ask_whether_current(*replica_, life_.former(), settings_.options.suspicion);
@@ -183,7 +186,8 @@ void Host::Impl::hand_over() {
 
 std::string Host::Impl::trouble() const {
   if (auto trouble = attendance_.trouble(); !trouble.empty()) return trouble;
-  if (!replica_->leader(bus::steady_now())) return "hears no leader: a majority of the members must be up";
+  if (!replica_->leader(bus::steady_now()))
+    return "hears no leader: a majority of the members must be up, and at first all";
   const auto everybody = attendance_.seats().everybody();
   if (!everybody) return "nobody was heard yet at " + attendance_.seats().silent();
   return replica_->config() == *everybody ? "" : "a member catches up, and does not count yet";

@@ -64,7 +64,7 @@ class Host {
   Host& operator=(const Host&) = delete;
 
   /// Changes the state at all members, once. `then` is called by poll(), when a majority keeps it; without a majority
-  /// that waits. An error says "busy" if 65,536 calls or 64 MiB of them wait already.
+  /// that waits. An error says "busy" if 65,536 calls or 64 MiB of them wait already. A command has 64 KiB at most.
   void command(Bytes command, Then then = {});
   /// Reads at a place in the order: it sees all that was answered to anybody before it was asked.
   void query(Bytes question, Then then);

@@ -95,13 +95,13 @@ wire::Config Seats::goal(const wire::Config& now) const {
 
 std::string Seats::silent() const {
   for (const auto& seat : seats_)
-    if (!seat.member.uid) return seat.at.peer;
+    if (!seat.member.uid) return seat.at.client;
   return {};
 }
 
 std::string Seats::missing() const {
   for (const auto& seat : seats_)
-    if (!seat.member.uid || seat.list != list()) return seat.at.peer;
+    if (!seat.member.uid || seat.list != list()) return seat.at.client;
   return {};
 }
 

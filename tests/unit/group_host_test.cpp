@@ -392,6 +392,19 @@ TEST_CASE("a group does not begin before all of its members are there, and says 
   CHECK(members.ask(0, "a") == "1");
 }
 
+TEST_CASE("a machine of another kind does not take over a member's data") {
+  struct Other : order::ListMachine {
+    std::uint16_t kind() const override { return 4711; }
+  };
+  Members members(1);
+  CHECK(members.ask(0, "a") == "1");
+  members.kill(0);
+  const auto host = Host::open({.data = members.data(0), .members = {}, .self = free_addresses(1).front()},
+                               std::make_unique<Other>());
+  REQUIRE_FALSE(host);
+  CHECK(host.error().message.find("of kind 4711") != std::string::npos);
+}
+
 TEST_CASE("settings that cannot be are refused with what is wrong") {
   store::Directory directory;
   const auto open = [&](Settings settings) {
