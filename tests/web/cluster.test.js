@@ -39,6 +39,8 @@ await inHouse({ nodes: 5 }, async (house, claim) => {
       leader = await house.leaderOf('winter');
       await shows(page, '#say', `${leader} leads winter`);
       await shows(page, '#flight', 'A majority of disks hold it');
+      await shows(page, '#why', 'As its sequencer');
+      assert.ok(await page.evaluate(() => ['.ring', '#do'].every(one => document.querySelector(one).getBoundingClientRect().bottom <= innerHeight)));
       await strike(leader, 'Kill');
       await until(() => house.nodes[leader].signalCode === 'SIGKILL');
       await shows(page, '#say', `${leader} falls silent`);

@@ -57,7 +57,12 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await press(hall, 'Into the cart');
     await logIn(hall, 'ann');
     await shows(hall, '#total', '€25.50');
+    house.payment.kill('SIGSTOP');
     await hall.dblclick('#buy');
+    await shows(hall, '#notice', 'Payment under way');
+    await hall.reload();
+    await shows(hall, '#purchases', 'Payment under way');
+    house.payment.kill('SIGCONT');
     await shows(hall, '#purchases', 'Paid');
     assert.equal((await ann.get('/api/shop/purchases')).purchases.length, 1);
     await press(hall, 'Into the cart');

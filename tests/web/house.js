@@ -38,7 +38,7 @@ export class House {
   async open({ nodes = 3, keyed = true } = {}) {
     if (keyed) await this.gavel('keygen house.key --operator ops.key --web web.key --payment pay.key');
     this.key = (file, option = '--key') => keyed ? [option, file] : [];
-    this.start('gavel-payment', '--data-dir', 'pay', '--listen', '127.0.0.1', '--approve', '100', ...this.key('pay.key'));
+    this.payment = this.start('gavel-payment', '--data-dir', 'pay', '--listen', '127.0.0.1', '--approve', '100', ...this.key('pay.key'));
     const payment = (await this.card('pay/payment.json')).endpoint.slice('tcp://'.length);
     for (let n = 1; n <= nodes; ++n) {
       this.nodes[`n${n}`] = this.start('gavel-node', '--data-dir', `n${n}`, '--name', `n${n}`, '--priority', n, '--payment', payment,

@@ -110,14 +110,18 @@ await inHouse({}, async (house, claim) => {
     await both('#likes', '1');
   });
 
-  await claim('a tap never bids a price that came after the eye', async () => {
+  await claim('a tap never bids a price that came after the eye, and who is outbid on another lot is told', async () => {
     await ben.evaluate(() => {
       const next = document.getElementById('next');
       new MutationObserver((_, observer) => /2\.610/.test(next.textContent) && (observer.disconnect(), next.click())).observe(next, { childList: true });
     });
+    await ann.evaluate(() => location.hash = '#lot-2');
     await ben.waitForTimeout(450);
     const { ordinal } = await cy.command('/api/sales/winter/lots/1/bids', { amount: eur(2600), meant: true });
     await shows(ben, '#wrong', 'Das ist zu wenig');
+    await shows(ann, '#outbid', 'Outbid Lot 1');
+    await ann.click('#outbid a');
+    await ann.locator('#outbid:empty').waitFor({ state: 'attached' });
     await house.gavel(`lot void winter/1 ${ordinal} --reason test`);
     await both('#price', '310');
   });

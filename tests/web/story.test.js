@@ -1,9 +1,9 @@
 // The steps of an election become the sentences that tell it.
 import assert from 'node:assert/strict';
-import { phasesOf, scenesOf } from '../../tools/web/pages/house/story.js';
+import { phasesOf, sceneOf, scenesOf } from '../../tools/web/pages/house/story.js';
 
 const voters = ['n1', 'n2', 'n3'];
-const group = { name: 'winter', leader: 'n3', members: voters.map(name => ({ name, last: '7', hears: [] })) };
+const group = { name: 'winter', leader: 'n3', order: 'sequencer', members: voters.map(name => ({ name, last: '7', hears: [] })) };
 const steps = [['last_beat', 'n3'], ['silent', 'n1'], ['silent', 'n2'], ['token', 'n1', 'n2', 'n1'], ['token', 'n2', 'n3', 'n2'], ['token', 'n2', 'n1', 'n2'],
   ['token', 'n1', 'n2', 'n2', 'n1'], ['answer', 'n1', 'n2'], ['view', 'n2'], ['ack', 'n2'], ['ack', 'n1'],
 ].map(([kind, from, to = '', ...promised], ms) => ({ kind, ms, from, to, promised, candidate: promised[0], term: `2.${promised[0]}`, label: '' }));
@@ -15,3 +15,10 @@ assert.deepEqual(scenes.map(scene => scene.say), ['n3 leads winter', 'n3 falls s
   'A majority holds n2’s log', 'The next bid is answered']);
 assert.deepEqual([0, 1, 9].map(i => [scenes[i].group.leader, scenes[i].nodes[2].alive]), [['n3', true], ['', false], ['n2', false]]);
 assert.deepEqual(phasesOf(election), [3, 6, 10, 15]);
+
+const votes = [['last_beat', 'n3'], ['ask_vote', 'n2', 'n1', 'would you vote for 2.n2?'], ['vote', 'n1', 'n2', 'would'], ['ask_vote', 'n2', 'n1', 'vote for 2.n2?', '2.n2'],
+  ['vote', 'n1', 'n2', 'votes for 2.n2', '2.n2'], ['view', 'n2']].map(([kind, from, to = '', label = '', term = ''], ms) => ({ kind, ms, from, to, label, term }));
+assert.deepEqual(scenesOf({ ...election, steps: votes, answered: null }).slice(2).map(({ say, ballot }) => [say, ballot?.promised.length]),
+  [['n2 asks whether n1 would vote for it', undefined], ['n1 would vote for n2', undefined], ['n2 asks n1 for its vote', 1], ['n1 votes for n2', 2], ['n2 leads', undefined]]);
+assert.match(sceneOf(election.nodes, { ...group, order: 'rotating' }).why, /in turn/);
+assert.match(sceneOf(election.nodes, { ...group, leader: '' }).why, /2 of its 3 members/);

@@ -10,6 +10,12 @@ const used = readdirSync(pages).filter(page => page !== 'house').flatMap(page =>
 assert.deepEqual(Object.keys(german).sort(), [...new Set(used.map(([, words]) => words.trim()).filter(words => words.length > 1))].sort());
 for (const pair of Object.entries(german)) assert.deepEqual(...pair.map(words => words.match(/\{\d\}/g)?.sort()));
 
+// Where the pages know a refusal by the cluster's words.
+const sources = ['node/access/permissions.cpp', 'node/gateway/guard.cpp', 'node/sale/billing.cpp', 'node/sale/sale_service.cpp'].map(file => readFileSync(root + file)).join();
+const known = [...['all/words.js', 'sale/bid.js'].map(file => readFileSync(`${pages}/${file}`)).join().matchAll(/error\.message(?:\?\.includes\(| === )'(?:needs )?([^']+)'/g)];
+assert.equal(known.length, 4);
+for (const [, words] of known) assert.ok(sources.includes(words), words);
+
 const amounts = {
   'en-GB': { '1,200': 120000, '1.200': NaN, '1,200.5': 120050, '€ 12,50': 1250, '1.200,50': NaN, '1,2,3': NaN, '-5': NaN, '1e3': NaN, '': NaN,
     '$5': NaN, '5 £': NaN, '25 eur': 2500 },

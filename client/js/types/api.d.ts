@@ -71,6 +71,8 @@ export interface components {
         GroupSeen: {
             name: string;
             leader: string;
+            /** @enum {string} */
+            order: "" | "sequencer" | "rotating" | "raft";
             members: {
                 name: string;
                 last: components["schemas"]["Id"];

@@ -36,6 +36,7 @@ void Chronicle::show(const sniffer::Seen& seen) {
   const bool was_electing = group.election.began().has_value();
   group.election.take(seen);
   if (!was_electing && group.election.began()) group.before = picture_of(seen.group, group);
+  tell_order_by(seen, group);
   if (const auto* beat = seen.as<wire::Beat>())
     group.members[seen.from] = {seen.at, beat->last, beat->hears,
                                 beat->role == wire::Role::leader ? beat->promised : wire::Term{}};
@@ -43,6 +44,17 @@ void Chronicle::show(const sniffer::Seen& seen) {
     group.members[seen.from].last = ack->durable;
     group.members[seen.from].heard = seen.at;
   }
+}
+
+void Chronicle::tell_order_by(const sniffer::Seen& seen, Group& group) {
+  constexpr std::size_t kWithoutATurn = 4;
+  if (seen.as<wire::AskVote>() || (seen.as<wire::Ack>() && seen.lane == sniffer::Lane::unicast)) group.order = "raft";
+  const auto* order = seen.as<wire::Order>();
+  if (!order) return;
+  if (seen.from != order->term.uid)
+    group.order = "rotating";
+  else if (++group.leaders_orders == kWithoutATurn && group.order.empty())
+    group.order = "sequencer";
 }
 
 void Chronicle::tick(WallTime now) {
@@ -84,12 +96,17 @@ Json Chronicle::picture_of(GroupId id, const Group& group) const {
   wire::Term reign;
   Json members = Json::array();
   for (const auto& [uid, member] : group.members) {
-    if (now_ - member.heard > kNoMember && std::ranges::count(voters, uid) == 0) continue;
+    const bool votes = std::ranges::count(voters, uid) != 0;
+    if (!votes && now_ - member.heard > kNoMember) continue;
     reign = std::max(reign, member.leads);
+    if (!votes && !voters.empty()) continue;  // it counts for no majority
     members.push_back(
         {{"name", names_.node(uid)}, {"last", std::to_string(member.last.value)}, {"hears", named(member.hears)}});
   }
-  return {{"name", names_.group(id)}, {"leader", reign ? names_.node(reign.uid) : ""}, {"members", members}};
+  return {{"name", names_.group(id)},
+          {"leader", reign ? names_.node(reign.uid) : ""},
+          {"order", group.order},
+          {"members", members}};
 }
 
 void Chronicle::write_moment() {

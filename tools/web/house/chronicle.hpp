@@ -52,11 +52,14 @@ class Chronicle final : public sniffer::View {
     std::map<Uid, Member> members;
     WallTime heard;
     WallTime active;
+    std::string_view order;  ///< its policy, once the messages have shown it
+    std::size_t leaders_orders = 0;
     Json before;                    ///< the election that is under way
     std::vector<WallTime> answers;  ///< to bids, since it began
     std::optional<Elected> elected;
   };
 
+  static void tell_order_by(const sniffer::Seen& seen, Group& group);
   Json picture_of(GroupId id, const Group& group) const;
   Json nodes() const;
   Json named(const std::vector<Uid>& uids) const;

@@ -41,7 +41,7 @@ export function explain(error) {
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let fading;
 
-/** Good news goes by itself. @param {'lead' | 'out'} standing @param {string} word @param {string} [rest] */
+/** Good news goes by itself. @param {'lead' | 'out' | 'watch'} standing @param {string} word @param {string} [rest] */
 export function notice(standing, word, rest = '') {
   clearTimeout(fading);
   fill($('notice'), el(`span.st.${standing}`, word), ` ${rest}`);

@@ -79,6 +79,8 @@ export function wordsFor(error) {
     wrong_password: t('The name or the password is wrong.'),
     wait: t('Too many wrong passwords. Try again in half a minute.'),
     ...error.message?.includes('needs the role') && { forbidden: t('The house has to approve your account for that.') },
+    ...error.message?.includes('no payment service') && { forbidden: t('This house takes payments by bank or in cash.') },
+    ...error.message?.includes('has corrected it') && { refused: t('The house has to correct this invoice first.') },
     name_taken: t('That name is taken.'),
     no_session: t('Your log-in has ended. Please log in again.'),
     unavailable: t('The house cannot be reached at the moment.'),

@@ -25,10 +25,11 @@ function bookOf(view) {
 /** @param {string} path @param {object} fields */
 async function tell(path, fields) {
   const before = { ...board.views };
-  const { lot } = await gavel.command(api + path, fields);
+  const { lot, verdict } = await gavel.command(api + path, fields);
   // The next key may come sooner than the board's news of this one.
   if (lot && board.views[lot.number] === before[lot.number]) board.views[lot.number] = lot;
-  if (watch.connected) fill($('notice'));
+  if (verdict === 'outbid') notice('out', t('A maximum is higher.'));
+  else if (watch.connected) fill($('notice'));
   draw();
 }
 

@@ -32,11 +32,22 @@ const announced = new Set(Object.keys(board.elections));
 /** @type {import('./story.js').Scene[]} */
 let scenes = [];
 
-const moment = () => board.moments[chosen.moment] ?? Object.values(board.moments).at(-1);
-const group = () => moment()?.groups.find(one => one.name === chosen.group) ?? moment()?.groups.at(0);
+/** Of those in which a group was heard. */
+const moments = () => Object.keys(board.moments).filter(key => board.moments[key].groups.length > 0);
+/** One that was chosen and has gone meanwhile gives way to the oldest. */
+const moment = () => board.moments[chosen.moment] ?? board.moments[moments().at(chosen.moment ? 0 : -1) ?? ''];
+
+/** The group that had a bid last. It keeps its place until it has had none for a while, or several would take turns. */
+let busiest = { name: '', time: 0 };
+function group() {
+  const { groups = [], time = 0 } = moment() ?? {};
+  const named = (/** @type {string} */ name) => groups.find(one => one.name === name);
+  if (groups.length > 0 && (groups[0].name === busiest.name || Math.abs(time - busiest.time) > 5000)) busiest = { name: groups[0].name, time };
+  return named(chosen.group) ?? named(busiest.name) ?? groups.at(0);
+}
 /** Up to that moment, the latest first. */
 const elections = () => Object.entries(board.elections).filter(([, election]) => !chosen.moment || election.time <= moment().time).reverse();
-const hadLeader = (/** @type {Api['Election']} */ { before, gone, steps }) => Boolean(before.leader) || gone.length > 0 || steps[0].kind === 'hand_over';
+const hadLeader = (/** @type {Api['Election']} */ { before, gone, steps }) => Boolean(before.leader) || gone.length > 0 || ['last_beat', 'hand_over'].includes(steps[0].kind);
 /** The election that the buttons are for. */
 const offered = () => chosen.election || ((elections().find(([, one]) => one.after.name === group()?.name) ?? elections().at(0))?.[0] ?? '');
 
@@ -52,7 +63,7 @@ const replay = (/** @type {string} */ election) => choose({ election, step: 0, p
 
 function drawAccount() {
   const at = moment();
-  const keys = Object.keys(board.moments);
+  const keys = moments();
   fill($('about'), chosen.election ? 'A replay in slow motion' : recorded ? `A recording of ${date(at.time)}` : `Watched since ${date(since)}`);
   fill($('clock'), time(board.elections[chosen.election]?.time ?? at.time));
   for (const count of /** @type {const} */ (['lost', 'doubled', 'acknowledged', 'violations', 'missed']))

@@ -9,19 +9,19 @@ const [outer, inner] = [205, 112];
 const spot = (share, radius) => [Math.sin(2 * Math.PI * share) * radius, -Math.cos(2 * Math.PI * share) * radius].map(value => Number(value.toFixed(3)));
 
 /** Its class, and its word. @param {Scene['nodes'][0]} node @param {Scene} scene @param {string} [hurt] */
-function roleOf({ name, alive }, { group, token }, hurt) {
+function roleOf({ name, alive }, { group, token, ballot = token }, hurt) {
   if (!alive) return ['dead', 'silent'];
   if (name === group.leader) return ['leads', hurt ? `leads, ${hurt}` : 'leads'];
   if (hurt) return ['hurt', hurt];
   if (token?.swallowed) return name === token.to ? ['runs', 'swallows'] : ['', ''];
-  if (name === token?.candidate) return ['runs', 'candidate'];
-  if (token?.promised.includes(name)) return ['gave', 'promised'];
+  if (name === ballot?.candidate) return ['runs', 'candidate'];
+  if (ballot?.promised.includes(name)) return ['gave', 'promised'];
   return group.members.some(member => member.name === name) ? ['', ''] : ['free', 'no member'];
 }
 
 /** @param {Scene} scene @param {Record<string, string>} hurt @param {(name: string) => void} choose */
 export function drawRing(scene, hurt, choose) {
-  const { nodes, token, group: { members }, ms } = scene;
+  const { nodes, token, ballot = token, group: { members }, ms } = scene;
   fill($('nodes'), ...nodes.map((node, i) => {
     const [role, word] = roleOf(node, scene, hurt[node.name]);
     const [x, y] = spot(i / nodes.length, outer);
@@ -31,7 +31,7 @@ export function drawRing(scene, hurt, choose) {
   }));
   fill($('ms'), ms === undefined ? nodes.filter(node => node.alive).length : ms.toFixed(ms < 100 ? 1 : 0));
   fill($('unit'), ms === undefined ? `of ${nodes.length} nodes speak` : 'ms');
-  fill($('sum'), token && !token.swallowed && `${token.promised.length} of ${members.length} promise`);
+  fill($('sum'), ballot && !token?.swallowed && `${ballot.promised.length} of ${members.length} promise`);
   const width = Math.max(84, 15 * members.length + 8, 12 * (token?.term.length ?? 0));
   fill($('token'), ...token ? [svg('rect', { x: -width / 2, y: -25, width, height: 50, rx: 2 }), svg('text', { class: 'fig' }, token.term),
     ...members.map(({ name }, i) => svg('circle', { class: token.promised.includes(name) ? 'pip on' : 'pip', r: 5, cx: 15 * i - 7.5 * (members.length - 1), cy: 14 }))] : []);

@@ -9,6 +9,7 @@
  * @property {Api['GroupSeen']} group
  * @property {number} [ms] since the election's first step
  * @property {Api['ElectionStep'] & {swallowed?: boolean}} [token]
+ * @property {{candidate: string, promised: string[]}} [ballot] of an election by votes
  */
 
 /** @param {Api['ElectionStep']} step @param {Api['Election']} election @returns {[string, string]} */
@@ -40,8 +41,12 @@ function wordsForStep(step, election) {
     case 'token': return wordsForToken(step, election);
     case 'rejected': return [`${from} turns ${to} down`, 'It has promised a higher term.'];
     case 'answer': return [`${to} takes the log’s end from ${from}`, `${from}’s log is the newest of those that promised: ${label}.`];
-    case 'ask_vote': return [`${from} asks ${to}`, `This group elects by votes: ${label}`];
-    case 'vote': return [`${from} answers ${to}`, `It says: ${label}.`];
+    case 'ask_vote': return label.startsWith('would')
+      ? [`${from} asks whether ${to} would vote for it`, 'This is a trial: nobody promises anything, so who is cut off disturbs nobody.']
+      : [`${from} asks ${to} for its vote`, `It stands for term ${term}.`];
+    case 'vote': return label === 'would' ? [`${from} would vote for ${to}`, `It hears no leader, and ${to}’s log is as new as its own.`]
+      : label.startsWith('no') ? [`${from} says no to ${to}`, 'It still hears a leader, has promised another, or has a newer log.']
+        : [`${from} votes for ${to}`, `The promise is on ${from}’s disk before the answer leaves.`];
     case 'view': return [`${from} leads`, `Its first entry says so, for term ${term}, at the same place in every log.`];
     default: return undefined;
   }
@@ -70,11 +75,16 @@ export function scenesOf(election) {
   let group = { ...before, leader: '', members: voters.map(name => before.members.find(one => one.name === name) ?? { name, last: '0', hears: [] }) };
   /** @type {Scene[]} */
   const scenes = former ? [{ ...sceneOf(nodes.map(node => node.name === former ? { ...node, alive: true } : node), { ...group, leader: former }), ms: 0 }] : [];
+  /** Who has voted, by term. @type {Map<string, string[]>} */
+  const votes = new Map();
   for (const step of steps) {
     const { kind, ms, from, to, candidate } = step;
     const words = wordsForStep(step, election);
     if (kind === 'view') group = { ...group, leader: from };
-    if (words && words[0] !== scenes.at(-1)?.say) scenes.push({ say: words[0], why: words[1], ms, nodes, group, token: kind === 'token' ? step : undefined });
+    const isBallot = ['ask_vote', 'vote'].includes(kind) && step.term && !step.label.startsWith('would');
+    if (isBallot) votes.set(step.term, [...new Set([...votes.get(step.term) ?? [], from])]);
+    const ballot = isBallot ? { candidate: kind === 'vote' ? to : from, promised: votes.get(step.term) ?? [] } : undefined;
+    if (words && words[0] !== scenes.at(-1)?.say) scenes.push({ say: words[0], why: words[1], ms, nodes, group, ballot, token: kind === 'token' ? step : undefined });
     if (kind === 'token' && isSwallowed(step, election)) {
       const why = steps.some(one => one.candidate === to) ? `${to} stands itself, with a token of its own.` : `${to} knows of a better candidate.`;
       scenes.push({ say: `${to} swallows ${candidate}’s token`, why, ms, nodes, group, token: { ...step, swallowed: true } });
@@ -84,13 +94,17 @@ export function scenesOf(election) {
     scenes.push({ say: `A majority holds ${group.leader}’s log`, why: 'All that was acknowledged before is in it.', ms, nodes, group });
   }
   if (answered !== null)
-    scenes.push({ say: 'The next bid is answered', why: 'Bids that had waited are in the log, once each.', ms: phasesOf(election)[3], nodes, group });
+    scenes.push({ say: 'The next bid is answered', why: 'Whichever bids have waited are in the log, once each. If none has, this was the wait for a bidder.', ms: phasesOf(election)[3], nodes, group });
   return scenes;
 }
 
 /** Between elections. @param {Api['NodeSeen'][]} nodes @param {Api['GroupSeen']} group @returns {Scene} */
 export function sceneOf(nodes, group) {
   const isAlive = (/** @type {string} */ name) => nodes.some(node => node.name === name && node.alive);
-  if (!isAlive(group.leader)) return { say: `Nobody leads ${group.name}`, why: 'Bids wait until a majority hears each other.', nodes, group: { ...group, leader: '' } };
-  return { say: `${group.leader} leads ${group.name}`, why: `Every entry gets its place from ${group.leader}. It is in as soon as a majority of the disks hold it.`, nodes, group };
+  if (!isAlive(group.leader)) return { say: `Nobody leads ${group.name}`, why: `Bids wait until ${Math.floor(group.members.length / 2) + 1} of its ${group.members.length} members hear each other.`, nodes, group: { ...group, leader: '' } };
+  const how = {
+    '': 'An entry', sequencer: `As its sequencer, ${group.leader} gives every entry its place. An entry`,
+    rotating: 'Its members give the entries their places in turn. An entry', raft: `By Raft, ${group.leader} sends every entry to each of the others. An entry`,
+  }[group.order];
+  return { say: `${group.leader} leads ${group.name}`, why: `${how} is in as soon as a majority of the disks hold it.`, nodes, group };
 }

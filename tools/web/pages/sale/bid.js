@@ -68,7 +68,7 @@ async function send(what, fields) {
 async function bid(minor, maximum, meant = false) {
   if (!await registered()) return;
   doubted = undefined;
-  const looksDear = !meant && minor >= dear * enough() && minor > board.lots[lot].estimate_high;
+  const looksDear = !meant && !isSealed(lot) && minor >= dear * enough() && minor > board.lots[lot].estimate_high;
   if (!looksDear && await send('bids', { amount: { minor, currency }, maximum, meant }) !== 'far_above') return;
   doubted = { minor, maximum };
   say('');

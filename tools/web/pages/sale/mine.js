@@ -2,7 +2,7 @@
 import { el } from '../all/dom.js';
 import { amount, api, board, hasEnded, id, isSealed, whole } from '../all/sale.js';
 import { account, ask, complain, gavel, loggedIn, notice } from '../all/site.js';
-import { rate, t } from '../all/words.js';
+import { countdown, rate, t } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
 
@@ -13,6 +13,8 @@ export const mine = {
   /** @type {Map<string, Api['MyLot']>} */
   lots: new Map(),
   onchange: () => {},
+  /** After each reading. @type {(lots: string[]) => void} */
+  onoutbid: () => {},
 };
 
 let readings = 0;
@@ -22,8 +24,10 @@ export async function readMine() {
   /** @type {Api['Mine'] | undefined} */
   const read = account.me ? await whole('/mine', ['lots']).catch(complain) : { paddle: 0, limit: 0, committed: 0, lots: [] };
   if (!read || reading !== readings) return;
+  const lost = read.lots.filter(lot => lot.fate === 'outbid' && mine.lots.get(lot.view.number)?.fate === 'leads');
   Object.assign(mine, read, { lots: new Map(read.lots.map(lot => [lot.view.number, lot])) });
   mine.onchange();
+  mine.onoutbid(lost.map(lot => lot.view.number));
 }
 
 /** @param {Api['LotView']} view @returns {Api['MyLot']['fate'] | undefined} */
@@ -72,11 +76,13 @@ export function remembered(name) {
 
 export const favourites = remembered('favourites');
 
+export const softClose = () => board.sale.terms.window > 0 && t('A bid in the last {0} extends the lot.', countdown(board.sale.terms.window));
+
 /** What comes on top of the hammer price; empty if nothing does. */
 export function charges() {
   const { premium, tax } = board.sale.terms;
   const bands = premium.map(band => band.from ? t('{0} of what is above {1}', rate(band.rate), amount(band.from)) : rate(band.rate));
-  return [bands.length > 0 && t('Buyer’s premium {0}.', bands.join(', ')), tax > 0 && t('Tax {0}.', rate(tax))].filter(Boolean).join(' ');
+  return [bands.length > 0 && t('Buyer’s premium {0}.', bands.join(', ')), tax > 0 && t('Tax {0}, on the premium unless the lot says otherwise.', rate(tax))].filter(Boolean).join(' ');
 }
 
 /** True if the visitor could bid already. Otherwise leads through log-in and terms, after which the price may be another. */
@@ -85,8 +91,8 @@ export async function registered() {
   if (!await loggedIn()) return false;
   const { terms, revision } = board.sale;
   const content = [el('p', t('Each bid binds you. Others see your paddle, and the house your name.')),
-    charges() && el('p', charges()), terms.conditions && el('p.serif.lines', terms.conditions)];
+    softClose() && el('p', softClose()), charges() && el('p', charges()), terms.conditions && el('p.serif.lines', terms.conditions)];
   if (!mine.paddle) await ask(t('Register for {0}', terms.title), content, t('Accept'), () => gavel.command(`${api}/register`, { revision }).then(readMine));
-  if (mine.paddle) notice('lead', t('Paddle {0}', mine.paddle), t('Nothing has been bid yet: you can now.'));
+  if (mine.paddle) notice('lead', t('Paddle {0}', mine.paddle), t('You are registered, and have not bid yet.'));
   return false;
 }

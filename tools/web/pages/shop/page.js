@@ -10,6 +10,9 @@ import { drawOwnItems } from './selling.js';
 /** @type {Api['CartLine'][]} */
 let inCart = [];
 
+/** Keys of the purchases under way. */
+const followed = new Set();
+
 const attempt = (/** @type {() => Promise<unknown>} */ deed) => () => deed().catch(complain);
 
 /** @param {Api['Rank'] | null} [after] @param {Api['ShopItem'][]} [before] */
@@ -19,7 +22,7 @@ async function search(after = null, before = []) {
   const found = category ? await gavel.get('/api/shop/search', { category, keywords: input('q').value.split(/[\s,]+/), after }) : { items: [] };
   const items = [...before, ...found.items];
   fill($('items'), ...items.map(item => entryOf(item, button('button', t('Into the cart'), attempt(() => changeCart('add', item))))));
-  $('further').replaceChildren(found.next ? button('button', t('More'), attempt(() => search(found.next, items))) : items.length ? '' : t('Nothing was found.'));
+  $('further').replaceChildren(found.next ? button('button', t('More'), attempt(() => search(found.next, items))) : items.length ? '' : t('Nothing has such keywords.'));
 }
 
 async function drawShelves() {
@@ -68,7 +71,7 @@ async function buy(wanted) {
     await gavel.command('/api/account/cart/save');
   } finally {
     input('buy').disabled = false;
-    await drawOwn();
+    await Promise.all([drawOwn(), drawShelves()]);
   }
 }
 
@@ -81,10 +84,18 @@ function stateOf({ state }) {
 
 /** Follows a purchase to its end, and returns whether it is paid. @param {Api['PurchaseNow']} made */
 async function settle({ purchase }) {
-  await drawOwn();
-  while (stateOf(purchase)[0] === 'watch') {
-    await new Promise(resolve => setTimeout(resolve, 500));
-    ({ purchase } = await gavel.get(`/api/shop/purchases/${encodeURIComponent(purchase.key)}`));
+  const { key } = purchase;
+  const isNew = !followed.has(key);
+  followed.add(key);
+  notice('watch', t('Payment under way'), money(purchase.total, true));
+  try {
+    if (isNew) await drawOwn();
+    for (let pause = 500; stateOf(purchase)[0] === 'watch'; pause = Math.min(1.2 * pause, 10000)) {
+      await new Promise(resolve => setTimeout(resolve, pause));
+      ({ purchase } = await gavel.get(`/api/shop/purchases/${encodeURIComponent(key)}`));
+    }
+  } finally {
+    followed.delete(key);
   }
   const [shape, word] = stateOf(purchase);
   notice(shape === 'out' ? 'out' : 'lead', word, money(purchase.total, true));
@@ -110,6 +121,10 @@ async function drawOwn() {
   const purchases = account.me ? await listed('/api/shop/purchases', 'purchases', 'before') : [];
   $('bought').hidden = !purchases.length;
   fill($('purchases'), ...purchases.map(purchaseOf));
+  for (const purchase of purchases.filter(one => stateOf(one)[0] === 'watch' && !followed.has(one.key))) {
+    followed.add(purchase.key);
+    settle({ purchase }).catch(complain);
+  }
   await drawOwnItems(drawShelves);
 }
 
