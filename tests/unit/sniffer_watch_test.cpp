@@ -194,6 +194,22 @@ TEST_CASE("P6 an ack may start again in a higher term, in another life, and whil
   CHECK(bus.found.empty());
 }
 
+TEST_CASE("P6 a beat may overtake an ack that went by unicast, and another such ack may not") {
+  Watched bus;
+  const auto send = [&](std::uint64_t durable) {
+    auto seen = bus.heard(2, MadeBus::ack(kTerm, durable), 3);
+    seen.lane = Lane::unicast;
+    bus.see(seen);
+  };
+  auto beat = MadeBus::follower_beat(kTerm);
+  beat.ack = MadeBus::ack(kTerm, 11);
+  bus.hear(2, beat);
+  send(10);
+  CHECK(bus.found.empty());
+  send(9);
+  CHECK(bus.only(Rule::acks, "n2 acks slot 9 after slot 10"));
+}
+
 TEST_CASE("P4 the watch tells of digests that differ at one slot in one term") {
   Watched bus;
   auto one = MadeBus::ack(kTerm, 1030, 1030);

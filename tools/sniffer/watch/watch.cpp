@@ -85,8 +85,9 @@ void Watch::leads(const Seen& seen, Group& group, const wire::Term& term) {
 void Watch::look_at_ack(const Seen& seen, Group& group, const wire::Ack& ack, bool repeated) {
   const LogWatch::Context context{names_, seen.group, findings_};
   group.log.on_ack(context, seen, ack);
-  if (!group.acked.contains(seen.from)) bound(group.acked, kMembers - 1);
-  auto& last = group.acked[seen.from];
+  const std::pair way(seen.from, seen.lane == Lane::unicast);
+  if (!group.acked.contains(way)) bound(group.acked, kMembers - 1);
+  auto& last = group.acked[way];
   const auto place = names_.group(seen.group) + ": " + names_.node(seen.from);
   const auto both = " (" + message_words(last.number) + ", then " + message_words(seen.number) + ")";
   if (last.incarnation == seen.incarnation && ack.term < last.term) {

@@ -69,7 +69,8 @@ class Watch {
   struct Group {
     WallTime heard;
     std::map<wire::Term, Leader> leaders;
-    std::map<Uid, Acked> acked;
+    /// By member, and whether by unicast: what a node publishes overtakes what it sends in the same turn.
+    std::map<std::pair<Uid, bool>, Acked> acked;
     std::map<std::pair<wire::Term, Slot>, Digested> digests;
     LogWatch log;
     HoleWatch holes;
