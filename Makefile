@@ -93,6 +93,7 @@ rolling-restart: ## restart every node, one after the other, while the cluster s
 	@$(cluster) rolling-restart
 
 chaos soak: house ## break a cluster at random for MINUTES (default 10; SEED=), or run one and see that nothing grows
+	@$(if $(filter soak,$@),$(call compile,release) --target gavel-web gavel-payment)
 	@$(cluster) $@ --minutes $(MINUTES) $(if $(SEED),--seed $(SEED))
 
 field: house ## silence networks of real nodes for up to a minute, under load, and kill a node after that (ten minutes; root)
@@ -130,7 +131,7 @@ sim: build ## run the simulator over SEEDS (default 1..2000)
 fuzz-programs: deps
 	@cmake --preset fuzz -D GAVEL_FUZZ_MINUTES=$(MINUTES) >/dev/null && cmake --build --preset fuzz -j $(JOBS)
 
-fuzz: fuzz-programs ## fuzz the decoders for MINUTES each (default 10)
+fuzz: fuzz-programs ## fuzz what reads messages, files and typed words for MINUTES each (default 10)
 	@$(call ctest,build/fuzz)
 
 tsan: export TSAN_OPTIONS = ignore_noninstrumented_modules=1:halt_on_error=1

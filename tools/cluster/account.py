@@ -21,6 +21,7 @@ INVARIANTS = {
 class Account:
     def __init__(self, cluster):
         self.cluster = cluster
+        self.invariants = dict(INVARIANTS)
         self.acknowledged = self.present = self.lost = self.doubled = 0
         self.sales = 0
         self.checked = collections.Counter()   # by invariant
@@ -130,7 +131,7 @@ class Account:
     # -- what is said at the end
 
     def lines(self):
-        for invariant, words in INVARIANTS.items():
+        for invariant, words in self.invariants.items():
             wrong = [what for about, what in self.violations if about == invariant]
             yield f"{'BROKEN' if wrong else 'holds ' if self.checked[invariant] else 'unseen'}  {words} " \
                   f"({self.checked[invariant]} checked)"

@@ -1,19 +1,21 @@
-"""Soak: a cluster that sells all day, whose nodes die and are replaced, restart and drain, and whose memory, open files, logs,
-connections and threads must not grow for it.
+"""Soak: a cluster that sells all day, in auctions, in sales and in a shop, with a web server beside it. Its nodes die and are
+replaced, restart and drain, and their memory, open files, logs, connections and threads must not grow for it.
 
 Every ten seconds a row is printed. At the end each column is judged: the first third of the run is warm-up (nodes fill their
 session tables, auctions their retention), a straight line is fitted to the rest, and what it rises from its start to its end
 must stay under the column's tolerance:
 
-    memory        12 % of its mean; 1 KB for each auction closed meanwhile, because the directory keeps their results for good
-                  (about 400 bytes each, in the state and in the snapshot that is being written); 1 KB for each slot that the
-                  directory's log became longer by, because it is in memory until it is cut
+    memory        12 % of its mean; 1 KB for each auction, sale and purchase that ended meanwhile, because their results are kept
+                  for good (about 400 bytes each, in the state and in the snapshot that is being written); 1 KB for each slot that the
+                  logs of directory and shop became longer by, because they are in memory until they are cut
+    web           the web server's memory: 12 %, and 1 KB for each of those too
     open files,   15 % and 6 of them: what differs is how many clients and nodes there are at the moment of the row
     threads,
     connections
     log           16 MB, of what is over 64 MB: up to there the store takes new files instead of tidying up, by design
                   (common/store/README.md)
-    directory     4096 slots, of what is over 16384, where a log is cut (common/order/options.hpp)
+    directory,    4096 slots for each log, of what is over 16384, where a log is cut (common/order/options.hpp); the shop has two
+    shop
 
 Each value is the largest of any node, and of the last ten seconds' five samples the median, so that a node that is just
 starting does not count. Archives of closed auctions are meant to stay, and are shown only.
@@ -28,6 +30,7 @@ import time
 
 from account import Account
 from client import DIRECTORY, ClientError
+from commerce import Commerce
 from local_cluster import LocalCluster
 from processes import Failure, wait_until
 from recorder import Recorder
@@ -48,14 +51,15 @@ class Column:
     unit: str = ""
     share: float = 0     # of its mean
     absolute: float = 0
-    sale: float = 0      # for each auction closed meanwhile
-    slot: float = 0      # for each slot that the directory's log became longer by
+    sale: float = 0      # for each auction, sale and purchase that ended meanwhile
+    slot: float = 0      # for each slot that the logs of directory and shop became longer by
     free: float = 0      # what lies under this is not looked at
 
 
 COLUMNS = {"memory": Column("MB", share=0.12, sale=1024 / MB, slot=1024 / MB), "files": Column("", 0.15, 6),
            "threads": Column("", 0.15, 6), "connections": Column("", 0.15, 6), "log": Column("MB", absolute=16, free=64),
-           "directory": Column("slots", absolute=4096, free=16384)}
+           "directory": Column("slots", absolute=4096, free=16384), "shop": Column("slots", absolute=2 * 4096, free=2 * 16384),
+           "web": Column("MB", share=0.12, sale=1024 / MB)}
 
 
 # ---- what a process takes
@@ -105,13 +109,13 @@ def sample(node):
 class Watch:
     """Samples and rows."""
 
-    def __init__(self, cluster, say, row_seconds=ROW_SECONDS):
-        self.cluster, self.say, self.row_seconds = cluster, say, row_seconds
+    def __init__(self, cluster, web, say, row_seconds=ROW_SECONDS):
+        self.cluster, self.web, self.say, self.row_seconds = cluster, web, say, row_seconds
         self.start = time.monotonic()
         self.samples = []
         self.rows = []
         self.next_sample = self.start
-        say("  time auctions     bids  memory MB  files threads connections  log MB  directory slots archive MB")
+        say("  time    ended     bids  memory MB  files threads connections  log MB  directory slots shop slots archive MB  web MB")
 
     def turn(self, sales, bids):
         now = time.monotonic()
@@ -132,15 +136,20 @@ class Watch:
     def row(self, sales, bids):
         row = {name: statistics.median(one[name] for one in self.samples) for name in self.samples[0]}
         self.samples = []
-        row |= {"time": time.monotonic() - self.start, "sales": sales, "bids": bids, "directory": self.directory_log()}
+        row |= {"time": time.monotonic() - self.start, "sales": sales, "bids": bids, **self.logs(),
+                "web": status_field(self.web.pid, "VmRSS") / 1024}
         self.rows.append(row)
         self.say(f"{row['time']:6.0f} {sales:8} {bids:8} {row['memory']:10.1f} {row['files']:6.0f} {row['threads']:7.0f} "
-                 f"{row['connections']:11.0f} {row['log']:7.1f} {row['directory']:16.0f} {row['archive']:10.1f}")
+                 f"{row['connections']:11.0f} {row['log']:7.1f} {row['directory']:16.0f} {row['shop']:10.0f} "
+                 f"{row['archive']:10.1f} {row['web']:7.1f}")
 
-    def directory_log(self):
-        """Entries that the directory's log holds, where it holds most."""
-        rows = [row for row in self.cluster.client().status()["groups"] if row["group"] == DIRECTORY]
-        return max((row["last"] - row["first"] + 1 for row in rows), default=0)
+    def logs(self):
+        """Entries that the logs of directory and shop hold, where they hold most."""
+        rows = self.cluster.client().status()["groups"]
+
+        def held(group):
+            return max((row["last"] - row["first"] + 1 for row in rows if row["group"] == group), default=0)
+        return {"directory": held(DIRECTORY), "shop": held("shop/products") + held("shop/customers")}
 
 
 def rise(points):
@@ -160,7 +169,7 @@ def judge(rows, slack=1.0):
     if len(kept) < 3:
         return ["the run was too short to tell growth: it has three rows after the warm-up, or none"], []
     sales = kept[-1]["sales"] - kept[0]["sales"]
-    slots = max(0, kept[-1]["directory"] - kept[0]["directory"])
+    slots = sum(max(0, kept[-1][log] - kept[0][log]) for log in ("directory", "shop"))
     grown, steady = [], []
     for name, column in COLUMNS.items():
         mean = statistics.mean(row[name] for row in kept)
@@ -180,7 +189,8 @@ class Soak:
         self.seed = seed
         self.trade = Trade(cluster, lanes, seconds, seed=seed, pause="50ms")
         self.account = Account(cluster)
-        self.watch = Watch(cluster, say, row_seconds)
+        self.commerce = Commerce(cluster, self.account, seed)
+        self.watch = Watch(cluster, self.commerce.server, say, row_seconds)
         self.slack = slack
         self.waiting = []      # sales that are to be checked once things are calm
         self.mishaps = 0
@@ -201,11 +211,13 @@ class Soak:
                 time.sleep(0.1)
             self.trade.stop()
             self.check()
+            self.commerce.stop()
             self.account.check_directory([f"item-{self.seed}-{i + 1}" for i in range(self.trade.items)])
         except (Failure, ClientError) as failure:
             self.account.blame("closed", f"the cluster could not be brought to rest: {failure}")
         finally:
             self.trade.abandon()
+            self.commerce.abandon()
         self.grown, self.steady = judge(self.watch.rows, self.slack)
         return self.account.clean and self.account.acknowledged > 0 and not self.grown
 
@@ -220,7 +232,8 @@ class Soak:
         self.waiting += self.trade.take_finished()
         if len(self.waiting) >= 3:
             self.check()
-        self.watch.turn(self.account.sales, self.account.acknowledged)
+        self.commerce.check()
+        self.watch.turn(self.account.sales + self.commerce.sales + self.commerce.purchases, self.account.acknowledged)
 
     def check(self):
         """While their groups still exist (--retain-closed)."""
@@ -293,6 +306,7 @@ def run(directory, minutes, seed, record=None):
     recorder = Recorder.of_a_run(cluster, record)
     clean = False
     try:
+        cluster.launch_payment()
         cluster.start(NODES)
         cluster.wait_joined()
         soak = Soak(cluster, seed, lambda text: print(text, flush=True))
@@ -300,7 +314,7 @@ def run(directory, minutes, seed, record=None):
         for line in soak.report():
             print(line, flush=True)
         print(f"soak: {soak.account}, auctions {soak.account.sales}, restarts and losses {soak.mishaps}, "
-              f"grew {len(soak.grown)}", flush=True)
+              f"grew {len(soak.grown)}, sales {soak.commerce.sales}, purchases {soak.commerce.purchases}", flush=True)
     finally:
         if recorder is not None:
             clean = recorder.close(lambda text: print(text, flush=True)) and clean
