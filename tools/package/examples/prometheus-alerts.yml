@@ -7,8 +7,13 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} does not answer"}
+      - alert: GavelMajorityDown
+        expr: 2 * sum(up{job="gavel"}) <= count(up{job="gavel"})
+        for: 15s
+        labels: {severity: critical}
+        annotations: {summary: "half of the nodes or more do not answer"}
       - alert: GavelNoLeader
-        expr: max by (group) (gavel_group_has_leader) == 0
+        expr: max by (group) (gavel_group_has_leader{group!=""}) == 0
         for: 15s
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.group }} has no leader and takes no bids; see gavel health"}
@@ -26,7 +31,7 @@ groups:
         expr: increase(gavel_divergences_total[15m]) > 0
         for: 0s
         labels: {severity: critical}
-        annotations: {summary: "a replica on {{ $labels.instance }} differed from the others; see gavel verify"}
+        annotations: {summary: "a replica on {{ $labels.instance }} differed from the others, or could not write its database; see gavel health"}
       - alert: GavelReplicaBehind
         expr: gavel_group_applied_lag_slots > 1000
         for: 5m
