@@ -35,3 +35,15 @@ foreach(part IN ITEMS common/keys/key common/keys/key_text node/access/likeness 
   target_sources(reader_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)
 endforeach()
 target_link_libraries(reader_fuzz PRIVATE sodium icui18n icuuc)
+if(GAVEL_FUZZ)
+  foreach(part IN ITEMS client/sheet/catalogue client/sheet/csv client/sheet/lot_fields client/sheet/text_file client/sheet/xlsx
+          client/print/output client/print/paint client/print/times client/print/zones node/services/text common/store/committed
+          common/store/node_id tools/web/api/operations tools/web/api/shape tools/web/http/exchange)
+    target_sources(text_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)
+  endforeach()
+  find_package(date REQUIRED)
+  target_link_libraries(text_fuzz PRIVATE gavel_sale date::date-tz csv pugixml xlsxwriter zip sodium z)
+  set_target_properties(text_fuzz PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+else()
+  target_link_libraries(text_fuzz PRIVATE gavel_sheet gavel_web gavel_store zip)
+endif()

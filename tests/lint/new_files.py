@@ -65,7 +65,8 @@ def own_names(name: str) -> set[tuple[str, str]]:
     outer = re.search(r"^namespace ([\w:]+) \{", text, re.M)
     inner = re.findall(r"^namespace \{$(.*?)^\}  // namespace$", text, re.M | re.S)
     names = re.findall(r"^\S.*?(\w+)(?: final)?(?: ?[({=;]| :(?!:))", "".join(inner), re.M)
-    return {(outer[1] if outer else "", word) for word in [*names, *re.findall(r"^int (main)\(", text, re.M)]}
+    entries = re.findall(r'^(?:extern "C" )?int (main|LLVMFuzzerTestOneInput)\(', text, re.M)
+    return {(outer[1] if outer else "", word) for word in [*names, *entries]}
 
 
 def opened(name: str) -> set[str]:
