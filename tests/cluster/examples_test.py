@@ -1,0 +1,121 @@
+"""The manual's examples are typed into a shell as they stand, and its metrics and settings held against real nodes."""
+
+import pathlib
+import re
+import subprocess
+import tempfile
+import unittest
+import urllib.request
+
+import web_server
+from harness import ROOT, ClusterTest
+from local_cluster import LocalCluster, programs_directory
+from payment_test import Service
+from processes import plain_environment
+
+PASSWORD = "correct horse\n"
+
+
+def example(page: str, beginning: str) -> list[str]:
+    """The lines of the first block of code that has one which begins so, without what explains them."""
+    blocks = (ROOT / page).read_text().split("```")[1::2]
+    block = next(block for block in blocks if f"\n{beginning}" in block)
+    return [line for line in (re.split(r"  +", line)[0] for line in block.splitlines()[1:]) if line]
+
+
+class ManualTest(ClusterTest):
+    LANE = "patient"
+    NODES = 3
+    OPTIONS = (*ClusterTest.OPTIONS, "--metrics", "127.0.0.1")
+
+    def shell(self, script: str) -> subprocess.CompletedProcess[str]:
+        environment = {"PATH": f"{self.cluster.programs}:{plain_environment()['PATH']}", "HOME": str(self.directory),
+                       **self.cluster.environment()}
+        done = subprocess.run(["bash", "-ec", script], input=PASSWORD * 2, capture_output=True, text=True, timeout=90, check=False,
+                              cwd=self.directory, env=environment)
+        self.say(f"$ {script}\n{done.stdout[:600]}{done.stderr}")
+        return done
+
+    def typed(self, lines: list[str]) -> None:
+        """Those that call `gavel`. Each ends with 0."""
+        commands = [command for line in lines for command in line.split(" && ") if command.startswith("gavel ")]
+        self.assertGreater(len(commands), 2)
+        for command in commands:
+            self.assertEqual(self.shell(command).returncode, 0, command)
+
+
+class Examples(ManualTest):
+    def test_auction(self) -> None:
+        """the manual's first auction goes as it is written"""
+        self.typed(example("README.md", "gavel items add"))
+        self.typed([line.replace("lot-7", "lot-8").replace("5m", "10s") for line in example("client/README.md", "gavel items add")])
+
+    def test_sale(self) -> None:
+        """the manual's first sale goes as it is written"""
+        (self.directory / "lots.csv").write_text("lot,title,start\n12A,A lamp,100\n")
+        self.typed(["gavel sale add autumn Autumn", "gavel sale import autumn lots.csv", "gavel sale export autumn catalogue lots.xlsx"])
+        lines = [line + " --accept" * ("register" in line) for line in example("client/SALES.md", "gavel house --zone")]  # no terminal
+        lines.insert(lines.index("gavel sale bill winter"), "gavel sale end winter --reason 'two hours have passed'")
+        self.typed(lines)
+        self.assertIn("winter-0001", (self.directory / "invoices.html").read_text())
+
+    def test_pages(self) -> None:
+        """the manual's sale for the pages takes its bid by HTTP as it is written"""
+        self.typed(example("tools/web/README.md", "gavel sale add"))
+        server, url = web_server.launch(self.cluster)
+        self.addCleanup(server.kill)
+        script = "\n".join(example("tools/web/INTERFACE.md", "post()")).replace("http://127.0.0.1:7480", url.rstrip("/"))
+        self.assertIn('"verdict":"accepted"', self.shell(script).stdout)
+
+    def test_metrics(self) -> None:
+        """the metrics of the manual, with their types, are those that a node tells"""
+        self.load(self.auction())
+        rows = re.findall(r"(?m)^\| (`gavel_.*?) \| (\w+) \|", (ROOT / "node/METRICS.md").read_text().replace("`_", "`gavel_group_"))
+        documented = {name: kind for names, kind in rows for name in re.findall(r"`(\w+)", names)}
+        with urllib.request.urlopen(self.cluster.nodes[0].card()["metrics"], timeout=20) as answer:
+            self.assertEqual(dict(re.findall(r"(?m)^# TYPE (\w+) (\w+)", answer.read().decode())), documented)
+
+
+class Shop(ManualTest):
+    def make_cluster(self) -> LocalCluster:
+        cluster = super().make_cluster()
+        payment = Service(self.directory)
+        payment.start("--cluster", cluster.name, "--approve", "100")
+        self.addCleanup(payment.kill)
+        cluster.options += ["--payment", payment.address()]
+        return cluster
+
+    def test_day(self) -> None:
+        """the manual's day of a seller and a buyer goes as it is written"""
+        self.typed(example("client/README.md", "gavel account create sue"))
+
+
+class Accounts(ManualTest):
+    NODES = 1
+
+    def make_cluster(self) -> LocalCluster:
+        cluster = super().make_cluster()
+        subprocess.run([cluster.programs / "gavel", "keygen", "house.key", "--operator", "ops.key"], cwd=self.directory, check=True)
+        cluster.options += ["--key", str(self.directory / "house.key")]
+        cluster.operators_key = self.directory / "ops.key"
+        return cluster
+
+    def test_house(self) -> None:
+        """the manual's house with a key and accounts goes as it is written"""
+        self.client.start_auction(self.client.add_item("A lamp", "20", "1", "--id", "lot-7"), 300)
+        export, *lines = example("node/ACCOUNTS.md", "export GAVEL_KEY")
+        for line in lines:
+            elsewhere = "export HOME=$PWD/ann; " if line.startswith(("gavel account create", "gavel bid")) else ""
+            self.assertEqual(self.shell(f"{elsewhere}{export}; {line}").returncode, 0, line)
+        self.assertEqual([row["bidder"] for row in self.client.ask("history", "lot-7")], ["ann"])
+
+
+class Settings(unittest.TestCase):
+    def test_file(self) -> None:
+        """a node takes the manual's configuration file, and has each of its keys"""
+        lines = example("node/README.md", "data-dir = ")
+        file = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "gavel.toml"
+        file.write_text("\n".join(lines))
+        said = subprocess.run([programs_directory() / "gavel-node", "--config", file, "--check-config"], capture_output=True, text=True,
+                              env=plain_environment(), check=True).stdout
+        self.assertEqual(said.count("gavel.toml:"), len(lines))
