@@ -35,7 +35,7 @@ function(gavel_add_tests_by_layer label)
       endif()
       gavel_add_test(${label}_${layer} LABEL ${label} SOURCES ${sources} LIBRARIES gavel_${layer} ${ARGN}
                      PROPERTIES ${properties})
-      if(layer MATCHES "base|host|bench")  # whose tests share no names
+      if(layer MATCHES "base|host|bench|bus" OR (label STREQUAL "unit" AND layer MATCHES "wire|order|store|services|sniffer"))
         gavel_unity(${label}_${layer})
       endif()
     endif()

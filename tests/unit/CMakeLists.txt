@@ -1,4 +1,10 @@
 gavel_add_tests_by_layer(unit)
+# Compiled by themselves, for they have names that others of their layer have.
+set(apart order_journal order_policies order_rank order_sessions services_directory services_floor services_likes services_put_off
+    services_room services_rooms services_seats sniffer_follow sniffer_keeping sniffer_ladder sniffer_lines sniffer_stamps
+    sniffer_stories sniffer_top sniffer_watch sniffer_watch_limits store_durable_store wire_envelope)
+list(TRANSFORM apart APPEND _test.cpp)
+set_source_files_properties(${apart} ${PROJECT_SOURCE_DIR}/node/data_directory.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # The program's own rule of when a node may go on under its uid.
 target_sources(unit_store PRIVATE ${PROJECT_SOURCE_DIR}/node/data_directory.cpp)
 target_link_libraries(unit_store PRIVATE gavel_survivor)
