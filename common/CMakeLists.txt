@@ -15,7 +15,7 @@ foreach(layer IN LISTS layers)
 endforeach()
 
 set(package ${CMAKE_INSTALL_LIBDIR}/cmake/Gavel)
-write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/GavelConfigVersion.cmake COMPATIBILITY SameMinorVersion)
+write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/GavelConfigVersion.cmake COMPATIBILITY AnyNewerVersion)
 install(FILES GavelConfig.cmake ${CMAKE_CURRENT_BINARY_DIR}/GavelConfigVersion.cmake DESTINATION ${package}
         COMPONENT library)
 install(EXPORT GavelTargets NAMESPACE gavel:: DESTINATION ${package} COMPONENT library)

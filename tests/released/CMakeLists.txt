@@ -10,3 +10,7 @@ add_test(NAME "released: nodes go on with the data of released ones"
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/cluster_test.py)
 set_tests_properties("released: nodes go on with the data of released ones" PROPERTIES LABELS cluster TIMEOUT 120
                      RESOURCE_LOCK cluster-timed ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+add_test(NAME "released: what version 1.0.0 wrote holds what it held"
+         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/format_2_test.py)
+set_tests_properties("released: what version 1.0.0 wrote holds what it held" PROPERTIES LABELS cluster TIMEOUT 120
+                     RESOURCE_LOCK cluster-patient ENVIRONMENT GAVEL_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

@@ -8,13 +8,14 @@ import tarfile
 import unittest
 
 FORMAT_1 = pathlib.Path(__file__).resolve().parent / "format-1"
+FORMAT_2 = FORMAT_1.with_name("format-2")
 CLUSTER = "local-509e825c"  # of the data directories
 DESK_ENDS = datetime.datetime(2027, 12, 17, 20, 28, 42, tzinfo=datetime.timezone.utc)  # the auction that runs
 
 
-def unpack(archive: str, directory: pathlib.Path) -> pathlib.Path:
+def unpack(archive: str, directory: pathlib.Path, samples: pathlib.Path = FORMAT_1) -> pathlib.Path:
     directory.mkdir(parents=True, exist_ok=True)
-    with tarfile.open(FORMAT_1 / archive) as files:
+    with tarfile.open(samples / archive) as files:
         files.extractall(directory)
     return directory
 

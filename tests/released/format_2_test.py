@@ -1,0 +1,74 @@
+#!/usr/bin/env python3
+"""Sales, accounts and the shop as version 1.0.0 left them.   format_2_test.py   (the programs: $GAVEL_BIN, or build/bin)"""
+
+import json
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+from typing import Any
+
+import released
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "tools" / "cluster"))
+
+from local_cluster import LocalCluster, Node  # noqa: E402
+from processes import Process, wait_until  # noqa: E402
+
+
+class Format2(unittest.TestCase):
+    def setUp(self) -> None:
+        self.directory = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="gavel-released-")))
+        released.unpack("data.tar.xz", self.directory, released.FORMAT_2)
+        for key in self.directory.glob("*.key"):
+            key.chmod(0o600)
+
+    def make_cluster(self, directory: pathlib.Path) -> None:
+        self.cluster = LocalCluster(directory, "samples", tied=True, options=("--key", str(self.directory / "house.key")))
+        self.cluster.operators_key = self.directory / "ops.key"
+        self.addCleanup(self.cluster.kill_all)
+
+    def gavel(self, *words: object) -> Any:
+        done = subprocess.run(self.cluster.client().command("-o", "json", "--timeout", 20, *words), input="correct horse\n", text=True,
+                              capture_output=True, env={"HOME": str(self.directory)}, timeout=60, check=False)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return json.loads(done.stdout)
+
+    def assert_holds_what_it_held(self) -> None:
+        for account in ("ann", "sue", "office"):
+            self.gavel("login", account)
+        answers = json.loads((released.FORMAT_2 / "answers.json").read_text())
+        self.assertGreater(len(answers), 5)
+        for command, answer in answers.items():
+            self.assertEqual(released.lost(answer, self.gavel(*command.split())), [], command)
+        self.gavel("audit", "winter/1", "--receipt", released.FORMAT_2 / "receipt.json")
+        self.gavel("receipt", "verify", released.FORMAT_2 / "receipt.json")
+
+    def test_nodes_go_on_with_the_data(self) -> None:
+        self.make_cluster(self.directory)
+        for number in (1, 2, 3):
+            self.cluster.nodes.append(Node(self.cluster, number))
+            self.cluster.launch(self.cluster.nodes[-1])
+        self.cluster.wait_serving(self.cluster.nodes)
+        self.cluster.wait_joined()
+        self.assert_holds_what_it_held()
+        for group in ("winter", "shop/products", "shop/customers"):
+            self.gavel("verify", group)
+
+    def test_a_cluster_is_founded_from_the_backup(self) -> None:
+        self.make_cluster(self.directory / "again")
+        self.cluster.start_from(released.FORMAT_2 / "house.gavel", 1)
+        self.assert_holds_what_it_held()
+
+    def test_the_payment_service_opens_its_journal(self) -> None:
+        self.make_cluster(self.directory)
+        data = self.directory / "payment"
+        service = Process.start([str(self.cluster.programs / "gavel-payment"), "--data-dir", str(data), "--listen", "127.0.0.1",
+                                 "--cluster", "samples"], self.directory / "payment.log", tied=True)
+        self.addCleanup(service.kill)
+        wait_until("it listens", (data / "payment.json").exists, 10)
+
+
+if __name__ == "__main__":
+    unittest.main()
