@@ -69,7 +69,13 @@ class Stories(ClusterTest):
         leader = self.leader(auction)
         self.kill(leader)
         self.client.wait_for_leader(auction, other_than=(leader.name,))
-        self.client.ask("bid", auction, "18.00", "--as", "ann")
+        last = self.client.ask("bid", auction, "18.00", "--as", "ann")
+
+        def is_answered():
+            rows = [row for row in sniffer.rows() if row["type"] in ("Call", "Answer") and row["lane"] == "client"]
+            own = {(row["client"], row["body"]["id"]) for row in rows if row["body"]["session"] == last["session"] and row["body"]["number"]}
+            return any(row["type"] == "Answer" and (row["client"], row["body"]["id"]) in own for row in rows)
+        wait_until("the sniffer has heard the last answer", is_answered, 10)
         self.assertEqual(sniffer.end(), 0, sniffer.said())
 
         brought = [row["words"] for row in sniffer.rows() if row["type"] == "Entries" and "bid 12.00 EUR by ann" in row["words"]]

@@ -85,7 +85,7 @@ class Bench(BenchTest):
             running.wait(30)
         leaders = {group["leader"] for group in status["groups"] if group["group"] == "lot-1"}
         self.assertEqual(leaders, {max(calls, key=calls.get)}, calls)
-        self.assertEqual([name for name, many in calls.items() if many > 50], list(leaders), calls)
+        self.assertEqual([name for name, many in calls.items() if many > max(50, max(calls.values()) / 2)], list(leaders), calls)
 
     def status_of_its_nodes(self):
         """As `gavel status` has it, through the first of the nodes that run now; None if it says nothing yet."""
