@@ -38,7 +38,7 @@ class Commerce:
         self.sales = self.purchases = 0
         self.failure: Exception | None = None
         self.over = threading.Event()
-        self.server, url = web_server.launch(cluster)
+        self.server, url = web_server.launch(cluster, picture=False)  # as on a public address
         self.address = url.removeprefix("http://").rstrip("/")
         self.lane = threading.Thread(target=self._run, daemon=True)
         self.lane.start()

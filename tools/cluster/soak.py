@@ -42,7 +42,7 @@ ROW_SECONDS = 10
 SAMPLES = 5
 WARM_UP = 1 / 3
 MB = 1 << 20
-OPTIONS = ("--log-format", "json", "--log-level", "warn", "--hold-down", "1000", "--retain-closed", "15",
+OPTIONS = ("--log-format", "json", "--log-level", "warn", "--hold-down", "1000", "--retain-closed", "30",
            "--replace-after", "2")
 
 
@@ -130,7 +130,8 @@ class Watch:
                 continue  # it ended meanwhile
         if found:
             self.samples.append({name: max(one[name] for one in found) for name in found[0]})
-        if len(self.samples) >= SAMPLES:
+        late = now - self.start > (self.rows[-1]["time"] if self.rows else 0) + 1.2 * self.row_seconds  # on a busy machine
+        if len(self.samples) >= SAMPLES or (late and self.samples):
             self.row(sales, bids)
 
     def row(self, sales, bids):
@@ -187,7 +188,8 @@ class Soak:
         self.cluster, self.say = cluster, say
         self.chance = random.Random(seed)
         self.seed = seed
-        self.trade = Trade(cluster, lanes, seconds, seed=seed, pause="50ms")
+        # On a busy machine the checks would fall behind, and find the auctions archived.
+        self.trade = Trade(cluster, lanes, seconds, seed=seed, pause="50ms", most_unchecked=lanes + 3)
         self.account = Account(cluster)
         self.commerce = Commerce(cluster, self.account, seed)
         self.watch = Watch(cluster, self.commerce.server, say, row_seconds)
@@ -201,8 +203,8 @@ class Soak:
         mishaps = [self.replace, self.kill_and_restart, self.drain, self.restart_well, self.rolling]
         next_mishap = start + mishap_every
         try:
-            # A busy machine takes longer for the rows that a judgement needs.
-            while time.monotonic() < start + seconds * (3 if len(self.watch.rows) < 5 else 1):
+            # A busy machine takes longer for the rows and the mishaps that a judgement needs.
+            while time.monotonic() < start + seconds * (4 if len(self.watch.rows) < 5 or self.mishaps < 4 else 1):
                 self.turn()
                 if time.monotonic() >= next_mishap:
                     mishaps[self.mishaps % len(mishaps)]()
@@ -233,6 +235,9 @@ class Soak:
         if len(self.waiting) >= 3:
             self.check()
         self.commerce.check()
+        self.look()
+
+    def look(self):
         self.watch.turn(self.account.sales + self.commerce.sales + self.commerce.purchases, self.account.acknowledged)
 
     def check(self):
@@ -240,6 +245,9 @@ class Soak:
         self.waiting += self.trade.take_finished()
         for sale in self.waiting:
             self.account.check_sale(sale)
+            self.trade.checked()
+            if not self.trade.over.is_set():
+                self.look()
         self.waiting = []
 
     def operate(self, *command):

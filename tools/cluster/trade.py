@@ -42,13 +42,15 @@ class Sale:
 
 
 class Trade:
-    def __init__(self, cluster, lanes=3, seconds=(5, 10), bidders=2, seed=1, pause="20ms"):
-        """`lanes` auctions at once, each open for a time out of `seconds`; `pause`: the longest rest after a bid."""
+    def __init__(self, cluster, lanes=3, seconds=(5, 10), bidders=2, seed=1, pause="20ms", most_unchecked=1 << 30):
+        """`lanes` auctions at once, each open for a time out of `seconds`; `pause`: the longest rest after a bid. No auction
+        begins while `most_unchecked` run or wait for `checked()`."""
         self.cluster, self.seconds, self.bidders, self.pause = cluster, seconds, bidders, pause
         self.items = 0
         self.seed = seed
         self.lock = threading.Lock()
         self.over = threading.Event()
+        self.room = threading.Semaphore(most_unchecked)
         self.running = []     # sales with an auction that may still be open
         self.finished = []
         self.failure = None   # what a lane died of: a mistake in here, or an answer that nobody should get
@@ -64,6 +66,9 @@ class Trade:
         with self.lock:
             taken, self.finished = self.finished, []
         return taken
+
+    def checked(self):
+        self.room.release()
 
     def now_running(self):
         with self.lock:
@@ -92,7 +97,8 @@ class Trade:
     def _lane(self, chance):
         try:
             while not self.over.is_set():
-                self._sell(chance)
+                if self.room.acquire(timeout=0.2):
+                    self._sell(chance)
         except Exception as failure:  # pylint: disable=broad-except
             self.failure = failure  # told by take_finished: a thread's own traceback would drown
 

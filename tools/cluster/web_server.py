@@ -7,16 +7,16 @@ from local_cluster import LocalCluster
 from processes import Failure, Process, wait_until
 
 
-def command(cluster: LocalCluster) -> list[str]:
+def command(cluster: LocalCluster, picture: bool = True) -> list[str]:
     program = cluster.programs / "gavel-web"
     if not os.access(program, os.X_OK):
         raise Failure(f"there is no gavel-web in {cluster.programs}: run `make build` first, or set GAVEL_BIN")
-    return [str(program), "--cluster", cluster.name, "--beacon-port", str(cluster.beacon_port), "--house", "everybody"]
+    return [str(program), "--cluster", cluster.name, "--beacon-port", str(cluster.beacon_port), *["--house", "everybody"] * picture]
 
 
-def launch(cluster: LocalCluster) -> tuple[Process, str]:
+def launch(cluster: LocalCluster, picture: bool = True) -> tuple[Process, str]:
     """At a free port, until this process ends. Returns its address when it listens."""
     cluster.directory.mkdir(parents=True, exist_ok=True)
     log = cluster.directory / "web.log"
-    process = Process.start([*command(cluster), "--listen", "127.0.0.1:0"], log, tied=True)
+    process = Process.start([*command(cluster, picture), "--listen", "127.0.0.1:0"], log, tied=True)
     return process, wait_until("gavel-web listens", lambda: re.search(r"http://\S+", log.read_text()), 10)[0]
