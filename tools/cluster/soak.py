@@ -101,6 +101,7 @@ def bytes_under(directory):
 def sample(node):
     pid = node.process.pid
     files, connections = files_of(pid)
+    files -= 2 * len(list((node.data / "log").glob("segment-*")))  # each is open twice, and is judged with the log
     return {"memory": status_field(pid, "VmRSS") / 1024, "threads": status_field(pid, "Threads"), "files": files,
             "connections": connections, "log": bytes_under(node.data / "log") / MB,
             "archive": bytes_under(node.data / "archive") / MB}
