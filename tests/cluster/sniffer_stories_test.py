@@ -73,7 +73,8 @@ class Stories(ClusterTest):
 
         def is_answered():
             rows = [row for row in sniffer.rows() if row["type"] in ("Call", "Answer") and row["lane"] == "client"]
-            own = {(row["client"], row["body"]["id"]) for row in rows if row["body"]["session"] == last["session"] and row["body"]["number"]}
+            own = {(row["client"], row["body"]["id"]) for row in rows
+                   if row["body"]["session"] == last["session"] and row["body"]["number"]}
             return any(row["type"] == "Answer" and (row["client"], row["body"]["id"]) in own for row in rows)
         wait_until("the sniffer has heard the last answer", is_answered, 10)
         self.assertEqual(sniffer.end(), 0, sniffer.said())
