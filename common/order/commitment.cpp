@@ -84,8 +84,11 @@ bool Commitment::lost_file() {
   const auto* const file = core_.applier.file();
   if (file == nullptr || !file->failed()) return false;
   core_.diverged = true;
-  core_.say(NoteKind::diverged, "cannot read or write its file after slot " + print(core_.commit) +
-                                    ": it stops serving and takes the state again");
+  const bool alone = core_.config().voters == std::vector{core_.self()};
+  core_.say(
+      NoteKind::diverged,
+      "cannot read or write its file after slot " + print(core_.commit) + ": it stops serving" +
+          (alone ? ", and is the only voter: mend the disk, and start the node again" : " and takes the state again"));
   return true;
 }
 

@@ -70,18 +70,24 @@ void ClusterClock::run(TimePoint now, const Keepers& keepers, NodeEffects& effec
 
 void ClusterClock::ask(TimePoint now, const Keepers& keepers, NodeEffects& effects) {
   const bool keeps = keepers.keeper == setup_.self.uid;
+  const bool hurries = !known_ && (now - started_ < kPatience || will_be_known(now, keepers));
   for (const auto& [uid, peer] : mesh_.peers()) {
     if (peer.level < wire::AskTime::kSince || !mesh_.believes(uid)) continue;
     const bool wanted = !known_ || own_ || uid == keepers.keeper ||
                         (keeps && std::binary_search(keepers.voters.begin(), keepers.voters.end(), uid));
     auto& heard = heard_[uid];
-    const bool hurries = !known_ && now - started_ < kPatience;
     if (!wanted || now - heard.asked < (hurries ? kAskUntilKnown : kAsk)) continue;
     heard.asked = now;
     const wire::Envelope self{setup_.cluster, {}, setup_.self.uid, setup_.self.incarnation};
     effects.peers.push_back({uid, wire::seal(self, wire::AskTime{now.time_since_epoch()})});
   }
   std::erase_if(heard_, [this](const auto& entry) { return !mesh_.peers().contains(entry.first); });
+}
+
+/// Enough of the voters are there to find it out.
+bool ClusterClock::will_be_known(TimePoint now, const Keepers& keepers) const {
+  const auto clocks = clocks_of(now, keepers.voters, Of::machines);
+  return clocks.is_majority(clocks.heard.size());
 }
 
 void ClusterClock::on(TimePoint now, Uid from, const wire::AskTime& ask, NodeEffects& effects) const {
@@ -166,7 +172,9 @@ void ClusterClock::find_out(TimePoint now, const Keepers& keepers) {
     if (heard_lately(now, uid) && heard.knows && (!best || heard.error < best->error)) best = &heard;
   if (best) return take(best->time);
   if (lives_among_released(now, keepers)) return take_own();
-  if (find_out_from(now, clocks_of(now, keepers.voters, Of::machines))) return;
+  // A node that catches up passes through old lists of voters, the founder alone at first: it waits to be told.
+  const bool votes = std::binary_search(keepers.voters.begin(), keepers.voters.end(), setup_.self.uid);
+  if (votes && find_out_from(now, clocks_of(now, keepers.voters, Of::machines))) return;
   // Some group may have its majority although the directory has none.
   if (now - started_ >= kLongPatience)
     for (const auto& voters : keepers.other_voters)

@@ -83,6 +83,7 @@ class ClusterClock {
 
   static Offset offset(WallTime time, TimePoint at) { return Duration(time.micros) - at.time_since_epoch(); }
   void ask(TimePoint now, const Keepers& keepers, NodeEffects& effects);
+  bool will_be_known(TimePoint now, const Keepers& keepers) const;
   void find_out(TimePoint now, const Keepers& keepers);
   bool lives_among_released(TimePoint now, const Keepers& keepers) const;
   bool find_out_from(TimePoint now, Clocks clocks);

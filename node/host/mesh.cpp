@@ -107,8 +107,11 @@ void Mesh::on_beacon(Now now, const wire::Beacon& beacon, Uid unicast_from, Node
       twin ? nullptr
            : learn(now, beacon.uid, beacon.incarnation, {beacon.pub, beacon.peer, beacon.client}, !third_hand, effects);
   if (!peer && returning) {  // it may ask, though the directory lists a later life: its data may be an old copy
-    if (known != peers_.end() && !third_hand && known->second.level == 0)
-      known->second.level = wire::introduction_in(beacon).level;
+    if (known == peers_.end()) return;
+    if (!third_hand && known->second.level == 0) known->second.level = wire::introduction_in(beacon).level;
+    // Two such nodes answer each other's answers: not as fast as they can.
+    if (now.at < known->second.answered + kAnswerAgain) return;
+    known->second.answered = now.at;
     return reply(beacon.uid, beacon.peer, sealed(own_), effects);
   }
   if (!peer) return tell_former_life(beacon, effects);

@@ -24,15 +24,16 @@ class Mesh {
     Incarnation incarnation;
     directory::Endpoints endpoints;  ///< empty: another node is there now
     std::string name;
-    Level level = 0;            ///< what its program can do, by its own word in this life; 0: it has not spoken yet
-    bool returning = false;     ///< it started again, and takes no part yet: a life that does goes before it
-    bool member = false;        ///< it says that it belongs to the cluster
-    bool listed = false;        ///< the directory knows it
-    bool introduced = false;    ///< it told by unicast where it is, so it knows where this node is
-    bool spoke = false;         ///< that it is at `endpoints` is its own word
-    TimePoint lost = kLongAgo;  ///< when the transport said that its process is gone
-    TimePoint heard;            ///< a frame or a beacon of its own, or when it became known
-    TimePoint told = kLongAgo;  ///< that this node last introduced itself
+    Level level = 0;                ///< what its program can do, by its own word in this life; 0: it has not spoken yet
+    bool returning = false;         ///< it started again, and takes no part yet: a life that does goes before it
+    bool member = false;            ///< it says that it belongs to the cluster
+    bool listed = false;            ///< the directory knows it
+    bool introduced = false;        ///< it told by unicast where it is, so it knows where this node is
+    bool spoke = false;             ///< that it is at `endpoints` is its own word
+    TimePoint lost = kLongAgo;      ///< when the transport said that its process is gone
+    TimePoint heard;                ///< a frame or a beacon of its own, or when it became known
+    TimePoint told = kLongAgo;      ///< that this node last introduced itself
+    TimePoint answered = kLongAgo;  ///< that it last did so to a life that it does not go by
   };
 
   Mesh(const NodeSetup& setup, Counters& counters);
@@ -100,6 +101,7 @@ class Mesh {
   static constexpr std::size_t kMostFormer = 16;
   static constexpr std::size_t kMostStrangers = 256;
   static constexpr Duration kIntroduce = 200ms;
+  static constexpr Duration kAnswerAgain = kIntroduce / 4;
   static constexpr Duration kReintroduce = 5s;
   static constexpr Duration kForget = 60s;
   /// Until then a node that starts may find its own cluster.

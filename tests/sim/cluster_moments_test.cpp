@@ -62,6 +62,17 @@ TEST_CASE(
   }
 }
 
+TEST_CASE("seeds that once broke an invariant keep them all") {
+  Statistics statistics;
+  RunOptions run;
+  run.seed = GENERATE(203621U, 215789U,   // the file of the only voter fails
+                      218190U, 221947U,   // a newcomer takes the founder's wrong clock for a majority's
+                      220765U, 225106U);  // two nodes that come back answer each other's beacons without end
+  const auto outcome = run_seed(run, statistics);
+  INFO("seed " << run.seed << ": " << outcome.what);
+  CHECK(outcome.passed);
+}
+
 TEST_CASE("every mode has its place among the seeds, two of thirteen are of a cluster") {
   std::vector<int> seeds(kModes);
   int clusters = 0;

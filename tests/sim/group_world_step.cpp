@@ -113,6 +113,12 @@ void GroupWorld::tell(SimNode& node) {
   for (const auto& note : effects_.notes) {
     count(statistics, note.kind);
     if (narrator) narrator.say(node.uid, note.text);
+    // The only voter has nobody to take the state from: its operator starts it again.
+    if (note.kind == order::NoteKind::diverged && node.replica->config().voters == std::vector{node.uid})
+      timeline.after(100ms, [this, &node] {
+        crash(node);
+        restart(node);
+      });
   }
 }
 

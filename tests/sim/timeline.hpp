@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "common/base/time.hpp"
+#include "tests/sim/checkers/violation.hpp"
 
 namespace gavel::sim {
 
@@ -36,6 +37,9 @@ class Timeline {
   /// Moves time to the next action and runs it; false if there is none.
   bool step() {
     if (queue_.empty()) return false;
+    if (queue_.size() > kMostWaiting || steps_ > kMostSteps)
+      throw Violation(Invariant::boundedness, "a storm: " + std::to_string(queue_.size()) + " things wait after " +
+                                                  std::to_string(steps_) + " steps");
     std::pop_heap(queue_.begin(), queue_.end(), later);
     const Item item = std::move(queue_.back());
     queue_.pop_back();
@@ -46,6 +50,10 @@ class Timeline {
   }
 
  private:
+  /// Far more than any run needs; one that would never end is told of.
+  static constexpr std::size_t kMostWaiting = 200'000;
+  static constexpr std::uint64_t kMostSteps = 20'000'000;
+
   struct Item {
     TimePoint when;
     std::uint64_t order;

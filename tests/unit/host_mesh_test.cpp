@@ -31,6 +31,17 @@ TEST_CASE("who starts from an old copy of its data may ask, though the directory
   mesh.on_listed(now, {{kOther, listed}}, effects);
   mesh.on_beacon(now, beacon, {}, effects);
   CHECK(mesh.believes(kOther));
+
+  SECTION("it is answered, but not each answer to that") {
+    const auto answers_after = [&](Duration time) {
+      effects = {};
+      mesh.on_beacon({now.at + time, {}, true}, beacon, kOther, effects);
+      return effects.peers.size() + effects.seeds.size();
+    };
+    CHECK(answers_after(200ms) == 1);
+    CHECK(answers_after(201ms) == 0);
+    CHECK(answers_after(400ms) == 1);
+  }
 }
 
 }  // namespace gavel::host
