@@ -32,9 +32,10 @@ if(GAVEL_CCACHE)
   set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros GLIBC_TUNABLES=glibc.malloc.hugetlb=1 ${GAVEL_CCACHE})
 endif()
 
-# Who takes the library alone may want it in a shared library of theirs. The programs are faster without.
-if(NOT GAVEL_PROGRAMS AND NOT DEFINED CMAKE_POSITION_INDEPENDENT_CODE)
-  set(CMAKE_POSITION_INDEPENDENT_CODE ON)
+# Who takes the library may want it in a shared library of theirs. Where nobody can replace its functions, that costs the
+# programs nothing. (As an option, for programs too: a precompiled header serves only what is compiled as it was.)
+if(NOT DEFINED CMAKE_POSITION_INDEPENDENT_CODE)
+  add_compile_options(-fPIC -fno-semantic-interposition)
 endif()
 
 # Flags that every target of the project is built with. They go no further: whoever links an installed gavel::base keeps
@@ -94,17 +95,20 @@ function(gavel_quickest_to_build target)
   endif()
 endfunction()
 
-# Has every target below a directory begin with the standard headers, which are read once. Sources include what they need all
-# the same: the library that is installed is built without.
+set(standard_headers
+    <algorithm> <array> <charconv> <chrono> <concepts> <cstdint> <deque> <functional> <limits> <map> <memory> <optional>
+    <set> <span> <sstream> <string> <string_view> <tl/expected.hpp> <type_traits> <unordered_map> <utility> <variant> <vector>)
+# Has every target below a directory begin with the standard headers, which are read once, unless it has headers of its own.
+# Sources include what they need all the same: the library alone is built without.
 function(gavel_precompile directory)
   get_property(targets DIRECTORY ${directory} PROPERTY BUILDSYSTEM_TARGETS)
   foreach(target IN LISTS targets)
     get_target_property(type ${target} TYPE)
+    get_target_property(own ${target} PRECOMPILE_HEADERS)
+    get_target_property(reused ${target} PRECOMPILE_HEADERS_REUSE_FROM)
     if(target STREQUAL "gavel_base")
-      target_precompile_headers(${target} PRIVATE
-        <algorithm> <array> <charconv> <chrono> <concepts> <cstdint> <deque> <functional> <limits> <map> <memory> <optional>
-        <set> <span> <sstream> <string> <string_view> <tl/expected.hpp> <type_traits> <unordered_map> <utility> <variant> <vector>)
-    elseif(type MATCHES "EXECUTABLE|STATIC_LIBRARY|OBJECT_LIBRARY")
+      target_precompile_headers(${target} PRIVATE ${standard_headers})
+    elseif(type MATCHES "EXECUTABLE|STATIC_LIBRARY|OBJECT_LIBRARY" AND NOT own AND NOT reused)
       target_precompile_headers(${target} REUSE_FROM gavel_base)
     endif()
   endforeach()

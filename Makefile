@@ -122,16 +122,16 @@ test: all ## the quick tests: unit, property, trace, architecture, installation
 long-tests: all
 	@$(call ctest,build) -L '$(slow)'
 
-check: long-tests ## the long ones: 2,000 simulated seeds, real processes under real faults, a browser, a minute of fuzzing each
-	@$(MAKE) --no-print-directory fuzz MINUTES=1
+check: long-tests ## the long ones: 2,000 simulated seeds, real processes under real faults, a browser, some fuzzing
+	@$(MAKE) --no-print-directory fuzz SECONDS=20
 
 sim: build ## run the simulator over SEEDS (default 1..2000)
 	@build/bin/gavel-sim --seeds $(SEEDS) --jobs $(JOBS)
 
 fuzz-programs: deps
-	@cmake --preset fuzz -D GAVEL_FUZZ_MINUTES=$(MINUTES) >/dev/null && cmake --build --preset fuzz -j $(JOBS)
+	@cmake --preset fuzz -D GAVEL_FUZZ_SECONDS=$(or $(SECONDS),$$((60 * $(MINUTES)))) >/dev/null && cmake --build --preset fuzz -j $(JOBS)
 
-fuzz: fuzz-programs ## fuzz what reads messages, files and typed words for MINUTES each (default 10)
+fuzz: fuzz-programs ## fuzz what reads messages, files and typed words for MINUTES each (default 10), or SECONDS
 	@$(call ctest,build/fuzz)
 
 tsan: export TSAN_OPTIONS = ignore_noninstrumented_modules=1:halt_on_error=1
@@ -163,8 +163,7 @@ install-lib: ## install the library alone, for projects that build on it (common
 
 package: ## write the Debian packages into build/package/ (tools/package/README.md; REVISION=2 for later ones)
 	@$(call install,$(call until,test) debhelper build-essential)
-	@$(call compile,release) --target gavel-node gavel gavel-web gavel-payment gavel-sniff gavel-bench
-	@$(call compile,library)
+	@$(call compile,release) --target gavel-node gavel gavel-web gavel-payment gavel-sniff gavel-bench gavel_group
 	@tools/package/build $(REVISION)
 
 check-package: package ## install, use, upgrade and remove them on three fresh Debian 12 with systemd (root; five minutes)

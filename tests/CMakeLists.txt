@@ -9,12 +9,21 @@ find_package(Catch2 2 REQUIRED)
 include(Catch)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
+# What nearly every test includes is read once. GCC forgets there that Catch2 has switched a warning off.
+file(CONFIGURE OUTPUT nothing.cpp CONTENT "")
+add_library(gavel_test_headers OBJECT ${CMAKE_CURRENT_BINARY_DIR}/nothing.cpp)
+target_link_libraries(gavel_test_headers PRIVATE gavel_base)
+target_precompile_headers(gavel_test_headers PRIVATE ${standard_headers} <catch2/catch.hpp> <common/wire/envelope.hpp>
+                          <common/wire/client_messages.hpp> <common/wire/order_messages.hpp>)
+
 # gavel_add_test(<name> LABEL <label> SOURCES <file>... [LIBRARIES <library>...] [PROPERTIES <name> <value>...])
 # One Catch2 program; the properties are those of ctest (TIMEOUT, RUN_SERIAL, ...) and hold for each of its test cases.
 function(gavel_add_test name)
   cmake_parse_arguments(PARSE_ARGV 1 test "" "LABEL" "SOURCES;LIBRARIES;PROPERTIES")
   add_executable(${name} ${test_SOURCES})
   target_link_libraries(${name} PRIVATE ${test_LIBRARIES} Catch2::Catch2WithMain)
+  target_precompile_headers(${name} REUSE_FROM gavel_test_headers)
+  target_compile_options(${name} PRIVATE -Wno-parentheses)
   gavel_quickest_to_build(${name})
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
   catch_discover_tests(${name} TEST_PREFIX "${name}: " DISCOVERY_MODE PRE_TEST EXTRA_ARGS --warn NoTests
@@ -35,7 +44,7 @@ function(gavel_add_tests_by_layer label)
       endif()
       gavel_add_test(${label}_${layer} LABEL ${label} SOURCES ${sources} LIBRARIES gavel_${layer} ${ARGN}
                      PROPERTIES ${properties})
-      if(layer MATCHES "base|host|bench|bus" OR (label STREQUAL "unit" AND layer MATCHES "wire|order|store|services|sniffer"))
+      if(layer MATCHES "base|host|bench|bus|group" OR (label STREQUAL "unit" AND layer MATCHES "wire|order|store|services|sniffer"))
         gavel_unity(${label}_${layer})
       endif()
     endif()

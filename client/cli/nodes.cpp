@@ -1,4 +1,4 @@
-// report, servers, clients: who is whose, as system A of PRODUCT.md has them.
+// report, servers, clients: which node serves whom.
 #include <algorithm>
 #include <tuple>
 

@@ -11,7 +11,7 @@ namespace gavel::cli {
 namespace {
 
 /// After this the marketplace itself gives a charge up.
-constexpr Duration kPatience = products::kReserved + 15s;
+constexpr Duration kUntilItEnds = products::kReserved + 15s;
 
 /// What the cart has of these items, at the prices that they have now; what is not in it, once.
 std::vector<products::Wanted> wanted_now(Shopping& shopping, std::vector<std::uint64_t> items) {
@@ -127,7 +127,7 @@ void take_from_cart(Shopping& shopping, const shop::Purchase& purchase) {
 
 shop::Purchase follow(Shopping& shopping, Told<shop::Purchase> begun) {
   const std::string number = std::to_string(begun.value.number);
-  auto ended = shopping.calls().follow(shopping.by(), std::move(begun), bus::steady_now() + kPatience, [&number] {
+  auto ended = shopping.calls().follow(shopping.by(), std::move(begun), bus::steady_now() + kUntilItEnds, [&number] {
     std::cerr << "gavel: purchase " << number << " waits for the payment service\n";
   });
   if (!ended)

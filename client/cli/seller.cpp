@@ -14,14 +14,16 @@ struct RegisterOptions {
   bool used = false;
 };
 
-void show_item(Context& context, const products::ShopItem& item) { context.output().record(row(item), describe(item)); }
+void show_own_item(Context& context, const products::ShopItem& item) {
+  context.output().record(row(item), describe(item));
+}
 
 void register_item(Context& context, const RegisterOptions& options) {
   const Money price = read_amount(options.price, options.currency, Currency{});
   Shopping shopping(context);
   const auto condition = options.used ? products::Condition::used : products::Condition::as_new;
-  show_item(context, shopping.done(shopping.calls().add({shopping.by(), options.name, options.category,
-                                                         options.keywords, condition, price, options.units})));
+  show_own_item(context, shopping.done(shopping.calls().add({shopping.by(), options.name, options.category,
+                                                             options.keywords, condition, price, options.units})));
 }
 
 void change_price(Context& context, std::uint64_t item, const std::string& typed) {
@@ -30,7 +32,7 @@ void change_price(Context& context, std::uint64_t item, const std::string& typed
   const auto& by = shopping.by();
   const auto now = need(shopping.calls().item(item));
   const Money price = read_amount(typed, {}, now.price.currency);
-  show_item(context, shopping.done(shopping.calls().change(products::ChangePrice{by, item, price})));
+  show_own_item(context, shopping.done(shopping.calls().change(products::ChangePrice{by, item, price})));
 }
 
 /// "+5", "-2", or "10": so many are there now.
@@ -57,7 +59,7 @@ void change_units(Context& context, std::uint64_t item, const std::string& typed
   const auto& by = shopping.by();
   std::int64_t difference = units.number;
   if (!units.is_difference) difference -= static_cast<std::int64_t>(need(shopping.calls().item(item)).units);
-  show_item(context, shopping.done(shopping.calls().change(products::ChangeUnits{by, item, difference})));
+  show_own_item(context, shopping.done(shopping.calls().change(products::ChangeUnits{by, item, difference})));
 }
 
 void list_offers(Context& context) {
@@ -68,7 +70,7 @@ void list_offers(Context& context) {
   context.output().list(section);
 }
 
-void list_sales(Context& context) {
+void list_sold(Context& context) {
   Shopping shopping(context);
   const auto& by = shopping.by();
   const auto sales = shopping.done(shopping.calls().sales(by));
@@ -144,7 +146,7 @@ void add_seller_commands(CLI::App& app, Context& context) {
                                        "Examples:\n"
                                        "  gavel seller sales");
   sales->alias("payout");
-  sales->callback([&context] { context.action = [&context] { list_sales(context); }; });
+  sales->callback([&context] { context.action = [&context] { list_sold(context); }; });
   add_rating_command(*seller, context);
 }
 

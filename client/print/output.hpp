@@ -71,6 +71,8 @@ std::string cell(const Row& value);
 std::string all_digits_in(const Row& value);
 /// Columns that a terminal needs for UTF-8 text (combining and wide characters apart).
 std::size_t width_of(const std::string& text);
+/// "1 lot", "2 lots".
+std::string plural(std::uint64_t count, const std::string& one);
 std::string joined(const std::vector<std::string>& words, const std::string& between = ", ");
 /// Without control characters: what came from others must not upset a terminal.
 std::string harmless(std::string text);

@@ -15,10 +15,6 @@ Row hex_list(const std::vector<Uid>& uids) {
   return all;
 }
 
-std::string plural(std::uint64_t n, const std::string& one) {
-  return std::to_string(n) + " " + one + (n == 1 ? "" : "s");
-}
-
 }  // namespace
 
 WallTime end_of(const auction::Summary& summary) { return summary.end == WallTime{} ? summary.terms.end : summary.end; }

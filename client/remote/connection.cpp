@@ -11,10 +11,6 @@
 namespace gavel::cli {
 namespace {
 
-volatile std::sig_atomic_t interrupt_came = 0;
-
-extern "C" void on_interrupt(int /*signal*/) { interrupt_came = 1; }
-
 client::Options options_without_gateways(const Settings& settings) {
   client::Options options;
   options.cluster = settings.cluster;
@@ -53,16 +49,6 @@ bool is_certainly_undone(client::OutcomeKind kind) {
 }
 
 }  // namespace
-
-void catch_interrupts() {
-  struct sigaction action {};
-  action.sa_handler = on_interrupt;
-  sigaction(SIGINT, &action, nullptr);
-  sigaction(SIGTERM, &action, nullptr);
-  std::signal(SIGPIPE, SIG_DFL);
-}
-bool interrupted() { return interrupt_came != 0; }
-void forget_interrupt() { interrupt_came = 0; }
 
 ClusterResult<std::unique_ptr<Connection>> Connection::to_any(const Settings& settings) {
   return options_for(settings).map([&](client::Options options) {

@@ -11,6 +11,7 @@
 #include "client/core/client.hpp"
 #include "client/print/cluster_error.hpp"
 #include "client/print/settings.hpp"
+#include "client/remote/interrupts.hpp"
 #include "common/bus/beacon.hpp"
 #include "common/bus/client_socket.hpp"
 
@@ -123,10 +124,5 @@ class Connection final : private bus::ClientSink {
   std::uint64_t last_watch_ = 0;
   std::map<client::CallId, Done> begun_;
 };
-
-/// Ctrl-C sets a flag instead of ending the program; everything that waits looks at it.
-void catch_interrupts();
-bool interrupted();
-void forget_interrupt();
 
 }  // namespace gavel::cli

@@ -12,7 +12,7 @@ namespace {
 constexpr const char* kProducts = "shop/products";
 constexpr const char* kCustomers = "shop/customers";
 
-ErrorKind kind_of(shop::Refusal refusal) {
+ErrorKind error_of(shop::Refusal refusal) {
   switch (refusal) {
     case shop::Refusal::malformed:
       return ErrorKind::internal;
@@ -42,7 +42,7 @@ Help help_for(shop::Refusal refusal) {
 }  // namespace
 
 ClusterError refusal_of(shop::Refusal refusal, const std::string& message) {
-  return {kind_of(refusal), harmless(message), help_for(refusal)};
+  return {error_of(refusal), harmless(message), help_for(refusal)};
 }
 
 ClusterResult<void> check_password(const desk::Password& password) {

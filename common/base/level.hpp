@@ -12,7 +12,7 @@ using Level = std::uint32_t;
 
 /// Of the first release; also of whoever does not say.
 inline constexpr Level kFirstLevel = 1;
-/// Of this program. 2: sessions and clusters with an identity, and seats of lost voters that others take.
+/// Of this program. 2: identities of sessions and clusters, seats that change hands, outages, rest, sales and the shop.
 inline constexpr Level kLevel = 2;
 
 }  // namespace gavel

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "common/base/bytes.hpp"
 #include "common/base/ids.hpp"
 
 namespace gavel {
@@ -14,6 +15,13 @@ inline std::string hex(std::uint64_t value) {
     out.insert(out.begin(), kDigits[value & 0xFU]);
     value >>= 4U;
   } while (value != 0);
+  return out;
+}
+
+/// Two digits a byte.
+inline std::string in_hex(BytesView bytes) {
+  std::string out;
+  for (const char byte : bytes) out += hex(0x100U + static_cast<unsigned char>(byte)).substr(1);
   return out;
 }
 

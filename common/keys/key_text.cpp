@@ -42,17 +42,6 @@ const Kind& kind_of(Holder holder) {
   return *std::find_if(kKinds.begin(), kKinds.end(), [&](const Kind& kind) { return kind.holder == holder; });
 }
 
-std::string in_hex(BytesView bytes) {
-  static constexpr char kDigits[] = "0123456789abcdef";
-  std::string out;
-  for (const char each : bytes) {
-    const auto byte = static_cast<unsigned char>(each);
-    out += kDigits[byte >> 4U];
-    out += kDigits[byte & 0xFU];
-  }
-  return out;
-}
-
 /// Of kKeyBytes.
 std::optional<Bytes> from_hex(const std::string& text) {
   if (text.size() != 2 * kKeyBytes) return std::nullopt;

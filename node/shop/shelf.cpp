@@ -24,7 +24,7 @@ std::vector<std::string> parted(std::string_view text) {
   return words;
 }
 
-ItemRow row_of(const ShopItem& item) {
+ItemRow item_row(const ShopItem& item) {
   return {item.id,
           item.seller,
           item.name,
@@ -68,12 +68,12 @@ std::optional<ShopItem> Shelf::find(std::uint64_t id) const {
 
 void Shelf::add(ShopItem& item) {
   item.id = last_.value_or(std::uint64_t{0}) + 1;
-  items_.insert(row_of(item));
+  items_.insert(item_row(item));
   if (item.units > 0) words_.add(folded(item.category), folded_words(item.keywords), item.id);
 }
 
 void Shelf::update(const ShopItem& before, const ShopItem& now) {
-  items_.update(row_of(before), row_of(now));
+  items_.update(item_row(before), item_row(now));
   if (before.units == 0 && now.units > 0)
     words_.add(folded(now.category), folded_words(now.keywords), now.id);
   else if (before.units > 0 && now.units == 0 && !broken(Mistake::finds_sold_out))

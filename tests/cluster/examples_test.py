@@ -11,7 +11,7 @@ import web_server
 from harness import ROOT, ClusterTest
 from local_cluster import LocalCluster, programs_directory
 from payment_test import Service
-from processes import plain_environment
+from processes import plain_environment, wait_until
 
 PASSWORD = "correct horse\n"
 
@@ -67,6 +67,18 @@ class Examples(ManualTest):
         script = "\n".join(example("tools/web/INTERFACE.md", "post()")).replace("http://127.0.0.1:7480", url.rstrip("/"))
         self.assertIn('"verdict":"accepted"', self.shell(script).stdout)
 
+    def test_sniffer(self) -> None:
+        """the flags in the table of the sniffer's page show something of a recording, as far as they stand alone"""
+        self.load(self.auction())
+        self.kill(self.manager())
+        self.client.wait_for_leader("directory", other_than=[node.name for node in self.cluster.nodes if node not in self.cluster.live()])
+        table = (ROOT / "tools/sniffer/README.md").read_text().split("| to see | say |")[1].split("\n\n")[0]
+        ways = [way for way in re.findall(r"`(-[^`]*)`", table) if not re.search("FILE|SESSION|--story|--nth", way)]
+        self.assertGreater(len(ways), 10)
+        for way in ways:
+            done = self.shell(f"gavel-sniff --read bus.gsniff {way}")
+            self.assertEqual((done.returncode, bool(done.stdout)), (0, True), way)
+
     def test_metrics(self) -> None:
         """the metrics of the manual, with their types, are those that a node tells"""
         self.load(self.auction())
@@ -108,6 +120,23 @@ class Accounts(ManualTest):
             elsewhere = "export HOME=$PWD/ann; " if line.startswith(("gavel account create", "gavel bid")) else ""
             self.assertEqual(self.shell(f"{elsewhere}{export}; {line}").returncode, 0, line)
         self.assertEqual([row["bidder"] for row in self.client.ask("history", "lot-7")], ["ann"])
+
+
+class Survivor(ManualTest):
+    NODES = 1
+
+    def test_founds_anew(self) -> None:
+        """the manual's steps found a cluster from the data of a node that is left"""
+        auction = self.auction()
+        self.client.ask("--as", "ann", "bid", auction, "20.00")
+        [left] = self.cluster.nodes
+        self.kill(left)
+        *steps, founding = example("node/README.md", "gavel verify --data-dir")
+        for step in steps:
+            self.assertEqual(self.shell(step.replace("/var/lib/gavel", str(left.data))).returncode, 0, step)
+        flags = founding.replace("house.gavel", str(self.directory / "house.gavel")).split()[3:]
+        self.cluster.wait_serving([self.cluster.add_node(flags)])
+        wait_until("the bid is there", lambda: [row["bidder"] for row in self.client.try_ask("history", auction) or []] == ["ann"], 20)
 
 
 class Settings(unittest.TestCase):

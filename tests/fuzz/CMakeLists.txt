@@ -1,6 +1,6 @@
 # <subject>_fuzz.cpp here is a libFuzzer target (`int LLVMFuzzerTestOneInput(const std::uint8_t*, std::size_t)`), and
 # corpus/<subject>/ what it starts from. Fuzzing runs under clang (`make fuzz`); every other build replays the corpora once.
-set(GAVEL_FUZZ_MINUTES 10 CACHE STRING "How long each target is fuzzed")
+set(GAVEL_FUZZ_SECONDS 600 CACHE STRING "How long each target is fuzzed")
 
 file(GLOB targets CONFIGURE_DEPENDS *_fuzz.cpp)
 foreach(source IN LISTS targets)
@@ -12,15 +12,18 @@ foreach(source IN LISTS targets)
 
   if(GAVEL_FUZZ)
     target_link_options(${name} PRIVATE -fsanitize=fuzzer)
-    math(EXPR seconds "60 * ${GAVEL_FUZZ_MINUTES}")
-    math(EXPR patience "${seconds} + 60")
+    math(EXPR patience "${GAVEL_FUZZ_SECONDS} + 60")
+    set(at_once 64)
+    if(subject STREQUAL "files")  # zstd's window is up to 128 MB
+      set(at_once 256)
+    endif()
     # What fuzzing finds worth keeping goes to the first corpus; a failure leaves its input beside it.
     set(finds ${CMAKE_CURRENT_BINARY_DIR}/finds/${subject})
     file(MAKE_DIRECTORY ${finds})
-    add_test(NAME "fuzz: ${subject} survives ${GAVEL_FUZZ_MINUTES} minutes"
-             COMMAND ${name} -max_total_time=${seconds} -rss_limit_mb=1024 -malloc_limit_mb=64 -max_len=65536 -print_final_stats=1
-                     -artifact_prefix=${finds}- ${finds} ${corpus})
-    set_tests_properties("fuzz: ${subject} survives ${GAVEL_FUZZ_MINUTES} minutes" PROPERTIES LABELS fuzz TIMEOUT ${patience})
+    add_test(NAME "fuzz: ${subject} survives ${GAVEL_FUZZ_SECONDS} s"
+             COMMAND ${name} -max_total_time=${GAVEL_FUZZ_SECONDS} -rss_limit_mb=1024 -malloc_limit_mb=${at_once} -max_len=65536
+                     -print_final_stats=1 -artifact_prefix=${finds}- ${finds} ${corpus})
+    set_tests_properties("fuzz: ${subject} survives ${GAVEL_FUZZ_SECONDS} s" PROPERTIES LABELS fuzz TIMEOUT ${patience})
   else()
     target_sources(${name} PRIVATE replay_corpus.cpp)
     gavel_quickest_to_build(${name})
@@ -37,13 +40,20 @@ endforeach()
 target_link_libraries(reader_fuzz PRIVATE sodium icui18n icuuc)
 if(GAVEL_FUZZ)
   foreach(part IN ITEMS client/sheet/catalogue client/sheet/csv client/sheet/lot_fields client/sheet/text_file client/sheet/xlsx
-          client/print/output client/print/paint client/print/times client/print/zones node/services/text common/store/committed
-          common/store/node_id tools/web/api/operations tools/web/api/shape tools/web/http/exchange)
+          client/print/output client/print/paint client/print/times client/print/zones node/services/text
+          tools/web/api/operations tools/web/api/shape tools/web/http/exchange)
     target_sources(text_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)
   endforeach()
   find_package(date REQUIRED)
-  target_link_libraries(text_fuzz PRIVATE gavel_sale date::date-tz csv pugixml xlsxwriter zip sodium z)
-  set_target_properties(text_fuzz PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
+  target_link_libraries(text_fuzz PRIVATE gavel_sale gavel_store date::date-tz csv pugixml xlsxwriter zip sodium z)
+  foreach(part IN ITEMS client/remote/interrupts tools/sniffer/capture/patient_io tools/sniffer/capture/recording
+          tools/sniffer/capture/source)
+    target_sources(files_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)
+  endforeach()
+  target_link_libraries(files_fuzz PRIVATE gavel_store archive)
+  gavel_unity(files_fuzz reader_fuzz)
+  gavel_one_unit(text_fuzz)
 else()
+  target_link_libraries(files_fuzz PRIVATE gavel_sniffer gavel_store)
   target_link_libraries(text_fuzz PRIVATE gavel_sheet gavel_web gavel_store zip)
 endif()

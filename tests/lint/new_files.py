@@ -22,10 +22,11 @@ from typing import NamedTuple
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 LIST = ROOT / "tests/lint/released.txt"
 SUFFIXES = (".cpp", ".hpp", ".py")
-TOGETHER = 250  # files in one run of clang-tidy
+TOGETHER = 300  # files in one run of clang-tidy
 APART = ("tests/install/",)  # projects of their own, which include the installed headers
 # Each takes about as long as all others together; `make lint LINT_TIDY=1` has them.
 FASTER = "-clang-analyzer-*,-performance-unnecessary-value-param"
+HARMLESS = r"using [\w: ]+;|static_assert|TEST_CASE|#|//"  # lines that define no name
 MODULES = ROOT / "tools/cluster"  # where Python programs have their modules
 
 
@@ -64,9 +65,9 @@ def own_names(name: str) -> set[tuple[str, str]]:
     text = (ROOT / name).read_text()
     outer = re.search(r"^namespace ([\w:]+) \{", text, re.M)
     inner = re.findall(r"^namespace \{$(.*?)^\}  // namespace$", text, re.M | re.S)
-    names = re.findall(r"^\S.*?(\w+)(?: final)?(?: ?[({=;]| :(?!:))", "".join(inner), re.M)
+    names = re.findall(rf"^(?!{HARMLESS})(?=\S).*?(\w+)(?: final)?(?: ?[({{=;]| :(?!:))", "".join(inner), re.M)
     entries = re.findall(r'^(?:extern "C" )?int (main|LLVMFuzzerTestOneInput)\(', text, re.M)
-    return {(outer[1] if outer else "", word) for word in [*names, *entries]}
+    return {(outer[1] if outer else "", word) for word in names} | {("", word) for word in entries}
 
 
 def opened(name: str) -> set[str]:
@@ -81,19 +82,19 @@ def side_of(name: str) -> str:
 
 
 def units(new: list[str]) -> list[list[str]]:
-    """The C++ files among them, as many together as get along."""
+    """The C++ files among them, as many together as get along. Those that open the same namespaces end a unit."""
     found: list[Unit] = []
-    for name in new:
-        if name.endswith(".py") or name.startswith(APART):
-            continue
+    for name in sorted((name for name in new if not name.endswith(".py") and not name.startswith(APART)),
+                       key=lambda name: sorted(opened(name))):
         own, open_here = own_names(name), opened(name)
         unit = next((unit for unit in found if len(unit.files) < TOGETHER and own.isdisjoint(unit.own)
-                     and open_here == unit.opened and side_of(name) == side_of(unit.files[0])), None)
+                     and unit.opened in (set(), open_here) and side_of(name) == side_of(unit.files[0])), None)
         if unit is None:
-            unit = Unit([], set(), open_here)
+            unit = Unit([], set(), set())
             found.append(unit)
         unit.files.append(name)
         unit.own.update(own)
+        unit.opened.update(open_here)
     return [unit.files for unit in found]
 
 

@@ -6,7 +6,6 @@
 #include <limits>
 #include <optional>
 #include <string>
-#include <tuple>
 #include <type_traits>
 #include <vector>
 
@@ -122,7 +121,7 @@ template <class T>
 void fill(Source& s, std::vector<T>& out);
 template <Fielded T>
 void fill(Source& s, T& out) {
-  std::apply([&s](auto&... field) { (fill(s, field), ...); }, out.fields());
+  out.visit_fields([&s](auto&... field) { (fill(s, field), ...); });
 }
 template <class T>
 void fill(Source& s, std::optional<T>& out) {

@@ -78,27 +78,29 @@ std::string word_for(Types& types) {
   }
 }
 
-/// " since 2" for a field that came with feature level 2; nothing for one of the first release.
-template <class T>
-std::string since(std::size_t index) {
-  Level level = kFirstLevel;
-  while (index >= fields_at<T>(level)) ++level;
-  return level == kFirstLevel ? "" : " since " + std::to_string(level);
+/// Of fields with these names and words; " since 2" marks one that came with feature level 2.
+inline std::string layout(std::string_view names, std::initializer_list<std::string> words,
+                          std::size_t (*count_at)(Level)) {
+  std::string out = "[";
+  std::size_t index = 0;
+  for (const auto& word : words) {
+    Level level = kFirstLevel;
+    while (count_at != nullptr && index >= count_at(level)) ++level;
+    out += (index > 0 ? ", " : "") + std::string(field_name(names, index)) + ": " + word;
+    if (level != kFirstLevel) out += " since " + std::to_string(level);
+    ++index;
+  }
+  return out + "]";
 }
 
 /// "[term: Term, entries: Entry*]"
 template <class T>
 std::string layout_of(Types& types) {
-  std::string out = "[";
-  [&]<class... Field>(std::type_identity<std::tuple<Field...>>) {
-    std::size_t index = 0;
-    [[maybe_unused]] const auto one = [&](const std::string& word) {
-      out += (index > 0 ? ", " : "") + std::string(field_name(T::kFieldNames, index)) + ": " + word + since<T>(index);
-      ++index;
-    };
-    (one(word_for<std::remove_cvref_t<Field>>(types)), ...);
-  }(std::type_identity<decltype(std::declval<T&>().fields())>{});
-  return out + "]";
+  std::size_t (*count_at)(Level) = nullptr;
+  if constexpr (Grown<T>) count_at = &fields_at<T>;
+  return T{}.visit_fields([&]<class... Field>(const Field&... /*field*/) {
+    return layout(T::kFieldNames, {word_for<Field>(types)...}, count_at);
+  });
 }
 
 }  // namespace gavel::wire

@@ -9,83 +9,91 @@ const Envelope kEnvelope{"gavel", GroupId{7}, Uid{0x300000000005}, Incarnation{0
 
 namespace {
 
-/// For what has no family.
-using Alone = void;
-
-// As part of its family, as programs write and read it.
-template <Form kForm, class Family, class T>
-Bytes bytes_of(const Envelope& envelope, const T& message) {
+// What takes long to compile is made once a family, not once a message. A record's family is itself alone.
+template <Form kForm, class Family>
+Specimen specimen_of(const Envelope& envelope, const Family& message) {
   if constexpr (kForm == Form::frame)
-    return seal(envelope, Family(message));
+    return {seal(envelope, message), describe(message)};
   else if constexpr (kForm == Form::service)
-    return encode_any(Family(message));
+    return {encode_any(message), describe(message)};
   else
-    return encode(message);
+    return {encode(message), describe(message)};
 }
 
-template <class T, class Family>
-Result<T> one_of(Result<Family> any) {
-  if (!any) return tl::unexpected<Error>(any.error());
-  if (auto* message = std::get_if<T>(&*any)) return std::move(*message);
-  return fail("another message of the family");
-}
-
-template <Form kForm, class Family, class T>
-Result<T> read_as(BytesView bytes, Envelope& envelope) {
+template <Form kForm, class Family>
+Result<Family> read_as(BytesView bytes, Envelope& envelope) {
   if constexpr (kForm == Form::record) {
-    return decode<T>(bytes);
+    return decode<Family>(bytes);
   } else if constexpr (kForm == Form::service) {
-    return one_of<T>(decode_any<Family>(bytes));
+    return decode_any<Family>(bytes);
   } else {
     const auto opened = open(bytes, kEnvelope.cluster);
     if (!opened) return fail(opened.error().message);
     envelope = opened->envelope;
-    return one_of<T>(opened->template body<Family>());
+    return opened->template body<Family>();
   }
 }
 
-template <Form kForm, class Family, class T>
-Result<T> read_by_document(BytesView bytes, Envelope& envelope) {
+template <Form kForm, class Family>
+Result<Family> read_by_document(BytesView bytes, Envelope& envelope) {
   if constexpr (kForm == Form::record) {
-    return decode_by_document<T>(bytes);
+    return decode_by_document<Family>(bytes);
   } else if constexpr (kForm == Form::service) {
-    return one_of<T>(decode_any_by_document<Family>(bytes));
+    return decode_any_by_document<Family>(bytes);
   } else {
     const auto document = Document::parse(bytes);
     if (!document) return tl::unexpected<Error>(document.error());
     const auto opened = open(bytes, kEnvelope.cluster);  // (by itself held against the document: wire_envelope_test)
     if (!opened) return fail(opened.error().message);
     envelope = opened->envelope;
-    return one_of<T>(decode_kind<Family>(opened->kind, document->root()[6]));
+    return decode_kind<Family>(opened->kind, document->root()[6]);
   }
 }
 
-template <Form kForm, class Family, class T>
-Result<Specimen> specimen_of(const Envelope& envelope, const Result<T>& message) {
-  if (!message) return tl::unexpected<Error>(message.error());
-  return Specimen{bytes_of<kForm, Family>(envelope, *message), describe(*message)};
+template <Form kForm, class Family>
+bool is_at(const Family& message, std::size_t index) {
+  if constexpr (kForm == Form::record)
+    return true;
+  else
+    return message.index() == index;
+}
+
+/// `message` with what makes and reads the one at `index` of its family.
+template <Form kForm, class Family>
+Message completed(Message message, std::size_t index, Family (*make)(Source&)) {
+  const auto by = [index](Result<Family> (*read)(BytesView, Envelope&)) {
+    return [index, read](BytesView bytes) -> Result<Specimen> {
+      Envelope envelope;
+      const auto any = read(bytes, envelope);
+      if (!any) return tl::unexpected<Error>(any.error());
+      if (!is_at<kForm>(*any, index)) return fail("another message of the family");
+      return specimen_of<kForm>(envelope, *any);
+    };
+  };
+  message.make = [make](Source& source) { return specimen_of<kForm>(kEnvelope, make(source)); };
+  message.read = by(&read_as<kForm, Family>);
+  message.read_by_document = by(&read_by_document<kForm, Family>);
+  message.accepts = [index](BytesView bytes) {
+    Envelope envelope;
+    const auto any = read_as<kForm, Family>(bytes, envelope);
+    return any && is_at<kForm>(*any, index);
+  };
+  return message;
+}
+
+template <class Family, class T>
+Family arbitrary_in(Source& source) {
+  return Family(std::in_place_type<T>, arbitrary<T>(source));
 }
 
 template <Form kForm, class Family, class T>
-Message message_of(std::string_view family, Types& types) {
-  Message out{family, type_name<T>(), kForm, 0, layout_of<T>(types), nullptr, nullptr, nullptr, nullptr};
+Message message_of(std::string_view family, std::size_t index, Types& types) {
+  Message out{family, type_name<T>(), kForm, 0, layout_of<T>(types), {}, {}, {}, {}};
   if constexpr (Kinded<T>) out.kind = T::kKind;
-  out.make = [](Source& source) { return *specimen_of<kForm, Family, T>(kEnvelope, arbitrary<T>(source)); };
-  out.read = [](BytesView bytes) {
-    Envelope envelope;
-    const auto message = read_as<kForm, Family, T>(bytes, envelope);
-    return specimen_of<kForm, Family, T>(envelope, message);
-  };
-  out.read_by_document = [](BytesView bytes) {
-    Envelope envelope;
-    const auto message = read_by_document<kForm, Family, T>(bytes, envelope);
-    return specimen_of<kForm, Family, T>(envelope, message);
-  };
-  out.accepts = [](BytesView bytes) {
-    Envelope envelope;
-    return read_as<kForm, Family, T>(bytes, envelope).has_value();
-  };
-  return out;
+  if constexpr (kForm == Form::record)
+    return completed<kForm>(std::move(out), index, &arbitrary<T>);
+  else
+    return completed<kForm>(std::move(out), index, &arbitrary_in<Family, T>);
 }
 
 struct Catalogue {
@@ -94,14 +102,15 @@ struct Catalogue {
 
   template <Form kForm, class Family, class... T>
   void add(std::string_view family, std::type_identity<std::variant<T...>> /*messages*/) {
-    (messages.push_back(message_of<kForm, Family, T>(family, types)), ...);
+    std::size_t index = 0;
+    (messages.push_back(message_of<kForm, Family, T>(family, index++, types)), ...);
   }
   Catalogue() {
     for_each_family([this]<class Family>(std::string_view family, Form form, std::type_identity<Family> all) {
       GAVEL_CHECK(form == kFormOf<Family>, "kFormOf knows every family of frames");
       add<kFormOf<Family>, Family>(family, all);
     });
-    add<Form::record, Alone>("record", std::type_identity<Record>{});
+    add<Form::record, Record>("record", std::type_identity<Record>{});
   }
 };
 

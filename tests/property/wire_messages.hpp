@@ -1,6 +1,7 @@
 // All messages behind one face, so that a test that is about all of them is compiled once and not for each.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,13 +25,13 @@ struct Message {
   Form form;
   std::uint64_t kind;  ///< 0: has none
   std::string layout;  ///< as in WIRE.md
-  Specimen (*make)(Source&);
+  std::function<Specimen(Source&)> make;
   /// What a receiver makes of the bytes, and what it would send in turn.
-  Result<Specimen> (*read)(BytesView);
+  std::function<Result<Specimen>(BytesView)> read;
   /// The same by the document alone, without an attempt the quick way.
-  Result<Specimen> (*read_by_document)(BytesView);
+  std::function<Result<Specimen>(BytesView)> read_by_document;
   /// Whether a receiver takes the bytes for this message.
-  bool (*accepts)(BytesView);
+  std::function<bool(BytesView)> accepts;
 };
 
 /// Every message that there is.

@@ -53,3 +53,5 @@ set(watch_sources watch/watch.cpp watch/log.cpp watch/holes.cpp watch/answers.cp
 list(TRANSFORM watch_sources PREPEND ${PROJECT_SOURCE_DIR}/tools/sniffer/)
 gavel_add_test(sim_watch LABEL sim SOURCES watch_test.cpp ${watch_sources} ${PROJECT_SOURCE_DIR}/client/print/output.cpp ${PROJECT_SOURCE_DIR}/client/print/paint.cpp
                LIBRARIES gavel_simulator_mutants PROPERTIES TIMEOUT 300)
+gavel_unity(sim_watch)
+gavel_fast_malloc(sim_checkers sim_mutants sim_watch)

@@ -4,6 +4,7 @@ gavel_add_test(terminal_parts LABEL unit SOURCES advice_test.cpp archive_test.cp
                typed_words_test.cpp LIBRARIES gavel_cli)
 gavel_unity(terminal_parts)
 gavel_add_test(terminal_market LABEL unit SOURCES market_test.cpp market_archive_test.cpp LIBRARIES gavel_cli gavel_shop)
+gavel_unity(terminal_market)
 
 add_test(NAME "terminal: what is typed wrong is named, with what would be right"
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/usage_test.py $<TARGET_FILE:gavel>)

@@ -14,6 +14,7 @@ gavel_add_test(unit_program LABEL unit SOURCES program_proofs_test.cpp program_s
 foreach(part IN ITEMS card descriptors isolation password_hashing proofs)
   target_sources(unit_program PRIVATE ${PROJECT_SOURCE_DIR}/node/${part}.cpp)
 endforeach()
+gavel_unity(unit_program)
 # What the comparison with other systems says to them, and how it judges.
 gavel_add_test(unit_peers LABEL unit SOURCES peers_comparison_test.cpp peers_etcd_messages_test.cpp LIBRARIES gavel_peers)
 gavel_unity(unit_peers)
@@ -28,6 +29,7 @@ file(GLOB shop_tests CONFIGURE_DEPENDS shop_*.cpp)
 gavel_add_test(unit_shop LABEL unit SOURCES ${shop_tests} LIBRARIES gavel_shop)
 # A whole marketplace on a node: what it costs, and its way into a backup.
 gavel_add_test(unit_market LABEL unit SOURCES market_backup_test.cpp market_size_test.cpp LIBRARIES gavel_host)
+gavel_unity(unit_market unit_payment)
 file(GLOB sale_tests CONFIGURE_DEPENDS sale_*.cpp)
 gavel_add_test(unit_sale LABEL unit SOURCES ${sale_tests} LIBRARIES gavel_sale_service gavel_sheet gavel_print xlsxwriter)
 gavel_unity(unit_sale)

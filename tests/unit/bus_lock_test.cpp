@@ -7,9 +7,7 @@
 #include "common/bus/subscriber.hpp"
 #include "tests/unit/bus_recorder.hpp"
 
-using namespace gavel;
-using namespace gavel::bus;
-
+namespace gavel::bus {
 namespace {
 
 KeyPair some_pair() {
@@ -183,3 +181,5 @@ TEST_CASE("a server with a lock serves those alone whom the lock names") {
     CHECK(got.messages.size() == (&pass == &passes[0] ? 1U : 0U));
   }
 }
+
+}  // namespace gavel::bus

@@ -9,8 +9,8 @@
 #include "common/keys/key_file.hpp"
 #include "common/keys/key_text.hpp"
 
-using namespace gavel;
-using namespace gavel::keys;
+namespace gavel::keys {
+
 using Catch::Matchers::Contains;
 
 namespace {
@@ -125,3 +125,5 @@ TEST_CASE("a key's file is its owner's alone, and is never overwritten") {
   CHECK_FALSE(read_key(directory));
   std::filesystem::remove_all(directory);
 }
+
+}  // namespace gavel::keys

@@ -18,7 +18,7 @@
 namespace gavel::host {
 namespace {
 
-constexpr GroupId kProducts{6};
+constexpr GroupId kShelves{6};
 
 Now at(Duration since) { return {TimePoint{} + since, {}}; }
 
@@ -32,11 +32,11 @@ struct Exporter {
   NodeEffects effects;
 
   Exporter() {
-    replicas.found(at(1s), kProducts, {{{1}}, {}}, kLevel,
-                   all_services().blank(ServiceKind::products, {kProducts, disk.path()}), effects);
+    replicas.found(at(1s), kShelves, {{{1}}, {}}, kLevel,
+                   all_services().blank(ServiceKind::products, {kShelves, disk.path()}), effects);
   }
   wire::BackupPiece ask(std::uint64_t offset, bool database = true, Duration when = 2s) {
-    return backups.piece(at(when), "ann", {9, kProducts, offset, database});
+    return backups.piece(at(when), "ann", {9, kShelves, offset, database});
   }
   /// As a client does it: the copy is made on another thread.
   wire::BackupPiece wait_for(std::uint64_t offset) {
@@ -70,7 +70,7 @@ TEST_CASE("a group's database follows its state, and is the one that the state n
   const auto snapshot = wire::decode<wire::SnapshotRecord>(*state.bytes).value();
   const auto applied = wire::decode<order::AppliedState>(*snapshot.state.joined()).value();
   const store::Directory other;
-  const auto path = database::StateDatabase::backup_path(other.path(), database_name(kProducts));
+  const auto path = database::StateDatabase::backup_path(other.path(), database_name(kShelves));
   store::write_file(path, database);
   CHECK(database::place_in(path) == wire::decode<database::Place>(*applied.machine.joined()).value());
 

@@ -18,7 +18,7 @@ namespace {
 using bus::steady_now;
 using node::PaymentClient;
 
-const Money kPrice{1250, {}};
+const Money kAmount{1250, {}};
 
 /// A service and one who asks it, in one thread.
 struct Market {
@@ -38,7 +38,7 @@ struct Market {
     if (!opened) FAIL(opened.error().message);
     service = *std::move(opened);
   }
-  void charge(const std::string& key) { REQUIRE(client->ask(Charge{key, "ann", kPrice}, steady_now())); }
+  void charge(const std::string& key) { REQUIRE(client->ask(Charge{key, "ann", kAmount}, steady_now())); }
   /// One look at both; the client's only if its descriptor or its clock says so, as a node does.
   void turn() {
     if (service) REQUIRE(service->turn(steady_now() + 1ms));
@@ -149,7 +149,7 @@ TEST_CASE("what the service does not understand is answered with what is wrong, 
     });
   };
   socket.send("no frame");
-  socket.send(wire::seal({"another", {}, {}, {kLevel}}, Charge{"k", "ann", kPrice}));
+  socket.send(wire::seal({"another", {}, {}, {kLevel}}, Charge{"k", "ann", kAmount}));
   socket.send(wire::seal({"gavel", {}, {}, {kLevel}}, Refunded{}));
   REQUIRE(answers(3));
   for (const auto& answer : stranger.answers) {

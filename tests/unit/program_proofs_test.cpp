@@ -6,9 +6,9 @@
 #include "common/wire/key_messages.hpp"
 #include "node/proofs.hpp"
 
-using namespace gavel;
+namespace gavel::node {
+
 using Catch::Matchers::Contains;
-using node::Proofs;
 
 namespace {
 
@@ -101,3 +101,5 @@ TEST_CASE("program: a client without a key is told which one it needs, and gets 
   const Bytes to_noise = ours.refusal("noise");
   CHECK(wire::open(to_noise, kCluster)->kind == wire::Refused::kKind);
 }
+
+}  // namespace gavel::node

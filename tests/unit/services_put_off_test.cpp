@@ -10,7 +10,7 @@ namespace {
 using namespace std::chrono_literals;
 
 /// The floor of lot 7, open on [100 s, 200 s).
-struct Floor : Driver<FloorPlay> {
+struct Lot : Driver<FloorPlay> {
   void served_again(std::int64_t at, Duration outage) {
     now = at_seconds(at);
     view({Uid{3}, {Uid{1}, Uid{3}}, outage});
@@ -21,7 +21,7 @@ struct Floor : Driver<FloorPlay> {
 }  // namespace
 
 TEST_CASE("an end that fell into an outage is put off by it and a quarter of the length, half a minute at most") {
-  Floor floor;
+  Lot floor;
   floor.served_again(500, 310s);
   CHECK(floor.end() == at_seconds(200 + 310 + 25));
   floor.now = at_seconds(534);
@@ -32,7 +32,7 @@ TEST_CASE("an end that fell into an outage is put off by it and a quarter of the
 }
 
 TEST_CASE("an outage concerns an auction only if it reached its end or came close to it") {
-  Floor floor;
+  Lot floor;
   SECTION("long before the end") { floor.served_again(170, 60s); }
   SECTION("after the end: it was over, and nobody had said so yet") { floor.served_again(500, 300s); }
   SECTION("no outage") { floor.served_again(199, {}); }
@@ -41,7 +41,7 @@ TEST_CASE("an outage concerns an auction only if it reached its end or came clos
 }
 
 TEST_CASE("everybody hears of it, the room too, and the auctioneer calls anew before the new end") {
-  Floor floor;
+  Lot floor;
   floor.served_again(190, 20s);
   REQUIRE(floor.end() == at_seconds(245));
   bool told = false;
@@ -58,11 +58,11 @@ TEST_CASE("everybody hears of it, the room too, and the auctioneer calls anew be
 }
 
 TEST_CASE("who can read it is told the new end, and a snapshot keeps it") {
-  Floor floor;
+  Lot floor;
   floor.served_again(190, 20s);
-  Floor other;
+  Lot other;
   REQUIRE(other.machine.restore(*floor.machine.snapshot().joined()).has_value());
-  for (const Floor* each : {&floor, &other}) {
+  for (const Lot* each : {&floor, &other}) {
     CHECK(each->ask<auction::Summary>(auction::AskShow{}).end == WallTime{});  // of the first release
     const auto summary = each->ask<auction::Summary>(auction::AskShow{kLevel});
     CHECK(summary.end == at_seconds(245));

@@ -43,7 +43,7 @@ TEST_CASE("a name may mean several nodes and several groups") {
   CHECK(names.groups_called("12") == std::vector<GroupId>{GroupId{12}});
   CHECK(names.groups_called("directory") == std::vector<GroupId>{kDirectoryGroup});
   CHECK(names.nodes_called("who").empty());
-  CHECK(names.find_group("lot-9") == std::nullopt);
+  CHECK(names.groups_called("lot-9").empty());
 }
 
 TEST_CASE("control characters in names of others never reach a terminal") {

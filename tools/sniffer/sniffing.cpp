@@ -25,10 +25,6 @@ bool is_foreign(BytesView frame, const std::string& cluster) {
   return !opened && opened.error().kind != wire::RefusalKind::malformed;
 }
 
-std::string plural(std::uint64_t count, const std::string& one) {
-  return std::to_string(count) + " " + one + (count == 1 ? "" : "s");
-}
-
 void not_for_us(Seen& seen, const std::exception& error) {
   seen.body = {};
   seen.fault = "an error of gavel-sniff itself: " + std::string(error.what());
@@ -214,7 +210,7 @@ void Sniffing::say_missed() {
 }
 
 void Sniffing::say_summary() {
-  messages_ << kMe << plural(seen_, "message") << " seen of " << plural(nodes_heard(), "node");
+  messages_ << kMe << cli::plural(seen_, "message") << " seen of " << cli::plural(nodes_heard(), "node");
   if (view_) messages_ << ", " << (view_->shown().empty() ? std::to_string(shown_) : view_->shown()) << " shown";
   if (recording_) messages_ << ", " << recording_->written() << " recorded";
   if (left_out_ > 0) messages_ << ", " << left_out_ << " left out when it was recorded";
@@ -228,7 +224,7 @@ void Sniffing::say_summary() {
   if (view_ || options_.watches) messages_ << ", " << not_understood_ << " not understood";
   messages_ << ", " << foreign_ << " of other clusters";
   if (options_.watches)
-    messages_ << "; " << plural(watch_.found(), "violation")
+    messages_ << "; " << cli::plural(watch_.found(), "violation")
               << (watch_.not_checkable() > 0 ? ", " + std::to_string(watch_.not_checkable()) + " not checkable" : "");
   messages_ << std::endl;
   if (!view_ || (shown_ > 0 && view_->told_anything())) return;

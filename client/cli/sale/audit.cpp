@@ -84,7 +84,7 @@ void audit_whole_sale(Context& context, OpenedSale& opened) {
     for (const auto& entry : lots) {
       const AuditedLot lot = audit_lot(opened, entry.terms.number);
       section.rows.push_back(lot_row(opened.id(), lot.story.lot.view)
-                                 .text("chain", hex_of(lot.story.chain))
+                                 .text("chain", in_hex(lot.story.chain))
                                  .text("proof", lot.verdict())
                                  .row);
       seal = sale::hash_of(seal.append(lot.story.chain));
@@ -94,10 +94,10 @@ void audit_whole_sale(Context& context, OpenedSale& opened) {
     }
   }
   if (proven != lots.size()) seal.clear();
-  tell_audit(context, SaleRow().text("sale", opened.id()).count("proven", proven).text("seal", hex_of(seal)).row,
+  tell_audit(context, SaleRow().text("sale", opened.id()).count("proven", proven).text("seal", in_hex(seal)).row,
              section,
-             "proven: " + std::to_string(proven) + " of " + so_many(lots.size(), "lot") +
-                 (seal.empty() ? "" : "; the seal over all their chains is " + hex_of(seal)));
+             "proven: " + std::to_string(proven) + " of " + plural(lots.size(), "lot") +
+                 (seal.empty() ? "" : "; the seal over all their chains is " + in_hex(seal)));
   if (!broken.empty()) fail_with(Exit::internal, opened.id() + " DOES NOT HOLD: lot " + harmless(joined(broken)));
 }
 
@@ -116,11 +116,11 @@ void run_audit(Context& context, const TypedWords& typed) {
   else if (lot.fault.empty())
     text += "\nthe chain holds, and the bids lead to this result" +
             std::string(typed.has("--receipt") ? "; the receipt's bid is among them" : "") + "\nchain " +
-            hex_of(lot.story.chain);
+            in_hex(lot.story.chain);
   tell_audit(context,
              lot_row(opened.id(), lot.story.lot.view, lot.story.lot.terms.title)
                  .money_if_any("reserve_price", reserve)
-                 .text("chain", hex_of(lot.story.chain))
+                 .text("chain", in_hex(lot.story.chain))
                  .text("proof", lot.verdict())
                  .row,
              story_of(opened, lot), text);

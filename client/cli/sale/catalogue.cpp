@@ -31,7 +31,8 @@ Section findings_of(const sheet::Comparison& comparison, Currency currency) {
     if (!bad && line.lot.start_price.minor == 0) section.rows.back().update(SaleRow(currency).money("start", 0).row);
   }
   // What is wrong stands last, where it is seen.
-  std::stable_partition(section.rows.begin(), section.rows.end(), [](const Row& one) { return one["finding"] != "bad"; });
+  std::stable_partition(section.rows.begin(), section.rows.end(),
+                        [](const Row& one) { return one["finding"] != "bad"; });
   section.ink = [](const Row& one, const std::string& /*key*/) {
     return one["finding"] == "bad" ? Ink::bad : one["finding"] == "same" ? Ink::faint : Ink::plain;
   };
@@ -58,7 +59,7 @@ void import_catalogue(Context& context, const TypedWords& typed) {
   if (const auto bad = count(sheet::Finding::bad); bad > 0) {
     const bool in_doubt = std::ranges::any_of(
         comparison->lines, [](const auto& line) { return line.words.find("whichever is meant") != std::string::npos; });
-    fail_with(Exit::rejected, so_many(bad, "bad line") + " in " + name + "; nothing was imported" +
+    fail_with(Exit::rejected, plural(bad, "bad line") + " in " + name + "; nothing was imported" +
                                   (in_doubt ? "; --decimal says how amounts are written" : ""));
   }
   const std::string sum = std::to_string(count(sheet::Finding::added)) + " new, " +

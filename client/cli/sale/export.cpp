@@ -347,7 +347,7 @@ void export_book(Context& context, const TypedWords& typed) {
   }
   if (section.rows.empty()) context.output().text(section.if_empty);
   context.output().record(SaleRow().text("file", to).count("rows", section.rows.size()).row,
-                          so_many(section.rows.size(), "row") + " written to " + to);
+                          plural(section.rows.size(), "row") + " written to " + to);
 }
 
 void list_bidders(Context& context, const TypedWords& typed) {

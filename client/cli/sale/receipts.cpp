@@ -29,9 +29,9 @@ Row receipt_row(const sale::Receipt& receipt) {
       .money("amount", bid.amount)
       .flag("maximum", bid.maximum)
       .time("time", bid.time)
-      .text("chain", hex_of(receipt.chain))
+      .text("chain", in_hex(receipt.chain))
       .text("signer", signer_name(receipt.signer))
-      .text("signed", hex_of(wire::encode_any(sale::Answer{receipt})))
+      .text("signed", in_hex(wire::encode_any(sale::Answer{receipt})))
       .row;
 }
 
@@ -93,7 +93,7 @@ std::string keep_receipt(SaleCalls& calls, const sale::AskReceipt& ask) {
     std::error_code shows_next;
     std::filesystem::create_directory(folder, shows_next);
     const std::filesystem::path name = calls.id() + "-" + receipt->lot + "-" + std::to_string(ask.ordinal) + "-" +
-                                       hex_of(ask.chain.substr(0, 4)) + ".json";
+                                       in_hex(ask.chain.substr(0, 4)) + ".json";
     if (const auto file = folder / name.filename(); write_private(file, receipt_text(*receipt))) return file;
   }
   std::cerr << "gavel: the bid counts, but no receipt was kept; gavel receipt get " << calls.id() << '/' << ask.lot

@@ -214,13 +214,7 @@ std::string print_rate(sale::Rate rate) {
   return std::to_string(rate / 1000) + decimals.erase(decimals.find_last_not_of(".0") + 1) + "%";
 }
 
-std::string hex_of(BytesView bytes) {
-  std::string digits;
-  for (const char byte : bytes) digits += hex(0x100U + static_cast<unsigned char>(byte)).substr(1);
-  return digits;
-}
-
-std::string signer_name(BytesView signer) { return hex_of(signer.substr(0, 16)); }
+std::string signer_name(BytesView signer) { return in_hex(signer.substr(0, 16)); }
 
 std::string print_bands(const sale::Bands& bands, Currency currency) {
   std::vector<std::string> words;
@@ -228,10 +222,6 @@ std::string print_bands(const sale::Bands& bands, Currency currency) {
     words.push_back(print_rate(band.rate) +
                     (band.from == 0 ? "" : " of what is above " + format_amount({band.from, currency})));
   return joined(words);
-}
-
-std::string so_many(std::uint64_t count, const char* thing) {
-  return std::to_string(count) + " " + thing + (count == 1 ? "" : "s");
 }
 
 std::string fitted(const std::string& text, std::size_t width) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "client/print/rows.hpp"
+#include "common/base/print.hpp"
 #include "common/wire/sale/messages.hpp"
 
 namespace gavel::cli {
@@ -55,11 +56,8 @@ std::string print_bands(const sale::Bands& bands, Currency currency);
 /// As they are typed.
 std::string print_steps(const sale::Steps& steps, Currency currency);
 std::string print_rate(sale::Rate rate);
-std::string hex_of(BytesView bytes);
 /// Stands for the key that signs a sale's receipts.
 std::string signer_name(BytesView signer);
-/// "1 lot", "2 lots".
-std::string so_many(std::uint64_t count, const char* thing);
 /// Cut or padded to that width.
 std::string fitted(const std::string& text, std::size_t width);
 

@@ -38,7 +38,9 @@ sale::Terms with_typed_terms(sale::Terms terms, const TypedWords& typed) {
 }
 
 void takes_terms(SaleCommand& command) {
-  command.takes("--steps TABLE", "The increment table: \"5 100:10\" is by 5, from 100 on by 10 (default: 5 to 10 %, 5,000 at most)")
+  command
+      .takes("--steps TABLE",
+             "The increment table: \"5 100:10\" is by 5, from 100 on by 10 (default: 5 to 10 %, 5,000 at most)")
       .takes("--soft-close TIME", "A bid so close to a lot's end moves it to that much later (default: none)")
       .takes("--cap TIME", "By how much all bids together move an end at most (default: none)")
       .takes("--limit AMOUNT", "Of a bidder without one of their own, over all lots (default: none)")
@@ -128,7 +130,7 @@ void start_sale(Context& context, const TypedWords& typed) {
                   << ", and no clerk sells it: it waits for a later sale start --for\n";
   const WallTime first = typed.has("--for") ? start + schedule.length : schedule.end;
   const WallTime last = first + schedule.every * (std::max(lots, 1U) - 1);
-  std::string text = opened.id() + " starts at " + moment(start) + " with " + so_many(lots, "lot");
+  std::string text = opened.id() + " starts at " + moment(start) + " with " + plural(lots, "lot");
   text += live            ? "\nsell them with: gavel clerk " + opened.id()
           : first == last ? "\nthey end at " + moment(first)
                           : "\nthe first ends at " + moment(first) + ", the last at " + moment(last);

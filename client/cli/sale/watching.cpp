@@ -70,7 +70,7 @@ std::vector<Telling> describe_notices(const std::string& id, const sale::Notices
   std::vector<Telling> all;
   if (page.missed > 0)
     all.push_back({SaleRow().text("event", "missed").text("sale", id).count("notices", page.missed).row,
-                   id + ": " + so_many(page.missed, "older notice") + " are no longer kept"});
+                   id + ": " + plural(page.missed, "older notice") + " are no longer kept"});
   for (const auto& notice : page.notices)
     for (const sale::Paddle paddle : notice.to) all.push_back(describe_notice(id, notice, paddle, name_of(paddle)));
   return all;

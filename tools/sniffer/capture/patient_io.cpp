@@ -5,7 +5,7 @@
 
 #include <cerrno>
 
-#include "client/remote/connection.hpp"
+#include "client/remote/interrupts.hpp"
 
 namespace gavel::sniffer {
 

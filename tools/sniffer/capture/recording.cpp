@@ -11,7 +11,7 @@
 #include <cstring>
 #include <utility>
 
-#include "client/remote/connection.hpp"
+#include "client/remote/interrupts.hpp"
 #include "common/base/digest.hpp"
 #include "common/wire/codec.hpp"
 #include "tools/sniffer/capture/patient_io.hpp"

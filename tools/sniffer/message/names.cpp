@@ -112,7 +112,6 @@ std::vector<GroupId> Names::groups_called(std::string_view text) const {
   return called(groups_, text, 10);
 }
 std::optional<Uid> Names::find_node(std::string_view text) const { return first_of(nodes_called(text)); }
-std::optional<GroupId> Names::find_group(std::string_view text) const { return first_of(groups_called(text)); }
 
 Bytes Names::encode_news(const Names& known) const {
   const auto lacks = [](const auto& names, const auto& each) {

@@ -39,8 +39,8 @@ Result<Json> fields_given(const Operation& operation, const Request& request) {
 Result<Bytes> message_for(const Operation& operation, Fields named, const Request& request, const LogIn& log_in) {
   auto json = fields_given(operation, request);
   if (!json) return tl::unexpected(json.error());
-  const Json own{{"by", {{"account", log_in.account}, {"session", to_hex(log_in.id)}}},
-                 {"session", to_hex(log_in.id)},
+  const Json own{{"by", {{"account", log_in.account}, {"session", in_hex(log_in.id)}}},
+                 {"session", in_hex(log_in.id)},
                  {"bidder", log_in.account},
                  {"thing", named["sale"] + "/" + named["lot"]}};
   for (const Shape& part : operation.request.parts) {

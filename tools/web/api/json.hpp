@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "common/base/bytes.hpp"
+#include "common/base/print.hpp"
 
 namespace gavel::web {
 
@@ -16,12 +17,6 @@ using Json = nlohmann::ordered_json;
 /// What is no UTF-8 is replaced.
 inline std::string text_of(const Json& json, int indent = -1) {
   return json.dump(indent, ' ', false, Json::error_handler_t::replace);
-}
-
-inline std::string to_hex(BytesView bytes) {
-  std::string out(2 * bytes.size(), '\0');
-  sodium_bin2hex(out.data(), out.size() + 1, reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size());
-  return out;
 }
 
 inline std::optional<Bytes> from_hex(std::string_view text) {

@@ -32,7 +32,7 @@ std::optional<LogIn> LogIn::of(const Request& request) {
 
 LogIn LogIn::draw() { return {{}, bus::random_bytes(shop::kSessionKeyBytes)}; }
 
-std::string LogIn::token() const { return to_hex(id + account); }
+std::string LogIn::token() const { return in_hex(id + account); }
 
 std::string cookie_with(const Request& request, const std::string& token) {
   return cookie_name(request) + token + "; Path=/; HttpOnly; SameSite=Lax" + (request.secure ? "; Secure" : "") +

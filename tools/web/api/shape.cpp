@@ -148,7 +148,7 @@ Json read_as(const Shape& shape, std::optional<wire::Value> value) {
     case Form::text:
       return bytes;
     case Form::bytes:
-      return to_hex(bytes);
+      return in_hex(bytes);
     case Form::word:
       return static_cast<std::size_t>(number) < shape.words.size() ? shape.words[static_cast<std::size_t>(number)]
                                                                    : "unknown";

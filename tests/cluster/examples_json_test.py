@@ -1,0 +1,72 @@
+"""The keys of JSON that the manual names are held against what the programs print."""
+
+import json
+import re
+import subprocess
+from typing import Any, Iterator
+
+from examples_test import ManualTest
+from harness import ROOT
+from processes import plain_environment, wait_until
+from sniffer_test import Sniffer
+
+
+def passage(page: str, beginning: str, end: str) -> str:
+    text = (ROOT / page).read_text()
+    start = text.index(beginning) + len(beginning)
+    return text[start:text.index(end, start)]
+
+
+def keys_in(value: Any) -> Iterator[str]:
+    if isinstance(value, dict):
+        yield from value
+    for part in value.values() if isinstance(value, dict) else value if isinstance(value, list) else ():
+        yield from keys_in(part)
+
+
+class Keys(ManualTest):
+    OPTIONS = (*ManualTest.OPTIONS, "--log-format", "json")
+
+    def assert_printed(self, text: str, printed: Any, but: tuple[str, ...] = ()) -> None:
+        """What the text sets as a word of code, or as a key in JSON. `but`: words there that are no keys."""
+        named = {*re.findall(r"`([a-z_]+)`", text), *re.findall(r'(?:[{,`]) ?\n? ?"([a-z_]+)"', text)} - set(but)
+        self.assertGreater(len(named), 1, text)
+        self.assertEqual(named - set(keys_in(printed)), set(), text)
+
+    def lines_of(self, *arguments: str, count: int = 1) -> list[Any]:
+        """What a command that goes on has printed, once that is so many lines."""
+        file = self.directory / "lines"
+        with file.open("w") as out, subprocess.Popen(self.client.command("-o", "jsonl", *arguments), stdout=out, stdin=subprocess.DEVNULL,
+                                                     env=plain_environment()) as running:
+            try:
+                wait_until(f"{arguments} prints", lambda: file.read_text().count("\n") >= count, 30)
+            finally:
+                running.kill()
+        return [json.loads(line) for line in file.read_text().splitlines()[:count]]
+
+    def test_keys(self) -> None:
+        """the keys of JSON in the manual are those that client, node and sniffer print"""
+        lines, top = Sniffer(self, "lines", "-o", "jsonl", "--raw", "-q"), Sniffer(self, "top", "-o", "jsonl", "--top")
+        auction = self.auction()
+        bid = self.client.ask("--as", "ann", "bid", auction, "20.50")
+        self.assert_printed(passage("client/README.md", "stand its minor units:", "Beside a number"), bid)
+        self.assert_printed(passage("client/README.md", "found again there, by", "\n"), self.lines_of("bidders", auction, count=3))
+        said = subprocess.run(self.client.command("-o", "jsonl", "--as", "ann", "chat", "lobby"), input="hello\n", capture_output=True,
+                              text=True, timeout=30, check=True, env=plain_environment()).stdout
+        self.assert_printed(passage("client/README.md", "- `-o jsonl`: ", ", where"), [json.loads(line) for line in said.splitlines()])
+
+        self.assert_printed(passage("node/README.md", "`status` is an object of", " as well"), self.lines_of("status", "-f"), but=("ring",))
+        self.assert_printed(passage("node/README.md", "`gavel status -o json` counts", ")"), self.client.status())
+        logged = [json.loads(line) for node in self.cluster.nodes for line in node.log.read_text().splitlines() if line.endswith("}")]
+        self.assert_printed("{" + passage("node/README.md", "\n{", "```"), logged)
+
+        (self.directory / "lots.csv").write_text("lot,title,start\n1,A lamp,100\n")
+        self.typed(["gavel sale add winter Winter", "gavel sale import winter lots.csv", "gavel sale start winter --for 1h",
+                    *(f"gavel sale register winter --accept --as {name} && gavel bid winter/1 {amount} --as {name}"
+                      for name, amount in (("ann", 100), ("ben", 150)))])
+        self.assert_printed(passage("client/SALES.md", "a line for each notice and bidder, with", "whose"),
+                            self.lines_of("sale", "notices", "winter", "--after", "0", "--follow"))
+
+        page = "tools/sniffer/README.md"
+        self.assert_printed(passage(page, "nothing to say.\n", "`--top").replace('"bytes"', ""), wait_until("a line", lines.rows, 10)[0])
+        self.assert_printed(passage(page, "`--top -o jsonl`:", "\n\n"), wait_until("a table", top.rows, 10)[0])
