@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <charconv>
+#include <memory>
 #include <system_error>
 #include <utility>
 
@@ -40,6 +41,10 @@ WallTime time_in(const std::string& file) {
 
 TimeNote::TimeNote(std::string file) : file_(std::move(file)), former_(time_in(file_)) {}
 
+TimeNote::~TimeNote() {
+  if (writing_.valid()) writing_.wait();
+}
+
 void TimeNote::keep(WallTime time) {
   if (kept_ <= time && time - kept_ < kInterval) return;
   write(time);
@@ -51,13 +56,16 @@ void TimeNote::end(WallTime time) {
 
 void TimeNote::write(WallTime time) {
   if (writing_.valid() && writing_.wait_for(0s) != std::future_status::ready) return;
+  const auto task = std::make_shared<std::packaged_task<void()>>([this, text = text_of(time)] {
+    const int fd = ::open(file_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
+    if (fd < 0) return;
+    static_cast<void>(!::pwrite(fd, text.data(), text.size(), 0));
+    ::close(fd);
+  });
   try {
-    writing_ = std::async(std::launch::async, [file = file_, text = text_of(time)] {
-      const int fd = ::open(file.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
-      if (fd < 0) return;
-      static_cast<void>(!::pwrite(fd, text.data(), text.size(), 0));
-      ::close(fd);
-    });
+    auto done = task->get_future();
+    worker_.give([task](const std::stop_token&) { (*task)(); });
+    writing_ = std::move(done);
     kept_ = time;
   } catch (const std::system_error&) {  // no more threads: the next time, perhaps
   }

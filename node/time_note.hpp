@@ -6,6 +6,7 @@
 #include <string>
 
 #include "common/base/time.hpp"
+#include "common/database/worker.hpp"
 
 namespace gavel::node {
 
@@ -13,6 +14,9 @@ class TimeNote {
  public:
   /// `file`: of this life and the one before.
   explicit TimeNote(std::string file);
+  TimeNote(const TimeNote&) = delete;
+  TimeNote& operator=(const TimeNote&) = delete;
+  ~TimeNote();
   /// Of the life before; 0 if it kept none that can be read.
   WallTime former() const { return former_; }
   /// Writes it down every few seconds, as often as it is asked, in a thread of its own: nobody waits for it.
@@ -27,6 +31,7 @@ class TimeNote {
   const WallTime former_;
   WallTime kept_;
   std::future<void> writing_;
+  database::Worker worker_;
 };
 
 }  // namespace gavel::node

@@ -158,7 +158,8 @@ TimePoint Beacon::next_deadline() const { return sockets_->next; }
 
 void Beacon::tick(TimePoint now) {
   Sockets& s = *sockets_;
-  if (now < s.next) return;
+  const bool nearly_due = s.next != kNever && now >= s.last_sent + s.options.interval - s.options.interval / 15;
+  if (now < s.next && !nearly_due) return;
   s.send(s.announced);
   s.last_sent = now;
   s.next = now + (now < s.fast_until ? s.options.first_interval : s.options.interval);

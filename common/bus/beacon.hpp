@@ -50,6 +50,7 @@ class Beacon {
   bool send(BytesView bytes);
   /// When tick() has something to send; kNever if nothing is announced.
   TimePoint next_deadline() const;
+  /// A fifteenth of the interval early will do: who is awake anyway need not wake up for it.
   void tick(TimePoint now);
 
   /// Where they go, and are heard: "a.b.c.d:port".

@@ -5,12 +5,12 @@
 namespace gavel::database {
 
 void Worker::give(Task task) {
+  if (!thread_.joinable()) thread_ = std::jthread([this](const std::stop_token& stop) { run(stop); });
   {
     const std::lock_guard lock(mutex_);
     tasks_.push_back(std::move(task));
   }
   given_.notify_one();
-  if (!thread_.joinable()) thread_ = std::jthread([this](const std::stop_token& stop) { run(stop); });
 }
 
 void Worker::run(const std::stop_token& stop) {

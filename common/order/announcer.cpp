@@ -72,7 +72,19 @@ bool Announcer::may_be_left_out(const wire::Beat& beat) const {
   const auto heartbeat = core_.options.heartbeat;
   const bool alone = core_.now.at - spoken_at_ < heartbeat + heartbeat / 2;
   const bool follows = beat.role == wire::Role::follower && beat.following;
-  return alone && follows && beat.rest == Duration{} && core_.options.suspicion >= 5 * heartbeat && beat == spoken_;
+  return alone && follows && beat.rest == Duration{} && core_.options.suspicion >= 5 * heartbeat && beat == spoken_ &&
+         !first_follower_speaks();
+}
+
+bool Announcer::first_follower_speaks() const {
+  const auto heartbeat = core_.options.heartbeat;
+  for (const auto& [uid, peer] : core_.peers.all()) {
+    if (uid >= core_.self()) break;
+    const Duration silent = core_.now.at - std::max(peer.heard, core_.now.at - 3 * heartbeat);
+    if (peer.beat.role != wire::Role::follower || silent < Duration{} || 2 * silent >= 5 * heartbeat) continue;
+    return 2 * silent < heartbeat || 2 * silent >= 3 * heartbeat;
+  }
+  return false;
 }
 
 bool Announcer::others_hold(Slot slot) const {

@@ -21,6 +21,9 @@ class Announcer {
   /// It says of a follower what the last one did, and the next comes within two heartbeats of that one. So losing one
   /// raises no suspicion.
   bool may_be_left_out(const wire::Beat& beat) const;
+  /// The lowest follower below this one has just beaten, or is about to. Followers that leave out the same beats wake
+  /// everybody for one burst.
+  bool first_follower_speaks() const;
   /// The others commit without it: they have, or it is of a lone request that was answered here and they keep up.
   bool may_wait(const wire::Ack& ack) const;
   /// A majority has acked that slot, this member not counted.

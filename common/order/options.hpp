@@ -68,6 +68,9 @@ struct Options {
   // -- fewer messages and wake-ups (§2, §3.5)
   Duration beat_slack{};  ///< a follower waits so much longer for its leader's beat, to send its own along
   Duration ack_delay{};   ///< an ack that no client waits for may stay so long, for the next to take its place
+
+  // -- under a heavy load (§3.3)
+  std::size_t bytes_worth_a_round = 24U << 10U;  ///< so many gather no longer, if only one more entry is under way then
 };
 
 }  // namespace gavel::order

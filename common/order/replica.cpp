@@ -304,6 +304,11 @@ bool Replica::held() const { return parts_->core.held; }
 Acquaintance Replica::acquaintance(Uid uid) const {
   return order::acquaintance(parts_->core.log, parts_->core.peers, uid);
 }
+bool Replica::outlived() const {
+  const auto& marks = parts_->core.last_ordered();
+  const auto own = marks.find(parts_->core.self());
+  return own != marks.end() && own->second.incarnation > parts_->core.setup.self.incarnation;
+}
 Slot Replica::commit() const { return parts_->core.commit; }
 const wire::Config& Replica::config() const { return parts_->core.log.derived().config; }
 const wire::View& Replica::view() const { return parts_->core.log.derived().view; }

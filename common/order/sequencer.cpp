@@ -38,7 +38,8 @@ bool Sequencer::gathers(const Streams::Orderable& orderable) {
   const auto& options = core_.options;
   if (orderable.batches >= options.batches_per_entry || orderable.bytes >= options.bytes_per_entry) return false;
   const auto under_way = core_.log.last().since(core_.commit);
-  if (under_way >= options.slots_before_gathering * core_.log.derived().view.rotation.size()) return true;
+  const auto usual = options.slots_before_gathering * core_.log.derived().view.rotation.size();
+  if (under_way >= usual) return under_way > usual || orderable.bytes < options.bytes_worth_a_round;
   const bool waits = under_way == 0 && gathering_.expects_more(core_.now.at, orderable.batches);
   if (waits) gathered_.set(gathering_.until());
   return waits;

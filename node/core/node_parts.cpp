@@ -244,7 +244,13 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
     replicas.step_all(now, order::SetLoad{load_told}, effects);
   }
   replicas.share_memory(now, effects);
-  for (const auto& [group, hosted] : replicas.in_upkeep()) hosted.machine().write_out();
+  for (const auto& [group, hosted] : replicas.in_upkeep()) {
+    hosted.machine().write_out();
+    if (hosted.replica->outlived())
+      leave_as_copy(
+          "this node runs on an old copy of its data: the log of " + name_of(group) + " has a later life of it",
+          effects);
+  }
   kept_up_until = leader_tasks.next_deadline(now, kUpkeep);
   upkeep_wakes_at = leader_tasks.next_deadline(now, kUpkeep + kUpkeep / 2);
 }

@@ -16,6 +16,7 @@ using cluster::Mistake;
 
 constexpr Duration kAskUntilKnown = 100ms;
 constexpr Duration kAsk = 2s;
+constexpr Duration kAskClocks = 5s;                    ///< the keeper of the time, which they only draw slowly
 constexpr Duration kLately = 20s;                      ///< an answer counts for so long
 constexpr Duration kWorstRoundTrip = 1s;               ///< an answer that took longer says too little
 constexpr Duration kFar = 1s;                          ///< clocks that are closer to each other agree
@@ -45,7 +46,8 @@ ClusterClock::ClusterClock(const NodeSetup& setup, const Mesh& mesh, Now machine
       least_(offset(setup.served, machine.at)),
       time_(setup.served == WallTime{} || setup.bootstrap ? machine_ : least_),
       known_(setup.bootstrap),
-      ran_at_(machine.at) {}
+      ran_at_(machine.at),
+      void_until_(machine.at - 1us) {}
 
 Now ClusterClock::tell(Now machine) {
   machine_ = offset(machine.wall, machine.at);
@@ -71,12 +73,14 @@ void ClusterClock::run(TimePoint now, const Keepers& keepers, NodeEffects& effec
 void ClusterClock::ask(TimePoint now, const Keepers& keepers, NodeEffects& effects) {
   const bool keeps = keepers.keeper == setup_.self.uid;
   const bool hurries = !known_ && (now - started_ < kPatience || will_be_known(now, keepers));
+  const bool settled = keeps && known_ && !own_ && now >= keeper_since_ + kTakesOver;
+  const Duration interval = hurries ? kAskUntilKnown : settled ? kAskClocks : kAsk;
   for (const auto& [uid, peer] : mesh_.peers()) {
     if (peer.level < wire::AskTime::kSince || !mesh_.believes(uid)) continue;
     const bool wanted = !known_ || own_ || uid == keepers.keeper ||
                         (keeps && std::binary_search(keepers.voters.begin(), keepers.voters.end(), uid));
     auto& heard = heard_[uid];
-    if (!wanted || now - heard.asked < (hurries ? kAskUntilKnown : kAsk)) continue;
+    if (!wanted || now - heard.asked < interval) continue;
     heard.asked = now;
     const wire::Envelope self{setup_.cluster, {}, setup_.self.uid, setup_.self.incarnation};
     effects.peers.push_back({uid, wire::seal(self, wire::AskTime{now.time_since_epoch()})});
@@ -100,7 +104,7 @@ void ClusterClock::on(TimePoint now, Uid from, const wire::AskTime& ask, NodeEff
 void ClusterClock::on(TimePoint now, Uid from, const wire::TellTime& told) {
   const auto it = heard_.find(from);
   const Duration at = now.time_since_epoch();
-  const bool fresh = told.asked <= at && told.asked >= at - kWorstRoundTrip && TimePoint(told.asked) > skipped_at_;
+  const bool fresh = told.asked <= at && told.asked >= at - kWorstRoundTrip && TimePoint(told.asked) > void_until_;
   if (it == heard_.end() || !fresh || !is_plausible(told.machine) || !is_plausible(told.house)) return;
   const Duration way = at - told.asked;
   auto& heard = it->second;

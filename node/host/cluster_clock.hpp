@@ -30,7 +30,7 @@ class ClusterClock {
   void skip(Duration time) {
     time_ += time;
     heard_.clear();  // it is of the time before, and so may be the answers that are on their way
-    skipped_at_ = ran_at_;
+    void_until_ = ran_at_;
   }
 
   /// A stamp of an earlier life: the time is not before it.
@@ -109,7 +109,7 @@ class ClusterClock {
   Uid keeper_;
   TimePoint keeper_since_ = kLongAgo;
   TimePoint ran_at_;
-  TimePoint skipped_at_ = kLongAgo;
+  TimePoint void_until_;  ///< what was asked until then, by a former life or before a skip, is not heeded
 };
 
 }  // namespace gavel::host

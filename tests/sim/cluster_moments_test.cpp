@@ -67,7 +67,10 @@ TEST_CASE("seeds that once broke an invariant keep them all") {
   RunOptions run;
   run.seed = GENERATE(203621U, 215789U,   // the file of the only voter fails
                       218190U, 221947U,   // a newcomer takes the founder's wrong clock for a majority's
-                      220765U, 225106U);  // two nodes that come back answer each other's beacons without end
+                      220765U, 225106U,   // two nodes that come back answer each other's beacons without end
+                      216942U,            // a node is told the time that its former life asked for
+                      261232U,            // a batch of a life that a copy knows nothing of is ordered late
+                      263273U, 274674U);  // old copies take a group's majority
   const auto outcome = run_seed(run, statistics);
   INFO("seed " << run.seed << ": " << outcome.what);
   CHECK(outcome.passed);

@@ -94,7 +94,8 @@ class GroupWorld {
   SimNode* leader();
   /// A node that was never started; null if all were.
   SimNode* fresh();
-  /// Whether every configuration that may still count keeps a majority without this node's disk.
+  /// Whether every configuration that may still count keeps a majority without this node's disk, and without those
+  /// that are older copies: one that was let in may still be found out, at any later start.
   bool safe_without(const SimNode& node) const;
   /// Whether someone still counts as a voter whom the operator does not want (`gone`: and whose disk was lost).
   /// To lose a disk meanwhile, or to take away a voter while one is gone, could leave a majority of the dead, when a
@@ -123,6 +124,7 @@ class GroupWorld {
   void come_back(SimNode& node);
   void ask(SimNode& node, std::uint64_t starts);
   void on_return(SimNode& node, const wire::Member& from, const wire::Discovery& message);
+  void end_as_outlived(SimNode& node);
   void let_in(SimNode& node);
   void tell(const SimNode& from, Index to, const wire::Discovery& message);
   void step(SimNode& node, order::Event event);

@@ -123,7 +123,7 @@ void GroupWorld::retire(SimNode& node) {
 bool GroupWorld::safe_without(const SimNode& lost) const {
   const auto keeps_majority = [&](const wire::Config& config) {
     const auto left = static_cast<std::size_t>(std::count_if(config.voters.begin(), config.voters.end(), [&](Uid uid) {
-      return uid != lost.uid && !nodes[uid.value - 1].gone;
+      return uid != lost.uid && !nodes[uid.value - 1].gone && !nodes[uid.value - 1].forked;
     }));
     return 2 * left > config.voters.size();
   };

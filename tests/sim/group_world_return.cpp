@@ -83,6 +83,16 @@ void GroupWorld::on_return(SimNode& node, const wire::Member& from, const wire::
   replace(node);
 }
 
+void GroupWorld::end_as_outlived(SimNode& node) {
+  if (!node.forked) throw Violation(Invariant::liveness, show(node.uid) + " takes its newest data for an old copy");
+  timeline.after(50ms, [this, &node, life = node.incarnation] {
+    if (!node.up || node.incarnation != life) return;
+    narrator.say(node.uid, "ends, for the log has a later life of it");
+    ++statistics.copies_found;
+    replace(node);
+  });
+}
+
 void GroupWorld::let_in(SimNode& node) {
   if (!node.replica->held() || node.admission->admitted(timeline.now()).empty()) return;
   if (node.lacks && node.told)

@@ -106,6 +106,7 @@ void GroupWorld::absorb(SimNode& node) {
   send(node);
   answer(node);
   checks.boundedness.owed(node.uid, node.submitted.size(), plan.options);
+  if (node.replica->outlived()) end_as_outlived(node);
   plan_tick(node);
 }
 

@@ -71,7 +71,7 @@ inline MutantMode cluster_mutant_mode(const std::string& mistake) {
       {"oversells", {Mode::shop, 1, 100}},
       {"keeps_stock", {Mode::shop, 1, 100}},
       {"frees_stock_early", {Mode::shop, 1, 100}},
-      {"pays_refunded", {Mode::shop, 171, 500}},
+      {"pays_refunded", {Mode::shop, 486, 500}},
       {"charges_again", {Mode::shop, 1, 100}},
   };
   const auto it = kModesOf.find(mistake);

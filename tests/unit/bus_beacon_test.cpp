@@ -68,7 +68,11 @@ TEST_CASE("a beacon is sent at once, fast in the first second, then at the inter
   CHECK(in_first_second == 10);
   beacon.tick(at);
   CHECK(beacon.next_deadline() == at + 1s);
-  CHECK(receive(beacon, 11).size() == 11);
+  beacon.tick(at + 900ms);
+  CHECK(beacon.next_deadline() == at + 1s);
+  beacon.tick(at + 940ms);  // with what else woke its sender
+  CHECK(beacon.next_deadline() == at + 1940ms);
+  CHECK(receive(beacon, 12).size() == 12);
   beacon.announce("", at);
   CHECK(beacon.next_deadline() == kNever);
 }

@@ -441,4 +441,22 @@ TEST_CASE("an ack that waits is sent after all when the member that was counted 
   CHECK(world.run_until([&] { return world.node(3).replica(group)->commit() >= slot; }, 7ms));
 }
 
+TEST_CASE("a node ends as an old copy when a batch of a later life of it is ordered, in whichever group") {
+  SmallWorld world;
+  found_three(world);
+  const GroupId group = start_auction(world, 1, 30min).group;
+  world.run(1s);
+  const auto& setup = world.node(2).setup();
+  const Incarnation later{world.node(1).setup().self.incarnation.value + (std::uint64_t{1} << 40U)};
+  const wire::Batch batch{{Uid{1}, later, {1}}, share(wire::encode(wire::RequestViews{}))};
+  const Bytes frame = wire::seal(wire::Envelope{setup.cluster, group, Uid{2}, setup.self.incarnation}, batch);
+  for (const std::uint64_t uid : {1U, 3U})
+    world.act(world.at(uid),
+              [&](Node& node, NodeEffects& effects) { node.on_peer_frame(world.now(), frame, effects); });
+  REQUIRE(world.run_until([&] { return world.at(1).exit.has_value(); }));
+  CHECK_THAT(world.at(1).exit->reason, Catch::Contains("has a later life of it"));
+  CHECK_FALSE(world.at(2).exit.has_value());
+  CHECK_FALSE(world.at(3).exit.has_value());
+}
+
 }  // namespace gavel::host

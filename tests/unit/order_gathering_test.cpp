@@ -70,6 +70,20 @@ TEST_CASE("while an entry is not committed batches gather, and leave in one entr
   CHECK(under_way == 1);
 }
 
+TEST_CASE("what is worth a round leaves while an entry is under way, but not while two are") {
+  Settled group;
+  std::size_t under_way = 0;
+  group.watch([&](std::uint64_t, const wire::OrderMessage&) {
+    under_way = std::max<std::size_t>(under_way, group.at(3).last().since(group.at(3).commit()));
+  });
+  for (int i = 0; i < 12; ++i) {
+    group.submit(1 + i % 3U, {wire::RequestKind::proposal, {}, {}, Bytes(Options().bytes_worth_a_round, 'x')});
+    group.run(100us);
+  }
+  REQUIRE(group.until([&] { return group[1].machine->list().size() >= 12; }));
+  CHECK(under_way == 2);
+}
+
 TEST_CASE("who comes alone after a crowd waits for nobody") {
   Settled group;
   const auto usual = group.time_of_one();

@@ -83,6 +83,25 @@ TEST_CASE("a follower with nothing new to say leaves out every other beat, and a
   CHECK(beats[1] == beats[3]);
 }
 
+TEST_CASE("followers leave out the same beats, however they began") {
+  Pipe pipe;
+  pipe.found({1, 2, 3});
+  REQUIRE(pipe.propose(1, "a"));
+  const auto heartbeat = Options().heartbeat;
+  pipe.run(1s + GENERATE(0, 1) * heartbeat);
+  pipe.step(2, SetLoad{7});  // news: it beats out of its turn
+  pipe.run(1s);
+  std::map<std::uint64_t, std::vector<TimePoint>> beats;
+  pipe.lose([&](std::uint64_t from, std::uint64_t to, const wire::OrderMessage& message) {
+    if (std::holds_alternative<wire::Beat>(message) && to == 3) beats[from].push_back(pipe.now().at);
+    return false;
+  });
+  pipe.run(1s);
+  CHECK(beats[2].size() == Approx(1s / (2 * heartbeat)).margin(1));
+  const auto apart = std::chrono::abs(beats[2].at(3) - beats[1].at(3)) % (2 * heartbeat);
+  CHECK(std::min(apart, 2 * heartbeat - apart) <= heartbeat / 2);
+}
+
 TEST_CASE("no beat comes later for those that went along and were left out") {
   Pipe pipe;
   pipe.found({1, 2, 3});

@@ -11,8 +11,9 @@ NamedFigures measure_basics(const TargetOptions& options, Duration length,
                             const std::function<NamedFigures(BidsRun&)>& more, std::size_t lots) {
   Target target(options);
   const Duration warm_up = std::min<Duration>(length, 500ms);
+  const Duration settle = std::min<Duration>(2 * length, 6s);  // a new cluster hands over, and makes its files
   double idle = 0;
-  for (const IdleNode& node : measure_idle(target, 4 * warm_up, length)) idle += node.cpu_percent;
+  for (const IdleNode& node : measure_idle(target, settle, length)) idle += node.cpu_percent;
   BidsRun run(target, {.load = {}, .bidding = {}, .lots = lots});
   const auto full = run.measure({.in_flight = 512, .share = 64, .warm_up = warm_up, .length = length});
   const auto alone = run.measure({.warm_up = warm_up, .length = length}, 1);
