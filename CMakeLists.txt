@@ -32,8 +32,8 @@ if(GAVEL_CCACHE)
   set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros GLIBC_TUNABLES=glibc.malloc.hugetlb=1 ${GAVEL_CCACHE})
 endif()
 
-# Who takes the library may want it in a shared library of theirs. Where nobody can replace its functions, that costs the
-# programs nothing. (As an option, for programs too: a precompiled header serves only what is compiled as it was.)
+# Who takes the library may want it in a shared library of theirs. Nobody can replace its functions, so they are inlined as
+# ever. (As an option, for programs too: a precompiled header serves only what is compiled as it was.)
 if(NOT DEFINED CMAKE_POSITION_INDEPENDENT_CODE)
   add_compile_options(-fPIC -fno-semantic-interposition)
 endif()
@@ -90,9 +90,7 @@ endfunction()
 
 # For what takes longer to compile than it ever runs: commands, and tests.
 function(gavel_quickest_to_build target)
-  if(NOT GAVEL_SANITIZE)
-    target_compile_options(${target} PRIVATE -Og)
-  endif()
+  target_compile_options(${target} PRIVATE -Og)
 endfunction()
 
 set(standard_headers

@@ -129,7 +129,7 @@ sim: build ## run the simulator over SEEDS (default 1..2000)
 	@build/bin/gavel-sim --seeds $(SEEDS) --jobs $(JOBS)
 
 fuzz-programs: deps
-	@cmake --preset fuzz -D GAVEL_FUZZ_SECONDS=$(or $(SECONDS),$$((60 * $(MINUTES)))) >/dev/null && cmake --build --preset fuzz -j $(JOBS)
+	@cmake --preset fuzz -U GAVEL_FUZZ_MINUTES -D GAVEL_FUZZ_SECONDS=$(or $(SECONDS),$$((60 * $(MINUTES)))) >/dev/null && cmake --build --preset fuzz -j $(JOBS)
 
 fuzz: fuzz-programs ## fuzz what reads messages, files and typed words for MINUTES each (default 10), or SECONDS
 	@$(call ctest,build/fuzz)

@@ -18,10 +18,15 @@ inline std::string hex(std::uint64_t value) {
   return out;
 }
 
-/// Two digits a byte.
+/// Two digits a byte. Secrets go through it too, so no branch and no address depends on them.
 inline std::string in_hex(BytesView bytes) {
+  const auto digit = [](unsigned value) { return static_cast<char>('0' + value + ((9 - value) >> 8U & ('a' - ':'))); };
   std::string out;
-  for (const char byte : bytes) out += hex(0x100U + static_cast<unsigned char>(byte)).substr(1);
+  out.reserve(2 * bytes.size());
+  for (const char byte : bytes) {
+    out += digit(static_cast<unsigned char>(byte) / 16U);
+    out += digit(static_cast<unsigned char>(byte) % 16U);
+  }
   return out;
 }
 

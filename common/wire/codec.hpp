@@ -288,7 +288,8 @@ Result<Variant> decode_kind(std::uint64_t kind, Value body, Level level = kLevel
   Fault fault(level);
   const auto attempt = [&]<class One>(std::in_place_type_t<One> alternative) {
     if (One::kKind != kind || !exists_at<One>(level)) return false;
-    name = type_name<One>();
+    constexpr std::string_view kName = type_name<One>();
+    name = kName;
     return get(body, std::get<One>(out.emplace(alternative)), fault);
   };
   const bool good = [&]<class... T>(std::in_place_type_t<std::variant<T...>> /*variant*/) {

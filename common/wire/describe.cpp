@@ -45,4 +45,15 @@ std::string shown(WallTime time) {
   return time.micros < 0 ? "-" + with_point(0 - micros) : with_point(micros);
 }
 
+std::string describing::shown_fields(const Field* fields, std::size_t count, std::string_view names) {
+  std::string out = "{";
+  for (std::size_t i = 0; i < count; ++i)
+    out += (i > 0 ? ", " : "") + std::string(field_name(names, i)) + "=" + fields[i].shown(fields[i].value);
+  return out + "}";
+}
+
+std::string describing::named(std::string_view name, Field message) {
+  return std::string(name) + message.shown(message.value);
+}
+
 }  // namespace gavel::wire

@@ -60,22 +60,31 @@ std::string shown(const std::optional<T>& value);
 template <class T>
 std::string shown(const std::vector<T>& values);
 
+namespace describing {
+
+/// A field that is to be printed, whatever its type: there are hundreds of messages, and little code for each.
+struct Field {
+  const void* value;
+  std::string (*shown)(const void* value);
+};
+template <class T>
+std::string shown_erased(const void* value);
+/// The first `count` of the fields that have these names.
+std::string shown_fields(const Field* fields, std::size_t count, std::string_view names);
+std::string named(std::string_view name, Field message);
+
+}  // namespace describing
+
 /// The fields between braces, without those that are absent.
 template <Fielded T>
 std::string shown(const T& message) {
-  std::string out = "{";
-  std::size_t count = fields_at<T>(kFirstLevel);
-  if constexpr (Grown<T>) count = fields_that_speak(message);
-  message.visit_fields([&out, count](const auto&... field) {
-    std::size_t index = 0;
-    [[maybe_unused]] const auto one = [&](const auto& f) {  // unused by a message without fields
-      if (index == count) return;
-      if (index > 0) out += ", ";
-      out += std::string(field_name(T::kFieldNames, index++)) + "=" + shown(f);
-    };
-    (one(field), ...);
+  return message.visit_fields([&]<class... F>(const F&... field) {
+    const describing::Field fields[]{{&field, &describing::shown_erased<F>}..., {}};
+    if constexpr (Grown<T>)
+      return describing::shown_fields(fields, fields_that_speak(message), T::kFieldNames);
+    else
+      return describing::shown_fields(fields, sizeof...(field), T::kFieldNames);
   });
-  return out + "}";
 }
 template <class T>
 std::string shown(const std::optional<T>& value) {
@@ -118,10 +127,16 @@ requires std::is_enum_v<E> std::string shown(E value) {
   return number < kNames.size() && !kNames[number].empty() ? std::string(kNames[number]) : std::to_string(number);
 }
 
+template <class T>
+std::string describing::shown_erased(const void* value) {
+  return shown(*static_cast<const T*>(value));
+}
+
 /// The message's name and its fields.
 template <Fielded T>
 std::string describe(const T& message) {
-  return std::string(type_name<T>()) + shown(message);
+  constexpr std::string_view kName = type_name<T>();
+  return describing::named(kName, {&message, &describing::shown_erased<T>});
 }
 template <class... T>
 std::string describe(const std::variant<T...>& message) {

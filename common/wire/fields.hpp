@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <string_view>
 #include <tuple>
+#include <type_traits>
 #include <utility>
 
 #include "common/base/level.hpp"
@@ -55,12 +56,19 @@ concept Grown = Fielded<T> && requires(Level level) {
   {T::fields_at(level)};
 };
 
+/// How many a field list such as "term, slot, commit" has.
+constexpr std::size_t names_in(std::string_view names) {
+  std::size_t count = names.empty() ? 0 : 1;
+  for (const char letter : names) count += letter == ',' ? 1 : 0;
+  return count;
+}
+
 template <Fielded T>
 constexpr std::size_t fields_at(Level level) {
   if constexpr (Grown<T>)
     return T::fields_at(level);
   else
-    return std::tuple_size_v<decltype(std::declval<T&>().fields())>;
+    return std::integral_constant<std::size_t, names_in(T::kFieldNames)>::value;
 }
 
 /// How many fields of a message say something: all of the first release, and the later ones up to the last that is not

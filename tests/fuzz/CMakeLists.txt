@@ -1,6 +1,9 @@
 # <subject>_fuzz.cpp here is a libFuzzer target (`int LLVMFuzzerTestOneInput(const std::uint8_t*, std::size_t)`), and
 # corpus/<subject>/ what it starts from. Fuzzing runs under clang (`make fuzz`); every other build replays the corpora once.
 set(GAVEL_FUZZ_SECONDS 600 CACHE STRING "How long each target is fuzzed")
+if(GAVEL_FUZZ_MINUTES)
+  math(EXPR GAVEL_FUZZ_SECONDS "60 * ${GAVEL_FUZZ_MINUTES}")
+endif()
 
 file(GLOB targets CONFIGURE_DEPENDS *_fuzz.cpp)
 foreach(source IN LISTS targets)

@@ -1,16 +1,14 @@
 // Files with checksums: the segments of a log, and recordings. Random bytes would never get past these, so the input
 // says what to write, true or not, and then which bytes to spoil. Its first byte says which kind of file.
-#include <unistd.h>
-
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
-#include <fstream>
 
 #include "common/base/check.hpp"
 #include "common/base/digest.hpp"
 #include "common/store/frame_builder.hpp"
 #include "common/store/recovery.hpp"
+#include "tests/unit/store_directory.hpp"
 #include "tools/sniffer/capture/recording.hpp"
 
 namespace gavel {
@@ -50,25 +48,6 @@ class Script {
   BytesView rest_;
 };
 
-/// Is there as long as the process.
-class Folder {
- public:
-  Folder() { std::filesystem::create_directory(path); }
-  Folder(const Folder&) = delete;
-  Folder& operator=(const Folder&) = delete;
-  ~Folder() { std::filesystem::remove_all(path); }
-
-  void clear() const {
-    for (const auto& file : std::filesystem::directory_iterator(path)) std::filesystem::remove(file);
-  }
-  std::string put(const std::string& name, const Bytes& bytes) const {
-    std::ofstream(path + "/" + name, std::ios::binary) << bytes;
-    return path + "/" + name;
-  }
-
-  const std::string path = std::filesystem::temp_directory_path() / ("gavel-fuzz-" + std::to_string(::getpid()));
-};
-
 struct WrittenLog {
   static constexpr std::uint64_t kStore = 7;
 
@@ -105,7 +84,7 @@ struct WrittenLog {
   std::uint64_t floor = 1;
 };
 
-void read_log(Script& script, const Folder& folder) {
+void read_log(Script& script, const store::Directory& folder) {
   constexpr std::uint64_t kMostFrames = 12;
   WrittenLog log;
   store::Mark mark{WrittenLog::kStore, 1};
@@ -123,11 +102,12 @@ void read_log(Script& script, const Folder& folder) {
   }
   for (std::size_t i = 0; i < log.files.size(); ++i) {
     log.files[i].append(script.byte() % 2 == 0 ? store::kBlock : 0, '\0');
-    folder.put("segment-" + std::to_string(1000 + i), log.files[i]);
+    store::write_file(folder.path() + "/segment-" + std::to_string(1000 + i), log.files[i]);
   }
-  const auto recovered = store::open_segments_to_read(folder.path).and_then([&](std::vector<store::Segment> segments) {
-    return store::recover_log(folder.path, mark, std::move(segments));
-  });
+  const auto recovered =
+      store::open_segments_to_read(folder.path()).and_then([&](std::vector<store::Segment> segments) {
+        return store::recover_log(folder.path(), mark, std::move(segments));
+      });
   GAVEL_CHECK(recovered || !recovered.error().message.empty(), "a log is read, or refused in words");
   GAVEL_CHECK(!recovered || recovered->log.round >= mark.round || mark.segment == 0, "what was durable is there");
 }
@@ -164,11 +144,13 @@ void read_recording(const std::string& path) {
 }
 
 void read_file(Script script) {
-  static const Folder kFolder;
-  kFolder.clear();
+  static const store::Directory kFolder;
+  for (const auto& file : std::filesystem::directory_iterator(kFolder.path())) std::filesystem::remove(file);
   const int kind = script.byte() % 4;
   if (kind < 2) return read_log(script, kFolder);
-  read_recording(kFolder.put("bus", kind == 2 ? recording_of(script) : Bytes(script.bytes(BytesView::npos))));
+  const std::string path = kFolder.path() + "/bus";
+  store::write_file(path, kind == 2 ? recording_of(script) : Bytes(script.bytes(BytesView::npos)));
+  read_recording(path);
 }
 
 }  // namespace

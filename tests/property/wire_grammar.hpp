@@ -79,14 +79,14 @@ std::string word_for(Types& types) {
 }
 
 /// Of fields with these names and words; " since 2" marks one that came with feature level 2.
-inline std::string layout(std::string_view names, std::initializer_list<std::string> words,
-                          std::size_t (*count_at)(Level)) {
+inline std::string layout(std::string_view names, std::initializer_list<std::string (*)(Types&)> words,
+                          std::size_t (*count_at)(Level), Types& types) {
   std::string out = "[";
   std::size_t index = 0;
   for (const auto& word : words) {
     Level level = kFirstLevel;
     while (count_at != nullptr && index >= count_at(level)) ++level;
-    out += (index > 0 ? ", " : "") + std::string(field_name(names, index)) + ": " + word;
+    out += (index > 0 ? ", " : "") + std::string(field_name(names, index)) + ": " + word(types);
     if (level != kFirstLevel) out += " since " + std::to_string(level);
     ++index;
   }
@@ -99,7 +99,7 @@ std::string layout_of(Types& types) {
   std::size_t (*count_at)(Level) = nullptr;
   if constexpr (Grown<T>) count_at = &fields_at<T>;
   return T{}.visit_fields([&]<class... Field>(const Field&... /*field*/) {
-    return layout(T::kFieldNames, {word_for<Field>(types)...}, count_at);
+    return layout(T::kFieldNames, {&word_for<Field>...}, count_at, types);
   });
 }
 

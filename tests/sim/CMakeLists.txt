@@ -32,6 +32,7 @@ foreach(library gavel_order gavel_hosting gavel_services gavel_shop gavel_databa
   get_target_property(sources ${library} SOURCES)
   list(TRANSFORM sources PREPEND "${directory}/")
   list(APPEND mutated_sources ${sources})
+  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${library})
 endforeach()
 add_library(gavel_mutants STATIC ${mutated_sources})
 # Their messages have the same names.
@@ -40,6 +41,7 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/node/shop/customers.cpp ${PROJ
 target_link_libraries(gavel_mutants PUBLIC gavel_wire gavel_store gavel_base SQLiteCpp PRIVATE sodium sqlite3 icui18n icuuc)
 target_compile_definitions(gavel_mutants PUBLIC GAVEL_MUTANTS)
 gavel_unity(gavel_mutants)
+set_target_properties(gavel_mutants PROPERTIES UNITY_BUILD_MODE GROUP)
 add_library(gavel_simulator_mutants STATIC
   mistakes_made.cpp $<TARGET_OBJECTS:gavel_simulator_cluster> $<TARGET_OBJECTS:gavel_simulator_parts>)
 target_link_libraries(gavel_simulator_mutants PUBLIC gavel_mutants gavel_client)

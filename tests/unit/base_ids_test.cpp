@@ -3,6 +3,7 @@
 #include <unordered_set>
 
 #include "common/base/ids.hpp"
+#include "common/base/print.hpp"
 
 namespace gavel {
 namespace {
@@ -11,6 +12,11 @@ static_assert(!std::is_convertible_v<Slot, BatchNumber> && !std::is_constructibl
 static_assert(!std::is_convertible_v<Uid, Incarnation> && !std::is_constructible_v<Uid, Incarnation>);
 static_assert(!std::is_convertible_v<Uid, std::uint64_t>);
 static_assert(sizeof(Uid) == 8 && std::is_trivially_copyable_v<Uid>);
+
+TEST_CASE("every byte is printed as two digits") {
+  for (unsigned byte = 0; byte < 0x100; ++byte)
+    CHECK(in_hex(Bytes(1, static_cast<char>(byte))) == hex(0x100 + byte).substr(1));
+}
 
 TEST_CASE("uids compare as unsigned numbers, the priority first") {
   const Uid low{0x0000ffffffffffffULL};

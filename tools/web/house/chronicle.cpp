@@ -64,6 +64,9 @@ void Chronicle::tick(WallTime now) {
     group.election.tick(now);
     if (group.election.whole()) write_election(id, group);
     write_first_answer(group);
+    // Somebody who is cut off may stand for ever, while the others answer bids.
+    group.answers.erase(group.answers.begin(),
+                        std::ranges::find_if(group.answers, [now](WallTime at) { return now - at < kAnswersKept; }));
   }
   follow_a_bid();
   if (now < moment_at_ || now - moment_at_ >= between_moments_) write_moment();

@@ -30,6 +30,7 @@ class Chronicle final : public sniffer::View {
 
  private:
   static constexpr std::size_t kMostGroups = 1024;
+  static constexpr Duration kAnswersKept = 5s;
   /// In a moment: those in which something happened last.
   static constexpr std::size_t kShownGroups = 8;
 
