@@ -47,6 +47,9 @@ endif()
 
 if(GAVEL_FUZZ)
   set(sanitizers -fsanitize=address,undefined,fuzzer-no-link -fno-sanitize-recover=all)
+  if(GAVEL_FUZZ_SECONDS LESS 60 AND NOT GAVEL_FUZZ_MINUTES)  # to optimize would take longer than the run
+    add_compile_options(-O0)
+  endif()
 elseif(GAVEL_SANITIZE STREQUAL "asan")
   set(sanitizers -fsanitize=address,undefined -fno-sanitize-recover=all)
 elseif(GAVEL_SANITIZE STREQUAL "tsan")

@@ -240,6 +240,11 @@ void Host::Impl::on_frame(BytesView frame) {
   }
   if (opened->envelope.group != attendance_.group() || !attendance_.knows(from)) return;
   if (auto message = opened->body<wire::OrderMessage>()) step(order::Received{from, *std::move(message)});
+  if (failure_ || !replica_ || !replica_->outlived()) return;
+  const std::string why =
+      "the data are an old copy of this member's: the log has a later life of it; start it with an empty directory";
+  failure_ = Error{settings_.data + ": " + why};
+  if (const auto kept = life_.give_up(why); !kept) say(kept.error().message);
 }
 
 // ---- what is due ------------------------------------------------------------------------------------------------

@@ -307,7 +307,7 @@ Acquaintance Replica::acquaintance(Uid uid) const {
 bool Replica::outlived() const {
   const auto& marks = parts_->core.last_ordered();
   const auto own = marks.find(parts_->core.self());
-  return own != marks.end() && own->second.incarnation > parts_->core.setup.self.incarnation;
+  return !held() && own != marks.end() && own->second.incarnation > parts_->core.setup.self.incarnation;
 }
 Slot Replica::commit() const { return parts_->core.commit; }
 const wire::Config& Replica::config() const { return parts_->core.log.derived().config; }

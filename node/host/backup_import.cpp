@@ -98,6 +98,8 @@ RestoredGroup alone(GroupId group, Opened opened, Uid self, WallTime now) {
   const Duration age = std::clamp(now - opened.snapshot.stamp, Duration(), kYear);
   opened.snapshot.slot.value += wire::kSlotsSkipped + static_cast<std::uint64_t>(age / kShortestSlot);
   opened.snapshot.config = {{self}, {}};
+  // The founder may come from an image of its machine, and have started less often than the backup remembers.
+  std::erase_if(opened.snapshot.last_ordered, [self](const auto& mark) { return mark.publisher == self; });
   opened.snapshot.state = wire::encode_shared(opened.state);
   order::Recovered recovered;
   recovered.promised = opened.snapshot.term;

@@ -16,13 +16,13 @@ using cluster::Mistake;
 
 constexpr Duration kAskUntilKnown = 100ms;
 constexpr Duration kAsk = 2s;
-constexpr Duration kAskClocks = 5s;                    ///< the keeper of the time, which they only draw slowly
-constexpr Duration kLately = 20s;                      ///< an answer counts for so long
-constexpr Duration kWorstRoundTrip = 1s;               ///< an answer that took longer says too little
-constexpr Duration kFar = 1s;                          ///< clocks that are closer to each other agree
-constexpr Duration kPatience = 2s;                     ///< for the clocks that could decide between two that disagree
-constexpr Duration kLongPatience = 10s;                ///< for a majority of the directory's voters
-constexpr Duration kTakesOver = 5s;                    ///< who comes to keep the time may have slept: the others say so
+constexpr Duration kAskClocks = 4s;       ///< the keeper asks more seldom: machines draw the time only slowly
+constexpr Duration kLately = 20s;         ///< an answer counts for so long
+constexpr Duration kWorstRoundTrip = 1s;  ///< an answer that took longer says too little
+constexpr Duration kFar = 1s;             ///< clocks that are closer to each other agree
+constexpr Duration kPatience = 2s;        ///< for the clocks that could decide between two that disagree
+constexpr Duration kLongPatience = 10s;   ///< for a majority of the directory's voters
+constexpr Duration kTakesOver = 5s;       ///< who comes to keep the time may have slept: the others say so
 constexpr WallTime kFirstYear{1'672'531'200'000'000};  ///< 2023: a clock that says less was never set
 constexpr int kSlowly = 1000;  ///< while an auction is open the time is drawn by one part in so many
 constexpr int kQuickly = 2;    ///< while none is

@@ -95,6 +95,19 @@ TEST_CASE("a restored node goes on from its own disk after it died") {
   }));
 }
 
+TEST_CASE("a founder is no old copy for having started less often than the backup remembers") {
+  Former former;
+  former.world.kill(3);
+  former.world.start(3);
+  former.world.run(5s);
+  const auto backup = former.backup({kDirectoryGroup, former.lamp.group});
+  SmallWorld world;
+  world.start(3, true, [&](NodeSetup& s) { s.restore = backup; });
+  world.run(5s);
+  REQUIRE_FALSE(world.at(3).exit.has_value());
+  CHECK(world.node(3).directory()->nodes().contains(Uid{3}));
+}
+
 TEST_CASE("a founding from a backup that was cut short is done again, and is nothing else") {
   Former former;
   const auto backup = former.backup({kDirectoryGroup, former.lamp.group, former.vase.group});

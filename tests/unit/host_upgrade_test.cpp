@@ -90,7 +90,7 @@ TEST_CASE("a session serves only who opened it, and whoever has no secret goes o
   const auto session = world.open_session(1, "ann", auction.group);
   const auto bid = [&](std::uint64_t uid, const std::string& client, SessionId under, std::uint64_t number) {
     return world.call(uid, client,
-                      command(auction.group, under, number, bid_of(10'000 + 1000 * static_cast<int>(number))));
+                      command(auction.group, under, number, bid_of(10'000 + 1000 * static_cast<std::int64_t>(number))));
   };
   CHECK(bid(1, "ann", session, 1).status == wire::AnswerStatus::ok);
 
