@@ -26,6 +26,9 @@ function(gavel_add_test name)
   target_compile_options(${name} PRIVATE -Wno-parentheses)
   gavel_quickest_to_build(${name})
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
+  if(GAVEL_SANITIZE)  # they take up to ten times as long
+    list(APPEND test_PROPERTIES TIMEOUT 900)
+  endif()
   catch_discover_tests(${name} TEST_PREFIX "${name}: " DISCOVERY_MODE PRE_TEST EXTRA_ARGS --warn NoTests
                        PROPERTIES LABELS ${test_LABEL} TIMEOUT 120 ${test_PROPERTIES})
 endfunction()

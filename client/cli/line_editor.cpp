@@ -31,7 +31,7 @@ class LineEditor::Impl {
     el_set(editor_, EL_SIGNAL, 0);
     el_set(editor_, EL_HIST, ::history, history_);  // variadic: it would take any function of that name
     el_set(editor_, EL_GETCFN, &Impl::next_key);
-    el_set(editor_, EL_ADDFN, "gavel-complete", "complete the word", &Impl::complete);
+    el_wset(editor_, EL_ADDFN, L"gavel-complete", L"complete the word", &Impl::complete);  // el_set leaks its copies
     el_set(editor_, EL_BIND, "^I", "gavel-complete", nullptr);
     el_set(editor_, EL_BIND, "^R", "em-inc-search-prev", nullptr);
     el_source(editor_, nullptr);

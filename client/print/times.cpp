@@ -120,7 +120,7 @@ std::optional<Duration> take_length(std::string_view& text) {
     text.remove_prefix(decimals.size() + 1);
   }
   const Duration unit = take_unit(text);
-  if (unit == Duration{}) return {};
+  if (unit == Duration{} || whole >= Duration::max() / unit) return {};
   Duration length = whole * unit;
   Duration tenth = unit / 10;
   for (const char digit : decimals) {

@@ -140,7 +140,8 @@ wire::Ack Core::own_ack() const {
 const Streams::Marks& Core::last_ordered() const {
   if (!broken(Mistake::last_ordered_applied)) return log.derived().last_ordered;
   static thread_local Streams::Marks applied;
-  applied = log.derived_at(std::max(commit, log.base())).last_ordered;
+  const auto marks = log.derived_at(std::max(commit, log.base())).last_ordered;
+  if (marks != applied) applied = marks;  // the caller may hold an iterator
   return applied;
 }
 
