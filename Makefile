@@ -135,7 +135,7 @@ fuzz: fuzz-programs ## fuzz what reads messages, files and typed words for MINUT
 	@$(call ctest,build/fuzz)
 
 tsan: export TSAN_OPTIONS = ignore_noninstrumented_modules=1:halt_on_error=1
-asan tsan: deps ## the quick tests and a few seeds under AddressSanitizer and UBSan, or ThreadSanitizer
+asan tsan: deps $(modules) ## the quick tests and a few seeds under AddressSanitizer and UBSan, or ThreadSanitizer
 	@$(call compile,$@)
 	@$(call ctest,build/$@) -LE '^(cluster|fuzz|lint)$$'
 
