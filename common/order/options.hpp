@@ -1,6 +1,6 @@
 // Every time and bound of the ordering protocol, in one place. The defaults are those of `gavel-node`, but for
-// the last two; the simulator and the tests set others. All of a group's members should agree on them, but nothing
-// unsafe happens if they do not.
+// `beat_slack` and `ack_delay`; the simulator and the tests set others. All of a group's members should agree on them,
+// but nothing unsafe happens if they do not.
 #pragma once
 
 #include <cstddef>

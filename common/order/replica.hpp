@@ -83,7 +83,8 @@ class Replica {
   bool held() const;
   /// What it knows of another member that starts again.
   Acquaintance acquaintance(Uid uid) const;
-  /// The log holds a batch of a later life of this member: it runs on an old copy, and no batch of its own is ordered.
+  /// It takes part, and its log holds a batch of a later life of it: it runs on an old copy, and no batch of its own
+  /// is ordered any more.
   bool outlived() const;
   /// The last slot that any member's log is known to hold.
   Slot heard_of() const;
