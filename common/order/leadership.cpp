@@ -105,9 +105,10 @@ bool Leadership::yields_to_higher_promise(Reign& reign) {
   return true;
 }
 
+// In a young group a disk without anything is only a few slots behind, too.
 bool Leadership::caught_up(Uid uid) const {
   const auto* peer = core_.peers.find(uid);
-  return peer != nullptr && peer->ack.term == core_.promised &&
+  return peer != nullptr && peer->ack.term == core_.promised && peer->ack.durable &&
          core_.log.last().since(peer->ack.durable) <= core_.options.caught_up;
 }
 

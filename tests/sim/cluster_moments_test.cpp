@@ -70,6 +70,7 @@ TEST_CASE("seeds that once broke an invariant keep them all") {
                       220765U, 225106U,   // two nodes that come back answer each other's beacons without end
                       216942U,            // a node is told the time that its former life asked for
                       261232U,            // a batch of a life that a copy knows nothing of is ordered late
+                      303146U,            // a learner dies before its first snapshot is on its disk
                       263273U, 274674U);  // old copies take a group's majority
   const auto outcome = run_seed(run, statistics);
   INFO("seed " << run.seed << ": " << outcome.what);

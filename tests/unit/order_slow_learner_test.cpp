@@ -62,6 +62,22 @@ TEST_CASE("a learner whose rounds take too long stays a learner while the load l
   CHECK(group.pipe.until([&] { return group.pipe.at(3).config() == group.goal; }, 20s));
 }
 
+TEST_CASE("P9: a learner with nothing on its disk gets no vote in a young group, which so outlives its crash") {
+  Pipe pipe;
+  pipe.found({3});
+  REQUIRE(pipe.until([&] { return pipe.leader() == 3; }));
+  pipe.add_blank(2);
+  pipe.slow_disk(2, 200ms);
+  for (const auto uid : {2, 3}) pipe.step(uid, SetGoal{voters({2, 3})});
+  REQUIRE(pipe.until([&] { return pipe.at(3).config().is_voter(Uid{2}); }));
+  REQUIRE(pipe.at(3).last().value <= Options{}.caught_up);
+  pipe.crash(2);
+  pipe.run(2s);
+  pipe.start(2);
+  CHECK_FALSE(pipe.at(2).blank());
+  CHECK(pipe.propose(3, "x"));
+}
+
 TEST_CASE("what an earlier life of a learner, or an earlier reign, had reached is no reason to promote it") {
   Rounds rounds(1s);
   const wire::Member nine{Uid{9}, Incarnation{1}};
