@@ -59,6 +59,32 @@ TEST_CASE("a node that starts again with a wrong clock takes the time of the oth
   check_all_right(world);
 }
 
+TEST_CASE("a node takes no time from an answer to what its former life had asked") {
+  SmallWorld world;
+  found_three(world);
+  world.kill(1);
+  const TimePoint former = world.now().at;
+  world.run(10ms);
+  Uid asked;
+  world.on_effects = [&](const SmallWorld::Member& member, const NodeEffects& effects) {
+    for (const auto& sent : effects.peers) {
+      const auto message = wire::open(sent.frame, "gavel")->body<wire::Discovery>();
+      if (member.uid == Uid{1} && message && std::holds_alternative<wire::AskTime>(*message)) asked = sent.to;
+    }
+  };
+  world.start(1);
+  REQUIRE(world.run_until([&] { return static_cast<bool>(asked); }, 900ms));
+  world.at(1).cut_off = true;
+
+  const bool own_question = GENERATE(false, true);
+  const wire::TellTime answer{(own_question ? world.now().at : former).time_since_epoch(), world.true_time(),
+                              world.true_time()};
+  const auto frame = wire::seal(wire::Envelope{"gavel", {}, asked, {1ULL << 40U}}, answer);
+  world.act(world.at(1), [&](Node& node, NodeEffects& effects) { node.on_peer_frame(world.now(), frame, effects); });
+  world.run(300ms);
+  CHECK(world.node(1).time(world.now().at).has_value() == own_question);
+}
+
 TEST_CASE("after an outage of all nodes a majority's clocks say how late it is") {
   SmallWorld world;
   found_three(world);
