@@ -475,7 +475,8 @@ void Runtime::tell_people() {
     if (replica) note.term = replica->promised();
     log_.note(note, note.group ? node_->name_of(note.group) : std::string());
   }
-  for (const auto& alarm : effects_.alarms) log_.error(alarm);
+  for (const auto& alarm : effects_.alarms)
+    if (!effects_.exit || alarm != effects_.exit->reason) log_.error(alarm);  // that is its last line
 }
 
 }  // namespace gavel::node

@@ -57,6 +57,16 @@ Verdict examine(Context& context, const HealthOptions& options) {
   return {std::move(findings), std::move(summary)};
 }
 
+/// The summary, and the worst finding.
+std::string in_one_line(const Verdict& verdict) {
+  const Finding& worst = verdict.findings.front();
+  if (worst.kind == "no_answer") return harmless(worst.what);
+  std::string line = cell(verdict.summary["summary"]) + ";";
+  for (const std::string& part : {worst.node, worst.group, worst.what})
+    if (!part.empty()) line += " " + harmless(part);
+  return line;
+}
+
 Exit exit_for(Health health) {
   return health == Health::healthy ? Exit::ok : health == Health::degraded ? Exit::internal : Exit::no_quorum;
 }
@@ -73,8 +83,7 @@ void health(Context& context, const HealthOptions& options) {
   const TimePoint deadline = bus::steady_now() + patience;
   Verdict verdict = examine(context, options);
   for (std::string told; worst_of(verdict.findings) != Health::healthy && bus::steady_now() < deadline;) {
-    const std::string now = cell(verdict.summary["summary"]) + "; " + harmless(verdict.findings.front().node) + " " +
-                            harmless(verdict.findings.front().group) + " " + harmless(verdict.findings.front().what);
+    const std::string now = in_one_line(verdict);
     if (now != told) std::cerr << "gavel: waiting: " << now << '\n';
     told = now;
     constexpr Duration kNextLook = 300ms;

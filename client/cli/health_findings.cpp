@@ -57,6 +57,8 @@ class Search {
   }
   void look_at_member(const GroupView& group, const MemberView& member);
   std::string seats_of(Uid node) const;
+  /// Which of two nodes with one name is meant, as after a rejoin; else empty.
+  std::string told_from_namesake(const directory::NodeRecord& node) const;
   /// What this alarm says is a finding of the group.
   bool repeats_a_standstill(const std::string& alarm) const;
 
@@ -75,11 +77,18 @@ std::string Search::seats_of(Uid node) const {
   return titles.empty() ? "" : "; sits in " + joined(titles);
 }
 
+std::string Search::told_from_namesake(const directory::NodeRecord& node) const {
+  const bool shares = std::ranges::any_of(sight_.nodes, [&](const NodeAnswer& other) {
+    return other.node.uid != node.uid && other.node.name == node.name && other.report;
+  });
+  return shares && node.uid ? "; this is uid " + print(node.uid) + ", not the node of that name that answers" : "";
+}
+
 void Search::look_at(const NodeAnswer& one) {
   const auto& node = one.node;
   const std::string name = node.name.empty() ? node.endpoints.client : node.name;
   const bool up = node.life == directory::Life::up;
-  const std::string seats = seats_of(node.uid);
+  const std::string seats = told_from_namesake(node) + seats_of(node.uid);
   if (!one.report) gone_.insert(node.uid);
   if (!up)
     add(Health::degraded, "node", name, "",

@@ -168,6 +168,21 @@ std::vector<std::string> missing_in(const CLI::App& command) {
   return missing;
 }
 
+/// CLI11 gives the bounds of a range of fractions with six places each.
+std::string with_short_bounds(const std::string& complaint) {
+  constexpr std::string_view kRange = " not in range ";
+  const auto at = complaint.rfind(kRange);
+  if (at == std::string::npos) return complaint;
+  std::string shorter = complaint.substr(0, at + kRange.size() - 1);
+  std::istringstream bounds(complaint.substr(at + kRange.size()));
+  for (std::string word; bounds >> word; shorter += " " + word)
+    if (const auto point = word.find('.'); point != std::string::npos) {
+      const auto last = word.find_last_not_of('0');
+      word.erase(last == point ? point : last + 1);
+    }
+  return shorter;
+}
+
 }  // namespace
 
 std::string what_is_wrong(CLI::App& app, const CLI::ParseError& error) {
@@ -183,7 +198,7 @@ std::string what_is_wrong(CLI::App& app, const CLI::ParseError& error) {
   }
   if (!extra.empty() && (!names.empty() || dynamic_cast<const CLI::ExtrasError*>(&error) != nullptr))
     return "not expected: " + harmless(joined(extra, " "));
-  if (dynamic_cast<const CLI::RequiredError*>(&error) == nullptr) return error.what();
+  if (dynamic_cast<const CLI::RequiredError*>(&error) == nullptr) return with_short_bounds(error.what());
   if (const auto missing = missing_in(command); !missing.empty())
     return enumerated(missing) + (missing.size() == 1 ? " is required" : " are required");
   if (&command != &app && !names.empty()) return command.get_name() + " needs one of " + enumerated(names);

@@ -82,7 +82,7 @@ bool stands_still(const Sight& sight, const GroupView& view) {
 std::string deafness_of(const Sight& sight, const GroupView& view, const MemberView& member, const Names& names) {
   if (member.own == nullptr || !member.is_voter || member.is_leader || view.stands_still) return {};
   if (view.leader && member.own->leader != view.leader) return "does not hear the leader, " + names.of(view.leader);
-  return probe_through(sight, view.id, member.uid) == false ? "gets nothing ordered, as others do" : "";
+  return probe_through(sight, view.id, member.uid) == false ? "gets nothing ordered, though other members do" : "";
 }
 
 std::uint64_t missing(Slot of, Slot has) { return of > has ? of.value - has.value : 0; }

@@ -278,11 +278,9 @@ void Node::Parts::leave_as_copy(std::string why, NodeEffects& effects) {
   exiting = true;
   effects.overtaken = why;
   why +=
-      ". What it promised and acknowledged since is not in them, so it does not go on under its uid. Start it on its "
-      "newer "
-      "data, if they are at hand; if not, start it again with --if-damaged rejoin (the default): it sets this log "
-      "aside "
-      "and joins as a new node";
+      ". The copy lacks what the node promised later, so it must not go on under this uid. If its newer data are at "
+      "hand, start it on those. If not, start it again as it is: with --if-damaged rejoin (the default) it sets this "
+      "log aside and joins as a new node";
   effects.alarms.push_back(why);
   effects.exit = Exit{1, std::move(why)};
 }

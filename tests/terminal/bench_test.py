@@ -219,9 +219,11 @@ class Bench(BenchTest):
 
     def test_a_former_node_is_measured_beside_todays(self) -> None:
         node = pathlib.Path(BENCH).with_name("gavel-node")
-        bids, *_ = self.ask("released", "--node-program", node, "--runs", 1, "--for", "200ms", "--at-least", 1000, code=1)
+        bids, *_ = self.ask("released", "--node-program", node, "--runs", 1, "--for", "200ms", "--at-least", 1000, code=3)
         self.assertAlmostEqual(bids["ratio"], bids["today"] / bids["released"], delta=0.02)
         self.assertIn("--node-program", self.run_bench("released", code=2).stderr)
+        self.assertIn("is it a gavel-node?", self.run_bench("released", "--node-program", "/bin/true", code=1).stderr)
+        self.assertIn("range 0 to 1000;", self.run_bench("released", "--node-program", node, "--at-least", "abc", code=2).stderr)
 
     def test_killed_its_nodes_die_with_it(self):
         with subprocess.Popen([BENCH, "bids", "--for", "60s", "--dir", str(self.place)], stdout=subprocess.DEVNULL,

@@ -102,6 +102,14 @@ TEST_CASE("terminal: a node that is gone degrades, and is told once, with where 
   CHECK(cluster.kinds() == Kinds{"node"});
 }
 
+TEST_CASE("terminal: a node that is gone is told from the one that has joined under its name") {
+  SmallCluster cluster;
+  cluster.dies(3);
+  cluster.node(1).node.name = "n3";
+  CHECK(cluster.findings().front().what ==
+        "does not answer; this is uid 3, not the node of that name that answers; sits in directory, lot-7");
+}
+
 TEST_CASE("terminal: a member that answers and that its leader does not hear is suspected") {
   SmallCluster cluster;
   cluster.said(5, kLot).members[1].heard = false;

@@ -201,7 +201,11 @@ std::string OwnCluster::last_lines(const std::string& name) const {
 
 void OwnCluster::wait_serving(Node& node) {
   wait_until(node.name + " serves", kToServe, [&] {
-    if (!node.process->alive()) cli::fail_with(cli::Exit::internal, node.name + " ended:" + last_lines(node.name));
+    if (!node.process->alive()) {
+      const std::string said = last_lines(node.name);
+      cli::fail_with(cli::Exit::internal, node.name + " (" + options_.program + ") ended before it served" +
+                                              (said.empty() ? ", without a word: is it a gavel-node?" : ":" + said));
+    }
     node.address = serves_at(node.data, node.process->pid());
     return !node.address.empty();
   });

@@ -30,7 +30,7 @@ cli::Exit compare_released(const Context& context, const ReleasedTyped& typed) {
   const auto section = compare_in_turns("released", {"released", "RELEASED"}, {"today", "TODAY"}, typed.runs, measure);
   context.show({section});
   if (section.rows.front()["ratio"] < typed.at_least)
-    cli::fail_with(cli::Exit::internal, "today's node takes fewer bids a second than --at-least asks for");
+    cli::fail_with(cli::Exit::rejected, "today's node takes fewer bids a second than --at-least asks for");
   return cli::Exit::ok;
 }
 
@@ -44,7 +44,7 @@ void add_released_command(CLI::App& app, Context& context) {
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--for", typed->length, "How long each load lasts")->capture_default_str()->type_name("DURATION");
-  command->add_option("--at-least", typed->at_least, "Exit code 1 below this ratio of the bids a second")
+  command->add_option("--at-least", typed->at_least, "Exit code 3 below this ratio of the bids a second")
       ->check(CLI::Range(0.0, 1000.0).description(""))
       ->type_name("RATIO");
   add_cluster_options(*command, context, 3);
