@@ -54,6 +54,7 @@ elseif(GAVEL_SANITIZE STREQUAL "asan")
   set(sanitizers -fsanitize=address,undefined -fno-sanitize-recover=all)
 elseif(GAVEL_SANITIZE STREQUAL "tsan")
   set(sanitizers -fsanitize=thread)
+  add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-tsan>)  # Asio has fences, which the sanitizer does not see
 elseif(GAVEL_SANITIZE)
   message(FATAL_ERROR "GAVEL_SANITIZE is '${GAVEL_SANITIZE}': it can be asan, tsan, or empty")
 endif()

@@ -1,13 +1,15 @@
 #include "client/remote/interrupts.hpp"
 
+#include <atomic>
 #include <csignal>
 
 namespace gavel::cli {
 namespace {
 
-volatile std::sig_atomic_t interrupt_came = 0;
+std::atomic<bool> interrupt_came = false;  // threads that ask nodes read it too
+static_assert(std::atomic<bool>::is_always_lock_free);
 
-extern "C" void on_interrupt(int /*signal*/) { interrupt_came = 1; }
+extern "C" void on_interrupt(int /*signal*/) { interrupt_came = true; }
 
 }  // namespace
 
@@ -18,7 +20,7 @@ void catch_interrupts() {
   sigaction(SIGTERM, &action, nullptr);
   std::signal(SIGPIPE, SIG_DFL);
 }
-bool interrupted() { return interrupt_came != 0; }
-void forget_interrupt() { interrupt_came = 0; }
+bool interrupted() { return interrupt_came; }
+void forget_interrupt() { interrupt_came = false; }
 
 }  // namespace gavel::cli
