@@ -124,7 +124,9 @@ class Client:
                 row = rows.get((name, seat["group"]))
                 if row is None:
                     return f"{name} does not serve {seat['group']} yet"
-                if row["leader"] != seat["node"] or row["applied"] + 20 < seat["applied"]:
+                if row["leader"] != seat["node"]:
+                    return f"{name} does not follow {seat['node']} in {seat['group']}"
+                if row["applied"] + 20 < seat["applied"]:
                     return f"{name} is at slot {row['applied']} of {seat['applied']} in {seat['group']}"
         return ""
 

@@ -15,9 +15,11 @@ def rolling_restart(cluster, say=print, groups=None):
     rest = cluster.live()
     if len(rest) < 3:
         raise Failure("a rolling restart needs three nodes: with fewer, no majority is left while one restarts")
-    behind = cluster.client().behind([node.name for node in rest], groups)
-    if behind:
-        raise Failure(f"{behind}: not now")
+
+    def calm():  # a change of the leader passes in a moment
+        calm.problem = cluster.client().behind([node.name for node in rest], groups)
+        return not calm.problem
+    wait_until("all nodes are caught up, so that one can be spared", calm, PATIENCE, 0.2)
     while rest:
         manager = cluster.client().wait_for_leader(DIRECTORY)
         node = next((node for node in rest if node.name != manager), rest[0])
