@@ -49,7 +49,7 @@ all: deps $(modules) ## build everything, the tests too
 
 demo: ## five nodes, one auction, two of its leaders killed: watch nothing get lost
 	@$(call install,$(call until,test))
-	@[ -x build/bin/gavel ] || echo "Gavel is compiled first: it takes some five minutes on two cores, and seconds the next time."
+	@[ -x build/bin/gavel ] || echo "Gavel is compiled first: it takes five to nine minutes on two cores, and seconds the next time."
 	@cmake --preset release >/dev/null
 	@NINJA_STATUS='[%p, %es] ' cmake --build --preset release -j $(JOBS) --target gavel-node gavel gavel-web
 	@$(cluster) demo

@@ -14,6 +14,7 @@ namespace {
 struct HealthOptions {
   std::string wait;
   std::uint64_t most_lag = kUsualLag;
+  std::size_t expected = 0;
   bool upgrading = false;
 };
 
@@ -48,7 +49,7 @@ Verdict examine(Context& context, const HealthOptions& options) {
   if (!seen && seen.error().kind != ErrorKind::unavailable) fail_with(seen.error());
   const Sight sight = seen.value_or(Sight{});
   const auto groups = groups_in(sight);
-  auto findings = findings_in(sight, groups, options.most_lag);
+  auto findings = findings_in(sight, groups, options.most_lag, options.expected);
   if (!seen) findings.front().what += ": " + with_advice(seen.error());
   for (Finding& finding : findings)
     if (finding.kind == "versions" && options.upgrading) finding.health = Health::healthy;
@@ -116,13 +117,17 @@ void add_health_command(CLI::App& app, Context& context) {
       "Is the cluster well? A line for everything that is not, and an exit code for scripts\n\n"
       "Examples:\n"
       "  gavel health && echo well\n"
-      "  gavel health --wait 30s     until it is, or the time is up\n"
+      "  gavel health --wait 30s                until it is, or the time is up\n"
+      "  gavel health --wait 30s --expect 3     until three nodes have joined, too\n"
       "  gavel health -o json\n"
       "Exit codes: 0 healthy; 1 degraded, everything is served; 5 a group takes no bids: it has no leader or\n"
       "no majority, or orders nothing; or no node answers.");
   auto options = std::make_shared<HealthOptions>();
   command->add_option("--wait", options->wait, "Look again until it is healthy, for so long at most: 30s, 2m")
       ->type_name("DURATION");
+  command->add_option("--expect", options->expected, "A cluster that knows fewer nodes is degraded")
+      ->check(CLI::Range(1, 10'000).description(""))
+      ->type_name("NODES");
   command->add_flag("--upgrading", options->upgrading, "Nodes of different versions count as healthy");
   command->add_option("--lag", options->most_lag, "A member may be so many slots behind its leader")
       ->check(CLI::Range(0, 1'000'000'000).description(""))

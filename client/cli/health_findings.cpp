@@ -45,6 +45,7 @@ class Search {
 
   void look_at(const NodeAnswer& one);
   void look_at(const GroupView& group);
+  void look_at_count(std::size_t expected);
   void look_at_links();
   void look_at_versions();
   void look_at_keys();
@@ -149,6 +150,13 @@ void Search::look_at(const GroupView& group) {
         "has " + counted(group.config.voters.size(), "member") + ", and could have " + std::to_string(possible));
 }
 
+void Search::look_at_count(std::size_t expected) {
+  if (sight_.nodes.size() >= expected) return;
+  add(Health::degraded, "too_few", "", "",
+      "the cluster knows " + counted(sight_.nodes.size(), "node") + " of the " + std::to_string(expected) +
+          " expected: start the others, or read in their logs why they do not join");
+}
+
 /// Between followers: all is served while the leader reaches both, and nothing may be once it stops.
 void Search::look_at_links() {
   const auto* leader = leaders_word(sight_.nodes, kDirectoryGroup);
@@ -231,11 +239,13 @@ std::string word_for(Health health) {
   return health == Health::healthy ? "healthy" : health == Health::degraded ? "degraded" : "broken";
 }
 
-std::vector<Finding> findings_in(const Sight& sight, const std::vector<GroupView>& groups, std::uint64_t most_lag) {
+std::vector<Finding> findings_in(const Sight& sight, const std::vector<GroupView>& groups, std::uint64_t most_lag,
+                                 std::size_t nodes_expected) {
   if (!sight.any_answer()) return {{Health::broken, "no_answer", "", "", "no node answers"}};
   Search search(sight, groups, most_lag);
   for (const NodeAnswer& one : sight.nodes) search.look_at(one);
   for (const GroupView& group : groups) search.look_at(group);
+  search.look_at_count(nodes_expected);
   search.look_at_links();
   search.look_at_versions();
   search.look_at_keys();

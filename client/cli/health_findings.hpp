@@ -19,8 +19,8 @@ struct Finding {
   Health health = Health::degraded;
   /// Stable, for programs: "no_leader", "no_majority", "no_answer", "node" (down, lost, disk failed), "silent",
   /// "alarm", "smaller", "healing", "suspect", "lag", "versions", "draining", "stalled" (a group orders nothing),
-  /// "deaf" (a member hears nothing of what its group orders), "cut" (a follower does not hear another), "no_key"
-  /// (which is healthy).
+  /// "deaf" (a member hears nothing of what its group orders), "cut" (a follower does not hear another), "too_few"
+  /// (nodes, of those expected), "no_key" (which is healthy).
   std::string kind;
   std::string node;   ///< empty if it is of none
   std::string group;  ///< likewise
@@ -33,7 +33,7 @@ inline constexpr std::uint64_t kUsualLag = 2000;
 
 /// The worst first.
 std::vector<Finding> findings_in(const Sight& sight, const std::vector<GroupView>& groups,
-                                 std::uint64_t most_lag = kUsualLag);
+                                 std::uint64_t most_lag = kUsualLag, std::size_t nodes_expected = 0);
 Health worst_of(const std::vector<Finding>& findings);
 
 /// "5 nodes up, 3 groups, all led, all healthy", or "4 of 5 nodes up, 3 groups, 1 without a leader, broken: 3

@@ -48,6 +48,18 @@ class Files(unittest.TestCase):
             self.output("promtool", "check", "rules", file)
             self.assertLessEqual(set(re.findall(r"(gavel_\w+?)(?:_bucket)?\b", file.read_text())), set(re.findall(r"\w+", documented)))
 
+    def test_a_cut_between_two_nodes_is_an_alert_and_a_dead_node_is_another(self) -> None:
+        def case(heard: dict[str, int], alerted: str) -> dict[str, object]:
+            series = [{"series": f'gavel_group_voters_heard{{group="directory",instance="{node}"}}', "values": f"{count}x5"}
+                      for node, count in heard.items()]
+            samples = [{"labels": f'{{instance="{node}"}}', "value": 1} for node in alerted]
+            firing = 'sum by (instance) (ALERTS{alertname="GavelLinkCut",alertstate="firing"})'
+            return {"interval": "1m", "input_series": series,
+                    "promql_expr_test": [{"expr": firing, "eval_time": "4m", "exp_samples": samples}]}
+        cases = [case({"a": 3, "b": 2, "c": 2}, "bc"), case({"a": 2, "b": 2}, "")]
+        (self.place / "cases.yml").write_text(json.dumps({"rule_files": [str(EXAMPLES / "prometheus-alerts.yml")], "tests": cases}))
+        self.output("promtool", "test", "rules", "cases.yml")
+
     def test_each_command_has_a_page_and_each_shell_completes(self) -> None:
         for program in ("gavel", "gavel-web"):
             self.output(sys.executable, "-B", ROOT / "tools/package/from_help.py", PROGRAMS / program, self.place)

@@ -174,7 +174,10 @@ class Commands(unittest.TestCase):
 
     def test_health_is_a_line_or_an_object_and_an_exit_code(self):
         self.assertEqual(self.data("health", "--wait", "20s")["health"], "healthy")
-        self.assertEqual(len(self.gavel("health").splitlines()), 1)
+        self.assertEqual(len(self.gavel("health", "--expect", "3").splitlines()), 1)
+        run = subprocess.run([GAVEL, "health", "--expect", "4"], env=self.environment, capture_output=True, text=True, timeout=60)
+        self.assertEqual(run.returncode, 1)
+        self.assertIn("knows 3 nodes of the 4 expected", run.stdout)
 
     def test_a_log_level_is_set_on_one_node_or_on_all(self):
         self.assertEqual(self.data("log-level", "node-2", "debug")[0]["level"], "debug")

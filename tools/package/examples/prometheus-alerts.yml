@@ -22,6 +22,11 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.group }} lacks a voter, and no node takes its seat"}
+      - alert: GavelLinkCut
+        expr: gavel_group_voters_heard{group="directory"} < on (group) group_left max by (group) (gavel_group_voters_heard)
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} does not hear a node that others hear; see gavel health before you stop one"}
       - alert: GavelAlarm
         expr: gavel_alarms > 0
         for: 1m
