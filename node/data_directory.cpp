@@ -278,7 +278,7 @@ Result<void> leave_cluster(DataDirectory& directory, WallTime now) {
 
 /// The directory that went on has the uid: the cluster is not told that its node is gone.
 Result<void> leave_to_the_other(DataDirectory& directory, const Settings& settings) {
-  const std::string found = directory.path + " holds an old copy of its node's data: " + directory.life.overtaken;
+  const std::string found = directory.path + " was refused at an earlier start: " + directory.life.overtaken;
   if (settings.bootstrap) return not_a_founder(found);
   if (!settings.rejoin_if_damaged)
     return fail(found +

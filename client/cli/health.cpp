@@ -62,10 +62,8 @@ Verdict examine(Context& context, const HealthOptions& options) {
 std::string in_one_line(const Verdict& verdict) {
   const Finding& worst = verdict.findings.front();
   if (worst.kind == "no_answer") return harmless(worst.what);
-  std::string line = cell(verdict.summary["summary"]) + ";";
-  for (const std::string& part : {worst.node, worst.group, worst.what})
-    if (!part.empty()) line += " " + harmless(part);
-  return line;
+  const std::string who = worst.node + (worst.node.empty() || worst.group.empty() ? "" : " in ") + worst.group;
+  return cell(verdict.summary["summary"]) + "; " + harmless(who + (who.empty() ? "" : ": ") + worst.what);
 }
 
 Exit exit_for(Health health) {
@@ -127,7 +125,7 @@ void add_health_command(CLI::App& app, Context& context) {
       ->type_name("DURATION");
   command->add_option("--expect", options->expected, "A cluster that knows fewer nodes is degraded")
       ->check(CLI::Range(1, 10'000).description(""))
-      ->type_name("NODES");
+      ->type_name("N");
   command->add_flag("--upgrading", options->upgrading, "Nodes of different versions count as healthy");
   command->add_option("--lag", options->most_lag, "A member may be so many slots behind its leader")
       ->check(CLI::Range(0, 1'000'000'000).description(""))

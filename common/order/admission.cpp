@@ -65,7 +65,7 @@ std::string Admission::hear(TimePoint now, Uid from, const wire::Remembered& ans
 /// Empty: none. The newest log that anybody tells of says who has to be asked.
 std::string Admission::objection(const wire::Remembered& answer) {
   if (answer.another)
-    return "knows a life of it, start " + std::to_string(start_of(answer.another)) + ", of which its data know nothing";
+    return "has seen its start number " + std::to_string(start_of(answer.another)) + ", which these data lack";
   for (const auto& known : answer.groups) {
     const auto held =
         std::find_if(held_.begin(), held_.end(), [&](const Held& each) { return each.kept.group == known.group; });

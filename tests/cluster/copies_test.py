@@ -34,7 +34,7 @@ class Copies(ClusterTest):
         self.say(f"{node.name} ends with exit code {code}: {node.log_tail(1)}")
         self.assertEqual(code, 1)
         self.assertIn("old copy of its", node.log_tail(2))
-        self.assertLess(node.log_tail(2).count("The copy lacks"), 2)
+        self.assertLess(node.log_tail(2).count("runs on an old copy"), 2)
 
     def test_rolled_back(self) -> None:
         """a node that is rolled back to an older copy of its data stays out, and no acknowledged bid is lost"""

@@ -48,7 +48,7 @@ class Files(unittest.TestCase):
             self.output("promtool", "check", "rules", file)
             self.assertLessEqual(set(re.findall(r"(gavel_\w+?)(?:_bucket)?\b", file.read_text())), set(re.findall(r"\w+", documented)))
 
-    def test_a_cut_between_two_nodes_is_an_alert_and_a_dead_node_is_another(self) -> None:
+    def test_a_cut_between_two_nodes_is_an_alert_that_a_dead_node_does_not_raise(self) -> None:
         def case(heard: dict[str, int], alerted: str) -> dict[str, object]:
             series = [{"series": f'gavel_group_voters_heard{{group="directory",instance="{node}"}}', "values": f"{count}x5"}
                       for node, count in heard.items()]

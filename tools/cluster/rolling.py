@@ -20,6 +20,9 @@ def rolling_restart(cluster, say=print, groups=None):
         calm.problem = cluster.client().behind([node.name for node in rest], groups)
         return not calm.problem
     wait_until("all nodes are caught up, so that one can be spared", calm, PATIENCE, 0.2)
+    for node in cluster.nodes:
+        if node not in rest:
+            say(f"{node.name} does not run, and is left as it is")
     while rest:
         manager = cluster.client().wait_for_leader(DIRECTORY)
         node = next((node for node in rest if node.name != manager), rest[0])

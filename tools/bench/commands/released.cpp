@@ -1,4 +1,6 @@
 // released: today's node beside another build of it.
+#include <cmath>
+
 #include "tools/bench/commands/commands.hpp"
 #include "tools/bench/runs/paired.hpp"
 
@@ -19,6 +21,7 @@ struct ReleasedTyped {
 
 cli::Exit compare_released(const Context& context, const ReleasedTyped& typed) {
   if (context.target.given) cli::fail_with(cli::Exit::usage, "released starts clusters of its own: name no other one");
+  if (std::isnan(typed.at_least)) cli::fail_with(cli::Exit::usage, "--at-least: 'nan' is no ratio");
   const Duration length = length_option("--for", typed.length);
   const auto measure = [&](std::size_t run, bool today) {
     context.say("run " + std::to_string(run) + " of " + std::to_string(typed.runs) +
