@@ -16,7 +16,7 @@ def rolling_restart(cluster, say=print, groups=None):
     if len(rest) < 3:
         raise Failure("a rolling restart needs three nodes: with fewer, no majority is left while one restarts")
 
-    def calm():  # a change of the leader passes in a moment
+    def calm() -> bool:  # a change of the leader passes in a moment
         calm.problem = cluster.client().behind([node.name for node in rest], groups)
         return not calm.problem
     wait_until("all nodes are caught up, so that one can be spared", calm, PATIENCE, 0.2)
