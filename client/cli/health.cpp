@@ -50,11 +50,13 @@ Verdict examine(Context& context, const HealthOptions& options) {
   const Sight sight = seen.value_or(Sight{});
   const auto groups = groups_in(sight);
   auto findings = findings_in(sight, groups, options.most_lag, options.expected);
-  if (!seen) findings.front().what += ": " + with_advice(seen.error());
+  constexpr const char* kUntold = "no node tells how the cluster is";  // one may well answer, that it is joining
+  if (!seen) findings.front().what = std::string(kUntold) + ": " + with_advice(seen.error());
   for (Finding& finding : findings)
     if (finding.kind == "versions" && options.upgrading) finding.health = Health::healthy;
   std::ranges::stable_sort(findings, std::greater(), &Finding::health);
   Row summary = summary_row(sight, groups, findings);
+  if (!seen) summary["summary"] = kUntold;
   return {std::move(findings), std::move(summary)};
 }
 

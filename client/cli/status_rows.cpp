@@ -14,6 +14,13 @@ std::string term_text(const wire::Term& term, const Names& names) {
 
 Row number_or_null(const std::optional<std::uint64_t>& number) { return number ? Row(*number) : Row(); }
 
+/// With its uid if another node has that name too, as after a rejoin.
+std::string name_among(const Sight& sight, const directory::NodeRecord& node) {
+  const bool shared = std::ranges::any_of(
+      sight.nodes, [&](const NodeAnswer& other) { return other.node.uid != node.uid && other.node.name == node.name; });
+  return shared ? node.name + " (" + print(node.uid) + ")" : node.name;
+}
+
 /// "up", "down", "lost", "draining", "disk failed", or "silent" if it should be up and says nothing.
 std::string seen_state(const NodeAnswer& one) {
   return one.node.life == directory::Life::up && !one.report ? "silent" : state_of(one.node);
@@ -186,7 +193,7 @@ Section nodes_for_people(const Sight& sight, const std::vector<GroupView>& group
                   ink_of_cell};
   for (const NodeAnswer& one : sight.nodes) {
     const auto& r = one.report;
-    section.rows.push_back({{"node", one.node.name},
+    section.rows.push_back({{"node", name_among(sight, one.node)},
                             {"state", seen_state(one)},
                             {"role", manages(groups, one.node.uid) ? "manager"
                                      : one.node.used > 0           ? "busy"

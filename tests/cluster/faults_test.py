@@ -1,6 +1,7 @@
 """The fault tools as a person uses them: partition, heal, slow, drop; and what they say to whoever uses them wrongly."""
 
 import re
+import shutil
 import subprocess
 
 from harness import ROOT, ClusterTest
@@ -80,6 +81,30 @@ class FaultTools(ClusterTest):
         self.cluster.stop()
         self.assertIn("no cluster runs", self.tool("heal", code=1))
 
+    def test_restart_on_an_old_copy(self) -> None:
+        """restart fails with the node's reason if the others keep it out, and health says what it waits for"""
+        node = self.cluster.node("n2")
+        self.kill(node)
+        shutil.copytree(node.data, self.directory / "copy")
+        self.restart(node)
+        self.assertEqual(self.client.run("health", "--wait", "15s")[0], 0)
+        self.kill(node)
+        shutil.rmtree(node.data)
+        (self.directory / "copy").rename(node.data)
+        try:
+            self.assertIn("runs on an old copy of its data", self.tool("restart", 2, code=1))
+        finally:
+            self.adopt_nodes()
+        code, _, progress = self.client.run("--timeout", 1, "health", "--wait", "4s")
+        self.assertEqual(code, 1)
+        self.assertRegex(progress, r"gavel: waiting: 4 of 5 nodes up, .*; n2: ")
+
+    def adopt_nodes(self) -> None:
+        """Those that the tool has started are another process's children."""
+        self.cluster.nodes = LocalCluster.load(self.directory).nodes
+        for node in self.cluster.nodes:
+            node.cluster = self.cluster
+
     def test_rolling_restart(self):
         """a rolling restart of the whole cluster under load, the manager last: no bid is refused, none lost"""
         auction = self.auction()
@@ -91,8 +116,5 @@ class FaultTools(ClusterTest):
         self.say(f"the manager was {manager} at first, and is {self.manager().name} now")
         self.bids(load, 20)
         self.assertEqual([answer for answer in load.answers() if not answer["acknowledged"]], [], "a bid was refused")
-        # The nodes are another process's children now.
-        self.cluster.nodes = LocalCluster.load(self.directory).nodes
-        for node in self.cluster.nodes:
-            node.cluster = self.cluster
+        self.adopt_nodes()
         self.assert_nothing_lost(auction, load)

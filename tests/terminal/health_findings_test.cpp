@@ -108,6 +108,10 @@ TEST_CASE("terminal: a node that is gone is told from the one that has joined un
   cluster.node(1).node.name = "n3";
   CHECK(cluster.findings().front().what ==
         "does not answer; this is uid 3, not the node of that name that answers; sits in directory, lot-7");
+  const auto rows = nodes_for_people(cluster.sight, groups_in(cluster.sight)).rows;
+  CHECK(rows[0]["node"] == "n3 (1)");
+  CHECK(rows[1]["node"] == "n2");
+  CHECK(rows[2]["node"] == "n3 (3)");
 }
 
 TEST_CASE("terminal: a member that answers and that its leader does not hear is suspected") {

@@ -39,7 +39,7 @@ void each_number(const Statistics& statistics, const Tell& tell) {
 std::string table_of(const Campaign& campaign, const Tally& result, double seconds) {
   std::ostringstream out;
   for (const auto& failure : result.failures)
-    out << "seed " << failure.seed << " (" << name_of(failure.mode) << ", at"
+    out << "seed " << failure.seed << " (" << name_of(failure.mode) << ", at "
         << fixed(static_cast<double>(failure.at.time_since_epoch().count()) / 1000.0, 1) << " ms) violates "
         << failure.what << "\n  replay: " << replay_command(of_seed(campaign, failure.seed)) << "\n";
   const auto row = [&out](const std::string& name, const std::string& value) {
