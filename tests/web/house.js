@@ -28,7 +28,10 @@ export async function until(condition) {
 
 export class House {
   directory = mkdtempSync(`${tmpdir()}/gavel-web-test-`);
-  env = { PATH: process.env.PATH, HOME: this.directory, GAVEL_CLUSTER: `web-${randomInt(1e9)}`, GAVEL_BEACON_PORT: randomInt(20000, 30000) };
+  env = {
+    PATH: process.env.PATH, TSAN_OPTIONS: process.env.TSAN_OPTIONS, HOME: this.directory,
+    GAVEL_CLUSTER: `web-${randomInt(1e9)}`, GAVEL_BEACON_PORT: randomInt(20000, 30000),
+  };
   /** @type {Record<string, import('node:child_process').ChildProcess>} */
   nodes = {};
   /** @type {(() => unknown)[]} */
