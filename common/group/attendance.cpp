@@ -151,11 +151,15 @@ Result<void> Attendance::hear(Uid from, const wire::Remembered& answer) {
 // ---- what follows -----------------------------------------------------------------------------------------------
 
 void Attendance::look_around(const order::Replica* replica) {
+  const auto follow_up = admission_ ? admission_->follow_up(bus::steady_now()) : std::nullopt;
   for (const auto& seat : seats_.all()) {
     if (&seat == &seats_.own()) continue;
     tell(seat.at.peer, card(replica));
     if (founding_) tell(seat.at.peer, founding_->question());
-    if (admission_ && !admission_->has_answered(seat.member.uid)) tell(seat.at.peer, admission_->question());
+    if (admission_ && !admission_->has_answered(seat.member.uid))
+      tell(seat.at.peer, admission_->question());
+    else if (follow_up)
+      tell(seat.at.peer, *follow_up);
   }
   unlink(replica);
   const auto everybody = seats_.everybody();

@@ -49,6 +49,12 @@ void Admission::hold(GroupId group, const Replica& replica) {
   held_.push_back({kept, kept.last_term, kept.last, replica.config()});
 }
 
+std::optional<wire::Returning> Admission::follow_up(TimePoint now) {
+  if (now < follow_up_at_) return std::nullopt;
+  follow_up_at_ = now + (now - first_admitted_);
+  return wire::Returning{question_.former, question_.peer, {}};
+}
+
 std::string Admission::hear(TimePoint now, Uid from, const wire::Remembered& answer) {
   if (answer.life != self_.incarnation) return {};
   if (answer.running) twin_heard_ = now;
@@ -112,6 +118,10 @@ std::vector<GroupId> Admission::admitted(TimePoint now) {
     out.push_back(held.kept.group);
     return true;
   });
+  if (!out.empty() && first_admitted_ == kNever) {
+    first_admitted_ = now;
+    follow_up_at_ = now + patience_;
+  }
   return out;
 }
 

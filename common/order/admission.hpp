@@ -4,6 +4,7 @@
 // who carries the messages also writes down, before the first replica takes part, which life that is.
 #pragma once
 
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -27,6 +28,9 @@ class Admission {
   void hold(GroupId group, const Replica& replica);
 
   const wire::Returning& question() const { return question_; }
+  /// What those who have answered are to be asked now, if anything. Words of another life may reach one of them only
+  /// after its answer. So a node that takes part asks again, for lives alone, each time after twice as long.
+  std::optional<wire::Returning> follow_up(TimePoint now);
   bool has_answered(Uid uid) const { return answered_.contains(uid); }
   /// Its program knows no such question: it cannot object.
   void cannot_answer(Uid uid) { answered_.insert(uid); }
@@ -61,6 +65,8 @@ class Admission {
   std::set<Uid> answered_;
   std::set<Uid> objecting_;  ///< they know better: this node takes part in nothing more
   TimePoint twin_heard_ = kLongAgo;
+  TimePoint first_admitted_ = kNever;
+  TimePoint follow_up_at_ = kNever;
 };
 
 }  // namespace gavel::order

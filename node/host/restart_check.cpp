@@ -55,9 +55,14 @@ void RestartCheck::let_in(Now now, GroupId group, NodeEffects& effects) {
 
 void RestartCheck::ask(Now now, NodeEffects& effects) {
   if (!takes_part_) mesh_.greet(now, effects);
-  for (const auto& [uid, peer] : mesh_.peers())
-    if (peer.level >= wire::Returning::kSince && !admission_->has_answered(uid))
+  const auto follow_up = admission_->follow_up(now.at);
+  for (const auto& [uid, peer] : mesh_.peers()) {
+    if (peer.level < wire::Returning::kSince) continue;
+    if (!admission_->has_answered(uid))
       effects.peers.push_back({uid, sealed(admission_->question())});
+    else if (follow_up)
+      effects.peers.push_back({uid, sealed(*follow_up)});
+  }
   ask_at_ = now.at + (waits() ? interval_ : kLateInterval);
   interval_ = std::min(2 * interval_, kLongestInterval);
 }
@@ -84,9 +89,10 @@ void RestartCheck::on_question(Now now, const wire::Member& from, const wire::Re
 
 std::string RestartCheck::on_answer(Now now, Uid from, const wire::Remembered& answer, NodeEffects& effects) {
   if (!admission_) return {};
+  const bool follows_up = takes_part_ && admission_->has_answered(from);  // a twin that it hears now came second
   auto objection = admission_->hear(now.at, from, answer);
   if (objection.empty()) {
-    watch_for_twin(now, answer.running, effects);
+    if (!follows_up) watch_for_twin(now, answer.running, effects);
     run(now, effects);
     return {};
   }

@@ -71,6 +71,7 @@ TEST_CASE("seeds that once broke an invariant keep them all") {
                       216942U,            // a node is told the time that its former life asked for
                       261232U,            // a batch of a life that a copy knows nothing of is ordered late
                       303146U,            // a learner dies before its first snapshot is on its disk
+                      427567U,            // a member hears of a copy's later life only after it has answered
                       263273U, 274674U);  // old copies take a group's majority
   const auto outcome = run_seed(run, statistics);
   INFO("seed " << run.seed << ": " << outcome.what);

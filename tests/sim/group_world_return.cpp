@@ -48,11 +48,16 @@ void GroupWorld::come_back(SimNode& node) {
 }
 
 void GroupWorld::ask(SimNode& node, std::uint64_t starts) {
-  if (!node.up || node.starts != starts || !node.replica->held()) return;
+  if (!node.up || node.starts != starts) return;
   if (node.paused_until <= timeline.now()) {
-    for (const auto& other : nodes)
-      if (other.exists && other.index != node.index && !node.admission->has_answered(other.uid))
+    const auto follow_up = node.admission->follow_up(timeline.now());
+    for (const auto& other : nodes) {
+      if (!other.exists || other.index == node.index) continue;
+      if (node.replica->held() && !node.admission->has_answered(other.uid))
         tell(node, other.index, node.admission->question());
+      else if (follow_up)
+        tell(node, other.index, *follow_up);
+    }
     let_in(node);
   }
   timeline.after(kAskAgain, [this, &node, starts] { ask(node, starts); });

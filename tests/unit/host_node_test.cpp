@@ -459,4 +459,31 @@ TEST_CASE("a node ends as an old copy when a batch of a later life of it is orde
   CHECK_FALSE(world.at(3).exit.has_value());
 }
 
+TEST_CASE("a node that was let in goes on asking whether anybody knows a later life of it") {
+  SmallWorld world;
+  found_three(world);
+  world.kill(1);
+  auto& first = world.start(1);
+  world.run(2s);
+  const auto setup = world.node(1).setup();
+  const auto deliver = [&](std::uint64_t to, const Bytes& frame) {
+    world.act(world.at(to), [&](Node& node, NodeEffects& effects) { node.on_peer_frame(world.now(), frame, effects); });
+  };
+  SECTION("and ends when a member has got a late beat of one") {
+    const Incarnation later{setup.self.incarnation.value + (std::uint64_t{1} << 24U)};
+    deliver(2, wire::seal(wire::Envelope{setup.cluster, kDirectoryGroup, Uid{1}, later}, wire::Beat{}));
+    REQUIRE(world.run_until([&] { return first.exit.has_value(); }, 5s));
+    CHECK_THAT(first.exit->reason, Catch::Contains("node n2 has seen its start number"));
+  }
+  SECTION("but does not give way to a process that came after it") {
+    const wire::Envelope second{setup.cluster, {}, Uid{2}, world.node(2).setup().self.incarnation};
+    world.run(20s);
+    for (int second_by_second = 0; second_by_second < 6; ++second_by_second) {
+      deliver(1, wire::seal(second, wire::Remembered{setup.self.incarnation, {}, true, {}, true}));
+      world.run(1s);
+      REQUIRE_FALSE(first.exit.has_value());
+    }
+  }
+}
+
 }  // namespace gavel::host

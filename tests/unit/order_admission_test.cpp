@@ -142,6 +142,38 @@ TEST_CASE("a life is remembered from a log that nobody has committed, and the no
   CHECK(remembered(life(9, 1, 2), life(7)) == life(9, 1));
 }
 
+TEST_CASE("a node that takes part asks again for other lives, ever more rarely") {
+  Return node;
+  CHECK_FALSE(node.admission.follow_up(kStart + 1h));
+  CHECK((node.hear(2).empty() && node.hear(3).empty() && node.is_in()));
+  std::vector<Duration> asked;
+  for (Duration later{}; later < 5s; later += 100ms)
+    if (node.admission.follow_up(kStart + later)) asked.push_back(later);
+  CHECK(asked == std::vector<Duration>{300ms, 600ms, 1200ms, 2400ms, 4800ms});
+}
+
+TEST_CASE("a copy is found out by a member that gets a beat of the later life only after it has answered") {
+  Return node;
+  const auto other = replica_of({Uid{2}, life(1)}, term(3, 2), {});
+  const auto objection_to = [&](const wire::Returning& question) {
+    wire::Remembered answer;
+    remember(kReturning, question, kGroup, *other, answer);
+    return node.admission.hear(kStart, Uid{2}, answer);
+  };
+  const auto beats = [&](Incarnation incarnation) {
+    wire::Beat beat;
+    beat.promised = term(4, 2);
+    Effects effects;
+    other->step({kStart, {}}, Received{{kReturning.uid, incarnation}, beat}, effects);
+  };
+  CHECK((objection_to(node.admission.question()).empty() && node.hear(3).empty() && node.is_in()));
+
+  beats(kReturning.incarnation);
+  CHECK(objection_to(node.admission.follow_up(kStart + 1s).value()).empty());
+  beats(life(8, 6));
+  CHECK(objection_to(node.admission.follow_up(kStart + 2s).value()).find("start number 8") != std::string::npos);
+}
+
 TEST_CASE("a replica whose group is given up applies all that its log holds, also after a restart") {
   const auto replica = replica_of(kReturning, term(3, 2), {noop(term(3, 2)), noop(term(3, 2))}, true);
   CHECK(replica->commit() == Slot{});
