@@ -130,7 +130,7 @@ class Following {
     Output output = context_.output();
     const std::vector<Finding> findings{{Health::broken, "no_answer", "", "", why}};
     if (!output.for_people()) return output.line({{"at", iso(now)}, {"summary", summary_row({}, {}, findings)}}, "");
-    if (repainter_ || shown_ != why) draw(moment(now) + "  no node answers: " + why + "\n");
+    if (repainter_ || shown_ != why) draw(moment(now) + "  no node tells how the cluster is: " + why + "\n");
     shown_ = why;
   }
 

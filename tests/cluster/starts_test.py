@@ -32,6 +32,17 @@ class Starts(ClusterTest):
                 node.wait(10)
         self.assertEqual(node.returncode, 0, log.read_text())
 
+    def test_health_of_a_joining_node(self) -> None:
+        """health does not say that no node answers when one answers that it is joining"""
+        self.kill(*self.cluster.nodes)
+        node = self.cluster.add_node()
+        self.cluster.wait_serving([node])
+        code, output, _ = self.cluster.client([node]).run("--timeout", 1, "health")
+        self.say(output)
+        self.assertEqual((code, output.splitlines()[0]), (5, "no node tells how the cluster is"))
+        self.assertIn("joining", output)
+        self.assertNotIn("no node answers", output)
+
     def test_name(self) -> None:
         """a node that is started again without --name keeps the one that it had"""
         node = self.cluster.nodes[2]
