@@ -55,8 +55,13 @@ std::optional<wire::Returning> Admission::follow_up(TimePoint now) {
   return wire::Returning{question_.former, question_.peer, {}};
 }
 
+bool Admission::answers_follow_up(Uid from, const wire::Remembered& answer) const {
+  return first_admitted_ != kNever && has_answered(from) && answer.groups.empty();
+}
+
 std::string Admission::hear(TimePoint now, Uid from, const wire::Remembered& answer) {
   if (answer.life != self_.incarnation) return {};
+  if (answers_follow_up(from, answer) && !(answer.settled && answer.another > self_.incarnation)) return {};
   if (answer.running) twin_heard_ = now;
   auto why = broken(Mistake::heeds_nobody) ? std::string() : objection(answer);
   if (!why.empty()) {

@@ -31,6 +31,8 @@ class Admission {
   /// What those who have answered are to be asked now, if anything. Words of another life may reach one of them only
   /// after its answer. So a node that takes part asks again, for lives alone, each time after twice as long.
   std::optional<wire::Returning> follow_up(TimePoint now);
+  /// An answer to that counts only if it names a higher life, and comes from somebody who hears a leader.
+  bool answers_follow_up(Uid from, const wire::Remembered& answer) const;
   bool has_answered(Uid uid) const { return answered_.contains(uid); }
   /// Its program knows no such question: it cannot object.
   void cannot_answer(Uid uid) { answered_.insert(uid); }

@@ -89,7 +89,7 @@ void RestartCheck::on_question(Now now, const wire::Member& from, const wire::Re
 
 std::string RestartCheck::on_answer(Now now, Uid from, const wire::Remembered& answer, NodeEffects& effects) {
   if (!admission_) return {};
-  const bool follows_up = takes_part_ && admission_->has_answered(from);  // a twin that it hears now came second
+  const bool follows_up = admission_->answers_follow_up(from, answer);  // a twin that it hears now came second
   auto objection = admission_->hear(now.at, from, answer);
   if (objection.empty()) {
     if (!follows_up) watch_for_twin(now, answer.running, effects);

@@ -72,6 +72,7 @@ void GroupWorld::on_return(SimNode& node, const wire::Member& from, const wire::
   if (const auto* question = std::get_if<wire::Returning>(&message)) {
     wire::Remembered answer;
     answer.life = from.incarnation;
+    answer.settled = !node.replica->held() && node.replica->leader(timeline.now());
     order::remember(from, *question, kGroup, *node.replica, answer);
     return tell(node, this->node(from.uid).index, answer);
   }

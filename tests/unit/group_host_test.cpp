@@ -9,6 +9,8 @@
 #include "common/bus/bus.hpp"
 #include "common/group/host.hpp"
 #include "common/group/seats.hpp"
+#include "common/wire/discovery_messages.hpp"
+#include "common/wire/envelope.hpp"
 #include "tests/unit/order_pipe.hpp"
 #include "tests/unit/store_directory.hpp"
 
@@ -49,6 +51,7 @@ class Members {
   }
 
   std::string data(std::size_t i) const { return directory_.path() + "/" + std::to_string(i); }
+  const std::string& address(std::size_t i) const { return addresses_[i]; }
   Result<void> open(std::size_t i) {
     Settings settings{.data = data(i), .members = listed_, .self = addresses_[i]};
     settings.log = [this, i](const std::string& note) { notes_[i] += "  " + note + "\n"; };
@@ -291,6 +294,37 @@ TEST_CASE("an old copy of a member's data is kept out, and says why") {
   CHECK(members.failure.find("old copy") != std::string::npos);
   members.kill(copied);
   CHECK(members.list(1) == (empty ? "b,c" : "a,b,c"));
+}
+
+TEST_CASE("a member that was let in asks those again who have answered, for other lives alone") {
+  Members members(3);
+  members.ask(0, "a");
+  members.kill(0);
+  members.start(0);
+  members.ask(0, "b");
+  members.kill(2);
+
+  struct Ear : bus::Sink {
+    bool asked = false;
+    void on_peer(BytesView frame) override {
+      const auto opened = wire::open(frame, Settings{}.name);
+      if (!opened || opened->envelope.group) return;
+      const auto word = opened->body<wire::Discovery>();
+      const auto* question = word ? std::get_if<wire::Returning>(&*word) : nullptr;
+      asked = asked || (question != nullptr && question->groups.empty());
+    }
+  } ear;
+  bus::BusOptions options;
+  options.self = {1};
+  options.incarnation = {1};
+  options.listen = members.address(2);
+  options.beacon.enabled = false;
+  const auto in_its_place = bus::Bus::open(options);
+  REQUIRE(in_its_place);
+  CHECK(members.until([&] {
+    (*in_its_place)->poll(kLongAgo, ear);
+    return ear.asked;
+  }));
 }
 
 TEST_CASE("an old copy stays out, however often it and the others start") {

@@ -157,6 +157,7 @@ TEST_CASE("a copy is found out by a member that gets a beat of the later life on
   const auto other = replica_of({Uid{2}, life(1)}, term(3, 2), {});
   const auto objection_to = [&](const wire::Returning& question) {
     wire::Remembered answer;
+    answer.settled = true;
     remember(kReturning, question, kGroup, *other, answer);
     return node.admission.hear(kStart, Uid{2}, answer);
   };
@@ -172,6 +173,17 @@ TEST_CASE("a copy is found out by a member that gets a beat of the later life on
   CHECK(objection_to(node.admission.follow_up(kStart + 1s).value()).empty());
   beats(life(8, 6));
   CHECK(objection_to(node.admission.follow_up(kStart + 2s).value()).find("start number 8") != std::string::npos);
+}
+
+TEST_CASE("a node that was let in does not end for a lower life, nor on the word of one who hears no leader") {
+  Return node;
+  CHECK((node.hear(2).empty() && node.hear(3).empty() && node.is_in()));
+  const auto objects = [&](Incarnation another, bool settled) {
+    return !node.admission.hear(kStart, Uid{2}, {kReturning.incarnation, another, false, {}, settled}).empty();
+  };
+  CHECK_FALSE(objects(life(8, 4), true));
+  CHECK_FALSE(objects(life(8, 6), false));
+  CHECK(objects(life(8, 6), true));
 }
 
 TEST_CASE("a replica whose group is given up applies all that its log holds, also after a restart") {
