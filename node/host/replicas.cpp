@@ -18,6 +18,10 @@ namespace {
 constexpr std::size_t kLeastShare = 16;
 /// Each may mean a snapshot.
 constexpr std::size_t kToldAtOnce = 4;
+/// Replicas are counted in the low 24 bits of the incarnation. Beyond them the others would take the count for a later
+/// life of this node, and the node for an old copy.
+constexpr std::uint64_t kCountBits = 0xffffff;
+constexpr std::uint64_t kMostStarts = 16'000'000;
 
 /// Of the events that are kept beside a log of such a size: what a large entry brings about, in any case.
 EventHistory::Bounds bounds_beside(std::size_t log_room) {
@@ -57,6 +61,8 @@ void Replicas::start(Now now, GroupId group, bool observer, order::Recovered rec
   // A later replica of the same group in this life must not number its stream from 1 again: it is a life of its own.
   setup.self = {setup_.self.uid, {setup_.self.incarnation.value + ++lives_}};
   const auto self = setup.self;
+  if ((self.incarnation.value & kCountBits) == kMostStarts)
+    effects.exit = Exit{1, "this process has started 16 million replicas, and can number no more: start it again"};
   setup.participation = observer ? order::Participation::observer : order::Participation::member;
   setup.served = now.wall;
   setup.options.keeps_pace = machine->keeps_pace();

@@ -459,6 +459,27 @@ TEST_CASE("a node ends as an old copy when a batch of a later life of it is orde
   CHECK_FALSE(world.at(3).exit.has_value());
 }
 
+TEST_CASE("a node ends before the count of its replicas could pass for another life, and takes part in the next") {
+  SmallWorld world;
+  found_three(world);
+  world.kill(1);
+  auto& first = world.start(1, false, [](NodeSetup& setup) { setup.self.incarnation.value += 16'000'000 - 2; });
+  world.run(2s);
+  REQUIRE_FALSE(first.exit.has_value());
+  const auto auction = start_auction(world, 2, 60s);
+  REQUIRE(world.run_until([&] { return first.exit.has_value(); }, 5s));
+  CHECK_THAT(first.exit->reason, Catch::Contains("16 million replicas"));
+
+  if (first.node) world.kill(1);
+  first.exit.reset();
+  world.start(1);
+  world.run(2s);
+  world.client_sends(1, "ann", wire::Hello{{8}, "ann"});
+  const auto session = world.open_session(1, "ann", auction.group);
+  CHECK(world.call(1, "ann", command(auction.group, session, 1, bid_of(1000))).status == wire::AnswerStatus::ok);
+  CHECK_FALSE(first.exit.has_value());
+}
+
 TEST_CASE("a node that was let in goes on asking whether anybody knows a later life of it") {
   SmallWorld world;
   found_three(world);
