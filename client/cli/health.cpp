@@ -47,16 +47,14 @@ ClusterResult<Sight> look_closely(Cluster& cluster) {
 Verdict examine(Context& context, const HealthOptions& options) {
   const auto seen = look_closely(context.cluster());
   if (!seen && seen.error().kind != ErrorKind::unavailable) fail_with(seen.error());
-  const Sight sight = seen.value_or(Sight{});
+  if (!seen) return {{no_sight(seen.error())}, summary_row(seen.error())};
+  const Sight& sight = *seen;
   const auto groups = groups_in(sight);
   auto findings = findings_in(sight, groups, options.most_lag, options.expected);
-  constexpr const char* kUntold = "no node tells how the cluster is";  // one may well answer, that it is joining
-  if (!seen) findings.front().what = std::string(kUntold) + ": " + with_advice(seen.error());
   for (Finding& finding : findings)
     if (finding.kind == "versions" && options.upgrading) finding.health = Health::healthy;
   std::ranges::stable_sort(findings, std::greater(), &Finding::health);
   Row summary = summary_row(sight, groups, findings);
-  if (!seen) summary["summary"] = kUntold;
   return {std::move(findings), std::move(summary)};
 }
 

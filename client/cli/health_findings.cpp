@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "client/print/advice.hpp"
 #include "client/print/rows.hpp"
 #include "common/base/print.hpp"
 #include "common/wire/key_messages.hpp"
@@ -233,6 +234,14 @@ std::size_t led_in_vain(const std::vector<GroupView>& groups) {
   }));
 }
 
+constexpr const char* kNobodyAnswers = "no node answers";
+
+/// A node may well answer, that it is joining or wants a key.
+std::string silence_for(const ClusterError& why) {
+  const bool silent = why.help.remedy == Remedy::find_node || why.help.remedy == Remedy::wait_longer;
+  return silent ? kNobodyAnswers : "no node tells how the cluster is";
+}
+
 }  // namespace
 
 std::string word_for(Health health) {
@@ -241,7 +250,7 @@ std::string word_for(Health health) {
 
 std::vector<Finding> findings_in(const Sight& sight, const std::vector<GroupView>& groups, std::uint64_t most_lag,
                                  std::size_t nodes_expected) {
-  if (!sight.any_answer()) return {{Health::broken, "no_answer", "", "", "no node answers"}};
+  if (!sight.any_answer()) return {{Health::broken, "no_answer", "", "", kNobodyAnswers}};
   Search search(sight, groups, most_lag);
   for (const NodeAnswer& one : sight.nodes) search.look_at(one);
   for (const GroupView& group : groups) search.look_at(group);
@@ -260,7 +269,7 @@ Health worst_of(const std::vector<Finding>& findings) {
 
 std::string summary_of(const Sight& sight, const std::vector<GroupView>& groups, const std::vector<Finding>& findings) {
   const std::size_t up = nodes_up(sight);
-  if (up == 0) return "no node answers";
+  if (up == 0) return kNobodyAnswers;
   const std::size_t there = going_on(groups);
   const std::size_t leaderless = without_leader(groups);
   const std::string nodes = up == sight.nodes.size()
@@ -296,6 +305,16 @@ Row summary_row(const Sight& sight, const std::vector<GroupView>& groups, const 
           {"groups_stalled", led_in_vain(groups)},
           {"versions", std::move(versions)},
           {"findings", findings.size()}};
+}
+
+Finding no_sight(const ClusterError& why) {
+  return {Health::broken, "no_answer", "", "", silence_for(why) + ": " + with_advice(why)};
+}
+
+Row summary_row(const ClusterError& why) {
+  Row row = summary_row({}, {}, {no_sight(why)});
+  row["summary"] = silence_for(why);
+  return row;
 }
 
 Section findings_section(const std::vector<Finding>& findings) {

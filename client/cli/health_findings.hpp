@@ -42,6 +42,10 @@ std::string summary_of(const Sight& sight, const std::vector<GroupView>& groups,
 /// The same for programs.
 Row summary_row(const Sight& sight, const std::vector<GroupView>& groups, const std::vector<Finding>& findings);
 
+/// The finding and the summary if nobody tells which nodes there are: none is there, or it does not know yet.
+Finding no_sight(const ClusterError& why);
+Row summary_row(const ClusterError& why);
+
 Section findings_section(const std::vector<Finding>& findings);
 
 }  // namespace gavel::cli

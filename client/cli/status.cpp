@@ -104,7 +104,7 @@ class Following {
     const WallTime now = bus::wall_now();
     auto seen = look_around(context_.cluster(), picture_ ? &picture_->sight : nullptr);
     if (!seen && seen.error().kind == ErrorKind::interrupted) fail_with(seen.error());
-    if (!seen) return show_failure(now, with_advice(seen.error()));
+    if (!seen) return show_failure(now, seen.error());
     picture_ = std::make_unique<Picture>(*std::move(seen));
     show(now);
   }
@@ -126,12 +126,12 @@ class Following {
   }
 
   /// Nobody tells which nodes there are, and none is known from before.
-  void show_failure(WallTime now, const std::string& why) {
+  void show_failure(WallTime now, const ClusterError& why) {
     Output output = context_.output();
-    const std::vector<Finding> findings{{Health::broken, "no_answer", "", "", why}};
-    if (!output.for_people()) return output.line({{"at", iso(now)}, {"summary", summary_row({}, {}, findings)}}, "");
-    if (repainter_ || shown_ != why) draw(moment(now) + "  no node tells how the cluster is: " + why + "\n");
-    shown_ = why;
+    if (!output.for_people()) return output.line({{"at", iso(now)}, {"summary", summary_row(why)}}, "");
+    const std::string what = no_sight(why).what;
+    if (repainter_ || shown_ != what) draw(moment(now) + "  " + what + "\n");
+    shown_ = what;
   }
 
   void draw(const std::string& text) {

@@ -33,8 +33,11 @@ class Starts(ClusterTest):
         self.assertEqual(node.returncode, 0, log.read_text())
 
     def test_health_of_a_joining_node(self) -> None:
-        """health does not say that no node answers when one answers that it is joining"""
+        """health says that no node answers when none does, and not when one answers that it is joining"""
+        nobody = self.cluster.client()
         self.kill(*self.cluster.nodes)
+        code, output, _ = nobody.run("--timeout", 1, "health")
+        self.assertEqual((code, output.splitlines()[0]), (5, "no node answers"))
         node = self.cluster.add_node()
         self.cluster.wait_serving([node])
         code, output, _ = self.cluster.client([node]).run("--timeout", 1, "health")
