@@ -99,6 +99,16 @@ class FaultTools(ClusterTest):
         self.assertEqual(code, 1)
         self.assertRegex(progress, r"gavel: waiting: 4 of 5 nodes up, .*; n2: ")
 
+    def test_restart_without_a_majority(self) -> None:
+        """restart says that the node takes no part yet while too few are there to let it in, and not otherwise"""
+        try:
+            self.assertNotIn("takes no part", self.tool("restart", 1))
+            self.adopt_nodes()
+            self.kill(*self.cluster.nodes)
+            self.assertIn("takes no part yet", self.tool("restart", 1))
+        finally:
+            self.adopt_nodes()
+
     def adopt_nodes(self) -> None:
         """Those that the tool has started are another process's children."""
         self.cluster.nodes = LocalCluster.load(self.directory).nodes

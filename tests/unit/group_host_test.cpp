@@ -9,6 +9,7 @@
 #include "common/bus/bus.hpp"
 #include "common/group/host.hpp"
 #include "common/group/seats.hpp"
+#include "common/store/identity.hpp"
 #include "common/wire/discovery_messages.hpp"
 #include "common/wire/envelope.hpp"
 #include "tests/unit/order_pipe.hpp"
@@ -296,7 +297,7 @@ TEST_CASE("an old copy of a member's data is kept out, and says why") {
   CHECK(members.list(1) == (empty ? "b,c" : "a,b,c"));
 }
 
-TEST_CASE("a member that was let in asks those again who have answered, for other lives alone") {
+TEST_CASE("a member that was let in asks those again who have answered, and ends when one knows a later life") {
   Members members(3);
   members.ask(0, "a");
   members.kill(0);
@@ -305,13 +306,16 @@ TEST_CASE("a member that was let in asks those again who have answered, for othe
   members.kill(2);
 
   struct Ear : bus::Sink {
-    bool asked = false;
+    wire::Member asker;  ///< for other lives alone
+    std::string reply_to;
     void on_peer(BytesView frame) override {
       const auto opened = wire::open(frame, Settings{}.name);
       if (!opened || opened->envelope.group) return;
       const auto word = opened->body<wire::Discovery>();
       const auto* question = word ? std::get_if<wire::Returning>(&*word) : nullptr;
-      asked = asked || (question != nullptr && question->groups.empty());
+      if (question == nullptr || !question->groups.empty()) return;
+      asker = {opened->envelope.from, opened->envelope.incarnation};
+      reply_to = question->peer;
     }
   } ear;
   bus::BusOptions options;
@@ -321,10 +325,23 @@ TEST_CASE("a member that was let in asks those again who have answered, for othe
   options.beacon.enabled = false;
   const auto in_its_place = bus::Bus::open(options);
   REQUIRE(in_its_place);
-  CHECK(members.until([&] {
+  REQUIRE(members.until([&] {
     (*in_its_place)->poll(kLongAgo, ear);
-    return ear.asked;
+    return !ear.reply_to.empty();
   }));
+  CHECK(members.failure.empty());
+
+  const auto third = store::NodeIdentity::open(members.data(2), Settings{}.name);
+  REQUIRE(third);
+  const Incarnation later{ear.asker.incarnation.value + (std::uint64_t{1} << 40U)};
+  const Bytes answer = wire::seal(wire::Envelope{Settings{}.name, {}, third->uid(), third->incarnation()},
+                                  wire::Discovery{wire::Remembered{ear.asker.incarnation, later, false, {}, true}});
+  REQUIRE(members.until([&] {
+    (*in_its_place)->send_seed(ear.reply_to, answer);
+    (*in_its_place)->poll(kLongAgo, ear);
+    return !members.failure.empty();
+  }));
+  CHECK_THAT(members.failure, Catch::Contains("has seen its start number"));
 }
 
 TEST_CASE("an old copy stays out, however often it and the others start") {
