@@ -119,7 +119,7 @@ void add_health_command(CLI::App& app, Context& context) {
       "  gavel health --wait 30s --expect 3     until three nodes have joined, too\n"
       "  gavel health -o json\n"
       "Exit codes: 0 healthy; 1 degraded, everything is served; 5 a group takes no bids: it has no leader or\n"
-      "no majority, or orders nothing; or no node answers.");
+      "no majority, or orders nothing; or no node answers, or none can tell how the cluster is.");
   auto options = std::make_shared<HealthOptions>();
   command->add_option("--wait", options->wait, "Look again until it is healthy, for so long at most: 30s, 2m")
       ->type_name("DURATION");

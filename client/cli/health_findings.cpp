@@ -236,7 +236,7 @@ std::size_t led_in_vain(const std::vector<GroupView>& groups) {
 
 constexpr const char* kNobodyAnswers = "no node answers";
 
-/// A node may well answer, that it is joining or wants a key.
+/// Nobody is there; or a node answers, that it is joining or wants a key.
 std::string silence_for(const ClusterError& why) {
   const bool silent = why.help.remedy == Remedy::find_node || why.help.remedy == Remedy::wait_longer;
   return silent ? kNobodyAnswers : "no node tells how the cluster is";

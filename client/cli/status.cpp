@@ -128,8 +128,11 @@ class Following {
   /// Nobody tells which nodes there are, and none is known from before.
   void show_failure(WallTime now, const ClusterError& why) {
     Output output = context_.output();
-    if (!output.for_people()) return output.line({{"at", iso(now)}, {"summary", summary_row(why)}}, "");
-    const std::string what = no_sight(why).what;
+    const Finding finding = no_sight(why);
+    if (!output.for_people())
+      return output.line(
+          {{"at", iso(now)}, {"summary", summary_row(why)}, {"findings", findings_section({finding}).rows}}, "");
+    const std::string& what = finding.what;
     if (repainter_ || shown_ != what) draw(moment(now) + "  " + what + "\n");
     shown_ = what;
   }

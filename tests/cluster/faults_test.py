@@ -79,7 +79,7 @@ class FaultTools(ClusterTest):
         self.assertIn("does not run", self.tool("slow", "2", code=1))
         self.cluster.kill_all()
         self.cluster.stop()
-        self.assertIn("no cluster runs", self.tool("heal", code=1))
+        self.assertRegex(self.tool("heal", code=1), "no cluster runs .* up --keep")
 
     def test_restart_on_an_old_copy(self) -> None:
         """restart fails with the node's reason if the others keep it out, and health says what it waits for"""
