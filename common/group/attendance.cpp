@@ -53,7 +53,7 @@ wire::Beacon Attendance::card(const order::Replica* replica, bool parts) const {
 Result<void> Attendance::hear(const wire::Member& from, const wire::Discovery& word, const order::Replica* replica) {
   if (const auto* beacon = std::get_if<wire::Beacon>(&word)) return hear(*beacon, replica);
   if (const auto* question = std::get_if<wire::Returning>(&word)) answer(from, *question, replica);
-  if (const auto* answer = std::get_if<wire::Remembered>(&word)) return hear(from.uid, *answer);
+  if (const auto* answer = std::get_if<wire::Remembered>(&word)) return hear(from, *answer);
   return {};
 }
 
@@ -135,12 +135,12 @@ void Attendance::answer(const wire::Member& from, const wire::Returning& questio
   tell(question.peer, answer);
 }
 
-Result<void> Attendance::hear(Uid from, const wire::Remembered& answer) {
+Result<void> Attendance::hear(const wire::Member& from, const wire::Remembered& answer) {
   auto objection = admission_ ? admission_->hear(bus::steady_now(), from, answer) : std::string();
   const bool waits = admission_ && admission_->waits();
-  if (founding_ && !founding_->hear(from, answer)) objection = "heard it take part, and they hold nothing";
+  if (founding_ && !founding_->hear(from.uid, answer)) objection = "heard it take part, and they hold nothing";
   if (objection.empty()) return {};
-  objection = "the data are an old copy of this member's: member " + print(from) + " " + objection;
+  objection = "the data are an old copy of this member's: member " + print(from.uid) + " " + objection;
   overtaken_ = answer.settled || !waits;
   if (overtaken_) return fail(objection + "; start it with an empty directory");
   if (doubt_.empty()) log_(objection);
@@ -179,6 +179,10 @@ Attendance::Verdict Attendance::verdict() {
 std::string Attendance::trouble() const {
   if (admission_ && admission_->waits() && !doubt_.empty())
     return doubt_ + "; and the others have no leader: start the members with newer data";
+  if (admission_ && admission_->waits() && !admission_->copies().empty())
+    return "its data are newer than those of member " + print(*admission_->copies().begin()) +
+           ": if the group was put back on purpose, start this member with an empty directory; if not, start the "
+           "others on their newer data";
   if (admission_ && admission_->waits())
     return "started again, and waits for a majority of the members to say whether its data are current";
   if (!founding_) return {};

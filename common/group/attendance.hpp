@@ -81,7 +81,7 @@ class Attendance {
   /// Whether this member has the smaller claim to the list than one of another group.
   bool gives_way(const Standing& other, const order::Replica* replica) const;
   void answer(const wire::Member& from, const wire::Returning& question, const order::Replica* replica);
-  Result<void> hear(Uid from, const wire::Remembered& answer);
+  Result<void> hear(const wire::Member& from, const wire::Remembered& answer);
 
   Seats seats_;
   const wire::Member self_;

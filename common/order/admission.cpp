@@ -47,6 +47,8 @@ void Admission::hold(GroupId group, const Replica& replica) {
   const wire::KeptGroup kept{group, replica.promised(), replica.last_term(), replica.last()};
   question_.groups.push_back(kept);
   held_.push_back({kept, kept.last_term, kept.last, replica.config()});
+  for (const Uid voter : replica.config().voters)
+    for (const auto life : replica.acquaintance(voter).lives) latest_[voter] = std::max(latest_[voter], life_of(life));
 }
 
 std::optional<wire::Returning> Admission::follow_up(TimePoint now) {
@@ -59,17 +61,28 @@ bool Admission::answers_follow_up(Uid from, const wire::Remembered& answer) cons
   return first_admitted_ != kNever && has_answered(from) && answer.groups.empty();
 }
 
-std::string Admission::hear(TimePoint now, Uid from, const wire::Remembered& answer) {
+bool Admission::is_copy(const wire::Member& other) const {
+  const auto known = latest_.find(other.uid);
+  return known != latest_.end() && known->second != life_of(other.incarnation) &&
+         start_of(known->second) >= start_of(other.incarnation);
+}
+
+std::string Admission::hear(TimePoint now, const wire::Member& from, const wire::Remembered& answer) {
   if (answer.life != self_.incarnation) return {};
-  if (answers_follow_up(from, answer) && !(answer.settled && answer.another > self_.incarnation)) return {};
+  if (answers_follow_up(from.uid, answer) && !(answer.settled && answer.another > self_.incarnation)) return {};
   if (answer.running) twin_heard_ = now;
   auto why = broken(Mistake::heeds_nobody) ? std::string() : objection(answer);
   if (!why.empty()) {
-    objecting_.insert(from);
+    objecting_.insert(from.uid);
     return why;
   }
-  objecting_.erase(from);
-  if (!answer.running) answered_.insert(from);
+  objecting_.erase(from.uid);
+  if (is_copy(from)) {
+    copies_.insert(from.uid);
+    return {};
+  }
+  copies_.erase(from.uid);
+  if (!answer.running) answered_.insert(from.uid);
   return {};
 }
 

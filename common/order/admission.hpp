@@ -4,6 +4,7 @@
 // who carries the messages also writes down, before the first replica takes part, which life that is.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -38,7 +39,10 @@ class Admission {
   void cannot_answer(Uid uid) { answered_.insert(uid); }
   /// What a node remembers. It may come late, when this one takes part already. Returns what it knows that these data
   /// do not, so that they are an old copy: "knows ...", "heard it ..."; empty: nothing.
-  std::string hear(TimePoint now, Uid from, const wire::Remembered& answer);
+  std::string hear(TimePoint now, const wire::Member& from, const wire::Remembered& answer);
+  /// Those who answered from old copies themselves: these data know a life of theirs that they lack. They may have gone
+  /// another way since, so their word lets nobody in.
+  const std::set<Uid>& copies() const { return copies_; }
 
   /// The groups in which this node may take part from now on.
   std::vector<GroupId> admitted(TimePoint now);
@@ -56,6 +60,7 @@ class Admission {
     TimePoint enough_since = kNever;  ///< a majority has answered
   };
 
+  bool is_copy(const wire::Member& other) const;
   std::string objection(const wire::Remembered& answer);
   static std::string contradiction(const wire::KeptGroup& kept, const wire::KnownGroup& known);
   bool may_take_part(Held& held, TimePoint now) const;
@@ -64,6 +69,8 @@ class Admission {
   const Duration patience_;
   wire::Returning question_;
   std::vector<Held> held_;
+  std::map<Uid, Incarnation> latest_;  ///< life of each voter, by these data
+  std::set<Uid> copies_;
   std::set<Uid> answered_;
   std::set<Uid> objecting_;  ///< they know better: this node takes part in nothing more
   TimePoint twin_heard_ = kLongAgo;

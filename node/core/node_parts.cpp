@@ -144,7 +144,7 @@ bool Node::Parts::on_return(Now now, const wire::Member& from, const wire::Disco
     restart_check.on_question(now, from, *question, effects);
     return true;
   }
-  if (const auto why = restart_check.on_answer(now, from.uid, *answer, effects); !why.empty())
+  if (const auto why = restart_check.on_answer(now, from, *answer, effects); !why.empty())
     leave_as_copy("this node runs on an old copy of its data: " + why, effects);
   return true;
 }

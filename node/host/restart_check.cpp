@@ -87,17 +87,21 @@ void RestartCheck::on_question(Now now, const wire::Member& from, const wire::Re
   mesh_.reply(from.uid, question.peer, sealed(answer), effects);
 }
 
-std::string RestartCheck::on_answer(Now now, Uid from, const wire::Remembered& answer, NodeEffects& effects) {
+std::string RestartCheck::on_answer(Now now, const wire::Member& from, const wire::Remembered& answer,
+                                    NodeEffects& effects) {
   if (!admission_) return {};
-  const bool follows_up = admission_->answers_follow_up(from, answer);  // a twin that it hears now came second
+  const bool follows_up = admission_->answers_follow_up(from.uid, answer);  // a twin that it hears now came second
+  const auto copies = admission_->copies().size();
   auto objection = admission_->hear(now.at, from, answer);
+  if (admission_->copies().size() > copies)
+    effects.notes.push_back(
+        {{}, {}, name_of(from.uid) + " runs on an old copy of its data: its word does not count", {}, true});
   if (objection.empty()) {
     if (!follows_up) watch_for_twin(now, answer.running, effects);
     run(now, effects);
     return {};
   }
-  const auto peer = mesh_.peers().find(from);
-  const std::string name = peer == mesh_.peers().end() ? "another node" : "node " + peer->second.name;
+  const std::string name = name_of(from.uid);
   objection = name + " " + objection;
   if (answer.settled || takes_part_) return objection;
   doubt_ = objection +
@@ -125,8 +129,22 @@ std::string RestartCheck::trouble(TimePoint at) const {
   static constexpr Duration kLong = 3s;
   if (!admission_ || !admission_->waits_for(kDirectoryGroup) || at < began_ + kLong) return {};
   if (!doubt_.empty()) return "takes no part, as its data are an old copy: " + doubt_;
+  if (!admission_->copies().empty()) return told_of_copies();
   return "started again, and takes no part yet: too few of the directory's voters have said whether its data are "
          "current";
+}
+
+std::string RestartCheck::name_of(Uid uid) const {
+  const auto peer = mesh_.peers().find(uid);
+  return peer == mesh_.peers().end() ? "another node" : "node " + peer->second.name;
+}
+
+std::string RestartCheck::told_of_copies() const {
+  std::string names;
+  for (const Uid uid : admission_->copies()) names += (names.empty() ? "" : " and ") + name_of(uid);
+  return "takes no part, as its data are newer than those of " + names +
+         ": if the cluster was put back on purpose, start this node with an empty data directory; if not, start the "
+         "others on their newer data";
 }
 
 Bytes RestartCheck::sealed(const wire::Discovery& message) const {

@@ -29,7 +29,7 @@ class RestartCheck {
   void on_met(Now now);
   void on_question(Now now, const wire::Member& from, const wire::Returning& question, NodeEffects& effects);
   /// Who knows what that shows the data to be an old copy; empty: they are none, as far as that node knows.
-  std::string on_answer(Now now, Uid from, const wire::Remembered& answer, NodeEffects& effects);
+  std::string on_answer(Now now, const wire::Member& from, const wire::Remembered& answer, NodeEffects& effects);
 
   /// In some group; others may wait yet.
   bool takes_part() const { return takes_part_; }
@@ -41,6 +41,8 @@ class RestartCheck {
   void let_in(Now now, GroupId group, NodeEffects& effects);
   void ask(Now now, NodeEffects& effects);
   void watch_for_twin(Now now, bool heard, NodeEffects& effects);
+  std::string name_of(Uid uid) const;
+  std::string told_of_copies() const;
   Bytes sealed(const wire::Discovery& message) const;
 
   const NodeSetup& setup_;

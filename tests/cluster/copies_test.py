@@ -101,3 +101,41 @@ class Copies(ClusterTest):
             self.bids(load, 5)
             self.say(f"served again after {time.monotonic() - begun:.2f} s")
         self.assert_nothing_lost(auction, load)
+
+
+class PutBackWhole(ClusterTest):
+    NODES = 3
+    RECORDS = False  # the sniffer would hear two histories, and rightly object
+
+    def test_abandoned_data(self) -> None:
+        """after a whole cluster was put back, a node on its abandoned newer data waits and says why, and the others go on"""
+        auction = self.auction()
+        stray, *others = nodes = list(self.cluster.nodes)
+        self.kill(*nodes)
+        for node in nodes:
+            shutil.copytree(node.data, self.directory / f"old-{node.name}")
+        for amount in ("500", "600", "700"):
+            self.restart(*nodes)
+            self.assertEqual(self.client.run("health", "--wait", "20s", timeout=40)[0], 0)
+            self.assertEqual(self.client.run("bid", auction, amount, "--as", f"lost-{amount}")[0], 0)
+            self.kill(*nodes)
+        shutil.copytree(stray.data, self.directory / "abandoned")
+        for node in nodes:
+            shutil.rmtree(node.data)
+            (self.directory / f"old-{node.name}").rename(node.data)
+        self.restart(*nodes)
+        load = self.load(auction)
+        self.bids(load, 5)
+        self.assertEqual(self.client.run("health", "--wait", "20s", timeout=40)[0], 0)
+
+        self.kill(stray)
+        shutil.rmtree(stray.data)
+        (self.directory / "abandoned").rename(stray.data)
+        self.restart(stray)
+        wait_until(f"{stray.name} says that its data are newer, or another ends",
+                   lambda: len(self.cluster.live()) < 3 or "its data are newer" in self.client.run("health", "--timeout", "1")[1], 20)
+        self.assertEqual(self.cluster.live(), nodes)
+        self.assertIn("its word does not count", stray.log_tail(10))
+        self.bids(load, 5)
+        self.kill(stray)
+        self.assert_nothing_lost(auction, load, replicas={node.name for node in others})

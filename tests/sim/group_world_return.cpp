@@ -79,7 +79,7 @@ void GroupWorld::on_return(SimNode& node, const wire::Member& from, const wire::
   const auto* answer = std::get_if<wire::Remembered>(&message);
   if (answer == nullptr || !node.admission) return;
   node.told = node.told || (answer->life == node.incarnation && tells_more(node.admission->question(), *answer));
-  const auto objection = node.admission->hear(timeline.now(), from.uid, *answer);
+  const auto objection = node.admission->hear(timeline.now(), from, *answer);
   if (objection.empty()) return let_in(node);
   if (!node.forked)
     throw Violation(Invariant::liveness, show(node.uid) + " is kept out, on the newest data that it ever had: " +

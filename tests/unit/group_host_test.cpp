@@ -306,7 +306,7 @@ TEST_CASE("a member that was let in asks those again who have answered, and ends
   members.kill(2);
 
   struct Ear : bus::Sink {
-    wire::Member asker;  ///< for other lives alone
+    wire::Member asker;  ///< of a question about lives alone
     std::string reply_to;
     void on_peer(BytesView frame) override {
       const auto opened = wire::open(frame, Settings{}.name);
@@ -342,6 +342,33 @@ TEST_CASE("a member that was let in asks those again who have answered, and ends
     return !members.failure.empty();
   }));
   CHECK_THAT(members.failure, Catch::Contains("has seen its start number"));
+}
+
+TEST_CASE("after a whole group was put back, a member on its abandoned data waits, and the others go on") {
+  Members members(3);
+  const auto restart_all = [&](const std::function<void(const std::string&)>& meanwhile) {
+    for (std::size_t i = 0; i < 3; ++i) members.kill(i);
+    for (std::size_t i = 0; i < 3; ++i) meanwhile(members.data(i));
+    for (std::size_t i = 0; i < 3; ++i) members.start(i);
+  };
+  members.ask(0, "a");
+  restart_all([](const std::string& data) { fs::copy(data, data + "-old", fs::copy_options::recursive); });
+  restart_all([](const std::string& /*data*/) {});
+  for (const std::size_t i : {0U, 1U, 2U, 0U}) members.ask(i, "lost");
+  restart_all([](const std::string& data) {
+    fs::rename(data, data + "-abandoned");
+    fs::rename(data + "-old", data);
+  });
+  for (const std::size_t i : {0U, 1U, 2U}) members.ask(i, "b");
+  members.kill(0);
+  fs::remove_all(members.data(0));
+  fs::rename(members.data(0) + "-abandoned", members.data(0));
+  members.start(0);
+  CHECK(members.until([&] { return members.at(0).trouble().find("its data are newer") != std::string::npos; }));
+  const TimePoint later = bus::steady_now() + 1s;
+  members.until([&] { return bus::steady_now() > later; });
+  CHECK(members.failure.empty());
+  CHECK(members.list(1) == "a,b,b,b");
 }
 
 TEST_CASE("an old copy stays out, however often it and the others start") {

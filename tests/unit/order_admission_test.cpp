@@ -34,7 +34,7 @@ struct Return {
 
   Return() { admission.hold(kGroup, *replica); }
   std::string hear(std::uint64_t from, Incarnation another = {}, std::vector<wire::KnownGroup> groups = {}) {
-    return admission.hear(kStart, Uid{from}, {kReturning.incarnation, another, false, std::move(groups)});
+    return admission.hear(kStart, {Uid{from}, life(1)}, {kReturning.incarnation, another, false, std::move(groups)});
   }
   bool is_in(Duration later = {}) { return !admission.admitted(kStart + later).empty(); }
 };
@@ -76,7 +76,7 @@ TEST_CASE("a node takes part at once when all voters have answered, and with a m
 
 TEST_CASE("who hears another process of a node is not counted") {
   Return node;
-  CHECK(node.admission.hear(kStart, Uid{2}, {kReturning.incarnation, {}, true, {}}).empty());
+  CHECK(node.admission.hear(kStart, {Uid{2}, life(1)}, {kReturning.incarnation, {}, true, {}}).empty());
   CHECK_FALSE(node.admission.has_answered(Uid{2}));
   CHECK_FALSE(node.is_in(1h));
 }
@@ -85,7 +85,7 @@ TEST_CASE("while anybody hears another process of a node it takes part in nothin
   Return node;
   CHECK(node.hear(2).empty());
   CHECK(node.hear(3).empty());
-  CHECK(node.admission.hear(kStart, Uid{4}, {kReturning.incarnation, {}, true, {}}).empty());
+  CHECK(node.admission.hear(kStart, {Uid{4}, life(1)}, {kReturning.incarnation, {}, true, {}}).empty());
   CHECK_FALSE(node.is_in(100ms));
   CHECK(node.is_in(1s));
 }
@@ -102,7 +102,7 @@ TEST_CASE("the only voter by its own data leaves others the time to say that the
   SECTION("nobody does") { CHECK(admission.admitted(kStart + kPatience).size() == 1); }
   SECTION("somebody does") {
     const wire::Remembered answer{kReturning.incarnation, {}, false, {{kGroup, term(3, 1), {}, {}, {}, {}}}};
-    CHECK_FALSE(admission.hear(kStart, Uid{2}, answer).empty());
+    CHECK_FALSE(admission.hear(kStart, {Uid{2}, life(1)}, answer).empty());
     CHECK(admission.admitted(kStart + 1h).empty());
   }
 }
@@ -142,6 +142,22 @@ TEST_CASE("a life is remembered from a log that nobody has committed, and the no
   CHECK(remembered(life(9, 1, 2), life(7)) == life(9, 1));
 }
 
+TEST_CASE("the word of one who lacks a life that these data know of it lets nobody in") {
+  const auto known = life(5, 5, 1);
+  const auto replica = replica_of(kReturning, term(3, 2), {ordering(term(3, 2), {ref(2, known.value, 1)})}, true);
+  Admission admission{kReturning, life(7), "", kPatience};
+  admission.hold(kGroup, *replica);
+  const auto lets_in = [&](Incarnation answering) {
+    CHECK(admission.hear(kStart, {Uid{2}, answering}, {kReturning.incarnation, {}, false, {}, true}).empty());
+    admission.admitted(kStart);
+    return !admission.admitted(kStart + kPatience).empty();
+  };
+  CHECK_FALSE(lets_in(GENERATE(life(4), life(5, 4), life(5, 6))));
+  CHECK(admission.copies() == std::set{Uid{2}});
+  CHECK(lets_in(GENERATE(life(5), life(6, 1))));
+  CHECK(admission.copies().empty());
+}
+
 TEST_CASE("a node that takes part asks again for other lives, ever more rarely") {
   Return node;
   CHECK_FALSE(node.admission.follow_up(kStart + 1h));
@@ -159,7 +175,7 @@ TEST_CASE("a copy is found out by a member that gets a beat of the later life on
     wire::Remembered answer;
     answer.settled = true;
     remember(kReturning, question, kGroup, *other, answer);
-    return node.admission.hear(kStart, Uid{2}, answer);
+    return node.admission.hear(kStart, {Uid{2}, life(1)}, answer);
   };
   const auto beats = [&](Incarnation incarnation) {
     wire::Beat beat;
@@ -179,7 +195,8 @@ TEST_CASE("a node that was let in does not end for a lower life, nor on the word
   Return node;
   CHECK((node.hear(2).empty() && node.hear(3).empty() && node.is_in()));
   const auto objects = [&](Incarnation another, bool settled) {
-    return !node.admission.hear(kStart, Uid{2}, {kReturning.incarnation, another, false, {}, settled}).empty();
+    return !node.admission.hear(kStart, {Uid{2}, life(1)}, {kReturning.incarnation, another, false, {}, settled})
+                .empty();
   };
   CHECK_FALSE(objects(life(8, 4), true));
   CHECK_FALSE(objects(life(8, 6), false));
