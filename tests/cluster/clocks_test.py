@@ -68,6 +68,7 @@ class OutageOverTheEnd(ClusterTest):
         told = self.directory / "watch.log"
         watcher = Process.start(self.client.command("-o", "jsonl", "watch", auction, "-f"), told, tied=True)
         self.addCleanup(watcher.kill)
+        wait_until("the watcher has begun", lambda: "{" in told.read_text(), 5)
         away = self.followers(auction)
         self.kill(*away)
         time.sleep(LENGTH + 1)  # the end has passed
