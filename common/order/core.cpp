@@ -72,7 +72,9 @@ wire::Role Core::role() const {
 const wire::Config& Core::config() const {
   if (!broken(Mistake::config_committed)) return log.derived().config;
   static thread_local wire::Config committed;
-  committed = log.derived_at(commit).config;
+  // Callers ask again while they walk through its voters.
+  if (auto now_committed = log.derived_at(commit).config; now_committed != committed)
+    committed = std::move(now_committed);
   return committed;
 }
 
