@@ -68,7 +68,7 @@ tl::expected<Opened, Refusal> open(BytesView frame, const std::string& cluster) 
                   "cluster: " + std::string(kNameRule) + " expected, " + root[1].found() + " found");
   if (*name != cluster)
     return refuse(RefusalKind::cluster,
-                  "the sender belongs to cluster '" + std::string(*name) + "', this is '" + cluster + "'");
+                  "the cluster is called '" + std::string(*name) + "' there, '" + cluster + "' here");
   if (*elements != 7)
     return refuse(RefusalKind::malformed, "7 elements expected, " + std::to_string(*elements) + " found");
 

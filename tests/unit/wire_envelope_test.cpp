@@ -50,7 +50,7 @@ TEST_CASE("another cluster is refused by both names, whatever else is in the fra
   for (const std::size_t more : {0U, 5U, 9U}) {
     const auto refusal = refusal_of(frame_of(1, "other", more));
     CHECK(refusal.kind == RefusalKind::cluster);
-    CHECK(refusal.message == "the sender belongs to cluster 'other', this is 'gavel'");
+    CHECK(refusal.message == "the cluster is called 'other' there, 'gavel' here");
   }
 }
 
