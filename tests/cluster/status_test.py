@@ -149,6 +149,17 @@ class Status(ClusterTest):
         followed.wait_for("all is well again", lambda p: p["summary"]["health"] == "healthy", 20)
         self.assertEqual(followed.end(), 130)
 
+    def test_follow_nobody(self) -> None:
+        """status --follow gives a finding while no node answers, and the picture once one does"""
+        nodes = list(self.cluster.nodes)
+        self.kill(*nodes)
+        followed = Followed(self.client, "--timeout", "1")
+        self.addCleanup(followed.end)
+        blind = followed.wait_for("it says that nobody answers", lambda p: p["summary"]["health"] == "broken")
+        self.assertEqual([finding["finding"] for finding in blind["findings"]], ["no_answer"])
+        self.restart(*nodes)
+        followed.wait_for("all is well", lambda p: p["summary"]["health"] == "healthy", 30)
+
     def test_lag_and_ring(self):
         """status tells how far a stopped follower is behind, ring marks it, and the way of the next token leads past it"""
         auction = self.auction()
