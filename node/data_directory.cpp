@@ -34,7 +34,7 @@ namespace fs = std::filesystem;
 constexpr const char* kRetired = "/retired";
 /// The identity of the cluster, and a checksum.
 constexpr const char* kCluster = "/cluster";
-/// In which life the node took part last.
+/// In which lives the node took part last.
 constexpr const char* kLife = "/life";
 /// The node's present uid kept nothing on the disk (--durability memory).
 constexpr const char* kVolatile = "/volatile";
@@ -311,6 +311,8 @@ Result<DataDirectory> DataDirectory::open(const Settings& settings, WallTime now
   if (auto read = read_retired(out); !read) return tl::unexpected<Error>(read.error());
   read_cluster(out);
   read_life(out);
+  if (!out.life.took_part.empty())  // at once: a start that fails is no gap in the record
+    if (auto written = write_life(out); !written) return tl::unexpected<Error>(written.error());
   auto opened = !settings.durable            ? open_volatile(out)
                 : out.life.overtaken.empty() ? open_durable(out, settings)
                                              : leave_to_the_other(out, settings);
@@ -330,7 +332,7 @@ Result<void> DataDirectory::keep_cluster(ClusterId id) const {
 }
 
 Result<void> DataDirectory::keep_life() {
-  life.took_part = identity.incarnation();
+  add_life(life.took_part, identity.incarnation());
   return write_life(*this);
 }
 

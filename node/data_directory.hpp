@@ -26,7 +26,7 @@ struct DataDirectory {
   store::Image kept;                       ///< what it held
   std::vector<Uid> retired;                ///< uids that this directory's node had before
   ClusterId cluster;                       ///< that this node belongs to; 0: it has not learned of any
-  hosting::LifeRecord life;                ///< what the node knows of the life before
+  hosting::LifeRecord life;                ///< what the node knows of the lives before
   std::vector<std::string> notes;          ///< for the operator
 
   /// Opens and locks it. `leaves_cluster`: what it holds is of a cluster that this node leaves, as it is if that is the

@@ -152,7 +152,7 @@ host::NodeSetup Runtime::setup() const {
   out.name = name_;
   out.version = kVersion;
   out.self = {directory_.identity.uid(), directory_.identity.incarnation()};
-  out.former = directory_.life.took_part;
+  out.lives = directory_.life.took_part;
   const auto& at = bus_->endpoints();
   out.endpoints = {at.pub, at.peer, at.client};
   out.slots = settings_.slots;

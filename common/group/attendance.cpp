@@ -5,6 +5,7 @@
 
 #include "common/base/print.hpp"
 #include "common/hosting/topics.hpp"
+#include "common/order/doubt.hpp"
 #include "common/wire/envelope.hpp"
 
 namespace gavel::group {
@@ -16,8 +17,8 @@ constexpr Duration kLater = 1s;
 
 }  // namespace
 
-Attendance::Attendance(Seats seats, const wire::Member& self, std::string name, Log log)
-    : seats_(std::move(seats)), self_(self), name_(std::move(name)), log_(std::move(log)) {
+Attendance::Attendance(Seats seats, const wire::Member& self, Lives lives, std::string name, Log log)
+    : seats_(std::move(seats)), self_(self), lives_(std::move(lives)), name_(std::move(name)), log_(std::move(log)) {
   seats_.take_own(self);
 }
 
@@ -28,8 +29,8 @@ void Attendance::join(GroupId group, bool forms) {
   look_at_ = kLongAgo;  // the others learn it from this one
 }
 
-void Attendance::ask_whether_current(const order::Replica& replica, Incarnation former, Duration patience) {
-  admission_.emplace(self_, former, seats_.own().at.peer, patience);
+void Attendance::ask_whether_current(const order::Replica& replica, Duration patience) {
+  admission_.emplace(self_, lives_, seats_.own().at.peer, patience);
   admission_->hold(group_, replica);
 }
 
@@ -122,6 +123,7 @@ void Attendance::answer(const wire::Member& from, const wire::Returning& questio
   if (from.uid == self_.uid || (!seats_.has(question.peer) && !is_leaving(from.uid, replica))) return;
   wire::Remembered answer;
   answer.life = from.incarnation;
+  answer.lives = lives_;
   answer.running = seats_.is_elsewhere(bus::steady_now(), from.uid, question.peer);
   if (replica) {
     answer.settled = !replica->held() && replica->leader(bus::steady_now());
@@ -136,15 +138,16 @@ void Attendance::answer(const wire::Member& from, const wire::Returning& questio
 }
 
 Result<void> Attendance::hear(const wire::Member& from, const wire::Remembered& answer) {
-  auto objection = admission_ ? admission_->hear(bus::steady_now(), from, answer) : std::string();
-  const bool waits = admission_ && admission_->waits();
+  const auto now = bus::steady_now();
+  const bool is_news = !admission_ || !admission_->objections(now).contains(from.uid);
+  auto objection = admission_ ? admission_->hear(now, from, answer) : std::string();
   if (founding_ && !founding_->hear(from.uid, answer)) objection = "heard it take part, and they hold nothing";
   if (objection.empty()) return {};
-  objection = "the data are an old copy of this member's: member " + print(from.uid) + " " + objection;
-  overtaken_ = answer.settled || !waits;
-  if (overtaken_) return fail(objection + "; start it with an empty directory");
-  if (doubt_.empty()) log_(objection);
-  doubt_ = objection;  // they may be the newest that are left
+  overtaken_ = !admission_ || admission_->is_overtaken();
+  if (overtaken_)
+    return fail("the data are an old copy of this member's: member " + print(from.uid) + " " + objection +
+                "; start it with an empty directory");
+  if (is_news) log_(doubt_of_data());
   return {};
 }
 
@@ -176,15 +179,15 @@ Attendance::Verdict Attendance::verdict() {
   return lives ? Verdict::join : Verdict::found;
 }
 
+std::string Attendance::doubt_of_data() const {
+  const auto name_of = [](Uid uid) { return "member " + print(uid); };
+  if (auto words = order::words_of_doubt(*admission_, bus::steady_now(), name_of); !words.empty()) return words;
+  if (!admission_->waits()) return {};
+  return "started again, and waits for a majority of the members to say whether its data are current";
+}
+
 std::string Attendance::trouble() const {
-  if (admission_ && admission_->waits() && !doubt_.empty())
-    return doubt_ + "; and the others have no leader: start the members with newer data";
-  if (admission_ && admission_->waits() && !admission_->copies().empty())
-    return "its data are newer than those of member " + print(*admission_->copies().begin()) +
-           ": if the group was put back on purpose, start this member with an empty directory; if not, start the "
-           "others on their newer data";
-  if (admission_ && admission_->waits())
-    return "started again, and waits for a majority of the members to say whether its data are current";
+  if (auto doubt = admission_ ? doubt_of_data() : std::string(); !doubt.empty()) return doubt;
   if (!founding_) return {};
   const std::string missing = seats_.missing();
   return "the group begins when all members are up together: waits for " + (missing.empty() ? "answers" : missing);

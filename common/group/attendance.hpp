@@ -20,8 +20,8 @@ namespace gavel::group {
 class Attendance {
  public:
   using Log = std::function<void(const std::string&)>;
-  /// `name`: of the group, for its envelopes.
-  Attendance(Seats seats, const wire::Member& self, std::string name, Log log);
+  /// `name`: of the group, for its envelopes. `lives`: Life::former().
+  Attendance(Seats seats, const wire::Member& self, Lives lives, std::string name, Log log);
 
   /// Before anything else is called.
   void use(bus::Bus& bus) { bus_ = &bus; }
@@ -32,10 +32,10 @@ class Attendance {
   void has_formed() { forms_ = false; }
   /// 0: it belongs to none yet.
   GroupId group() const { return group_; }
-  /// This member kept nothing, and is the one to found the group. `former`: Life::former().
-  void ask_whether_it_lives(Incarnation former) { founding_.emplace(self_, former, seats_.own().at.peer); }
+  /// This member kept nothing, and is the one to found the group.
+  void ask_whether_it_lives() { founding_.emplace(self_, lives_, seats_.own().at.peer); }
   /// It starts from what it kept: that replica holds still.
-  void ask_whether_current(const order::Replica& replica, Incarnation former, Duration patience);
+  void ask_whether_current(const order::Replica& replica, Duration patience);
 
   /// What a member, or somebody else, says of itself. Error: this member can never take part with its data. `replica`:
   /// null while there is none.
@@ -64,7 +64,7 @@ class Attendance {
     const auto link = linked_.find(member.uid);
     return link != linked_.end() && link->second == member.incarnation;
   }
-  /// Why this member takes no part yet; empty: it does.
+  /// Why this member takes no part yet, or who doubts that it should; empty: it does, and nobody objects.
   std::string trouble() const;
 
  private:
@@ -82,9 +82,11 @@ class Attendance {
   bool gives_way(const Standing& other, const order::Replica* replica) const;
   void answer(const wire::Member& from, const wire::Returning& question, const order::Replica* replica);
   Result<void> hear(const wire::Member& from, const wire::Remembered& answer);
+  std::string doubt_of_data() const;
 
   Seats seats_;
   const wire::Member self_;
+  const Lives lives_;
   const std::string name_;
   const Log log_;
   GroupId group_;
@@ -92,7 +94,6 @@ class Attendance {
   bus::Bus* bus_ = nullptr;
   std::optional<Founding> founding_;           ///< while it is not known whether the group lives
   std::optional<order::Admission> admission_;  ///< it started from what it kept
-  std::string doubt_;                          ///< somebody objects, and may have to give way
   bool overtaken_ = false;
   bool parting_ = false;
   std::map<Uid, Incarnation> linked_;

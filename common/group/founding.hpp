@@ -13,10 +13,9 @@ namespace gavel::group {
 
 class Founding {
  public:
-  /// `former`: the last life in which this member took part; 0: it is not known.
-  Founding(const wire::Member& self, Incarnation former, std::string peer) : self_(self) {
-    question_.former = former ? former : self.incarnation;
-    question_.peer = std::move(peer);
+  /// `lives`: in which this member took part.
+  Founding(const wire::Member& self, Lives lives, std::string peer)
+      : self_(self), question_{std::move(lives), std::move(peer), {}} {
     question_.groups.push_back({});  // whichever there is
   }
 

@@ -33,7 +33,8 @@ class Host::Impl final : private bus::Sink {
         identity_(std::move(identity)),
         life_(std::move(life)),
         self_{identity_.uid(), identity_.incarnation()},
-        attendance_(std::move(seats), self_, settings_.name, [this](const std::string& note) { say(note); }),
+        attendance_(std::move(seats), self_, life_.former(), settings_.name,
+                    [this](const std::string& note) { say(note); }),
         machine_(std::move(machine)),
         state_(machine_.get()),
         calls_(settings_.options.reply_window) {}
@@ -132,9 +133,9 @@ Result<void> Host::Impl::start() {
                   ", and this one is of kind " + std::to_string(machine_->kind()) + ": give it a directory of its own");
     attendance_.join(group);
     begin(*std::move(recovered), true);
-    attendance_.ask_whether_current(*replica_, life_.former(), settings_.options.suspicion);
+    attendance_.ask_whether_current(*replica_, settings_.options.suspicion);
   } else if (&attendance_.seats().own() == &attendance_.seats().all().front()) {
-    attendance_.ask_whether_it_lives(life_.former());
+    attendance_.ask_whether_it_lives();
   } else {
     if (identity_.starts() > 1)
       begin_again();
@@ -160,7 +161,7 @@ void Host::Impl::begin(order::Recovered recovered, bool held) {
 /// member knows of none is not enough.
 void Host::Impl::begin_again() {
   begin({}, true);
-  attendance_.ask_whether_current(*replica_, life_.former(), settings_.options.suspicion);
+  attendance_.ask_whether_current(*replica_, settings_.options.suspicion);
 }
 
 /// Alone; the others become voters as soon as they have caught up.

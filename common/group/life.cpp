@@ -35,7 +35,7 @@ Result<Life> Life::open(const std::string& directory, const store::NodeIdentity&
 }
 
 Result<void> Life::take_part() {
-  record_.took_part = self_;
+  add_life(record_.took_part, self_);
   return write();
 }
 

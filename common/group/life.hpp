@@ -16,8 +16,8 @@ class Life {
   /// nothing: the others are asked all the same.
   static Result<Life> open(const std::string& directory, const store::NodeIdentity& identity);
 
-  /// The last life in which this member took part; 0: none, or it is not known.
-  Incarnation former() const { return former_; }
+  /// Those in which this member took part before; empty: none, or it is not known.
+  const Lives& former() const { return former_; }
   /// This one does from now on. Durable on return, before the member says anything to its group.
   Result<void> take_part();
   /// The data are an old copy, and stay out for good.
@@ -28,7 +28,7 @@ class Life {
 
   std::string directory_;
   Incarnation self_;
-  Incarnation former_;
+  Lives former_;
   hosting::LifeRecord record_;
 };
 

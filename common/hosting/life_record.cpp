@@ -16,14 +16,28 @@ std::uint64_t number_in(const std::string& text, int base) {
   return value;
 }
 
+std::string text_of(const Lives& lives) {
+  std::string out;
+  for (const auto life : lives) out += " " + hex(life.value);
+  return out.empty() ? " " + hex(0) : out;
+}
+
+Lives lives_in(const std::string& text) {
+  Lives out;
+  std::istringstream words(text);
+  for (std::string word; words >> word;)
+    if (const Incarnation life{number_in(word, 16)}; life) add_life(out, life);
+  return out;
+}
+
 }  // namespace
 
 std::string text_of(const LifeRecord& record) {
   std::string why = record.overtaken;
   std::replace(why.begin(), why.end(), '\n', ' ');
   const std::string text = "gavel life 1\nnode " + hex(record.node.value) + "\nstarts " +
-                           std::to_string(record.starts) + "\ntook-part " + hex(record.took_part.value) +
-                           "\novertaken " + why + "\n";
+                           std::to_string(record.starts) + "\ntook-part" + text_of(record.took_part) + "\novertaken " +
+                           why + "\n";
   return text + "checksum " + hex(digest_of(text).value) + "\n";
 }
 
@@ -36,7 +50,7 @@ std::optional<LifeRecord> parse_life(const std::string& text) {
     const auto value = space == std::string::npos ? std::string() : line.substr(space + 1);
     if (key == "node") out.node.value = number_in(value, 16);
     if (key == "starts") out.starts = number_in(value, 10);
-    if (key == "took-part") out.took_part.value = number_in(value, 16);
+    if (key == "took-part") out.took_part = lives_in(value);
     if (key == "overtaken") out.overtaken = value;
   }
   return text == text_of(out) ? std::optional(out) : std::nullopt;

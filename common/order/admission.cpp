@@ -13,10 +13,13 @@ namespace {
 /// Who hears another process of this node says so again within that time.
 constexpr Duration kStillThere = 400ms;
 
-/// A node's count of starts; a copy's next start has the number of a life that it knows nothing of.
-std::uint64_t start_of(Incarnation life) { return life.value >> 40U; }
-/// Without the count of replicas.
-Incarnation life_of(Incarnation incarnation) { return {incarnation.value >> 24U << 24U}; }
+/// Who is asked again and again, and has not answered for so long, is gone.
+constexpr Duration kGone = 3s;
+
+bool lacks(const wire::Member& node, const Lives& lives, Incarnation known) {
+  if (broken(Mistake::last_life_only) && !lives.empty()) return lacks_life(node.incarnation, {lives.back()}, known);
+  return lacks_life(node.incarnation, lives, known);
+}
 
 }  // namespace
 
@@ -24,12 +27,8 @@ void remember(const wire::Member& asking, const wire::Returning& question, Group
               wire::Remembered& answer) {
   const auto known = replica.acquaintance(asking.uid);
   answer.life = asking.incarnation;
-  for (const auto incarnation : known.lives) {
-    const auto life = life_of(incarnation);
-    if (life != life_of(question.former) && life != life_of(asking.incarnation) &&
-        start_of(life) >= start_of(question.former))
-      answer.another = std::max(answer.another, life);
-  }
+  for (const auto life : known.lives)
+    if (lacks(asking, question.lives, life)) answer.another = std::max(answer.another, life_of(life));
   const auto asked = std::find_if(question.groups.begin(), question.groups.end(),
                                   [group](const wire::KeptGroup& kept) { return kept.group == group; });
   if (asked == question.groups.end() || replica.blank()) return;
@@ -37,11 +36,8 @@ void remember(const wire::Member& asking, const wire::Returning& question, Group
       {group, known.promised, known.durable, replica.last_term(), replica.last(), replica.config().voters});
 }
 
-Admission::Admission(wire::Member self, Incarnation former, std::string peer, Duration patience)
-    : self_(self), patience_(patience) {
-  question_.former = former ? former : self.incarnation;
-  question_.peer = std::move(peer);
-}
+Admission::Admission(wire::Member self, Lives lives, std::string peer, Duration patience)
+    : self_(self), patience_(patience), question_{std::move(lives), std::move(peer), {}} {}
 
 void Admission::hold(GroupId group, const Replica& replica) {
   const wire::KeptGroup kept{group, replica.promised(), replica.last_term(), replica.last()};
@@ -54,36 +50,68 @@ void Admission::hold(GroupId group, const Replica& replica) {
 std::optional<wire::Returning> Admission::follow_up(TimePoint now) {
   if (now < follow_up_at_) return std::nullopt;
   follow_up_at_ = now + (now - first_admitted_);
-  return wire::Returning{question_.former, question_.peer, {}};
+  return wire::Returning{question_.lives, question_.peer, {}};
 }
 
 bool Admission::answers_follow_up(Uid from, const wire::Remembered& answer) const {
   return first_admitted_ != kNever && has_answered(from) && answer.groups.empty();
 }
 
-bool Admission::is_copy(const wire::Member& other) const {
-  const auto known = latest_.find(other.uid);
-  return known != latest_.end() && known->second != life_of(other.incarnation) &&
-         start_of(known->second) >= start_of(other.incarnation);
+bool Admission::note_if_copy(TimePoint now, const wire::Member& from, const wire::Remembered& answer) {
+  const auto known = latest_.find(from.uid);
+  if (known == latest_.end() || !lacks(from, answer.lives, known->second) || broken(Mistake::heeds_copies)) {
+    copies_.erase(from.uid);
+    return false;
+  }
+  auto& copy = copies_[from.uid];
+  copy = {from.incarnation, answer.settled || (copy.serves && copy.life == from.incarnation), now};
+  return true;
+}
+
+/// To join a cluster that lives with a copy would be to overwrite one of two histories.
+bool Admission::is_barred() const {
+  return !objections_.empty() ||
+         std::any_of(copies_.begin(), copies_.end(), [](const auto& copy) { return copy.second.serves; });
+}
+
+/// Who is let in itself may forget what it knew, as its log gives way to that of the leader.
+std::string Admission::earlier_objection(const wire::Member& of) const {
+  const auto earlier = objections_.find(of.uid);
+  const bool stands =
+      first_admitted_ != kNever && earlier != objections_.end() && earlier->second.life == of.incarnation;
+  return stands ? earlier->second.why : std::string();
 }
 
 std::string Admission::hear(TimePoint now, const wire::Member& from, const wire::Remembered& answer) {
   if (answer.life != self_.incarnation) return {};
   if (answers_follow_up(from.uid, answer) && !(answer.settled && answer.another > self_.incarnation)) return {};
   if (answer.running) twin_heard_ = now;
+  const bool is_copy = note_if_copy(now, from, answer);
   auto why = broken(Mistake::heeds_nobody) ? std::string() : objection(answer);
+  if (why.empty()) why = earlier_objection(from);
   if (!why.empty()) {
-    objecting_.insert(from.uid);
+    objections_[from.uid] = {from.incarnation, why, now};
+    answered_.erase(from.uid);
+    overtaken_ = overtaken_ || answer.settled || (broken(Mistake::ends_for_anybody) && !waits());
     return why;
   }
-  objecting_.erase(from.uid);
-  if (is_copy(from)) {
-    copies_.insert(from.uid);
-    return {};
-  }
-  copies_.erase(from.uid);
-  if (!answer.running) answered_.insert(from.uid);
+  objections_.erase(from.uid);
+  if (!is_copy && !answer.running) answered_.insert(from.uid);
   return {};
+}
+
+std::map<Uid, std::string> Admission::objections(TimePoint now) const {
+  std::map<Uid, std::string> out;
+  for (const auto& [uid, objection] : objections_)
+    if (waits() || now < objection.heard + kGone) out.emplace(uid, objection.why);
+  return out;
+}
+
+std::set<Uid> Admission::copies(TimePoint now) const {
+  std::set<Uid> out;
+  for (const auto& [uid, copy] : copies_)
+    if (now < copy.heard + kGone) out.insert(uid);
+  return out;
 }
 
 /// Empty: none. The newest log that anybody tells of says who has to be asked.
@@ -130,7 +158,8 @@ bool Admission::may_take_part(Held& held, TimePoint now) const {
 
 std::vector<GroupId> Admission::admitted(TimePoint now) {
   std::vector<GroupId> out;
-  if (!objecting_.empty() || now < twin_heard_ + kStillThere) return out;
+  std::erase_if(copies_, [now](const auto& copy) { return now >= copy.second.heard + kGone; });
+  if (is_barred() || now < twin_heard_ + kStillThere) return out;
   std::erase_if(held_, [&](Held& held) {
     if (!may_take_part(held, now)) return false;
     out.push_back(held.kept.group);
@@ -149,6 +178,7 @@ bool Admission::waits_for(GroupId group) const {
 
 TimePoint Admission::next_deadline() const {
   TimePoint next = kNever;
+  if (is_barred()) return next;
   for (const auto& held : held_)
     if (held.enough_since != kNever)
       next = std::min(next, std::max(held.enough_since + patience_, twin_heard_ + kStillThere));

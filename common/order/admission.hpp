@@ -21,9 +21,8 @@ void remember(const wire::Member& asking, const wire::Returning& question, Group
 
 class Admission {
  public:
-  /// `former`: the last life in which this node took part, by its own records; 0: they do not tell. `peer`: where
-  /// answers are to go. `patience`: how long one may take.
-  Admission(wire::Member self, Incarnation former, std::string peer, Duration patience);
+  /// `peer`: where answers are to go. `patience`: how long one may take.
+  Admission(wire::Member self, Lives lives, std::string peer, Duration patience);
 
   /// This replica holds still, and starts from that.
   void hold(GroupId group, const Replica& replica);
@@ -40,9 +39,14 @@ class Admission {
   /// What a node remembers. It may come late, when this one takes part already. Returns what it knows that these data
   /// do not, so that they are an old copy: "knows ...", "heard it ..."; empty: nothing.
   std::string hear(TimePoint now, const wire::Member& from, const wire::Remembered& answer);
-  /// Those who answered from old copies themselves: these data know a life of theirs that they lack. They may have gone
-  /// another way since, so their word lets nobody in.
-  const std::set<Uid>& copies() const { return copies_; }
+  /// Somebody objected who hears a leader: this node is to end. Who hears none may be the one whose data are not
+  /// wanted, and only keeps this node out of the groups that it waits for.
+  bool is_overtaken() const { return overtaken_; }
+  /// Who objects, and what it knows. Once this node waits for nothing, only those who are still there.
+  std::map<Uid, std::string> objections(TimePoint now) const;
+  /// Those who are there and answer from old copies themselves: these data know a life of theirs that they lack. They
+  /// may have gone another way since, so their word lets nobody in, and one that serves keeps this node out.
+  std::set<Uid> copies(TimePoint now) const;
 
   /// The groups in which this node may take part from now on.
   std::vector<GroupId> admitted(TimePoint now);
@@ -60,7 +64,21 @@ class Admission {
     TimePoint enough_since = kNever;  ///< a majority has answered
   };
 
-  bool is_copy(const wire::Member& other) const;
+  struct Objection {
+    Incarnation life;  ///< of the one who objects
+    std::string why;
+    TimePoint heard;
+  };
+
+  struct Copy {
+    Incarnation life;
+    bool serves = false;  ///< it has heard a leader in that life
+    TimePoint heard;
+  };
+
+  bool note_if_copy(TimePoint now, const wire::Member& from, const wire::Remembered& answer);
+  bool is_barred() const;
+  std::string earlier_objection(const wire::Member& of) const;
   std::string objection(const wire::Remembered& answer);
   static std::string contradiction(const wire::KeptGroup& kept, const wire::KnownGroup& known);
   bool may_take_part(Held& held, TimePoint now) const;
@@ -70,9 +88,10 @@ class Admission {
   wire::Returning question_;
   std::vector<Held> held_;
   std::map<Uid, Incarnation> latest_;  ///< life of each voter, by these data
-  std::set<Uid> copies_;
+  std::map<Uid, Copy> copies_;
   std::set<Uid> answered_;
-  std::set<Uid> objecting_;  ///< they know better: this node takes part in nothing more
+  std::map<Uid, Objection> objections_;  ///< while there is one, this node takes part in nothing more
+  bool overtaken_ = false;
   TimePoint twin_heard_ = kLongAgo;
   TimePoint first_admitted_ = kNever;
   TimePoint follow_up_at_ = kNever;

@@ -52,7 +52,10 @@ namespace gavel::order {
   X(votes_while_led, "a vote is given although a live leader is heard")                                  \
   X(unbounded_queue, "a gateway takes requests without a bound")                                         \
   X(asks_nobody, "a node that starts again takes part at once, on whatever data it has")                 \
-  X(heeds_nobody, "a node that starts again takes part whatever the others know of its past")
+  X(heeds_nobody, "a node that starts again takes part whatever the others know of its past")            \
+  X(heeds_copies, "the word of a node on an old copy lets another one in")                               \
+  X(last_life_only, "only the last life counts: a copy passes once it has started often enough")         \
+  X(ends_for_anybody, "a node that serves ends on the word of one who hears no leader")
 
 enum class Mistake {
 #define X(name, text) name,

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/lives.hpp"
 #include "common/wire/order_types.hpp"
 
 namespace gavel::wire {
@@ -22,10 +23,10 @@ struct KeptGroup {
 struct Returning {
   static constexpr std::uint64_t kKind = 54;
   static constexpr Level kSince = 2;
-  Incarnation former;  ///< the last life in which it took part, by its own records; its present one if it has none
-  std::string peer;    ///< endpoint of its ROUTER for nodes: where it wants the answer
+  Lives lives;       ///< before this one
+  std::string peer;  ///< endpoint of its ROUTER for nodes: where it wants the answer
   std::vector<KeptGroup> groups;
-  GAVEL_FIELDS(former, peer, groups);
+  GAVEL_FIELDS(lives, peer, groups);
 };
 
 /// What the answering node knows of a group that was asked about.
@@ -44,11 +45,12 @@ struct Remembered {
   static constexpr std::uint64_t kKind = 55;
   static constexpr Level kSince = 2;
   Incarnation life;      ///< the one that asked
-  Incarnation another;   ///< a life of that node as late as `former` or later, and neither of the two; 0: none is known
+  Incarnation another;   ///< a life of that node which its data lack; 0: none is known
   bool running = false;  ///< another process under its uid was heard a moment ago: ask again
   std::vector<KnownGroup> groups;
   bool settled = false;  ///< the answering node hears a leader of the directory: the cluster lives with what it knows
-  GAVEL_FIELDS(life, another, running, groups, settled);
+  Lives lives{};         ///< of the answering node, before its present one
+  GAVEL_FIELDS(life, another, running, groups, settled, lives);
 };
 
 }  // namespace gavel::wire

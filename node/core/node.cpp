@@ -35,7 +35,7 @@ Result<std::unique_ptr<Node>> Node::start(NodeSetup setup, const store::Image& k
   WallTime latest;
   parts->knows_no_cluster = !kept.empty() && !parts->setup.belongs_to;
   // A copy that was made before the node had any data is one too.
-  const bool returns = kept.empty() ? !parts->setup.bootstrap && parts->setup.former : !cut_short;
+  const bool returns = kept.empty() ? !parts->setup.bootstrap && !parts->setup.lives.empty() : !cut_short;
   if (returns) parts->restart_check.expect_kept();
   for (const auto& [group, records] : kept) {
     if (cut_short) {

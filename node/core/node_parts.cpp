@@ -215,7 +215,7 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
   bool is_registered = false;
   if (const auto* directory = placement.directory()) {
     if (directory->cluster() && directory->cluster() != kept_cluster) belong_to(now, directory->cluster(), effects);
-    mesh.on_listed(now, directory->nodes(), effects);
+    mesh.on_listed(now, directory->nodes(), replicas.find(kDirectoryGroup)->replica->held(), effects);
     if (changed) rest_watch.on_directory(now, *directory, effects);
     node_deaths.run(now, directory->nodes(), effects);
     if (!exiting) leave_if_unwanted(*directory, effects);

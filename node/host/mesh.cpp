@@ -172,7 +172,7 @@ bool Mesh::may_greet(const std::string& endpoint) {
 /// Who runs from an old copy of its data hears nothing otherwise: nobody connects to a life that is over.
 void Mesh::tell_former_life(const wire::Beacon& beacon, NodeEffects& effects) {
   const auto it = peers_.find(beacon.uid);
-  if (it == peers_.end() || beacon.incarnation >= it->second.incarnation) return;
+  if (it == peers_.end() || !beacon.incarnation || beacon.incarnation >= it->second.incarnation) return;
   if (may_greet(beacon.peer)) effects.seeds.push_back({beacon.peer, sealed(beacon_of(beacon.uid, it->second))});
 }
 
@@ -184,11 +184,11 @@ void Mesh::on_probe(Uid from, NodeEffects& effects) {
       effects.peers.push_back({from, sealed(beacon_of(uid, peer))});
 }
 
-void Mesh::on_listed(Now now, const std::map<Uid, directory::NodeRecord>& nodes, NodeEffects& effects) {
+void Mesh::on_listed(Now now, const std::map<Uid, directory::NodeRecord>& nodes, bool held, NodeEffects& effects) {
   for (auto& [uid, peer] : peers_) peer.listed = nodes.contains(uid);
   for (const auto& [uid, record] : nodes) {
     if (uid == setup_.self.uid) continue;
-    Peer* peer = learn(now, uid, record.incarnation, record.endpoints, false, effects);
+    Peer* peer = learn(now, uid, held ? Incarnation{} : record.incarnation, record.endpoints, false, effects);
     if (!peer) continue;
     peer->listed = true;
     peer->member = true;

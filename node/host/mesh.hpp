@@ -72,8 +72,9 @@ class Mesh {
   void on_beacon(Now now, const wire::Beacon& beacon, Uid unicast_from, NodeEffects& effects);
   /// A node that was told of this one by unicast asks who is there.
   void on_probe(Uid from, NodeEffects& effects);
-  /// What the directory says.
-  void on_listed(Now now, const std::map<Uid, directory::NodeRecord>& nodes, NodeEffects& effects);
+  /// What the directory says. While its replica is `held` it may be of another history, whose lives would pass for
+  /// later ones: then only the addresses count.
+  void on_listed(Now now, const std::map<Uid, directory::NodeRecord>& nodes, bool held, NodeEffects& effects);
   /// Introduces this node to those who may not know it, and forgets those who are gone. At least every 200 ms.
   void run(Now now, bool settled, NodeEffects& effects);
 

@@ -112,7 +112,7 @@ struct NodeEffects {
   bool kill = false;                    ///< it is to die: a fault
   std::optional<ClusterId> belongs_to;  ///< the node learned of which cluster it is: to be kept for its next life
   std::optional<LogLevel> log_level;    ///< what is logged from now on
-  /// This life takes part from now on. To be kept as NodeSetup::former of the next one, durably, before anything else
+  /// This life takes part from now on. To be kept in NodeSetup::lives of the next one, durably, before anything else
   /// that stands here is carried out.
   bool takes_part = false;
   /// The data are an old copy, and why: to be kept too, for they must not be run again under this uid.

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/lives.hpp"
 #include "common/base/time.hpp"
 #include "common/order/options.hpp"
 #include "common/order/replica.hpp"
@@ -30,7 +31,7 @@ struct NodeSetup {
   WallTime served;                 ///< until when it served in an earlier life, in the cluster's time; 0: unknown
   ClusterId left;                  ///< to which it is not to come back
   wire::Member self;               ///< the low 24 bits of the incarnation are free: replicas count in them
-  Incarnation former;              ///< the last life in which this node took part; 0: it keeps no record of that
+  Lives lives;                     ///< in which this node took part before; empty: it keeps no record of that
   directory::Endpoints endpoints;  ///< where others reach this node
   std::uint32_t slots = 16;        ///< auctions that it serves at most
   std::uint32_t room = 4096;       ///< clients that it serves at most

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/base/check.hpp"
+#include "common/base/lives.hpp"
 #include "common/base/print.hpp"
 #include "common/hosting/records.hpp"
 #include "common/hosting/topics.hpp"
@@ -20,7 +21,6 @@ constexpr std::size_t kLeastShare = 16;
 constexpr std::size_t kToldAtOnce = 4;
 /// Replicas are counted in the low 24 bits of the incarnation. Beyond them the others would take the count for a later
 /// life of this node, and the node for an old copy.
-constexpr std::uint64_t kCountBits = 0xffffff;
 constexpr std::uint64_t kMostStarts = 16'000'000;
 
 /// Of the events that are kept beside a log of such a size: what a large entry brings about, in any case.
@@ -61,7 +61,7 @@ void Replicas::start(Now now, GroupId group, bool observer, order::Recovered rec
   // A later replica of the same group in this life must not number its stream from 1 again: it is a life of its own.
   setup.self = {setup_.self.uid, {setup_.self.incarnation.value + ++lives_}};
   const auto self = setup.self;
-  if ((self.incarnation.value & kCountBits) == kMostStarts)
+  if ((self.incarnation.value & kReplicaCount) == kMostStarts)
     effects.exit = Exit{1, "this process has started 16 million replicas, and can number no more: start it again"};
   setup.participation = observer ? order::Participation::observer : order::Participation::member;
   setup.served = now.wall;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/order/doubt.hpp"
 #include "common/wire/archive.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/order_messages.hpp"
@@ -19,7 +20,7 @@ constexpr Duration kLateInterval = 1s;
 
 void RestartCheck::expect_kept() {
   if (setup_.level < wire::Returning::kSince) return;
-  admission_.emplace(setup_.self, setup_.former, setup_.endpoints.peer, setup_.options.suspicion);
+  admission_.emplace(setup_.self, setup_.lives, setup_.endpoints.peer, setup_.options.suspicion);
   replicas_.hold_new(true);
 }
 
@@ -80,6 +81,7 @@ void RestartCheck::on_question(Now now, const wire::Member& from, const wire::Re
   if (setup_.level < wire::Returning::kSince) return;
   wire::Remembered answer;
   answer.life = from.incarnation;
+  answer.lives = setup_.lives;
   answer.running = mesh_.hears_twin(now, from, question.peer);
   const auto* directory = replicas_.find(kDirectoryGroup);
   answer.settled = directory && directory->replica->leader(now.at);
@@ -91,9 +93,10 @@ std::string RestartCheck::on_answer(Now now, const wire::Member& from, const wir
                                     NodeEffects& effects) {
   if (!admission_) return {};
   const bool follows_up = admission_->answers_follow_up(from.uid, answer);  // a twin that it hears now came second
-  const auto copies = admission_->copies().size();
-  auto objection = admission_->hear(now.at, from, answer);
-  if (admission_->copies().size() > copies)
+  const bool was_copy = admission_->copies(now.at).contains(from.uid);
+  const bool objected = admission_->objections(now.at).contains(from.uid);
+  const auto objection = admission_->hear(now.at, from, answer);
+  if (!was_copy && admission_->copies(now.at).contains(from.uid))
     effects.notes.push_back(
         {{}, {}, name_of(from.uid) + " runs on an old copy of its data: its word does not count", {}, true});
   if (objection.empty()) {
@@ -101,13 +104,8 @@ std::string RestartCheck::on_answer(Now now, const wire::Member& from, const wir
     run(now, effects);
     return {};
   }
-  const std::string name = name_of(from.uid);
-  objection = name + " " + objection;
-  if (answer.settled || takes_part_) return objection;
-  doubt_ = objection +
-           ", and nobody leads the directory: start the nodes with newer data. If there are none any more, "
-           "stop " +
-           name + " and start this one again";
+  if (admission_->is_overtaken()) return name_of(from.uid) + " " + objection;
+  if (takes_part_ && !objected) effects.notes.push_back({{}, {}, doubt(now.at), {}, true});
   return {};
 }
 
@@ -118,8 +116,7 @@ void RestartCheck::watch_for_twin(Now now, bool heard, NodeEffects& effects) {
   if (twin_since_ == kNever || now.at < twin_since_ + last_words) return;
   const std::string why =
       "another process runs under this node's uid: was the data directory copied? That one goes on; delete this copy, "
-      "and "
-      "start a new node";
+      "and start a new node";
   effects.alarms.push_back(why);
   effects.exit = Exit{1, why};
   twin_since_ = kNever;  // it is said once
@@ -127,9 +124,8 @@ void RestartCheck::watch_for_twin(Now now, bool heard, NodeEffects& effects) {
 
 std::string RestartCheck::trouble(TimePoint at) const {
   static constexpr Duration kLong = 3s;
-  if (!admission_ || !admission_->waits_for(kDirectoryGroup) || at < began_ + kLong) return {};
-  if (!doubt_.empty()) return "takes no part, as its data are an old copy: " + doubt_;
-  if (!admission_->copies().empty()) return told_of_copies();
+  if (!admission_ || at < began_ + kLong) return {};
+  if (auto words = doubt(at); !words.empty() || !admission_->waits_for(kDirectoryGroup)) return words;
   return "started again, and takes no part yet: too few of the directory's voters have said whether its data are "
          "current";
 }
@@ -139,12 +135,8 @@ std::string RestartCheck::name_of(Uid uid) const {
   return peer == mesh_.peers().end() ? "another node" : "node " + peer->second.name;
 }
 
-std::string RestartCheck::told_of_copies() const {
-  std::string names;
-  for (const Uid uid : admission_->copies()) names += (names.empty() ? "" : " and ") + name_of(uid);
-  return "takes no part, as its data are newer than those of " + names +
-         ": if the cluster was put back on purpose, start this node with an empty data directory; if not, start the "
-         "others on their newer data";
+std::string RestartCheck::doubt(TimePoint at) const {
+  return order::words_of_doubt(*admission_, at, [this](Uid uid) { return name_of(uid); });
 }
 
 Bytes RestartCheck::sealed(const wire::Discovery& message) const {

@@ -28,12 +28,12 @@ class RestartCheck {
   /// Somebody said where it is, and what its program can do.
   void on_met(Now now);
   void on_question(Now now, const wire::Member& from, const wire::Returning& question, NodeEffects& effects);
-  /// Who knows what that shows the data to be an old copy; empty: they are none, as far as that node knows.
+  /// Who knows what that shows the data to be an old copy, so that this node is to end; empty: it goes on, or waits.
   std::string on_answer(Now now, const wire::Member& from, const wire::Remembered& answer, NodeEffects& effects);
 
   /// In some group; others may wait yet.
   bool takes_part() const { return takes_part_; }
-  /// For the operator, if the directory's group has waited for long.
+  /// For the operator, if the directory's group has waited for long, or somebody objects who cannot end this node.
   std::string trouble(TimePoint at) const;
 
  private:
@@ -42,7 +42,7 @@ class RestartCheck {
   void ask(Now now, NodeEffects& effects);
   void watch_for_twin(Now now, bool heard, NodeEffects& effects);
   std::string name_of(Uid uid) const;
-  std::string told_of_copies() const;
+  std::string doubt(TimePoint at) const;
   Bytes sealed(const wire::Discovery& message) const;
 
   const NodeSetup& setup_;
@@ -53,7 +53,6 @@ class RestartCheck {
   TimePoint ask_at_ = kNever;
   Duration interval_{};
   TimePoint twin_since_ = kNever;  ///< others say that they hear another process of this uid
-  std::string doubt_;              ///< somebody knows better, and the cluster does not live without these data
   bool takes_part_ = false;
 };
 

@@ -107,35 +107,75 @@ class PutBackWhole(ClusterTest):
     NODES = 3
     RECORDS = False  # the sniffer would hear two histories, and rightly object
 
-    def test_abandoned_data(self) -> None:
-        """after a whole cluster was put back, a node on its abandoned newer data waits and says why, and the others go on"""
-        auction = self.auction()
-        stray, *others = nodes = list(self.cluster.nodes)
+    def put_back(self, auction: str, which: list[Node]) -> None:
+        """The cluster goes on from copies of all nodes; then these are put back on theirs. All are down afterwards."""
+        nodes = list(self.cluster.nodes)
         self.kill(*nodes)
-        for node in nodes:
+        for node in which:
             shutil.copytree(node.data, self.directory / f"old-{node.name}")
-        for amount in ("500", "600", "700"):
+        for amount in ("500", "600"):
             self.restart(*nodes)
-            self.assertEqual(self.client.run("health", "--wait", "20s", timeout=40)[0], 0)
+            self.is_well()
             self.assertEqual(self.client.run("bid", auction, amount, "--as", f"lost-{amount}")[0], 0)
             self.kill(*nodes)
-        shutil.copytree(stray.data, self.directory / "abandoned")
-        for node in nodes:
-            shutil.rmtree(node.data)
+        for node in which:
+            node.data.rename(self.directory / f"abandoned-{node.name}")
             (self.directory / f"old-{node.name}").rename(node.data)
-        self.restart(*nodes)
-        load = self.load(auction)
-        self.bids(load, 5)
+
+    def is_well(self) -> None:
         self.assertEqual(self.client.run("health", "--wait", "20s", timeout=40)[0], 0)
 
-        self.kill(stray)
+    def joins_anew(self, node: Node, empty: bool = False) -> None:
+        """At another address; its former uid is struck off."""
+        former = node.uid
+        if empty:
+            shutil.rmtree(node.data)
+        self.restart(node)
+        self.assertNotEqual(node.uid, former)
+        wait_until("the former one is removed", lambda: self.client.run("remove", former, "--shrink")[0] == 0, 20)
+        self.is_well()
+
+    def test_abandoned_data(self) -> None:
+        """after a whole cluster was put back, a node on its abandoned data ends, however often the others started since"""
+        auction = self.auction()
+        stray, *others = nodes = list(self.cluster.nodes)
+        self.put_back(auction, nodes)
+        for _ in range(4):
+            self.kill(*self.cluster.live())
+            self.restart(*nodes)
+            self.is_well()
+        self.kill(*nodes)
+        self.restart(*others)
+        load = self.load(auction)
+        self.bids(load, 5)
+
         shutil.rmtree(stray.data)
-        (self.directory / "abandoned").rename(stray.data)
+        (self.directory / f"abandoned-{stray.name}").rename(stray.data)
+        self.cluster.launch(stray)
+        wait_until("a node ends", lambda: len(self.cluster.live()) < 3, 20)
+        self.assertEqual(self.cluster.live(), others)
+        self.assertIn("which these data lack", stray.log_tail(2))
+        self.joins_anew(stray)
+        self.bids(load, 5)
+        self.assert_nothing_lost(auction, load)
+
+    def test_left_out(self) -> None:
+        """a node that was not put back with the others waits and says why, and they go on"""
+        auction = self.auction()
+        stray, *others = nodes = list(self.cluster.nodes)
+        self.put_back(auction, others)
+        self.restart(*others)
+        load = self.load(auction)
+        self.bids(load, 5)
+
         self.restart(stray)
-        wait_until(f"{stray.name} says that its data are newer, or another ends",
-                   lambda: len(self.cluster.live()) < 3 or "its data are newer" in self.client.run("health", "--timeout", "1")[1], 20)
+
+        def both_say_it() -> bool:
+            told = self.client.run("health", "--timeout", "1")[1]
+            return "its data are newer" in told and "serves, though its data are an old copy" in told
+        wait_until("both sides say how it is, or a node ends", lambda: len(self.cluster.live()) < 3 or both_say_it(), 20)
         self.assertEqual(self.cluster.live(), nodes)
-        self.assertIn("its word does not count", stray.log_tail(10))
         self.bids(load, 5)
         self.kill(stray)
-        self.assert_nothing_lost(auction, load, replicas={node.name for node in others})
+        self.joins_anew(stray, empty=True)
+        self.assert_nothing_lost(auction, load)

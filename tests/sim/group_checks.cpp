@@ -17,7 +17,7 @@ void GroupChecks::booted(SimNode& node) {
   node.executions.clear();
   node.before.commit = node.replica->commit();
   node.before.config = node.replica->config();
-  if (node.observer) return;
+  if (node.observer || node.abandoned) return;
   const auto& safe = node.disk.safe();
   if (safe.base > total_order.last())
     throw Violation(Invariant::total_order,
@@ -175,6 +175,7 @@ void GroupChecks::follow_commit(SimNode& node, Slot installed, Found& found) {
 
 Found GroupChecks::stepped(SimNode& node, const order::Effects& effects) {
   Found found;
+  if (node.abandoned) return found;
   const bool installed = std::any_of(effects.notes.begin(), effects.notes.end(), [](const order::Note& note) {
     return note.kind == order::NoteKind::snapshot_installed;
   });

@@ -63,7 +63,7 @@ class GroupWorld {
   /// The node is down, and its disk is empty (`damaged`: only its last record is gone, unnoticed).
   void lose_disk(SimNode& node);
   void fail_disk(SimNode& node);
-  DiskCopy copy_disk(const SimNode& node) const { return {node.disk.safe(), node.starts, node.took_part}; }
+  static DiskCopy copy_disk(const SimNode& node) { return {node.disk.safe(), node.starts, node.took_part}; }
   /// The node is down, and its disk is that older copy.
   void put_back(SimNode& node, const DiskCopy& copy);
   void drain(SimNode& node, bool on);
@@ -124,6 +124,7 @@ class GroupWorld {
   void come_back(SimNode& node);
   void ask(SimNode& node, std::uint64_t starts);
   void on_return(SimNode& node, const wire::Member& from, const wire::Discovery& message);
+  void take_away_serving_copy(SimNode& node);
   void end_as_outlived(SimNode& node);
   void let_in(SimNode& node);
   void tell(const SimNode& from, Index to, const wire::Discovery& message);

@@ -42,7 +42,7 @@ void GroupWorld::boot(SimNode& node) {
   if (asks)
     come_back(node);
   else
-    node.took_part = node.incarnation;
+    add_life(node.took_part, node.incarnation);
 }
 
 void GroupWorld::restart(SimNode& node) {

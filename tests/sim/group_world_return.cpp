@@ -53,7 +53,7 @@ void GroupWorld::ask(SimNode& node, std::uint64_t starts) {
     const auto follow_up = node.admission->follow_up(timeline.now());
     for (const auto& other : nodes) {
       if (!other.exists || other.index == node.index) continue;
-      if (node.replica->held() && !node.admission->has_answered(other.uid))
+      if ((node.replica->held() || plan.abandons) && !node.admission->has_answered(other.uid))
         tell(node, other.index, node.admission->question());
       else if (follow_up)
         tell(node, other.index, *follow_up);
@@ -72,6 +72,7 @@ void GroupWorld::on_return(SimNode& node, const wire::Member& from, const wire::
   if (const auto* question = std::get_if<wire::Returning>(&message)) {
     wire::Remembered answer;
     answer.life = from.incarnation;
+    answer.lives = node.took_part;
     answer.settled = !node.replica->held() && node.replica->leader(timeline.now());
     order::remember(from, *question, kGroup, *node.replica, answer);
     return tell(node, this->node(from.uid).index, answer);
@@ -80,11 +81,24 @@ void GroupWorld::on_return(SimNode& node, const wire::Member& from, const wire::
   if (answer == nullptr || !node.admission) return;
   node.told = node.told || (answer->life == node.incarnation && tells_more(node.admission->question(), *answer));
   const auto objection = node.admission->hear(timeline.now(), from, *answer);
+  if (objection.empty() && answer->settled && !node.abandoned && node.replica->held() &&
+      node.admission->copies(timeline.now()).contains(from.uid))
+    return take_away_serving_copy(this->node(from.uid));
   if (objection.empty()) return let_in(node);
+  if (this->node(from.uid).abandoned && !node.admission->is_overtaken()) return;
   if (!node.forked)
     throw Violation(Invariant::liveness, show(node.uid) + " is kept out, on the newest data that it ever had: " +
                                              show(from.uid) + " " + objection);
   narrator.say(node.uid, "ends, for " + show(from.uid) + " " + objection);
+  ++statistics.copies_found;
+  replace(node);
+}
+
+/// It keeps out the one who knows better, and both say so: the operator chooses.
+void GroupWorld::take_away_serving_copy(SimNode& node) {
+  if (!node.forked) throw Violation(Invariant::liveness, show(node.uid) + "'s newest data are taken for an old copy");
+  if (node.gone) return;
+  narrator.say(node.uid, "is taken away, for it serves on an old copy");
   ++statistics.copies_found;
   replace(node);
 }
@@ -101,6 +115,8 @@ void GroupWorld::end_as_outlived(SimNode& node) {
 
 void GroupWorld::let_in(SimNode& node) {
   if (!node.replica->held() || node.admission->admitted(timeline.now()).empty()) return;
+  if (node.abandoned)
+    throw Violation(Invariant::total_order, show(node.uid) + " takes part on the data of an abandoned history");
   if (node.lacks && node.told)
     throw Violation(Invariant::durability,
                     show(node.uid) + " takes part on an old copy of its data, though it was told so");
@@ -109,7 +125,7 @@ void GroupWorld::let_in(SimNode& node) {
     return replace(node);
   }
   node.put_back = false;
-  node.took_part = node.incarnation;
+  add_life(node.took_part, node.incarnation);
   step(node, order::LetIn{});
 }
 

@@ -72,7 +72,7 @@ void FaultInjector::put_back() {
   const auto in_the_way = [](const SimNode& other) { return other.gone || other.put_back; };
   if (std::count_if(world_.nodes.begin(), world_.nodes.end(), in_the_way) >= 2 || node.observer) return;
   if (chance(0.5)) kill_for(world_, node, world_.random.between(Duration(1ms), Duration(40ms)));
-  later(20ms, 1500ms, [this, &node, copy = world_.copy_disk(node)] {
+  later(20ms, 1500ms, [this, &node, copy = GroupWorld::copy_disk(node)] {
     const bool another =
         std::any_of(world_.nodes.begin(), world_.nodes.end(), [](const SimNode& n) { return n.put_back; });
     if (another || node.gone || world_.removing(false) || !world_.goal().is_voter(node.uid) ||

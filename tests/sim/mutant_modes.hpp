@@ -46,6 +46,9 @@ inline MutantMode mutant_mode(const std::string& mistake) {
       {"unbounded_queue", {Mode::mixed, 1, 400}},
       {"asks_nobody", {Mode::copies, 1, 400}},
       {"heeds_nobody", {Mode::copies, 1, 100}},
+      {"heeds_copies", {Mode::copies, 1, 100}},
+      {"last_life_only", {Mode::copies, 1, 200}},
+      {"ends_for_anybody", {Mode::copies, 1, 100}},
   };
   const auto it = kModesOf.find(mistake);
   return it == kModesOf.end() ? MutantMode{} : it->second;

@@ -180,6 +180,8 @@ Plan plan_of(const RunOptions& run, Random& random) {
   draw_connections(plan, Random(~run.seed));
   plan.policy = run.policy.value_or(drawn_policy(plan.mode, run.seed));
   if (run.nodes) plan.founders = *run.nodes;
+  plan.abandons = plan.mode == Mode::copies && run.seed % 4 == 3 && plan.founders >= 3 &&
+                  run.faults.test(static_cast<std::size_t>(Fault::old_copy));
   leave_out(plan, run.faults);
   return plan;
 }

@@ -101,6 +101,7 @@ struct Plan {
   bool bursts = false;       ///< clients that send more than the gateways take
   bool filed = false;        ///< the state stands in a file beside the log
   bool asks = false;         ///< who starts again asks the others whether its data are current (order::Admission)
+  bool abandons = false;     ///< the whole group is put back, and meets its other history (abandoned.hpp)
 
   bool hot() const { return mode == Mode::safety || mode == Mode::member || mode == Mode::figure8; }
   bool scripted() const { return mode == Mode::conf1 || mode == Mode::conf2; }

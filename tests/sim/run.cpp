@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "tests/sim/abandoned.hpp"
 #include "tests/sim/aimed_faults.hpp"
 #include "tests/sim/fault_injector.hpp"
 #include "tests/sim/group_world.hpp"
@@ -75,6 +76,15 @@ void play(GroupWorld& world, const RunOptions& options, Statistics& statistics) 
   heal(world, options.faults);
   live(world, statistics);
 }
+
+void play_abandoned(GroupWorld& world, const Random& alike, Statistics& statistics) {
+  Statistics uncounted;
+  GroupWorld abandoned({}, world.plan, alike, {}, uncounted);
+  Random lots = alike;
+  meet_abandoned_history(world, abandoned, drawn_nodes(lots, world.plan.founders));
+  world.heal({});
+  live(world, statistics);
+}
 }  // namespace
 
 // An assertion that fails in the core ends the run like any other violation; "I3: ..." is one of invariant 3.
@@ -87,7 +97,9 @@ void assertion_failed(const std::string& what) {
 Outcome run_group(const RunOptions& options, Statistics& statistics, Narrator::Line line) {
   Random random(options.seed * 0x9e3779b97f4a7c15ULL + 12345);
   const auto plan = plan_of(options, random);
-  GroupWorld world(options, plan, random.fork(), std::move(line), statistics);
+  const Random chance = random.fork();
+  GroupWorld world(options, plan, chance, std::move(line), statistics);
+  if (plan.abandons) return played(options.seed, world, [&] { play_abandoned(world, chance, statistics); });
   return played(options.seed, world, [&] { play(world, options, statistics); });
 }
 

@@ -27,7 +27,7 @@ struct Remembered {
 struct DiskCopy {
   Disk::Contents contents;
   std::uint64_t starts = 0;
-  Incarnation took_part;
+  Lives took_part;
 };
 
 struct SimNode {
@@ -47,12 +47,13 @@ struct SimNode {
 
   // Of a node that asks when it starts again.
   std::uint64_t starts = 0;
-  Incarnation took_part;  ///< its last life that did
+  Lives took_part;
   std::optional<order::Admission> admission;
-  bool forked = false;    ///< it was put back on an older copy of its disk, once
-  bool put_back = false;  ///< ... and has not taken part since
-  bool lacks = false;     ///< ... that lacks something it had said
-  bool told = false;      ///< ... and heard that from somebody since it started
+  bool forked = false;     ///< it was put back on an older copy of its disk, once
+  bool put_back = false;   ///< ... and has not taken part since
+  bool lacks = false;      ///< ... that lacks something it had said
+  bool told = false;       ///< ... and heard that from somebody since it started
+  bool abandoned = false;  ///< its disk is of another history, which the checkers do not know
 
   Disk disk;
   LedgerFile file;  ///< beside the log, if the plan gives ledgers one

@@ -344,31 +344,42 @@ TEST_CASE("a member that was let in asks those again who have answered, and ends
   CHECK_THAT(members.failure, Catch::Contains("has seen its start number"));
 }
 
-TEST_CASE("after a whole group was put back, a member on its abandoned data waits, and the others go on") {
+TEST_CASE("after a whole group was put back, a member on its abandoned data takes no part, and the others go on") {
   Members members(3);
-  const auto restart_all = [&](const std::function<void(const std::string&)>& meanwhile) {
+  const auto restart = [&](std::size_t from, const std::function<void(const std::string&)>& meanwhile = {}) {
     for (std::size_t i = 0; i < 3; ++i) members.kill(i);
-    for (std::size_t i = 0; i < 3; ++i) meanwhile(members.data(i));
-    for (std::size_t i = 0; i < 3; ++i) members.start(i);
+    for (std::size_t i = 0; i < 3 && meanwhile; ++i) meanwhile(members.data(i));
+    for (std::size_t i = from; i < 3; ++i) members.start(i);
   };
   members.ask(0, "a");
-  restart_all([](const std::string& data) { fs::copy(data, data + "-old", fs::copy_options::recursive); });
-  restart_all([](const std::string& /*data*/) {});
+  restart(0, [](const std::string& data) { fs::copy(data, data + "-old", fs::copy_options::recursive); });
   for (const std::size_t i : {0U, 1U, 2U, 0U}) members.ask(i, "lost");
-  restart_all([](const std::string& data) {
+  const bool left_out = GENERATE(false, true);
+  restart(left_out ? 1 : 0, [](const std::string& data) {
     fs::rename(data, data + "-abandoned");
     fs::rename(data + "-old", data);
   });
-  for (const std::size_t i : {0U, 1U, 2U}) members.ask(i, "b");
-  members.kill(0);
+  members.ask(left_out ? 1 : 0, "b");
+  restart(1);
+  members.ask(1, "c");
+  members.ask(2, "d");
   fs::remove_all(members.data(0));
   fs::rename(members.data(0) + "-abandoned", members.data(0));
   members.start(0);
-  CHECK(members.until([&] { return members.at(0).trouble().find("its data are newer") != std::string::npos; }));
-  const TimePoint later = bus::steady_now() + 1s;
-  members.until([&] { return bus::steady_now() > later; });
-  CHECK(members.failure.empty());
-  CHECK(members.list(1) == "a,b,b,b");
+  if (left_out) {
+    const auto says = [&](std::size_t i, const char* words) {
+      return members.until([&] { return members.at(i).trouble().find(words) != std::string::npos; });
+    };
+    CHECK(says(0, "its data are newer"));
+    CHECK(says(1, "serves, though its data are an old copy"));
+    CHECK(members.failure.empty());
+  } else {
+    REQUIRE(members.until([&] { return !members.failure.empty(); }));
+    CHECK(members.has_failed(0));
+    CHECK_THAT(members.failure, Catch::Contains("which these data lack"));
+  }
+  members.kill(0);
+  CHECK(members.list(1) == "a,b,c,d");
 }
 
 TEST_CASE("an old copy stays out, however often it and the others start") {

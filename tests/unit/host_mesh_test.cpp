@@ -28,7 +28,7 @@ TEST_CASE("who starts from an old copy of its data may ask, though the directory
   listed.uid = kOther;
   listed.incarnation = kLater;
   listed.endpoints = {beacon.pub, beacon.peer, beacon.client};
-  mesh.on_listed(now, {{kOther, listed}}, effects);
+  mesh.on_listed(now, {{kOther, listed}}, false, effects);
   mesh.on_beacon(now, beacon, {}, effects);
   CHECK(mesh.believes(kOther));
 

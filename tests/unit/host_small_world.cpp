@@ -20,7 +20,7 @@ SmallWorld::Member& SmallWorld::start(std::uint64_t uid, bool bootstrap,
   setup.name = "n" + std::to_string(uid);
   setup.version = "test";
   setup.self = {m.uid, {++m.starts << 40U}};
-  setup.former = m.took_part;
+  setup.lives = m.took_part;
   const auto port = std::to_string(1000 + 10 * uid + m.starts);
   setup.endpoints = {"tcp://127.0.0.1:3" + port, "tcp://127.0.0.1:2" + port, "tcp://127.0.0.1:1" + port};
   setup.bootstrap = bootstrap;
@@ -130,7 +130,7 @@ void SmallWorld::carry_out(Member& m) {
   NodeEffects effects;
   std::swap(effects, m.effects);
   if (on_effects) on_effects(m, effects);
-  if (effects.takes_part) m.took_part = m.node->setup().self.incarnation;
+  if (effects.takes_part) add_life(m.took_part, m.node->setup().self.incarnation);
   for (const auto& link : effects.links)
     link.endpoints ? void(m.linked.insert(link.peer)) : void(m.linked.erase(link.peer));
   for (const auto& s : effects.subscriptions) {

@@ -25,7 +25,7 @@ class SmallWorld {
   struct Member {
     Uid uid;
     std::uint64_t starts = 0;
-    Incarnation took_part;  ///< its last life that did, as its disk knows
+    Lives took_part;  ///< as its disk knows
     std::unique_ptr<Node> node;
     store::MemoryStore disk;
     bool disk_fails = false;

@@ -30,7 +30,7 @@ std::unique_ptr<Replica> replica_of(wire::Member self, const wire::Term& promise
 /// Node 1 promised term 3.2 and has two entries, when it starts for the eighth time.
 struct Return {
   std::unique_ptr<Replica> replica = replica_of(kReturning, term(3, 2), {noop(term(3, 2)), noop(term(3, 2))}, true);
-  Admission admission{kReturning, life(7), "tcp://127.0.0.1:1", kPatience};
+  Admission admission{kReturning, {life(7)}, "tcp://127.0.0.1:1", kPatience};
 
   Return() { admission.hold(kGroup, *replica); }
   std::string hear(std::uint64_t from, Incarnation another = {}, std::vector<wire::KnownGroup> groups = {}) {
@@ -96,7 +96,7 @@ TEST_CASE("the only voter by its own data leaves others the time to say that the
   kept.snapshot = genesis(voters({1}), ListMachine{});
   const auto replica = std::make_unique<Replica>(Setup{{}, kGroup, kReturning, Participation::member, 1, true},
                                                  std::move(kept), std::make_unique<ListMachine>(), Now{kStart, {}});
-  Admission admission{kReturning, life(7), "tcp://127.0.0.1:1", kPatience};
+  Admission admission{kReturning, {life(7)}, "tcp://127.0.0.1:1", kPatience};
   admission.hold(kGroup, *replica);
   CHECK(admission.admitted(kStart).empty());
   SECTION("nobody does") { CHECK(admission.admitted(kStart + kPatience).size() == 1); }
@@ -127,35 +127,93 @@ TEST_CASE("data are an old copy if somebody knows a later life, promise or ack")
 }
 
 TEST_CASE("a life is remembered from a log that nobody has committed, and the node's own are no others") {
-  const auto remembered = [](Incarnation published, Incarnation former) {
+  const auto remembered = [](Incarnation published, const Lives& lives) {
     const auto other =
         replica_of({Uid{2}, life(1)}, term(3, 2), {ordering(term(3, 2), {{Uid{1}, published, BatchNumber{1}}})});
     wire::Remembered answer;
-    remember(kReturning, {former, "", {{kGroup, {}, {}, {}}}}, kGroup, *other, answer);
+    remember(kReturning, {lives, "", {{kGroup, {}, {}, {}}}}, kGroup, *other, answer);
     REQUIRE(answer.groups.size() == 1);
     CHECK(answer.groups[0].last == Slot{1});
     return answer.another;
   };
-  CHECK(remembered(life(7, 5, 2), life(7)) == Incarnation{});
-  CHECK(remembered(life(6, 9, 2), life(7)) == Incarnation{});
-  CHECK(remembered(life(7, 4, 2), life(7)) == life(7, 4));
-  CHECK(remembered(life(9, 1, 2), life(7)) == life(9, 1));
+  CHECK(remembered(life(7, 5, 2), {life(7)}) == Incarnation{});
+  CHECK(remembered(life(6, 9, 2), {life(7)}) == Incarnation{});
+  CHECK(remembered(life(7, 4, 2), {life(7)}) == life(7, 4));
+  CHECK(remembered(life(9, 1, 2), {life(7)}) == life(9, 1));
+  CHECK(remembered(life(7, 5, 2), {}) == Incarnation{});
+
+  const Lives several{life(3), life(5), life(7)};
+  CHECK(remembered(life(2, 9), several) == Incarnation{});
+  CHECK(remembered(life(5, 5, 2), several) == Incarnation{});
+  CHECK(remembered(life(4), several) == life(4));
+  CHECK(remembered(life(5, 6, 2), several) == life(5, 6));
 }
 
 TEST_CASE("the word of one who lacks a life that these data know of it lets nobody in") {
   const auto known = life(5, 5, 1);
   const auto replica = replica_of(kReturning, term(3, 2), {ordering(term(3, 2), {ref(2, known.value, 1)})}, true);
-  Admission admission{kReturning, life(7), "", kPatience};
+  Admission admission{kReturning, {life(7)}, "", kPatience};
   admission.hold(kGroup, *replica);
-  const auto lets_in = [&](Incarnation answering) {
-    CHECK(admission.hear(kStart, {Uid{2}, answering}, {kReturning.incarnation, {}, false, {}, true}).empty());
+  const auto lets_in = [&](Incarnation answering, const Lives& before) {
+    const wire::Remembered answer{kReturning.incarnation, {}, false, {}, true, before};
+    CHECK(admission.hear(kStart, {Uid{2}, answering}, answer).empty());
     admission.admitted(kStart);
     return !admission.admitted(kStart + kPatience).empty();
   };
-  CHECK_FALSE(lets_in(GENERATE(life(4), life(5, 4), life(5, 6))));
-  CHECK(admission.copies() == std::set{Uid{2}});
-  CHECK(lets_in(GENERATE(life(5), life(6, 1))));
-  CHECK(admission.copies().empty());
+  CHECK_FALSE(lets_in(GENERATE(life(4), life(5, 4), life(5, 6), life(20)), {life(3)}));
+  CHECK(admission.copies(kStart) == std::set{Uid{2}});
+  CHECK(admission.copies(kStart + 1min).empty());
+  SECTION("it has that life") { CHECK(lets_in(life(5), {life(3)})); }
+  SECTION("it had it") { CHECK(lets_in(life(7), {life(3), life(5), life(6)})); }
+  SECTION("its records begin later") { CHECK(lets_in(life(7), {life(6)})); }
+  CHECK(admission.copies(kStart).empty());
+}
+
+TEST_CASE("a copy that serves keeps a node out whoever else lets it in, and one that waits does not") {
+  const auto replica = replica_of(kReturning, term(3, 2), {ordering(term(3, 2), {ref(2, life(5).value, 1)})}, true);
+  Admission admission{kReturning, {life(7)}, "", kPatience};
+  admission.hold(kGroup, *replica);
+  const auto hear = [&](std::uint64_t from, bool settled) {
+    CHECK(admission.hear(kStart, {Uid{from}, life(4)}, {kReturning.incarnation, {}, false, {}, settled}).empty());
+  };
+  hear(3, true);
+  CHECK(admission.admitted(kStart).empty());
+  if (GENERATE(false, true)) {
+    hear(2, true);
+    hear(2, false);  // they elect just now
+    CHECK(admission.admitted(kStart + 1s).empty());
+    CHECK(admission.next_deadline() == kNever);
+    CHECK_FALSE(admission.admitted(kStart + 1min).empty());  // it is gone
+  } else {
+    hear(2, false);
+    CHECK_FALSE(admission.admitted(kStart + 1s).empty());
+  }
+}
+
+TEST_CASE("a node that an objection keeps waiting has no deadline that has passed") {
+  Return node;
+  CHECK((node.hear(2).empty() && !node.is_in()));
+  CHECK_FALSE(node.hear(3, life(7, 6)).empty());
+  CHECK(node.admission.next_deadline() == kNever);
+}
+
+TEST_CASE("a node that takes part ends on a late objection only when the one who made it hears a leader") {
+  Return node;
+  CHECK((node.hear(2).empty() && !node.is_in() && node.is_in(kPatience)));
+  CHECK_FALSE(node.hear(3, life(7, 6)).empty());
+  CHECK_FALSE(node.admission.is_overtaken());
+  CHECK(node.admission.objections(kStart).contains(Uid{3}));
+  CHECK(node.admission.objections(kStart + 1min).empty());
+  const wire::Remembered nothing{kReturning.incarnation, {}, false, {}, true};
+  SECTION("even if that has forgotten it meanwhile") {
+    CHECK_THAT(node.admission.hear(kStart, {Uid{3}, life(1)}, nothing), Catch::Contains("start number 7"));
+    CHECK(node.admission.is_overtaken());
+  }
+  SECTION("but not if that was started again, on other data") {
+    CHECK(node.admission.hear(kStart, {Uid{3}, life(2)}, nothing).empty());
+    CHECK_FALSE(node.admission.is_overtaken());
+    CHECK(node.admission.objections(kStart).empty());
+  }
 }
 
 TEST_CASE("a node that takes part asks again for other lives, ever more rarely") {

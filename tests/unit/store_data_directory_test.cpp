@@ -301,21 +301,26 @@ TEST_CASE(
   CHECK(opened->identity.uid() != left.uid);
   CHECK(opened->kept.empty());
   CHECK(opened->retired == left.retired);  // or the newer data's node would be taken out
-  CHECK_FALSE(opened->life.took_part);
+  CHECK(opened->life.took_part.empty());
 }
 
-TEST_CASE("a node knows its former life, unless a program ran since that keeps no record of it") {
+TEST_CASE("a node knows its last lives, unless a program ran since that keeps no record of them") {
   const Left left;
   const auto path = left.copy();
-  Incarnation first;
-  {
+  Lives lives;
+  for (std::size_t start = 0; start <= kMostLives; ++start) {
     auto opened = DataDirectory::open(settings_for(path));
     REQUIRE(opened->keep_life());
-    first = opened->identity.incarnation();
+    lives.push_back(opened->identity.incarnation());
   }
-  for (int start = 0; start < 2; ++start) CHECK(DataDirectory::open(settings_for(path))->life.took_part == first);
+  lives.erase(lives.begin());
+  for (int start = 0; start < 2; ++start) CHECK(DataDirectory::open(settings_for(path))->life.took_part == lives);
+  auto wrong = settings_for(path);
+  wrong.durable = false;
+  REQUIRE_FALSE(DataDirectory::open(wrong));
+  CHECK(DataDirectory::open(settings_for(path))->life.took_part == lives);
   REQUIRE(store::NodeIdentity::open(path, "house"));
-  CHECK_FALSE(DataDirectory::open(settings_for(path))->life.took_part);
+  CHECK(DataDirectory::open(settings_for(path))->life.took_part.empty());
 }
 
 }  // namespace gavel::node

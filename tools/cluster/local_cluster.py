@@ -228,7 +228,7 @@ class LocalCluster:
         """Starts a node that does not run, on the data that it has."""
         if node.alive():
             raise Failure(f"{node.name} runs already, as process {node.process.pid}")
-        founds = node.number == 1 and not (node.data / "node.json").exists()
+        founds = node.number == 1 and not (node.data / "node.json").exists() and not self.live()
         command = [*self.prefix(node), self.program_of(node), "--data-dir", node.data, "--cluster", self.name,
                    "--name", node.name, "--listen", self.listen_address(node), "--beacon-port", self.beacon_port,
                    "--allow-faults", "--allow-restore", *(["--bootstrap"] if founds else []), *self.options,

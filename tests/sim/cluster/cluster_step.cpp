@@ -49,7 +49,7 @@ void ClusterWorld::act_later(ClusterNode& node, Duration delay, Act what) {
 void ClusterWorld::carry_out(ClusterNode& node) {
   host::NodeEffects effects;
   std::swap(effects, node.effects);
-  if (effects.takes_part) node.took_part = node.life();
+  if (effects.takes_part) add_life(node.took_part, node.life());
   if (effects.overtaken)
     throw Violation(Invariant::liveness,
                     show(node.uid) + " is kept out, on the newest data that it ever had: " + *effects.overtaken);

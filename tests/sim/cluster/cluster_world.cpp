@@ -98,7 +98,7 @@ void ClusterWorld::start(ClusterNode& node, bool bootstrap) {
   setup.name = "node " + std::to_string(node.index + 1);
   setup.version = "sim";
   setup.self = {node.uid, node.life()};
-  setup.former = node.took_part;
+  setup.lives = node.took_part;
   setup.endpoints = node.endpoints();
   setup.bootstrap = bootstrap;
   setup.served = kept->empty() ? WallTime{} : node.served;

@@ -33,8 +33,8 @@ struct ClusterNode {
   Uid uid;  ///< another one after its disk was lost
   std::uint64_t starts = 0;
   std::uint64_t starts_in_place = 0;  ///< those at the address of before
-  Incarnation took_part;              ///< its last life that did
-  std::unique_ptr<host::Node> node;   ///< null while it is down
+  Lives took_part;
+  std::unique_ptr<host::Node> node;  ///< null while it is down
   std::unique_ptr<store::MemoryStore> disk = std::make_unique<store::MemoryStore>();
   bool syncing = false;
   bool failed = false;  ///< its disk

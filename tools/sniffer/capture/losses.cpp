@@ -1,18 +1,14 @@
 #include "tools/sniffer/capture/losses.hpp"
 
+#include "common/base/lives.hpp"
+
 namespace gavel::sniffer {
-namespace {
-
-/// The low 24 bits of an incarnation count the replicas of one life.
-std::uint64_t life_of(Incarnation incarnation) { return incarnation.value >> 24U; }
-
-}  // namespace
 
 std::uint64_t Losses::arrived(Uid node, Incarnation incarnation, std::optional<std::uint64_t> published) {
   if (lives_.size() >= kMostNodes && !lives_.contains(node)) return 0;
   Life& life = lives_[node];
   std::uint64_t& missed = missed_[node];
-  if (const auto number = life_of(incarnation); number != life.number) {
+  if (const auto number = life_of(incarnation).value; number != life.number) {
     // A straggler of a life that is over says nothing about the present one.
     if (number < life.number) return 0;
     life = Life{};
@@ -38,7 +34,7 @@ void Losses::left_out(Uid node, Incarnation incarnation, std::uint64_t frames) {
   if (frames == 0) return;
   arrived(node, incarnation, std::nullopt);
   const auto life = lives_.find(node);
-  if (life != lives_.end() && life->second.baseline && life->second.number == life_of(incarnation))
+  if (life != lives_.end() && life->second.baseline && life->second.number == life_of(incarnation).value)
     life->second.received += frames - 1;
 }
 
