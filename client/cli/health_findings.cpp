@@ -7,6 +7,7 @@
 #include "client/print/advice.hpp"
 #include "client/print/rows.hpp"
 #include "common/base/print.hpp"
+#include "common/wire/doubt.hpp"
 #include "common/wire/key_messages.hpp"
 #include "common/wire/standstill.hpp"
 
@@ -34,9 +35,13 @@ std::string counted(std::size_t n, const std::string& one) {
   return std::to_string(n) + " " + one + (n == 1 ? "" : "s");
 }
 
-/// For a member that answers clients, and that its group does not reach.
-std::string what_helps(const MemberView& member) {
-  return ": the group cannot count on it; if that stays, restart " + member.name;
+/// For a member that answers clients, and that its group does not reach. While some node's data are in doubt, who is
+/// started again may have to wait as well.
+std::string what_helps(const Sight& sight, const MemberView& member) {
+  const bool doubt = std::ranges::any_of(sight.nodes, [](const NodeAnswer& one) {
+    return one.report && std::ranges::any_of(one.report->alarms, wire::tells_of_doubt);
+  });
+  return ": the group cannot count on it" + (doubt ? "" : "; if that stays, restart " + member.name);
 }
 
 class Search {
@@ -118,9 +123,9 @@ bool Search::repeats_a_standstill(const std::string& alarm) const {
 void Search::look_at_member(const GroupView& group, const MemberView& member) {
   if (gone_.contains(member.uid)) return;
   if (!member.suspicion.empty())
-    add(Health::degraded, "suspect", member.name, group.title, member.suspicion + what_helps(member));
+    add(Health::degraded, "suspect", member.name, group.title, member.suspicion + what_helps(sight_, member));
   else if (!member.deafness.empty())
-    add(Health::degraded, "deaf", member.name, group.title, member.deafness + what_helps(member));
+    add(Health::degraded, "deaf", member.name, group.title, member.deafness + what_helps(sight_, member));
   else if (member.lag && *member.lag > most_lag_)
     add(Health::degraded, "lag", member.name, group.title,
         "is " + counted(*member.lag, "slot") +

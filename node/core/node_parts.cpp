@@ -278,9 +278,11 @@ void Node::Parts::leave_as_copy(std::string why, NodeEffects& effects) {
   exiting = true;
   effects.overtaken = why;
   why +=
-      ". The copy lacks what the node promised later, so it must not go on under this uid. If its newer data are at "
-      "hand, start it on those. If not, start it again as it is: with --if-damaged rejoin (the default) it sets this "
-      "log aside and joins as a new node";
+      ". The copy lacks what the node promised in another life, so it must not go on under this uid. If the data with "
+      "which it served this cluster last are at hand, start it on those. If not, start it again as it is: with "
+      "--if-damaged rejoin (the default) it sets this log aside and joins as a new node";
+  if (restart_check.takes_part())
+    why += ". It has served on the copy, so bids may be lost and replicas may differ: run gavel verify";
   effects.alarms.push_back(why);
   effects.exit = Exit{1, std::move(why)};
 }

@@ -96,7 +96,7 @@ std::string RestartCheck::on_answer(Now now, const wire::Member& from, const wir
   const bool was_copy = admission_->copies(now.at).contains(from.uid);
   const bool objected = admission_->objections(now.at).contains(from.uid);
   const auto objection = admission_->hear(now.at, from, answer);
-  if (!was_copy && admission_->copies(now.at).contains(from.uid))
+  if (objection.empty() && !was_copy && admission_->copies(now.at).contains(from.uid))
     effects.notes.push_back(
         {{}, {}, name_of(from.uid) + " runs on an old copy of its data: its word does not count", {}, true});
   if (objection.empty()) {

@@ -495,6 +495,7 @@ TEST_CASE("a node that was let in goes on asking whether anybody knows a later l
     deliver(2, wire::seal(wire::Envelope{setup.cluster, kDirectoryGroup, Uid{1}, later}, wire::Beat{}));
     REQUIRE(world.run_until([&] { return first.exit.has_value(); }, 5s));
     CHECK_THAT(first.exit->reason, Catch::Contains("node n2 has seen its start number"));
+    CHECK_THAT(first.exit->reason, Catch::Contains("run gavel verify"));
   }
   SECTION("but does not give way to a process that came after it") {
     const wire::Envelope second{setup.cluster, {}, Uid{2}, world.node(2).setup().self.incarnation};

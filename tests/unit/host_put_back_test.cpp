@@ -20,11 +20,12 @@ class PutBack {
     found(world, 3, [this](NodeSetup& setup) { setup.options.compact_entries = compact_entries_; });
     group_ = start_auction(world, 1, 10h).group;
     stop({1, 2, 3});
-    const std::array old{data_of(1), data_of(2), data_of(3)};
+    const std::array copies{data_of(1), data_of(2), data_of(3)};
     for (int again = 0; again < 3; ++again) restart({1, 2, 3});
     stop({1, 2, 3});
     abandoned = data_of(1);
-    for (const std::uint64_t uid : {1U, 2U, 3U}) put(uid, old.at(uid - 1));
+    for (const std::uint64_t uid : {1U, 2U, 3U}) put(uid, copies.at(uid - 1));
+    old = copies.front();
   }
 
   Data data_of(std::uint64_t uid) { return {world.at(uid).disk, world.at(uid).took_part}; }
@@ -64,7 +65,8 @@ class PutBack {
   }
 
   SmallWorld world;
-  Data abandoned;
+  Data old;        ///< of the first node
+  Data abandoned;  ///< the same
 
  private:
   const std::uint64_t compact_entries_;
@@ -123,11 +125,18 @@ TEST_CASE("a node that was not put back with the others waits, and they serve an
   REQUIRE(cluster.serves());
   CHECK(cluster.world.node(1).replica(kDirectoryGroup)->held());
   CHECK(cluster.warns(1, "its data are newer than those of node n2 and node n3"));
-  CHECK(cluster.warns(2, "start node n1 with an empty data directory"));
+  CHECK(cluster.warns(2, "start node n1 on its old copy too"));
 
   SECTION("they are silent once it is gone") {
     cluster.stop({1});
     cluster.world.run(5s);
+    CHECK_FALSE(cluster.warns(2, "old copy"));
+  }
+  SECTION("it takes part once it is put back as well") {
+    cluster.stop({1});
+    cluster.put(1, cluster.old);
+    cluster.restart({1});
+    CHECK_FALSE(cluster.world.node(1).replica(kDirectoryGroup)->held());
     CHECK_FALSE(cluster.warns(2, "old copy"));
   }
   SECTION("who starts again meanwhile waits too, until the operator has chosen") {
