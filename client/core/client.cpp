@@ -397,8 +397,9 @@ void Client::complete(CallId id, Outcome outcome) {
   effects_.emplace_back(Completed{id, std::move(outcome)});
 }
 
-void Client::fail_with(const Call& call, OutcomeKind kind, std::string message) {
+void Client::fail_with(const Call& call, OutcomeKind kind, std::string message, bool needs_log_in) {
   Outcome outcome;
+  outcome.needs_log_in = needs_log_in;
   outcome.kind = kind;
   outcome.session = call.session;
   outcome.number = call.number;
@@ -524,6 +525,11 @@ void Client::on_refusal(TimePoint now, const std::string& reason) {
   for (const CallId id : certain) fail_with(*calls_.find(id), OutcomeKind::refused, *all);
 }
 
+/// A gateway of level 2 has no status for it and ends its message with fixed words instead.
+static bool needs_log_in(const wire::Answer& answer, Level gateway) {
+  return gateway < 3 ? answer.message.ends_with(wire::kLacksLogIn) : answer.status == wire::AnswerStatus::needs_log_in;
+}
+
 void Client::on(TimePoint now, wire::Answer& answer) {
   Call* call = calls_.find_wire(answer.id);
   if (call == nullptr) return;
@@ -563,9 +569,10 @@ void Client::on(TimePoint now, wire::Answer& answer) {
       return fail_with(*call, call->once() && call->uncertain > 0 ? OutcomeKind::unknown : OutcomeKind::malformed,
                        answer.message);
     case wire::AnswerStatus::forbidden:
+    case wire::AnswerStatus::needs_log_in:
       --call->uncertain;
-      return fail_with(*call, call->once() && call->uncertain > 0 ? OutcomeKind::unknown : OutcomeKind::forbidden,
-                       answer.message);
+      if (call->once() && call->uncertain > 0) return fail_with(*call, OutcomeKind::unknown, answer.message);
+      return fail_with(*call, OutcomeKind::forbidden, answer.message, needs_log_in(answer, level()));
     case wire::AnswerStatus::lost:
       return again_after(options_.retry_pause);
   }

@@ -75,6 +75,8 @@ struct Outcome {
   std::string message;
   /// A visitor's command: its session takes none any more.
   bool session_over = false;
+  /// The request was forbidden because the visitor is not logged in.
+  bool needs_log_in = false;
 };
 
 /// Leave the present gateway, if any, and connect to this one. What was queued for the former is worthless.

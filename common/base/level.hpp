@@ -13,6 +13,7 @@ using Level = std::uint32_t;
 /// Of the first release; also of whoever does not say.
 inline constexpr Level kFirstLevel = 1;
 /// Of this program. 2: identities of sessions and clusters, seats that change hands, outages, rest, sales and the shop.
-inline constexpr Level kLevel = 2;
+/// 3: more lot fields and currencies, disclosure, frozen invoices and their series, reasons for declined payments.
+inline constexpr Level kLevel = 3;
 
 }  // namespace gavel

@@ -228,6 +228,10 @@ Result<Currency> Currency::parse(std::string_view code) {
   return Currency({code[0], code[1], code[2]});
 }
 
+Result<Currency> Currency::parse(std::string_view code, Level /*level*/) { return parse(code); }
+
+Level Currency::since() const { return kFirstLevel; }
+
 int Currency::exponent() const { return known(code())->exponent; }
 
 std::int64_t Currency::scale() const {

@@ -10,6 +10,7 @@
 #include <string>
 #include <string_view>
 
+#include "common/base/level.hpp"
 #include "common/base/result.hpp"
 
 namespace gavel {
@@ -21,6 +22,10 @@ class Currency {
 
   /// Three upper-case letters of a known currency; an error names the known ones.
   static Result<Currency> parse(std::string_view code);
+  /// Accepts only the currencies that programs of this feature level know, and refuses others in their exact words.
+  static Result<Currency> parse(std::string_view code, Level level);
+  /// The lowest feature level that knows this currency.
+  Level since() const;
 
   std::string_view code() const { return {letters_.data(), letters_.size() - 1}; }
   /// Digits after the decimal point, 0 to 3.

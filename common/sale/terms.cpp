@@ -27,6 +27,11 @@ Result<void> check_description(const LotTerms& lot, const std::string& which) {
   if (!is_plain_text(lot.title, 0, kMaxTitle)) return no_text(which + "a title", kMaxTitle);
   if (!is_plain_text(lot.seller, 0, kMaxName)) return no_text(which + "a seller's name", kMaxName);
   if (!is_plain_lines(lot.description, kMaxDescription)) return no_text(which + "a description", kMaxDescription);
+  if (!is_plain_text(lot.maker, 0, kMaxMaker)) return no_text(which + "a maker", kMaxMaker);
+  if (!is_plain_text(lot.category, 0, kMaxCategory)) return no_text(which + "a category", kMaxCategory);
+  if (!is_plain_lines(lot.condition, kMaxConditionReport))
+    return no_text(which + "a condition report", kMaxConditionReport);
+  if (!is_plain_text(lot.marks, 0, kMaxMarks)) return no_text(which + "a mark", kMaxMarks);
   if (!is_plain_text(lot.picture, 0, kMaxAddress)) return no_text(which + "a picture's address", kMaxAddress);
   const bool is_address =
       lot.picture.empty() || lot.picture.starts_with("https://") || lot.picture.starts_with("http://");
@@ -46,6 +51,11 @@ bool is_same_offer(const LotTerms& before, LotTerms after) {
   after.estimate_high = before.estimate_high;
   after.picture = before.picture;
   after.picture_hash = before.picture_hash;
+  after.maker = before.maker;
+  after.category = before.category;
+  after.condition = before.condition;
+  after.fair_value = before.fair_value;
+  after.marks = before.marks;
   return after == before;
 }
 
@@ -89,8 +99,8 @@ Result<void> check_terms(const Terms& terms) {
   return check_steps(terms.steps);
 }
 
-Result<Terms> read_terms(BytesView encoded) {
-  auto terms = wire::decode<Terms>(encoded);
+Result<Terms> read_terms(BytesView encoded, Level level) {
+  auto terms = wire::decode_at<Terms>(encoded, level);
   if (!terms) return terms;
   if (auto sound = check_terms(*terms); !sound) return fail(sound.error().message);
   return terms;
@@ -107,7 +117,7 @@ Result<void> check_lot(const LotTerms& lot, const Terms& sale) {
                 std::string(lot.start_price.currency.code()));
   const Amount start = lot.start_price.minor;
   for (const Amount amount :
-       {start, lot.reserve, lot.buy_now, lot.floor, lot.fall, lot.estimate_low, lot.estimate_high})
+       {start, lot.reserve, lot.buy_now, lot.floor, lot.fall, lot.estimate_low, lot.estimate_high, lot.fair_value})
     if (!is_amount(amount))
       return fail(which + "an amount is " + format({kMaxAmount, sale.limit.currency}) + " at most");
   if (lot.kind != Kind::english && (lot.buy_now != 0 || !lot.steps.empty()))

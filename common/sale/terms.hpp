@@ -13,7 +13,7 @@ Amount step_at(const Steps& steps, Amount price);
 Result<void> check_steps(const Steps& steps);
 Result<void> check_terms(const Terms& terms);
 /// As the directory keeps them; checked.
-Result<Terms> read_terms(BytesView encoded);
+Result<Terms> read_terms(BytesView encoded, Level level = kLevel);
 Result<void> check_lot(const LotTerms& lot, const Terms& sale);
 
 /// Whether a lot's terms may change so: what was bid on stays, and the reserve only falls.

@@ -115,7 +115,7 @@ struct Visitor {
   GAVEL_FIELDS(credential, address);
 };
 inline constexpr std::size_t kMaxVisitorAddress = 64;
-/// How the refusal ends of a visitor who is not logged in.
+/// Ends the message of `needs_log_in`. Programs of level 2 have no such status and recognize it by these words.
 inline constexpr std::string_view kLacksLogIn = "a log-in, and you have none, or it has ended";
 /// A call with the visitor's sessions, log-in and limits, and with none of the connection's rights. Visitors need
 /// accounts, whatever the house rules say.
@@ -135,9 +135,12 @@ enum class AnswerStatus : std::uint8_t {
   unknown_group = 5,  ///< this node knows of no such group
   malformed = 6,      ///< `message` says what is wrong with the call
   lost = 7,           ///< this gateway cannot tell what became of it: send it again, under the same number
-  forbidden = 8       ///< nothing was done; `message` says who may. A client of the first release is told `malformed`
+  forbidden = 8,      ///< nothing was done; `message` says who may. A client of the first release is told `malformed`
+  needs_log_in = 9    ///< Nothing was done, because the visitor is not logged in. Below level 3 this is `forbidden`.
 };
-constexpr bool is_known(AnswerStatus status) { return status >= AnswerStatus::ok && status <= AnswerStatus::forbidden; }
+constexpr bool is_known(AnswerStatus status) {
+  return status >= AnswerStatus::ok && status <= AnswerStatus::needs_log_in;
+}
 
 struct Answer {
   static constexpr std::uint64_t kKind = 64;

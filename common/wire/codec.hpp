@@ -256,11 +256,11 @@ constexpr Limits limits_of() {
 
 /// The last word on whether bytes are a T.
 template <Fielded T>
-Result<T> decode_by_document(BytesView bytes) {
+Result<T> decode_by_document(BytesView bytes, Level level = kLevel) {
   const auto document = Document::parse(bytes, limits_of<T>());
   if (!document) return tl::unexpected<Error>(document.error());
   Result<T> out{T{}};
-  Fault fault;
+  Fault fault(level);
   if (!get(document->root(), *out, fault)) {
     fault.within(type_name<T>());
     return fail(fault.what());
@@ -269,11 +269,15 @@ Result<T> decode_by_document(BytesView bytes) {
 }
 /// Error: names the field, what was expected there, and what was found.
 template <Fielded T>
-Result<T> decode(BytesView bytes) {
+Result<T> decode_at(BytesView bytes, Level level) {
   Result<T> out{T{}};
-  Cursor cursor(bytes, limits_of<T>());
+  Cursor cursor(bytes, limits_of<T>(), level);
   if (take(cursor, *out) && cursor.done()) return out;
-  return decode_by_document<T>(bytes);
+  return decode_by_document<T>(bytes, level);
+}
+template <Fielded T>
+Result<T> decode(BytesView bytes) {
+  return decode_at<T>(bytes, kLevel);
 }
 
 /// Why a body was refused; `name`: of the message that has this kind, if one does.
@@ -299,11 +303,11 @@ Result<Variant> decode_kind(std::uint64_t kind, Value body, Level level = kLevel
   return tl::unexpected<Error>(refusal_of_kind(kind, name, fault));
 }
 
-/// A message that may be any of several: [kind, body].
+/// Encodes [kind, body] for a reader of this feature level. Fields that the reader does not know are left out.
 template <class... T>
-Bytes encode_any(const std::variant<T...>& message) {
+Bytes encode_any_at(const std::variant<T...>& message, Level level) {
   Bytes out;
-  Writer::append(out, [&message](Writer& writer) {
+  const auto write = [&message](Writer& writer) {
     std::visit(
         [&writer](const auto& alternative) {
           writer.array(2);
@@ -311,8 +315,14 @@ Bytes encode_any(const std::variant<T...>& message) {
           put(writer, alternative);
         },
         message);
-  });
+  };
+  Writer::append(out, write, level);
   return out;
+}
+/// A message that may be any of several: [kind, body].
+template <class... T>
+Bytes encode_any(const std::variant<T...>& message) {
+  return encode_any_at(message, kLevel);
 }
 /// Whether bytes that should be [kind, body] say that they are one of these, without a look at the body: whom to hand
 /// them to, which then decodes them.
@@ -350,7 +360,7 @@ Result<Variant> decode_any(BytesView bytes, Level level = kLevel) {
 // To code a family of messages is much to compile, and the same in each file that does. So a family's header declares
 // its codecs (GAVEL_CODECS(extern, …)), and one source has them (GAVEL_CODECS(, …)). To stand outside of namespaces.
 #define GAVEL_CODECS(extern_or_nothing, Family)                                                                  \
-  extern_or_nothing template gavel::Bytes gavel::wire::encode_any(const Family&);                                \
+  extern_or_nothing template gavel::Bytes gavel::wire::encode_any_at(const Family&, gavel::Level);               \
   extern_or_nothing template gavel::Result<Family> gavel::wire::decode_any_by_document<Family>(gavel::BytesView, \
                                                                                                gavel::Level);    \
   extern_or_nothing template gavel::Result<Family> gavel::wire::decode_any<Family>(gavel::BytesView, gavel::Level)

@@ -18,7 +18,7 @@ inline bool get(Value v, Money& out, Fault& fault) {
   if (!minor) return fault.expected("an amount's minor units, a whole number within 64 bits,", v[0]);
   const auto code = v[1].bin();
   if (!code) return fault.expected("an amount's currency, a byte string,", v[1]);
-  const auto currency = Currency::parse(*code);
+  const auto currency = Currency::parse(*code, fault.level());
   if (!currency) return fault.set(currency.error().message);
   out = Money{*minor, *currency};
   return true;
@@ -29,7 +29,7 @@ inline bool take(Cursor& from, Money& out) {
   BytesView code;
   if (!from.array(elements) || elements != 2 || !from.signed_number(out.minor) || !from.bin(code)) return false;
   if (code == out.currency.code()) return true;
-  const auto currency = Currency::parse(code);
+  const auto currency = Currency::parse(code, from.level());
   if (currency) out.currency = *currency;
   return currency.has_value();
 }

@@ -58,8 +58,8 @@ constexpr PermissionTable all_permissions() {
 
   table.allow<auction::Close, chat::Call, chat::Sweep>(house, "closing");
 
-  table.allow<directory::AskSales, sale::AskSale, sale::AskLots, sale::AskBids, sale::AskStory, sale::AskPicture>(
-      everybody, "looking");
+  table.allow<directory::AskSales, sale::AskSale, sale::AskLots, sale::AskBids, sale::AskStory, sale::AskPicture,
+              sale::AskChain>(everybody, "looking");
   // In their own name; the house, in everybody's (sale_attribution.cpp).
   table.allow<sale::AskMine, sale::AskNotices, sale::AskInvoices, sale::AskReceipt, sale::Pay>(guest,
                                                                                                "using an account");
@@ -67,7 +67,7 @@ constexpr PermissionTable all_permissions() {
   table.allow<directory::AddSale, sale::SetTerms, sale::PutLot, sale::Import, sale::PutPicture, sale::Register,
               sale::Schedule, sale::Intervene, sale::VoidBid, sale::Desk, sale::IssueInvoices, sale::EnterPayment,
               sale::Archive, sale::AskBidders, sale::AskCatalogue, sale::AskBook>(house, "running a sale");
-  table.allow<directory::SaleArchived, sale::Tick, sale::Charged>(nodes, "speaking for a node");
+  table.allow<directory::SaleArchived, sale::Tick, sale::Charged, sale::Query>(nodes, "speaking for a node");
 
   table.allow<directory::SetHouseRules>(managers, "changing the house rules");
   table.allow<desk::AddAccount, customers::SetRights, customers::AskAccounts>(managers, "managing accounts");

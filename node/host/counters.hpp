@@ -19,7 +19,7 @@
 namespace gavel::host {
 
 inline constexpr std::size_t kNoteKinds = static_cast<std::size_t>(order::NoteKind::storage_failed) + 1;
-inline constexpr std::size_t kAnswerStatuses = static_cast<std::size_t>(wire::AnswerStatus::forbidden) + 1;
+inline constexpr std::size_t kAnswerStatuses = static_cast<std::size_t>(wire::AnswerStatus::needs_log_in) + 1;
 
 /// What the metrics tell besides: what the core said (by kind), how commands were judged, how long commits and commands
 /// took. To count costs a few increments.

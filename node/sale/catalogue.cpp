@@ -44,6 +44,11 @@ std::string words_for_correction(const LotTerms& a, const LotTerms& b) {
   name("description", a.description != b.description);
   name("estimate", a.estimate_low != b.estimate_low || a.estimate_high != b.estimate_high);
   name("picture", a.picture != b.picture || a.picture_hash != b.picture_hash);
+  name("maker", a.maker != b.maker);
+  name("category", a.category != b.category);
+  name("condition report", a.condition != b.condition);
+  name("fair market value", a.fair_value != b.fair_value);
+  name("marks", a.marks != b.marks);
   name("start price", a.start_price != b.start_price);
   name("reserve", a.reserve != b.reserve);
   name("price to buy now", a.buy_now != b.buy_now);

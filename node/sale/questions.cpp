@@ -132,6 +132,15 @@ Answer answer_of_lot(const SaleBook& book, const Lot& lot, const AskReceipt& ask
                       Bytes(chain), book.signer(), terms.endorsement});
 }
 
+Answer answer_of_lot(const SaleBook& /*book*/, const Lot& lot, const AskChain& ask) {
+  if (!has_ended(lot.state())) return Refused{"lot " + lot.terms().number + " has not ended yet"};
+  if (ask.ordinal == 0 || ask.ordinal > lot.offers().size())
+    return Refused{"lot " + lot.terms().number + " has no bid " + std::to_string(ask.ordinal)};
+  return Chain{Bytes(lot.chain_at(ask.ordinal))};
+}
+
+Answer answer(const SaleBook& /*book*/, const Query& /*query*/) { return Refused{"a query cannot hold another query"}; }
+
 template <class Ask>
 Answer answer(const SaleBook& book, const Ask& ask) {
   const auto index = book.find(ask.lot);

@@ -266,7 +266,7 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::RestoreA
 // ---- sales ------------------------------------------------------------------------------------------------------
 
 Reply DirectoryService::on(const Context& context, const directory::AddSale& add, Events& /*events*/) {
-  const auto terms = sale::read_terms(add.terms);
+  const auto terms = sale::read_terms(add.terms, context.level);
   if (!terms) return Refused{Refusal::bad_text, terms.error().message};
   if (auto objection = check_sale(state_, terms->sale)) return *objection;
   const auto members = pick_members_of_sale(state_);

@@ -24,8 +24,8 @@ Response refusal_for(const client::Outcome& outcome) {
     case client::OutcomeKind::unknown:
       return refusal(504, "unknown", outcome.message);
     case client::OutcomeKind::forbidden:
-      return outcome.message.ends_with(wire::kLacksLogIn) ? refusal(401, "no_session", outcome.message)
-                                                          : refusal(403, "forbidden", outcome.message);
+      return outcome.needs_log_in ? refusal(401, "no_session", outcome.message)
+                                  : refusal(403, "forbidden", outcome.message);
     case client::OutcomeKind::malformed:
       return refusal(400, "malformed", outcome.message);
     case client::OutcomeKind::too_large:

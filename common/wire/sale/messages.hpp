@@ -1,7 +1,7 @@
 // A sale's messages: what bidders, the house and the clerk may command and ask of it, what it answers, and what it
-// tells those who watch. Kinds 500 to 579; a number on the wire is never reused. Every time is entry time (PROTOCOL.md
-// §3). Who may send a command for whom is for the gateway to know. It sets `vouched` where the bidder that a message
-// names is who is logged in.
+// tells those who watch. kind_ranges.hpp lists their numbers, which are never reused. Every time is entry time
+// (PROTOCOL.md §3). Who may send a command for whom is for the gateway to know. It sets `vouched` where the bidder that
+// a message names is who is logged in.
 #pragma once
 
 #include <array>
@@ -83,7 +83,10 @@ struct PutLot {
   LotTerms lot;
   std::string reason;                         ///< needed once it is open or has bids
   std::optional<std::uint64_t> edition = {};  ///< of the catalogue that it was made from
-  GAVEL_FIELDS(lot, reason, edition);
+  /// The gateway sets this for a client of level 2, so that the lot keeps the fields that such a client cannot send.
+  bool from_level_2 = false;
+  GAVEL_FIELDS(lot, reason, edition, from_level_2);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 4; }
 };
 /// The house gives somebody the next paddle, or another limit to who has one.
 struct Register {
@@ -195,7 +198,9 @@ struct SetTerms {
   Terms terms;
   std::uint32_t revision = 0;  ///< of the terms that these were made from
   std::string reason;          ///< needed once it has bids
-  GAVEL_FIELDS(terms, revision, reason);
+  bool from_level_2 = false;   ///< As in PutLot.
+  GAVEL_FIELDS(terms, revision, reason, from_level_2);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 4; }
 };
 /// A part of a catalogue. Nothing shows before the last part, and then all of it or nothing. A first part ends
 /// whichever import is under way.
@@ -208,7 +213,9 @@ struct Import {
   bool last = false;
   std::uint64_t edition = 0;  ///< of the catalogue that it was compared with
   std::string reason;         ///< for lots that are open or have bids
-  GAVEL_FIELDS(token, part, lots, last, edition, reason);
+  bool from_level_2 = false;  ///< As in PutLot.
+  GAVEL_FIELDS(token, part, lots, last, edition, reason, from_level_2);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 6 : 7; }
 };
 /// A piece of a picture. It is kept as long as a lot shows it, or until the catalogue changes next.
 struct PutPicture {
@@ -235,7 +242,10 @@ struct IssueInvoices {
   static constexpr std::uint64_t kKind = 513;
   static constexpr Level kSince = 2;
   std::string bidder;  ///< empty: for all
-  GAVEL_FIELDS(bidder);
+  /// The cluster's time zone, which the gateway fills in. The invoices use it if the sale has no zone of its own.
+  std::string zone = {};
+  GAVEL_FIELDS(bidder, zone);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 1 : 2; }
 };
 /// Money that the house got, or gave back, by bank or in cash.
 struct EnterPayment {
@@ -263,7 +273,9 @@ struct Charged {
   static constexpr Level kSince = 2;
   std::string key;
   PaymentState outcome = PaymentState::made;  ///< or declined; cancelled, to a refund
-  GAVEL_FIELDS(key, outcome);
+  std::string reason = {};                    ///< Why the charge was declined.
+  GAVEL_FIELDS(key, outcome, reason);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 2 : 3; }
 };
 /// The sale is over for good: it takes no command after this one.
 struct Archive {
@@ -351,7 +363,8 @@ struct AskLots {
   std::uint32_t limit = kMaxList;
   GAVEL_FIELDS(after, limit);
 };
-/// Until a lot has ended, those of its bids that everybody has seen; then all of them.
+/// The bid history. The public sees each bid at the price that it produced. The house sees the real amounts of all
+/// bids once the lot has ended, and so does the public under full disclosure.
 struct AskBids {
   static constexpr std::uint64_t kKind = 537;
   static constexpr Level kSince = 2;
@@ -432,15 +445,35 @@ struct AskBook {
   std::uint64_t from = 1;
   GAVEL_FIELDS(lot, from);
 };
+/// For anyone, once the lot has ended: the value of its hash chain after one bid, to compare with a receipt.
+struct AskChain {
+  static constexpr std::uint64_t kKind = 547;
+  static constexpr Level kSince = 3;
+  std::string lot;
+  std::uint64_t ordinal = 0;
+  GAVEL_FIELDS(lot, ordinal);
+};
+/// A question together with who asks it. Only a gateway writes one, around each question of a client. A sale answers
+/// a bare question as it answers the public at level 2.
+struct Query {
+  static constexpr std::uint64_t kKind = 548;
+  static constexpr Level kSince = 3;
+  Bytes question;
+  Level level = kLevel;  ///< The feature level that the client can read.
+  bool house = false;    ///< The client may see the sale's secrets.
+  /// The client is of level 2 and is auditing a lot. It would mistake a public history for tampering.
+  bool released_audit = false;
+  GAVEL_FIELDS(question, level, house, released_audit);
+};
 using Question = std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices,
-                              AskReceipt, AskBidders, AskCatalogue, AskBook>;
+                              AskReceipt, AskBidders, AskCatalogue, AskBook, AskChain, Query>;
 
 // Answers.
 
 struct SaleView {
   static constexpr std::uint64_t kKind = 555;
   static constexpr Level kSince = 2;
-  Terms terms;                 ///< without the secret
+  Terms terms;                 ///< Without the secret. Only the house sees the commission.
   std::uint32_t revision = 0;  ///< of the terms
   std::uint64_t edition = 0;   ///< of the catalogue
   Bytes signer;                ///< the public key of its receipts
@@ -453,7 +486,10 @@ struct SaleView {
   std::string live;           ///< the lot on the clerk's desk
   std::uint64_t notices = 0;  ///< the number of the last one
   std::vector<Note> notes;
-  GAVEL_FIELDS(terms, revision, edition, signer, start, paused, archived, lots, bidders, hammer, live, notices, notes);
+  std::vector<Restore> restores = {};
+  GAVEL_FIELDS(terms, revision, edition, signer, start, paused, archived, lots, bidders, hammer, live, notices, notes,
+               restores);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 13 : 14; }
 };
 struct Lots {
   static constexpr std::uint64_t kKind = 556;
@@ -462,7 +498,8 @@ struct Lots {
   std::vector<LotEntry> lots;
   GAVEL_FIELDS(total, lots);
 };
-/// All that happened to a lot besides its bids. What is secret, and the proof's keys, are told when it has ended.
+/// All that happened to a lot besides its bids. Once the lot has ended, the house also gets its reserve and the keys
+/// of its proof, and so does the public under full disclosure.
 struct Story {
   static constexpr std::uint64_t kKind = 557;
   static constexpr Level kSince = 2;
@@ -480,7 +517,11 @@ struct Bids {
   std::vector<Offer> bids;
   std::vector<std::uint64_t> voided;  ///< among these
   std::uint64_t next = 0;             ///< ask again from there; 0: these were all
-  GAVEL_FIELDS(bids, voided, next);
+  /// Each amount is the price that the bid produced, or 0 where even that is private. It is not what was bid.
+  bool at_prices = false;
+  std::vector<std::uint64_t> outbid = {};  ///< With `at_prices`: the bids that an earlier maximum bid beat at once.
+  GAVEL_FIELDS(bids, voided, next, at_prices, outbid);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 5; }
 };
 struct Mine {
   static constexpr std::uint64_t kKind = 559;
@@ -543,8 +584,14 @@ struct Receipt {
   Bytes signature = {};  ///< of all above
   GAVEL_FIELDS(sale, lot, bidder, currency, bid, chain, signer, endorsement, signature);
 };
-using Answer =
-    std::variant<Refused, SaleView, Lots, Story, Bids, Mine, Bidders, Catalogue, Picture, Notices, Invoices, Receipt>;
+struct Chain {
+  static constexpr std::uint64_t kKind = 566;
+  static constexpr Level kSince = 3;
+  Bytes value;
+  GAVEL_FIELDS(value);
+};
+using Answer = std::variant<Refused, SaleView, Lots, Story, Bids, Mine, Bidders, Catalogue, Picture, Notices, Invoices,
+                            Receipt, Chain>;
 
 }  // namespace gavel::sale
 

@@ -207,13 +207,34 @@ struct Payment {
   Amount amount = 0;  ///< negative: paid back
   Method method = Method::bank;
   PaymentState state = PaymentState::made;
-  std::string reference;  ///< the bank's, or the key at the payment service
-  GAVEL_FIELDS(time, amount, method, state, reference);
+  std::string reference;    ///< the bank's, or the key at the payment service
+  std::string reason = {};  ///< Why the payment service declined it; empty if it gave no reason.
+  GAVEL_FIELDS(time, amount, method, state, reference, reason);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 5 : 6; }
+};
+
+/// What an invoice shows of its sale's terms, as they were when it was issued.
+struct InvoiceHead {
+  std::string letterhead;
+  std::string title;
+  std::string zone;
+  GAVEL_FIELDS(letterhead, title, zone);
+  bool operator==(const InvoiceHead&) const = default;
+};
+
+/// A sale was restored from a backup. Invoices that are issued afterwards get a new series of numbers, because
+/// numbers and payment keys may have been used between the backup and the restore.
+struct Restore {
+  std::string series;
+  WallTime time;
+  std::uint32_t invoices = 0;  ///< How many invoices the backup held.
+  GAVEL_FIELDS(series, time, invoices);
+  bool operator==(const Restore&) const = default;
 };
 
 /// Invoices and credit notes share one series of numbers, without gaps. Their lines never change.
 struct Invoice {
-  std::uint32_t number = 0;
+  std::uint32_t number = 0;    ///< Its position among all invoices of the sale, by which commands refer to it.
   std::uint32_t corrects = 0;  ///< it is a credit note for this invoice; 0: it is an invoice
   WallTime time;
   Paddle paddle = 0;
@@ -221,7 +242,10 @@ struct Invoice {
   std::vector<InvoiceLine> lines = {};
   Amount credited = 0;  ///< by credit notes for it
   std::vector<Payment> payments = {};
-  GAVEL_FIELDS(number, corrects, time, paddle, bidder, lines, credited, payments);
+  /// Absent if the invoice was issued below level 3 and the sale's terms have not changed since.
+  std::optional<InvoiceHead> head = {};
+  GAVEL_FIELDS(number, corrects, time, paddle, bidder, lines, credited, payments, head);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 8 : 9; }
 };
 
 }  // namespace gavel::sale

@@ -30,6 +30,11 @@ static_assert(16 * (kMaxLots + 1) * static_cast<std::uint64_t>(kMaxAmount) < std
 inline constexpr std::size_t kMaxRows = 64;
 inline constexpr std::size_t kMaxTitle = 256;
 inline constexpr std::size_t kMaxDescription = 8'000;
+/// Limits of a lot's maker, category, condition report and marks, in bytes.
+inline constexpr std::size_t kMaxMaker = 256;
+inline constexpr std::size_t kMaxCategory = 256;
+inline constexpr std::size_t kMaxConditionReport = 8'000;
+inline constexpr std::size_t kMaxMarks = 32;
 inline constexpr std::size_t kMaxConditions = 32'000;
 inline constexpr std::size_t kMaxLetterhead = 1'000;
 inline constexpr std::size_t kMaxAddress = 1'000;
@@ -103,8 +108,11 @@ struct Terms {
   Bytes secret;
   /// The house key's signature under the key of its receipts; empty: the house had no key.
   Bytes endorsement;
+  /// Once a lot has ended, anyone may read its bids, its reserve and its proof. Public tenders require this.
+  bool full_disclosure = false;
   GAVEL_FIELDS(sale, title, limit, steps, window, cap, factor, patience, premium, commission, tax, zone, conditions,
-               letterhead, secret, endorsement);
+               letterhead, secret, endorsement, full_disclosure);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 16 : 17; }
   bool operator==(const Terms&) const = default;
 };
 
@@ -133,8 +141,15 @@ struct LotTerms {
   /// An address, or the name of the file that the sale keeps under `picture_hash`.
   std::string picture;
   Bytes picture_hash;
+  std::string maker = {};
+  std::string category = {};
+  std::string condition = {};  ///< The condition report.
+  Amount fair_value = 0;       ///< The fair market value, which charities state on receipts.
+  std::string marks = {};      ///< Symbols that the catalogue prints beside the number, such as "*".
   GAVEL_FIELDS(number, title, seller, kind, start_price, reserve, buy_now, steps, floor, fall, every, taxed, quantity,
-               description, estimate_low, estimate_high, picture, picture_hash);
+               description, estimate_low, estimate_high, picture, picture_hash, maker, category, condition, fair_value,
+               marks);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 18 : 23; }
   bool operator==(const LotTerms&) const = default;
 };
 
