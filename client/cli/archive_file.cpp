@@ -102,7 +102,7 @@ Result<Digest> read_service(const wire::SnapshotRecord& snapshot, BytesView mach
     case ServiceKind::directory:
       break;
   }
-  return fail("it is the state of service " + std::to_string(snapshot.service) + ", which this program does not know");
+  return fail("unknown service type " + std::to_string(snapshot.service) + "; use a newer version of gavel");
 }
 
 bool write_all(int fd, BytesView bytes) {
@@ -119,13 +119,14 @@ bool write_all(int fd, BytesView bytes) {
 
 wire::Archive read_archive(const std::string& file) {
   std::error_code ignored;
-  if (std::filesystem::is_directory(file, ignored)) fail_with(Exit::not_found, "'" + file + "' is a directory");
+  if (std::filesystem::is_directory(file, ignored))
+    fail_with(Exit::not_found, "cannot read '" + file + "': it is a directory; specify a backup file");
   std::ifstream in(file, std::ios::binary);
-  if (!in) fail_with(Exit::not_found, "'" + file + "' cannot be read: " + std::strerror(errno));
+  if (!in) fail_with(Exit::not_found, "cannot read '" + file + "': " + std::strerror(errno));
   auto archive = wire::read_archive([&](std::size_t most) {
     Bytes next(most, '\0');
     in.read(next.data(), static_cast<std::streamsize>(most));
-    if (in.bad()) fail_with(Exit::internal, file + " cannot be read: " + std::strerror(errno));
+    if (in.bad()) fail_with(Exit::internal, "cannot read '" + file + "': " + std::strerror(errno));
     next.resize(static_cast<std::size_t>(in.gcount()));
     return Result<Bytes>(std::move(next));
   });
@@ -136,16 +137,16 @@ wire::Archive read_archive(const std::string& file) {
 std::string place_for_archive(const std::string& named) {
   namespace fs = std::filesystem;
   std::error_code error;
-  if (named.empty()) fail_with(Exit::usage, "--to names no file");
+  if (named.empty()) fail_with(Exit::usage, "--to is empty; specify a file, e.g. --to backup.gavel");
   const bool is_link = fs::is_symlink(named, error);
   error.clear();  // there being nothing yet is none
   const fs::path file = is_link ? fs::canonical(named, error) : fs::path(named);
-  if (error) fail_with(Exit::usage, "'" + named + "' leads nowhere: " + error.message());
+  if (error) fail_with(Exit::usage, "cannot write to '" + named + "': the symbolic link is broken: " + error.message());
   const auto status = fs::status(file, error);
   if (fs::exists(status) && !fs::is_regular_file(status))
-    fail_with(Exit::usage, "'" + named + "' is no file, and a backup does not take its place");
+    fail_with(Exit::usage, "cannot write to '" + named + "': it is not a regular file; choose another path");
   if (const auto parent = file.parent_path(); !parent.empty() && !fs::is_directory(parent, error))
-    fail_with(Exit::usage, "'" + named + "' cannot be made: there is no directory '" + parent.string() + "'");
+    fail_with(Exit::usage, "cannot create '" + named + "': directory '" + parent.string() + "' does not exist");
   return file.string();
 }
 
@@ -161,7 +162,7 @@ ArchiveFile::ArchiveFile(std::string file)
         write(bytes);
         return Result<void>();
       }) {
-  if (fd_ < 0) fail(temporary_ + " cannot be made");
+  if (fd_ < 0) fail("cannot create " + temporary_);
 }
 
 ArchiveFile::~ArchiveFile() {
@@ -177,12 +178,12 @@ void ArchiveFile::check(const Result<void>& written) {
 }
 
 void ArchiveFile::write(BytesView bytes) {
-  if (!write_all(fd_, bytes)) fail(temporary_ + " cannot be written");
+  if (!write_all(fd_, bytes)) fail("cannot write " + temporary_);
 }
 
 void ArchiveFile::go_back(const wire::ArchiveWriter& mark) {
   const auto size = static_cast<::off_t>(mark.written());
-  if (::ftruncate(fd_, size) != 0 || ::lseek(fd_, size, SEEK_SET) != size) fail(temporary_ + " cannot be written");
+  if (::ftruncate(fd_, size) != 0 || ::lseek(fd_, size, SEEK_SET) != size) fail("cannot write " + temporary_);
   writer_ = mark;
 }
 
@@ -193,15 +194,17 @@ void ArchiveFile::finish() {
 
 void ArchiveFile::finish(BytesView whole) {
   write(whole);
-  if (::fsync(fd_) != 0) fail(temporary_ + " cannot be written");
-  if (std::rename(temporary_.c_str(), file_.c_str()) != 0) fail(file_ + " cannot be made");
+  if (::fsync(fd_) != 0) fail("cannot write " + temporary_);
+  if (std::rename(temporary_.c_str(), file_.c_str()) != 0) fail("cannot create " + file_);
   ::close(std::exchange(fd_, -1));
   const auto parent = std::filesystem::path(file_).parent_path();
   const int directory = ::open(parent.empty() ? "." : parent.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   const bool synced = directory >= 0 && ::fsync(directory) == 0;
   const std::string why = std::strerror(errno);
   if (directory >= 0) ::close(directory);
-  if (!synced) fail_with(Exit::internal, file_ + " is written, and may be gone after a loss of power: " + why);
+  if (!synced)
+    fail_with(Exit::internal,
+              file_ + " was written, but may not survive a power failure: cannot sync its directory: " + why);
 }
 
 std::string UnpackedGroup::title() const {

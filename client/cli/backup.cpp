@@ -39,17 +39,18 @@ class Fetch {
       auto piece = ask(whole.size());
       if (whole.empty() && piece.slot < at_least) {
         if (bus::steady_now() > deadline)
-          fail_with(Exit::no_quorum, "it is behind, at slot " + std::to_string(piece.slot.value));
+          fail_with(Exit::no_quorum, "its replica is behind, at log index " + std::to_string(piece.slot.value));
         connection_.turn(bus::steady_now() + 20ms);
         continue;
       }
       if (whole.empty()) first = piece;
       const bool fits = piece.slot == first.slot && piece.size == first.size;
-      if (!fits || !piece.bytes || piece.bytes->empty()) fail_with(Exit::internal, "its pieces do not fit together");
+      if (!fits || !piece.bytes || piece.bytes->empty())
+        fail_with(Exit::internal, "it sent inconsistent parts of the snapshot");
       whole += *piece.bytes;
     }
     if (whole.size() != first.size || digest_of(whole) != first.digest)
-      fail_with(Exit::internal, "its pieces do not make up the whole");
+      fail_with(Exit::internal, "the snapshot that it sent does not match its checksum");
     return {group_.id, first.slot, std::make_shared<const Bytes>(std::move(whole))};
   }
 
@@ -64,7 +65,7 @@ class Fetch {
       const auto piece = at == 0 ? first : ask(state.state->size() + at);
       const auto length = std::min<std::uint64_t>(wire::kDatabasePiece, first.database - at);
       if (piece.database != first.database || !piece.bytes || piece.bytes->size() != length)
-        fail_with(Exit::internal, "the pieces of its database do not fit together");
+        fail_with(Exit::internal, "it sent inconsistent parts of the database");
       digest = digest_of(digest, *piece.bytes);
       out.add_piece(*piece.bytes);
       at += length;
@@ -74,16 +75,16 @@ class Fetch {
                 << '\n';
     }
     if (digest != first.database_digest)
-      fail_with(Exit::internal, "the pieces of its database do not make up the whole");
+      fail_with(Exit::internal, "the database that it sent does not match its checksum");
   }
 
  private:
   wire::BackupPiece ask(std::uint64_t offset) {
     const auto outcome = need(checked(connection_.backup(group_.id, offset, is_database_)));
     auto piece = wire::decode<wire::BackupPiece>(outcome.body);
-    if (!piece) fail_with(Exit::internal, "its piece is not understood: " + piece.error().message);
+    if (!piece) fail_with(Exit::internal, "cannot decode its response: " + piece.error().message);
     if (!piece->message.empty()) fail_with(Exit::no_quorum, harmless(piece->message));
-    if (piece->offset != offset) fail_with(Exit::internal, "its pieces do not fit together");
+    if (piece->offset != offset) fail_with(Exit::internal, "it sent inconsistent parts of the snapshot");
     return *std::move(piece);
   }
   /// The node makes a copy first, while it goes on.
@@ -95,7 +96,7 @@ class Fetch {
       connection_.turn(bus::steady_now() + kAskAgain);
       if (bus::steady_now() - told < kTellAgain) continue;
       told = bus::steady_now();
-      std::cerr << "gavel: " << group_.title << ": the node copies its database\n";
+      std::cerr << "gavel: " << group_.title << ": waiting for the node to copy its database\n";
     }
   }
 
@@ -129,7 +130,8 @@ wire::ArchivedGroup fetch(Cluster& cluster, const Cluster::Group& group, Archive
       refusals += "\n" + harmless(one->node.name) + ": " + failure.message;
     }
   }
-  fail_with(Exit::no_quorum, "no node hands out the state of " + group.title + refusals);
+  fail_with(Exit::no_quorum, "cannot back up " + group.title +
+                                 ": no node provided a snapshot; run `gavel health`, then retry" + refusals);
 }
 
 /// Customers before products, and both before the directory and its auctions: so whatever is begun in one of them and
@@ -159,8 +161,10 @@ class Backup {
     }
     auto one = fetch(context_.cluster(), group, is_database(group.title) ? &*stream_ : nullptr);
     auto parts = take_apart(one);
-    if (!parts) fail_with(Exit::internal, "what came of " + group.title + " is damaged: " + parts.error().message);
-    std::cerr << "gavel: " << group.title << " up to slot " << one.slot.value << ", "
+    if (!parts)
+      fail_with(Exit::internal,
+                "cannot back up " + group.title + ": its snapshot cannot be read: " + parts.error().message);
+    std::cerr << "gavel: " << group.title << " up to log index " << one.slot.value << ", "
               << one.state->size() + one.database << " bytes\n";
     if (one.database == 0) archive_.groups.push_back(std::move(one));
     return unpacked_.emplace_back(*std::move(parts));
@@ -190,6 +194,10 @@ class Backup {
   std::deque<UnpackedGroup> unpacked_;
 };
 
+std::string backup_written(const std::string& file) {
+  return "backup written to " + file + "; for restore instructions, run: gavel cluster restore " + file;
+}
+
 void take_all(Cluster& cluster, Backup& backup) {
   for (const auto name : kDatabases)
     if (const auto open = need(cluster.standing(std::string(name)))) backup.take({open->group, open->name, {}});
@@ -213,7 +221,7 @@ void backup(Context& context, const BackupOptions& options) {
   for (const auto& group : groups) backup.take(group);
   if (groups.empty()) take_all(cluster, backup);
   context.output().list(backup.finish());
-  context.output().text("written to " + options.file + "; gavel restore " + options.file + " says how it is used");
+  context.output().text(backup_written(options.file));
 }
 
 /// Keeps the named groups, or all of them: then a cluster can be founded from it.
@@ -228,17 +236,19 @@ void choose(Survivor& survivor, const BackupOptions& options) {
     const std::string title = wanted.emplace_back(survivor.auction_called(typed));
     const auto why = missing.find(title);
     if (why != missing.end() || !is_known(title))
-      fail_with(Exit::not_found,
-                options.data_dir + " does not hold " + harmless(title) +
-                    (why == missing.end() ? "; gavel verify --data-dir shows what it holds" : ": " + why->second));
+      fail_with(
+          Exit::not_found,
+          options.data_dir + " does not contain " + harmless(title) +
+              (why == missing.end() ? "; to list its groups, run: gavel cluster verify --data-dir " + options.data_dir
+                                    : ": " + why->second));
   }
   if (options.groups.empty()) {
     if (survivor.directory_group() == nullptr)
       fail_with(Exit::rejected,
-                options.data_dir +
-                    " holds no directory, so no cluster can be founded from it; what it holds shows gavel verify "
-                    "--data-dir, and gavel backup GROUP --data-dir writes an auction that gavel restore brings back "
-                    "into a cluster that runs");
+                "cannot back up the whole cluster: " + options.data_dir +
+                    " does not contain the cluster's metadata (the group 'directory'). Use another node's data, or "
+                    "name the auctions and sales to back up. To list them, run: gavel cluster verify --data-dir " +
+                    options.data_dir);
     return;
   }
   const auto is_left = [&](const UnpackedGroup& one) {
@@ -260,7 +270,8 @@ void write_survivor(const Survivor& survivor, const std::string& file) {
     for (std::uint64_t at = 0; at < group.database; at += wire::kDatabasePiece) {
       const auto piece = survivor.databases.at(group.group)->read(at, wire::kDatabasePiece);
       if (piece.size() != std::min<std::uint64_t>(wire::kDatabasePiece, group.database - at))
-        fail_with(Exit::internal, "the copy of a database cannot be read");
+        fail_with(Exit::internal, "cannot write " + file +
+                                      ": the temporary copy of a database cannot be read; check the disk, then retry");
       out.add_piece(piece);
     }
   }
@@ -280,28 +291,30 @@ void backup_survivor(Context& context, const BackupOptions& options) {
   if (options.groups.empty())
     for (const auto& [id, why] : missing)
       std::cerr << "gavel: " << harmless(id)
-                << " is NOT in it, and goes back on offer in a cluster founded from it: " << why << '\n';
-  context.output().text("written to " + options.file + "; gavel restore " + options.file + " says how it is used");
+                << " is NOT in the backup, so a restored cluster will have none of its bids: " << why << '\n';
+  context.output().text(backup_written(options.file));
 }
 
 }  // namespace
 
 void add_backup_commands(CLI::App& app, Context& context) {
-  auto* make = app.add_subcommand(
-      "backup",
-      "Write the state of the cluster, or of some groups, to a file\n\n"
-      "Examples:\n"
-      "  gavel backup --to house.gavel               the directory, all that runs, the lobby, the likes, the shop\n"
-      "  gavel backup lot-7 lot-8 --to lots.gavel\n"
-      "  gavel backup directory --to directory.gavel\n"
-      "  gavel backup --data-dir /var/lib/gavel --to house.gavel    what a stopped node has, if all others are lost\n"
-      "It holds all that was acknowledged before. A file of that name is replaced.");
+  auto* make = app.add_subcommand("backup",
+                                  "Back up the cluster, or selected groups, to a file\n\n"
+                                  "Examples:\n"
+                                  "  gavel cluster backup --to backup.gavel\n"
+                                  "  gavel cluster backup lot-7 winter --to two-groups.gavel\n"
+                                  "  gavel cluster backup --data-dir /var/lib/gavel --to rescued.gavel\n\n"
+                                  "A backup contains every request that was acknowledged before it started.\n"
+                                  "A full backup covers the cluster's metadata, running auctions, sales, chat,\n"
+                                  "likes, accounts and the shop. If the cluster has permanently lost its quorum,\n"
+                                  "use --data-dir to back up what one stopped node has.");
   auto options = std::make_shared<BackupOptions>();
   make->add_option("GROUP", options->groups,
-                   "Ids of auctions or sales, directory, lobby, likes, shop/products or shop/customers (default: the "
-                   "whole cluster)");
-  make->add_option("--to", options->file, "The file")->required()->type_name("FILE");
-  make->add_option("--data-dir", options->data_dir, "The data of a stopped node instead of the cluster")
+                   "Back up only these: auction or sale IDs, directory, lobby, likes, shop/products, shop/customers");
+  make->add_option("--to", options->file, "Write to this file, replacing it if it exists")
+      ->required()
+      ->type_name("FILE");
+  make->add_option("--data-dir", options->data_dir, "Read a stopped node's data instead of the cluster")
       ->type_name("DIRECTORY");
   make->callback([&context, options] {
     context.action = [&context, options] {

@@ -11,7 +11,7 @@ namespace {
 
 void find(Context& context, const std::string& duration) {
   const auto length = parse_duration(duration);
-  if (!length) fail_with(Exit::usage, "--for " + length.error().message);
+  if (!length) fail_with(Exit::usage, "--duration " + length.error().message);
   bus::BeaconOptions options;
   options.address = context.settings.beacon_address;
   options.port = context.settings.beacon_port;
@@ -19,7 +19,7 @@ void find(Context& context, const std::string& duration) {
   if (!beacon) fail_with(Exit::internal, "cannot listen for beacons: " + beacon.error().message);
 
   std::map<Uid, wire::Beacon> found;
-  std::map<std::string, int> strangers;
+  std::map<std::string, std::uint64_t> strangers;
   const auto on_datagram = [&](BytesView datagram, const std::string& from) {
     const auto opened = wire::open(datagram, context.settings.cluster);
     if (!opened) {
@@ -59,21 +59,25 @@ void find(Context& context, const std::string& duration) {
                             {"pub_endpoint", one.pub}});
   if (interrupted()) fail_with(Exit::interrupted, "");
   context.output().list(section);
-  for (const auto& [what, count] : strangers) std::cerr << "gavel: ignored " << count << " from " << what << '\n';
+  for (const auto& [what, count] : strangers)
+    std::cerr << "gavel: ignored " << plural(count, "packet") << " from " << what << '\n';
   if (found.empty())
-    fail_with(Exit::no_quorum, "no node of cluster '" + context.settings.cluster + "' was heard on port " +
-                                   std::to_string(context.settings.beacon_port) + " within " + print(*length));
+    fail_with(Exit::no_quorum,
+              "found no node of cluster '" + context.settings.cluster + "' on UDP port " +
+                  std::to_string(context.settings.beacon_port) + " within " + print(*length) +
+                  "; check --cluster and --beacon-port, or use --beacon-interface ADDRESS to search the network");
 }
 
 }  // namespace
 
 void add_find_command(CLI::App& app, Context& context) {
   auto* look = app.add_subcommand("find",
-                                  "Who is there: listens for the nodes' beacons\n\n"
+                                  "Discover nodes by listening for their UDP beacons\n\n"
                                   "Examples:\n"
-                                  "  gavel find --for 3s");
+                                  "  gavel cluster find\n"
+                                  "  gavel cluster find --duration 3s");
   auto duration = std::make_shared<std::string>("1s");
-  look->add_option("--for", *duration, "How long to listen")->capture_default_str();
+  look->add_option("--duration,--for", *duration, "Listen for this long")->capture_default_str();
   look->callback([&context, duration] { context.action = [&context, duration] { find(context, *duration); }; });
 }
 

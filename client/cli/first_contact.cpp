@@ -11,13 +11,14 @@ namespace {
 std::string name_of(const keys::Key& key) { return keys::short_name(keys::fingerprint(key.open)); }
 
 std::string wrong_key(const Settings& settings, const std::optional<keys::Key>& theirs, const keys::Key& ours) {
-  const std::string what =
-      "wrong house key (theirs " + (theirs ? name_of(*theirs) : "none") + ", ours " + name_of(ours) + "): ";
-  if (!settings.key.empty()) return what + "--key " + settings.key + " is not of cluster '" + settings.cluster + "'";
-  return what + "cluster '" + settings.cluster +
-         "' had another key when you accepted it. Somebody may pretend to be it, or its key was changed: ask its "
-         "owner, "
-         "and if it was changed, rm " +
+  const std::string what = "wrong cluster key (the cluster has " + (theirs ? name_of(*theirs) : "none") +
+                           ", you have " + name_of(ours) + "): ";
+  if (!settings.key.empty())
+    return what + "--key " + settings.key + " does not belong to cluster '" + settings.cluster +
+           "'; ask the cluster's operator for the current key";
+  return what + "the key of cluster '" + settings.cluster +
+         "' differs from the one that you trusted earlier. Either the operator changed the key, or another server is "
+         "impersonating the cluster. If the operator confirms a change, run: rm " +
          accepted_key_file(settings);
 }
 
@@ -25,10 +26,10 @@ std::string wrong_key(const Settings& settings, const std::optional<keys::Key>& 
 bool accepts(Context& context, const keys::Key& theirs) {
   const std::string file = accepted_key_file(context.settings);
   if (file.empty() || !somebody_is_there(context)) return false;
-  std::cerr << "gavel: this is the first time that you reach cluster '" << context.settings.cluster
-            << "' by its key, which is\n  " << keys::fingerprint(theirs.open)
-            << "\nDoes its owner name the same one?\n";
-  if (!agrees(context, "Trust it from now on?")) return false;
+  std::cerr << "gavel: this is your first connection to cluster '" << context.settings.cluster
+            << "'. Its key fingerprint is\n  " << keys::fingerprint(theirs.open)
+            << "\nCompare it with the fingerprint that the cluster's operator gave you.\n";
+  if (!agrees(context, "Trust this key from now on?")) return false;
   if (const auto written = keys::write_key(file, theirs); !written) fail_with(Exit::internal, written.error().message);
   return true;
 }

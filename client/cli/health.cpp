@@ -110,27 +110,29 @@ void health(Context& context, const HealthOptions& options) {
 }  // namespace
 
 void add_health_command(CLI::App& app, Context& context) {
-  auto* command = app.add_subcommand(
-      "health",
-      "Is the cluster well? A line for everything that is not, and an exit code for scripts\n\n"
-      "Examples:\n"
-      "  gavel health && echo well\n"
-      "  gavel health --wait 30s                until it is, or the time is up\n"
-      "  gavel health --wait 30s --expect 3     until three nodes have joined, too\n"
-      "  gavel health -o json\n"
-      "Exit codes: 0 healthy; 1 degraded, everything is served; 5 a group takes no bids: it has no leader or\n"
-      "no majority, or orders nothing; or no node answers, or none can tell how the cluster is.");
+  auto* command = app.add_subcommand("health",
+                                     "Check the cluster and list each problem with its fix\n\n"
+                                     "Examples:\n"
+                                     "  gavel health && echo healthy\n"
+                                     "  gavel health --wait 30s              wait until the cluster is healthy\n"
+                                     "  gavel health --wait 30s --expect 3   also wait until three nodes have joined\n"
+                                     "  gavel health -o json\n\n"
+                                     "The check sends a test read through every voter of every group.\n"
+                                     "Exit code 0: the cluster is healthy.\n"
+                                     "Exit code 1: the cluster is degraded, but every group accepts requests.\n"
+                                     "Exit code 5: a group has no leader, has no quorum or is stalled, or no node\n"
+                                     "can report the cluster's status.");
   auto options = std::make_shared<HealthOptions>();
-  command->add_option("--wait", options->wait, "Look again until it is healthy, for so long at most: 30s, 2m")
+  command->add_option("--wait", options->wait, "Wait up to this long to become healthy, e.g. 30s")
       ->type_name("DURATION");
-  command->add_option("--expect", options->expected, "A cluster that knows fewer nodes is degraded")
+  command->add_option("--expect", options->expected, "Report a problem if there are fewer than N nodes")
       ->check(CLI::Range(1, 10'000).description(""))
       ->type_name("N");
-  command->add_flag("--upgrading", options->upgrading, "Nodes of different versions count as healthy");
-  command->add_option("--lag", options->most_lag, "A member may be so many slots behind its leader")
+  command->add_flag("--upgrading", options->upgrading, "Treat mixed node versions as healthy");
+  command->add_option("--lag", options->most_lag, "Allow a replica to lag by up to N log entries")
       ->check(CLI::Range(0, 1'000'000'000).description(""))
       ->capture_default_str()
-      ->type_name("SLOTS");
+      ->type_name("N");
   command->callback([&context, options] { context.action = [&context, options] { health(context, *options); }; });
 }
 

@@ -28,12 +28,14 @@ std::size_t members_possible(const Sight& sight, const GroupView& group) {
 std::string leader_of(const GroupView& group) {
   for (const MemberView& member : group.members)
     if (member.is_leader) return member.name;
-  return "a node that is no member";
+  return "a node outside the group";
 }
 
 std::string counted(std::size_t n, const std::string& one) {
   return std::to_string(n) + " " + one + (n == 1 ? "" : "s");
 }
+
+std::string log_entries(std::uint64_t n) { return std::to_string(n) + (n == 1 ? " log entry" : " log entries"); }
 
 /// For a member that answers clients, and that its group does not reach. While some node's data are in doubt, who is
 /// started again may have to wait as well.
@@ -41,7 +43,37 @@ std::string what_helps(const Sight& sight, const MemberView& member) {
   const bool doubt = std::ranges::any_of(sight.nodes, [](const NodeAnswer& one) {
     return one.report && std::ranges::any_of(one.report->alarms, wire::tells_of_doubt);
   });
-  return ": the group cannot count on it" + (doubt ? "" : "; if that stays, restart " + member.name);
+  return "; check its network" + (doubt ? "" : ", and restart " + member.name + " if the problem persists");
+}
+
+/// Returns advice for a node that the directory has marked down or lost.
+std::string advice_for_absent(const NodeAnswer& one) {
+  if (one.report) return "; if this persists, check the network between it and the leader of the directory group";
+  if (one.node.life != directory::Life::lost) return "; start the node, or check its network if it is running";
+  return "; start the node, or if it is permanently gone, run: gavel cluster remove " + hex(one.node.uid.value);
+}
+
+/// Tells whether `group.heard` includes this voter.
+bool counts_for_quorum(const GroupView& group, const MemberView& voter) {
+  if (group.word == nullptr) return voter.own != nullptr || voter.is_leader;
+  const auto entry = std::ranges::find(group.word->members, voter.uid, &wire::MemberStatus::uid);
+  return entry != group.word->members.end() && entry->heard;
+}
+
+/// Names the replicas that would restore the quorum, e.g. "start n3 or n4".
+std::string advice_for_quorum(const GroupView& group) {
+  std::vector<std::string> absent;
+  std::size_t running = 0;
+  for (const MemberView& member : group.members) {
+    if (!member.is_voter || counts_for_quorum(group, member)) continue;
+    absent.push_back(member.name);
+    if (member.own != nullptr) ++running;
+  }
+  if (absent.empty()) return "start its nodes";
+  const std::string verb = running == 0 ? "start " : running == absent.size() ? "reconnect " : "start or reconnect ";
+  const std::size_t needed = group.majority() - group.heard;
+  if (needed == 1) return verb + joined(absent, " or ");
+  return verb + (needed < absent.size() ? std::to_string(needed) + " of " : "") + joined(absent);
 }
 
 class Search {
@@ -81,34 +113,36 @@ std::string Search::seats_of(Uid node) const {
   std::vector<std::string> titles;
   for (const GroupView& group : groups_)
     if (!group.ended && group.config.is_member(node)) titles.push_back(group.title);
-  return titles.empty() ? "" : "; sits in " + joined(titles);
+  return titles.empty() ? "" : " (member of " + joined(titles) + ")";
 }
 
 std::string Search::told_from_namesake(const directory::NodeRecord& node) const {
   const bool shares = std::ranges::any_of(sight_.nodes, [&](const NodeAnswer& other) {
     return other.node.uid != node.uid && other.node.name == node.name && other.report;
   });
-  return shares && node.uid ? "; this is uid " + print(node.uid) + ", not the node of that name that answers" : "";
+  return shares && node.uid ? "; this is uid " + print(node.uid) + ", not the running node with the same name" : "";
 }
 
 void Search::look_at(const NodeAnswer& one) {
   const auto& node = one.node;
   const std::string name = node.name.empty() ? node.endpoints.client : node.name;
   const bool up = node.life == directory::Life::up;
-  const std::string seats = told_from_namesake(node) + seats_of(node.uid);
+  const std::string seats = seats_of(node.uid) + told_from_namesake(node);
   if (!one.report) gone_.insert(node.uid);
   if (!up)
     add(Health::degraded, "node", name, "",
-        "is " + std::string(directory::words_for(node.life)) +
-            (node.down_since == WallTime{} ? "" : ", not heard since " + moment(node.down_since)) +
-            (one.report ? ", but answers" : "") + seats +
-            (one.report                           ? "; if that stays, look at the network between it and the manager"
-             : node.life == directory::Life::lost ? "; if it is gone for good: gavel remove " + hex(node.uid.value)
-                                                  : ""));
+        (one.report ? "responds to clients, but is marked " : "is ") + std::string(directory::words_for(node.life)) +
+            (node.down_since == WallTime{} ? "" : ", last seen " + moment(node.down_since)) + seats +
+            advice_for_absent(one));
   else if (!one.report)
-    add(Health::degraded, "silent", name, "", "does not answer" + seats);
-  if (up && node.uid && node.slots == 0) add(Health::degraded, "node", name, "", "serves nothing: its disk has failed");
-  if (node.draining) add(Health::degraded, "draining", name, "", "is draining, and takes no seats");
+    add(Health::degraded, "silent", name, "",
+        "does not respond" + seats + "; check that the node is running and that this machine can reach it");
+  if (up && node.uid && node.slots == 0)
+    add(Health::degraded, "node", name, "",
+        "cannot host replicas because its disk has failed; free or repair the disk, then restart the node");
+  if (node.draining)
+    add(Health::degraded, "draining", name, "",
+        "is draining and accepts no new replicas; to return it to service, run: gavel cluster undrain " + name);
   if (!one.report) return;
   for (const std::string& alarm : one.report->alarms)
     if (!repeats_a_standstill(alarm)) add(Health::degraded, "alarm", name, "", alarm);
@@ -123,44 +157,50 @@ bool Search::repeats_a_standstill(const std::string& alarm) const {
 void Search::look_at_member(const GroupView& group, const MemberView& member) {
   if (gone_.contains(member.uid)) return;
   if (!member.suspicion.empty())
-    add(Health::degraded, "suspect", member.name, group.title, member.suspicion + what_helps(sight_, member));
+    add(Health::degraded, "suspect", member.name, group.title,
+        "responds to clients, but its group receives no heartbeats from it" + what_helps(sight_, member));
   else if (!member.deafness.empty())
     add(Health::degraded, "deaf", member.name, group.title, member.deafness + what_helps(sight_, member));
   else if (member.lag && *member.lag > most_lag_)
     add(Health::degraded, "lag", member.name, group.title,
-        "is " + counted(*member.lag, "slot") +
-            " behind the leader; if that grows, its disk or its network is too slow");
+        "is " + log_entries(*member.lag) + " behind the leader; if the lag grows, check its disk and its network");
   else if (member.durable_lag && *member.durable_lag > most_lag_)
     add(Health::degraded, "lag", member.name, group.title,
-        "has " + counted(*member.durable_lag, "slot") + " of the leader's not on its disk");
+        "has not written the last " + log_entries(*member.durable_lag) + " to disk; if the lag grows, check its disk");
 }
 
 void Search::look_at(const GroupView& group) {
   if (group.ended) return;
-  if (!group.leader) add(Health::broken, "no_leader", "", group.title, "has no leader");
+  if (!group.leader)
+    add(Health::broken, "no_leader", "", group.title,
+        group.has_majority() ? "has no leader, so requests wait for an election; if this persists, check the network "
+                               "between its members and read their logs"
+                             : "has no leader, and cannot elect one without a quorum");
   if (!group.has_majority())
     add(Health::broken, "no_majority", "", group.title,
-        std::to_string(group.heard) + " of " + counted(group.config.voters.size(), "member") +
-            (group.heard == 1 ? " is" : " are") + " there, " + std::to_string(group.majority()) + " are needed");
+        "has no quorum: " + std::to_string(group.heard) + " of " + counted(group.config.voters.size(), "replica") +
+            (group.heard == 1 ? " is" : " are") + " up; " + advice_for_quorum(group));
   if (group.stands_still && group.leader && group.has_majority())
     add(Health::broken, "stalled", "", group.title,
-        "orders nothing, though it is led by " + leader_of(group) +
-            ": look at the disks of its members, and at the network between them");
+        "is stalled: its leader, " + leader_of(group) +
+            ", commits no requests; check the disks of its members and the network between them");
   for (const MemberView& member : group.members)
     if (member.is_voter) look_at_member(group, member);
   for (const std::string& step : group.healing)
-    if (step != "no leader heard") add(Health::degraded, "healing", "", group.title, step);
+    if (step != kNoLeaderStep) add(Health::degraded, "healing", "", group.title, step);
   const std::size_t possible = members_possible(sight_, group);
   if (group.leader && group.healing.empty() && group.config.voters.size() < possible)
     add(Health::degraded, "smaller", "", group.title,
-        "has " + counted(group.config.voters.size(), "member") + ", and could have " + std::to_string(possible));
+        "has " + counted(group.config.voters.size(), "replica") + ", but the cluster has capacity for " +
+            std::to_string(possible) + "; if no replica is added soon, read the log of its leader, " +
+            leader_of(group));
 }
 
 void Search::look_at_count(std::size_t expected) {
   if (sight_.nodes.size() >= expected) return;
   add(Health::degraded, "too_few", "", "",
-      "the cluster knows " + counted(sight_.nodes.size(), "node") + " of the " + std::to_string(expected) +
-          " expected: start the others, or read in their logs why they do not join");
+      "the cluster has " + counted(sight_.nodes.size(), "node") + " of the " + std::to_string(expected) +
+          " expected; start the missing nodes, or read their logs to see why they do not join");
 }
 
 /// Between followers: all is served while the leader reaches both, and nothing may be once it stops.
@@ -177,7 +217,8 @@ void Search::look_at_links() {
       if (other.report && leader->config.is_voter(other.node.uid) && hears(*leader, other.node.uid) &&
           !hears(*word, other.node.uid))
         add(Health::degraded, "cut", one.node.name, "",
-            "does not hear " + other.node.name + ": look at the network between them before you stop a node");
+            "receives no heartbeats from " + other.node.name +
+                "; repair the network between them before you stop any node");
   }
 }
 
@@ -193,9 +234,9 @@ void Search::look_at_versions() {
   std::vector<std::string> parts;
   for (const auto& [version, names] : versions) parts.push_back(version + " on " + joined(names));
   std::string what = "the nodes run different versions: " + joined(parts, "; ");
-  if (levels.size() > 1)
-    what += "; what the newer ones can do more waits for " + joined(levels.begin()->second) +
-            ", and until then each may go back";
+  what += levels.size() > 1 ? "; upgrade " + joined(levels.begin()->second) +
+                                  " to enable the new features (until then, you can roll back any node)"
+                            : "; upgrade the nodes that run an older version";
   add(Health::degraded, "versions", "", "", std::move(what));
 }
 
@@ -209,7 +250,10 @@ void Search::look_at_keys() {
   }
   if (!open.empty())
     add(Health::healthy, "no_key", "", "",
-        "the cluster requires no key at " + joined(open) + ": " + std::string(wire::kOpenWords));
+        "no cluster key is required on " + joined(open) +
+            ", so anyone on the network can read the traffic, bid as any user and administer the cluster; generate a "
+            "key with `gavel cluster keygen cluster.key`, then restart each node with --key cluster.key (on a running "
+            "cluster, add --key-optional for the first round of restarts)");
 }
 
 std::vector<Finding> Search::take() {
@@ -239,12 +283,12 @@ std::size_t led_in_vain(const std::vector<GroupView>& groups) {
   }));
 }
 
-constexpr const char* kNobodyAnswers = "no node answers";
+constexpr const char* kNobodyAnswers = "no node responds";
 
 /// Nobody is there; or a node answers, that it is joining or wants a key.
 std::string silence_for(const ClusterError& why) {
   const bool silent = why.help.remedy == Remedy::find_node || why.help.remedy == Remedy::wait_longer;
-  return silent ? kNobodyAnswers : "no node tells how the cluster is";
+  return silent ? kNobodyAnswers : "no node can report the cluster's status";
 }
 
 }  // namespace
@@ -280,17 +324,13 @@ std::string summary_of(const Sight& sight, const std::vector<GroupView>& groups,
   const std::string nodes = up == sight.nodes.size()
                                 ? counted(up, "node")
                                 : std::to_string(up) + " of " + counted(sight.nodes.size(), "node");
-  const std::string led = leaderless == 0       ? there == 1 ? "led" : "all led"
-                          : leaderless == there ? "without a leader"
-                                                : std::to_string(leaderless) + " without a leader";
+  const std::string led = leaderless == 0 ? "" : ", " + std::to_string(leaderless) + " without a leader";
   const std::size_t stalled = led_in_vain(groups);
-  const std::string still = stalled == 0       ? ""
-                            : stalled == there ? ", nothing is ordered"
-                                               : ", " + std::to_string(stalled) + " at a standstill";
+  const std::string still = stalled == 0 ? "" : ", " + std::to_string(stalled) + " stalled";
   const Health worst = worst_of(findings);
   const auto troubles =
       std::ranges::count_if(findings, [](const Finding& one) { return one.health != Health::healthy; });
-  return nodes + " up, " + counted(there, "group") + ", " + led + still + ", " +
+  return nodes + " up, " + counted(there, "group") + led + still + ", " +
          (worst == Health::healthy ? "all healthy"
                                    : word_for(worst) + ": " + counted(static_cast<std::size_t>(troubles), "finding"));
 }
@@ -326,7 +366,7 @@ Section findings_section(const std::vector<Finding>& findings) {
   Section section{"findings",
                   {{"health", "HEALTH"}, {"node", "NODE"}, {"group", "GROUP"}, {"what", "WHAT"}},
                   {},
-                  "nothing is wrong",
+                  "no problems found",
                   [](const Row& row, const std::string& key) {
                     if (key != "health") return Ink::plain;
                     return row["health"] == "broken" ? Ink::bad : Ink::warning;

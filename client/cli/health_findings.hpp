@@ -36,7 +36,7 @@ std::vector<Finding> findings_in(const Sight& sight, const std::vector<GroupView
                                  std::uint64_t most_lag = kUsualLag, std::size_t nodes_expected = 0);
 Health worst_of(const std::vector<Finding>& findings);
 
-/// "5 nodes up, 3 groups, all led, all healthy", or "4 of 5 nodes up, 3 groups, 1 without a leader, broken: 3
+/// "5 nodes up, 3 groups, all healthy", or "4 of 5 nodes up, 3 groups, 1 without a leader, broken: 3
 /// findings".
 std::string summary_of(const Sight& sight, const std::vector<GroupView>& groups, const std::vector<Finding>& findings);
 /// The same for programs.

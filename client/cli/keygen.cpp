@@ -28,9 +28,10 @@ keys::Key nodes_key_in(const std::string& option, const std::string& path) {
   if (!file) fail_with(Exit::usage, option + ": " + file.error().message);
   if (file->key.holder != keys::Holder::nodes)
     fail_with(Exit::usage, option + ": " + path + " is " + keys::what_is(file->key.holder) +
-                               "; the house's own is needed, with which its nodes run");
+                               "; specify the cluster key, which the nodes use");
   if (file->others_can_read)
-    std::cerr << "gavel: others can read " << path << ", and run a node of the house; chmod 600 it\n";
+    std::cerr << "gavel: other users can read " << path
+              << " and could use it to join the cluster as a node; run: chmod 600 " << path << '\n';
   return file->key;
 }
 
@@ -42,12 +43,14 @@ keys::Key draw_key(const std::string& after) {
 
 void make_keys(const Context& context, const Wanted& wanted) {
   if (wanted.house.empty() == wanted.from.empty())
-    fail_with(Exit::usage,
-              wanted.house.empty()
-                  ? "name the file to make, e.g. gavel keygen house.key, or the key that is there: --from house.key"
-                  : "FILE draws a new key, and --from takes one that is there: give one of them");
+    fail_with(
+        Exit::usage,
+        wanted.house.empty()
+            ? "specify a file for a new key (gavel cluster keygen cluster.key) or an existing key (--from cluster.key)"
+            : "FILE generates a new key and --from reads an existing one; specify only one of them");
   if (!wanted.after.empty() && wanted.house.empty())
-    fail_with(Exit::usage, "--after is for a new key: name the file to make");
+    fail_with(Exit::usage,
+              "--after requires a file for the new key, e.g. gavel cluster keygen new.key --after cluster.key");
   const bool only_looks =
       wanted.operators.empty() && wanted.payments.empty() && wanted.web.empty() && wanted.everybody.empty();
   const auto any = keys::read_key(wanted.from);
@@ -60,7 +63,8 @@ void make_keys(const Context& context, const Wanted& wanted) {
     files.emplace_back(wanted.house, keys::Holder::nodes);
     if (wanted.everybody.empty()) files.emplace_back(with_extension(wanted.house, ".pub"), keys::Holder::everybody);
     if (files.front().first == files.back().first && files.size() > 1)
-      fail_with(Exit::usage, wanted.house + " would be the name of the public part: call the key house.key");
+      fail_with(Exit::usage, "cannot write the cluster key to " + wanted.house +
+                                 ": the .pub name is used for its public key; choose another name, e.g. cluster.key");
   }
   if (!wanted.everybody.empty()) files.emplace_back(wanted.everybody, keys::Holder::everybody);
   if (!wanted.operators.empty()) files.emplace_back(wanted.operators, keys::Holder::operators);
@@ -68,7 +72,7 @@ void make_keys(const Context& context, const Wanted& wanted) {
   if (!wanted.web.empty()) files.emplace_back(wanted.web, keys::Holder::web);
   for (const auto& [path, holder] : files)  // all or nothing
     if (std::filesystem::exists(std::filesystem::symlink_status(path)))
-      fail_with(Exit::usage, path + " is there already, and keys are never overwritten: give another name");
+      fail_with(Exit::usage, path + " already exists, and keygen never overwrites a key; choose another name");
 
   Section section{"keys", {{"file", "FILE"}, {"holds", "HOLDS"}, {"fingerprint", "FINGERPRINT"}}, {}, ""};
   const auto name = keys::fingerprint(house.open);
@@ -87,28 +91,33 @@ void make_keys(const Context& context, const Wanted& wanted) {
 void add_keygen_command(CLI::App& app, Context& context) {
   auto* command =
       app.add_subcommand("keygen",
-                         "Draw the key of a house, or take others from it\n\n"
+                         "Generate a cluster key, or derive other keys from one\n\n"
                          "Examples:\n"
-                         "  gavel keygen house.key                            and house.pub, for bidders\n"
-                         "  gavel keygen --from house.key --operator ops.key  for who operates the cluster\n"
-                         "  gavel keygen --from house.key --payment pay.key   for gavel-payment\n"
-                         "  gavel keygen --from house.key --web web.key       for gavel-web\n"
-                         "  gavel keygen new.key --after house.key            to change it while nodes run\n"
-                         "  gavel keygen --from house.key                     its fingerprint");
+                         "  gavel cluster keygen cluster.key          also writes cluster.pub, for bidders\n"
+                         "  gavel cluster keygen --from cluster.key   print the key's fingerprint\n"
+                         "  gavel cluster keygen --from cluster.key --operator ops.key\n"
+                         "  gavel cluster keygen --from cluster.key --payment pay.key --web web.key\n"
+                         "  gavel cluster keygen new.key --after cluster.key\n\n"
+                         "The command works offline and never overwrites a file.");
   auto wanted = std::make_shared<Wanted>();
-  command->add_option("FILE", wanted->house, "Where to write a new key; its public part goes beside it, as .pub");
-  command->add_option("--after", wanted->after, "The house's present key, if the new one is to take its place")
+  command->add_option("FILE", wanted->house,
+                      "Write a new cluster key to this file, and its public key to a .pub file next to it");
+  command->add_option("--after", wanted->after, "Generate a key that can replace this one while the cluster runs")
       ->check(given)
       ->type_name("FILE");
-  command->add_option("--from", wanted->from, "The house's key, to take others from")->check(given)->type_name("FILE");
-  command->add_option("--operator", wanted->operators, "Write the operators' key there")
+  command->add_option("--from", wanted->from, "Derive keys from this cluster key")->check(given)->type_name("FILE");
+  command->add_option("--operator", wanted->operators, "Write the operator key to this file")
       ->check(given)
       ->type_name("FILE");
-  command->add_option("--payment", wanted->payments, "Write the payment service's key there")
+  command->add_option("--payment", wanted->payments, "Write the key for gavel-payment to this file")
       ->check(given)
       ->type_name("FILE");
-  command->add_option("--web", wanted->web, "Write the web servers' key there")->check(given)->type_name("FILE");
-  command->add_option("--public", wanted->everybody, "Write the public part there")->check(given)->type_name("FILE");
+  command->add_option("--web", wanted->web, "Write the key for gavel-web to this file")
+      ->check(given)
+      ->type_name("FILE");
+  command->add_option("--public", wanted->everybody, "Write the public key to this file")
+      ->check(given)
+      ->type_name("FILE");
   command->callback([&context, wanted] { context.action = [&context, wanted] { make_keys(context, *wanted); }; });
 }
 

@@ -16,9 +16,10 @@ struct Asking {
 
 void check_level(const std::string& level) {
   if (log_level_of(level)) return;
-  fail_with(Exit::usage, (level.empty() ? std::string("LEVEL is missing")
-                                        : "unknown level '" + harmless(level.substr(0, 40)) + "'") +
-                             "; there are " + std::string(kLogLevelList) + ", e.g. gavel log-level n3 debug");
+  fail_with(
+      Exit::usage,
+      (level.empty() ? std::string("LEVEL is missing") : "unknown level '" + harmless(level.substr(0, 40)) + "'") +
+          "; the levels are " + std::string(kLogLevelList) + ", e.g. gavel cluster log-level n3 debug");
 }
 
 void ask_one(const Settings& settings, const std::string& level, Asking& asking) {
@@ -26,7 +27,7 @@ void ask_one(const Settings& settings, const std::string& level, Asking& asking)
     Connection connection(settings_for_one_node(settings), asking.node.endpoints.client);
     const auto outcome = need(checked(connection.set_log_level(level)));
     const auto operated = wire::decode<wire::Operated>(outcome.body);
-    if (!operated) fail_with(Exit::internal, "its answer is not understood: " + operated.error().message);
+    if (!operated) fail_with(Exit::internal, undecodable_response(outcome.gateway_name, operated.error()));
     asking.if_not_done = Exit::rejected;
     asking.done = operated->done;
     asking.message = operated->message;
@@ -45,7 +46,8 @@ void set_level(Context& context, const std::string& whom, const std::string& lev
       if (node.life == directory::Life::up)
         all.push_back({node, Exit::no_quorum, false, {}});
       else
-        std::cerr << "gavel: " << harmless(node.name) << " is not up, and will log as its options say\n";
+        std::cerr << "gavel: " << harmless(node.name)
+                  << " is not up and was skipped; it will start with its configured log level\n";
   } else {
     all.push_back({find_node(nodes, whom), Exit::no_quorum, false, {}});
   }
@@ -70,18 +72,16 @@ void set_level(Context& context, const std::string& whom, const std::string& lev
 }  // namespace
 
 void add_log_level_command(CLI::App& app, Context& context) {
-  auto* command =
-      app.add_subcommand("log-level",
-                         "Change how much a node logs, while it runs\n\n"
-                         "Examples:\n"
-                         "  gavel log-level n3 debug\n"
-                         "  gavel log-level all info\n"
-                         "Levels: trace, debug, info, warn, error. A node that is started again logs as its\n"
-                         "options say.");
+  auto* command = app.add_subcommand("log-level",
+                                     "Change a running node's log level\n\n"
+                                     "Examples:\n"
+                                     "  gavel cluster log-level n3 debug\n"
+                                     "  gavel cluster log-level all info\n\n"
+                                     "The change lasts until the node restarts.");
   auto node = std::make_shared<std::string>();
   auto level = std::make_shared<std::string>();
-  command->add_option("NODE", *node, "Its name or uid, e.g. n3; or all")->required();
-  command->add_option("LEVEL", *level, "trace, debug, info, warn or error");
+  command->add_option("NODE", *node, "Change this node (name or uid), or all")->required();
+  command->add_option("LEVEL", *level, "Set the level: trace, debug, info, warn or error");
   command->callback(
       [&context, node, level] { context.action = [&context, node, level] { set_level(context, *node, *level); }; });
 }

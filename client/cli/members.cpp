@@ -63,10 +63,10 @@ void members(Context& context, const std::string& title) {
                    {"applied", "APPLIED"},
                    {"behind", "BEHIND"}},
                   {},
-                  "no node that answers serves it"};
+                  "no reachable node has a replica; run `gavel health` to see why"};
   for (const auto& [id, name] : groups) {
     add_rows(section, name, id, nodes, names);
-    if (leaders_word(nodes, id) == nullptr) std::cerr << "gavel: no node says that it leads " << name << '\n';
+    if (leaders_word(nodes, id) == nullptr) std::cerr << "gavel: " << name << " has no reachable leader\n";
   }
   context.output().list(section);
   if (section.rows.empty()) fail_with(Exit::no_quorum, "");
@@ -76,11 +76,13 @@ void members(Context& context, const std::string& title) {
 
 void add_members_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("members",
-                                     "Who belongs to a group: leader, voters, learners, and how far each is\n\n"
+                                     "List a group's replicas with their role and progress\n\n"
                                      "Examples:\n"
-                                     "  gavel members lot-7\n"
-                                     "  gavel members directory\n"
-                                     "  gavel members              of the directory and all that runs");
+                                     "  gavel cluster members             list the replicas of every active group\n"
+                                     "  gavel cluster members lot-7\n"
+                                     "  gavel cluster members directory\n\n"
+                                     "DURABLE and APPLIED are the last log indexes that a replica has written to disk\n"
+                                     "and applied. HEARD shows whether the leader receives its heartbeats.");
   auto title = std::make_shared<std::string>();
   command->add_option("GROUP", *title, kNamesOfGroup);
   command->callback([&context, title] { context.action = [&context, title] { members(context, *title); }; });

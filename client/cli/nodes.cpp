@@ -20,7 +20,7 @@ std::string count_of(std::uint64_t n, const std::string& one) {
 wire::StatusReport gateways_report(Cluster& cluster) {
   const auto outcome = need(checked(cluster.connection().status()));
   auto report = wire::decode<wire::StatusReport>(outcome.body);
-  if (!report) fail_with(Exit::internal, "the report of " + outcome.gateway_name + " is not understood");
+  if (!report) fail_with(Exit::internal, undecodable_response(outcome.gateway_name, report.error()));
   return std::move(*report);
 }
 
@@ -47,16 +47,16 @@ std::pair<Row, std::string> own_account(Cluster& cluster) {
   const auto rules = cluster.house_rules_near().value_or(directory::HouseRules{});
   const std::string& name = cluster.settings().account;
   if (name.empty())
-    return {Row(), rules.accounts_required ? "\nnot logged in, which this house requires: gavel login NAME" : ""};
+    return {Row(), rules.accounts_required ? "\nnot logged in; this cluster requires a login: gavel login NAME" : ""};
   const auto session = own_session(cluster);
   if (!session && session.error().kind == ErrorKind::not_allowed)
-    return {Row(), "\nnot logged in any more: gavel login " + harmless(name)};
+    return {Row(), "\nyour login has expired; log in again: gavel login " + harmless(name)};
   if (!session) return {Row(), "\n" + harmless(name) + ": " + with_advice(session.error())};
   const auto profile = shop::in_effect(session->profile, rules);
   Row account{{"name", name}};
   account.update(profile_row(profile));
   return {account, "\nlogged in as " + harmless(name) + ": " + describe_profile(profile) +
-                       (rules.accounts_required ? "" : "; names are free here, so bids go by --as")};
+                       (rules.accounts_required ? "" : "; this cluster does not require a login to bid")};
 }
 
 void report(Context& context) {
@@ -76,10 +76,10 @@ void report(Context& context) {
             client.gateway_endpoint() + ", serves " + count_of(gateway->clients, "client") + " of at most " +
             std::to_string(gateway->room) + (gateway->draining ? ", and is draining" : "");
   else
-    text += ", without a gateway";
+    text += ", not connected to a node";
   for (const Row& one : sessions)
-    text +=
-        "\nsession " + cell(one["session"]) + " in " + cell(one["group"]) + ", last number " + cell(one["last_number"]);
+    text += "\nsession " + cell(one["session"]) + " in " + cell(one["group"]) + ", last request " +
+            cell(one["last_number"]);
   const auto [account, words] = gateway ? own_account(cluster) : std::pair<Row, std::string>();
   text += words;
   context.output().record({{"name", own.name},
@@ -120,7 +120,7 @@ void servers(Context& context) {
                    {"manager", "MANAGER"},
                    {"client_endpoint", "ENDPOINT"}},
                   {},
-                  "the directory lists no node yet"};
+                  "no nodes have joined yet"};
   for (const auto& node : nodes) {
     Row clients;
     if (directory != nullptr)
@@ -162,6 +162,8 @@ void ask(const Settings& settings, Asked& asked) {
     asked.silence = with_advice(*error);
   else if (auto list = wire::decode<wire::ClientList>(outcome.body))
     asked.list = std::move(*list);
+  else
+    asked.silence = undecodable_response(outcome.gateway_name, list.error());
 }
 
 void clients(Context& context, const std::string& only) {
@@ -201,41 +203,46 @@ void clients(Context& context, const std::string& only) {
            std::tuple(b["name"].get<std::string>(), b["id"].get<std::string>());
   });
   context.output().list(section);
-  if (unnamed > 0) std::cerr << "gavel: and " << unnamed << " more, on nodes that serve very many\n";
+  if (unnamed > 0)
+    std::cerr << "gavel: " << plural(unnamed, "more client") << " not shown, because each node limits its list\n";
   bool any = false;
   for (const Asked& one : all) {
     any = any || one.list.has_value();
-    if (!one.list) std::cerr << "gavel: no word from " << harmless(one.node.name) << ": " << one.silence << '\n';
+    if (!one.list)
+      std::cerr << "gavel: cannot list the clients of " << harmless(one.node.name) << ": " << one.silence << '\n';
   }
-  if (!any) fail_with(Exit::no_quorum, "no node answered");
+  if (!any) fail_with(Exit::no_quorum, "no node responded; run `gavel health` to see why");
 }
 
 }  // namespace
 
 void add_node_commands(CLI::App& app, Context& context) {
-  app.add_subcommand(
-         "whoami",
-         "Who you are, with the role and the limit of your account; the same as report\n\nExamples:\n  gavel whoami")
+  app.add_subcommand("whoami",
+                     "Show your name, role and bidding limit\n\n"
+                     "Examples:\n"
+                     "  gavel account whoami")
       ->callback([&context] { context.action = [&context] { report(context); }; });
   app.add_subcommand("report",
-                     "Who you are, through which gateway, and under which sessions\n\n"
+                     "Show this client's identity, gateway node and sessions\n\n"
                      "Examples:\n"
-                     "  gavel report --as ann\n"
-                     "  gavel report -o json")
+                     "  gavel cluster report --as ann\n"
+                     "  gavel cluster report -o json")
       ->callback([&context] { context.action = [&context] { report(context); }; });
   app.add_subcommand("servers",
-                     "The nodes: up, down, lost or draining, idle or busy, and which one manages them\n\n"
+                     "List the nodes with their state and load\n\n"
                      "Examples:\n"
-                     "  gavel servers\n"
-                     "  gavel servers -o jsonl")
+                     "  gavel cluster nodes\n"
+                     "  gavel cluster nodes -o jsonl\n\n"
+                     "USED and SLOTS are the number of auctions that a node hosts and can host.\n"
+                     "ROOM is its client limit. MANAGER marks the leader of the metadata group.")
       ->callback([&context] { context.action = [&context] { servers(context); }; });
   auto* who = app.add_subcommand("clients",
-                                 "The clients of every node, or of one\n\n"
+                                 "List the connected clients\n\n"
                                  "Examples:\n"
-                                 "  gavel clients\n"
-                                 "  gavel clients n3 -o json");
+                                 "  gavel cluster clients\n"
+                                 "  gavel cluster clients n3 -o json");
   auto node = std::make_shared<std::string>();
-  who->add_option("NODE", *node, "Its name or uid, e.g. n3");
+  who->add_option("NODE", *node, "List only this node's clients (name or uid)");
   who->callback([&context, node] { context.action = [&context, node] { clients(context, *node); }; });
 }
 

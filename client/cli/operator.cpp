@@ -16,7 +16,7 @@ constexpr Duration kLookAgain = 200ms;
 void rest(Cluster& cluster, Duration duration) {
   const TimePoint until = bus::steady_now() + duration;
   while (bus::steady_now() < until) {
-    if (interrupted()) fail_with(Exit::interrupted, "interrupted; what was begun goes on");
+    if (interrupted()) fail_with(Exit::interrupted, "interrupted; the operation continues in the cluster");
     cluster.connection().turn(until);
   }
 }
@@ -67,7 +67,8 @@ void drain(Context& context, const std::string& text, bool wait) {
   const std::string name = harmless(node.name);
   const bool changed = need(cluster.drain(node.uid, true));
   Row all{{"node", node.name}, {"uid", gavel::print(node.uid)}, {"changed", changed}, {"draining", true}};
-  if (!wait) return context.output().record(all, name + " is being drained; gavel servers shows how it gets on");
+  if (!wait)
+    return context.output().record(all, name + " is draining; to check its progress, run: gavel cluster nodes");
   Seats told;
   for (TimePoint since = bus::steady_now();;) {
     const Seats seats = seats_of(cluster, node.uid);
@@ -81,15 +82,17 @@ void drain(Context& context, const std::string& text, bool wait) {
       since = bus::steady_now();
     }
     if (bus::steady_now() - since > kStalled)
-      fail_with(Exit::no_quorum, name + " still sits in " + joined(seats.moving) + "; nothing has moved for " +
-                                     print(kStalled) + ", gavel status shows why");
+      fail_with(Exit::no_quorum, "draining " + name + " has made no progress for " + print(kStalled) + " (" +
+                                     joined(seats.moving) + "); run `gavel health` to see why");
     rest(cluster, kLookAgain);
   }
   all["stays_in"] = told.staying;
-  context.output().record(all, told.staying.empty() ? name + " is drained: it serves no auction" : std::string());
+  context.output().record(all,
+                          told.staying.empty() ? name + " is drained: it hosts no auction or sale" : std::string());
   if (!told.staying.empty())
-    fail_with(Exit::rejected, name + " keeps its seat in " + joined(told.staying) +
-                                  ": no other node is free. It goes when one is, or when the auction ends");
+    fail_with(Exit::rejected, name + " still hosts " + joined(told.staying) +
+                                  " because no other node has free capacity. The node keeps draining; add a node, or "
+                                  "wait until the auction closes");
 }
 
 void undrain(Context& context, const std::string& text) {
@@ -98,7 +101,7 @@ void undrain(Context& context, const std::string& text) {
   const bool changed = need(cluster.drain(node.uid, false));
   context.output().record(
       {{"node", node.name}, {"uid", gavel::print(node.uid)}, {"changed", changed}, {"draining", false}},
-      harmless(node.name) + (changed ? " is back in the pool" : " was not draining"));
+      harmless(node.name) + (changed ? " is back in service" : " was not draining"));
 }
 
 // ---- remove ---------------------------------------------------------------------------------------------------------
@@ -108,7 +111,7 @@ void remove(Context& context, const std::string& text, bool shrink) {
   const auto node = find_node(need(cluster.nodes_now()), text);
   need(cluster.remove(node.uid, shrink));
   context.output().record({{"node", node.name}, {"uid", gavel::print(node.uid)}, {"removed", true}},
-                          harmless(node.name) + " is removed; under that uid it is not expected back");
+                          harmless(node.name) + " was removed from the cluster");
 }
 
 // ---- transfer-leader ------------------------------------------------------------------------------------------------
@@ -136,19 +139,21 @@ void transfer(Context& context, const std::string& title, const std::string& tex
     const auto nodes = need(ask_nodes(cluster));
     const NodeAnswer* leader = leading(nodes, group.id);
     if (leader != nullptr && leader->node.uid == to.uid)
-      return done(harmless(to.name) + " leads " + group.title + (asked ? "" : " already"));
+      return done(harmless(to.name) + (asked ? " is now" : " is already") + " the leader of " + group.title);
     // The lead may have changed hands since: then the refusal was about something else.
     if (!refusal.empty() && (leader == nullptr || leader->node.uid == asked)) fail_with(Exit::rejected, refusal);
     if (bus::steady_now() > deadline)
-      fail_with(Exit::no_quorum, leader == nullptr ? "no node says that it leads " + group.title
-                                                   : harmless(to.name) + " has not taken over " + group.title +
-                                                         " in time; " + harmless(leader->node.name) + " leads it");
+      fail_with(Exit::no_quorum,
+                leader == nullptr
+                    ? "cannot transfer leadership: " + group.title + " has no leader; run `gavel health` to see why"
+                    : harmless(to.name) + " did not become the leader of " + group.title + " in time; " +
+                          harmless(leader->node.name) + " is still the leader. Retry with a longer --timeout");
     if (leader == nullptr || leader->node.uid == asked) continue;
     asked = leader->node.uid;
     Connection connection(settings_for_one_node(context.settings), leader->node.endpoints.client);
     const auto outcome = need(checked(connection.transfer(group.id, to.uid)));
     const auto operated = wire::decode<wire::Operated>(outcome.body);
-    if (!operated) fail_with(Exit::internal, "the answer of " + outcome.gateway_name + " is not understood");
+    if (!operated) fail_with(Exit::internal, undecodable_response(outcome.gateway_name, operated.error()));
     refusal = operated->done ? std::string() : harmless(operated->message);
     if (operated->done)
       std::cerr << "gavel: " << harmless(leader->node.name) << ": " << harmless(operated->message) << '\n';
@@ -161,41 +166,43 @@ void add_operator_commands(CLI::App& app, Context& context) {
   auto node = std::make_shared<std::string>();
   auto flag = std::make_shared<bool>(false);
   auto* away = app.add_subcommand("drain",
-                                  "Take a node out of service: others get its seats, and its clients go elsewhere\n\n"
+                                  "Move a node's replicas and clients to other nodes\n\n"
                                   "Examples:\n"
-                                  "  gavel drain n3              waits until it serves nothing\n"
-                                  "  gavel drain n3 --no-wait\n"
-                                  "Exit code 3: it keeps seats, because no other node is free.");
-  away->add_option("NODE", *node, "Its name or uid, e.g. n3")->required();
-  away->add_flag("--no-wait", *flag, "Do not wait until it serves nothing");
+                                  "  gavel cluster drain n3             wait until the node is drained\n"
+                                  "  gavel cluster drain n3 --no-wait\n\n"
+                                  "Exit code 3: some replicas stay, because no other node has free capacity.");
+  away->add_option("NODE", *node, "Drain this node (name or uid)")->required();
+  away->add_flag("--no-wait", *flag, "Return as soon as draining has started");
   away->callback(
       [&context, node, flag] { context.action = [&context, node, flag] { drain(context, *node, !*flag); }; });
 
   auto* back = app.add_subcommand("undrain",
-                                  "Put a drained node back into the pool\n\n"
+                                  "Return a drained node to service\n\n"
                                   "Examples:\n"
-                                  "  gavel undrain n3");
-  back->add_option("NODE", *node, "Its name or uid, e.g. n3")->required();
+                                  "  gavel cluster undrain n3");
+  back->add_option("NODE", *node, "Undrain this node (name or uid)")->required();
   back->callback([&context, node] { context.action = [&context, node] { undrain(context, *node); }; });
 
   auto* gone = app.add_subcommand("remove",
-                                  "Strike off a node that is not up and will not come back\n\n"
+                                  "Remove a stopped node from the cluster permanently\n\n"
                                   "Examples:\n"
-                                  "  gavel remove n3\n"
-                                  "  gavel remove n3 --shrink    even if nobody is free to take its seats");
-  gone->add_option("NODE", *node, "Its name or uid, e.g. n3")->required();
-  gone->add_flag("--shrink", *flag, "Auctions may be left with fewer members: they survive fewer failures");
+                                  "  gavel cluster remove n3\n"
+                                  "  gavel cluster remove n3 --shrink\n\n"
+                                  "To remove a running node, drain it and stop it first.");
+  gone->add_option("NODE", *node, "Remove this node (name or uid)")->required();
+  gone->add_flag("--shrink", *flag,
+                 "Remove it even if no node can take over its replicas. Its groups then tolerate fewer failures");
   gone->callback(
       [&context, node, flag] { context.action = [&context, node, flag] { remove(context, *node, *flag); }; });
 
   auto* lead = app.add_subcommand("transfer-leader",
-                                  "Have another node lead an auction, or a group of the cluster\n\n"
+                                  "Transfer a group's leadership to another node\n\n"
                                   "Examples:\n"
-                                  "  gavel transfer-leader lot-7 n3\n"
-                                  "  gavel transfer-leader directory n2");
+                                  "  gavel cluster transfer-leader lot-7 n3\n"
+                                  "  gavel cluster transfer-leader directory n2");
   auto group = std::make_shared<std::string>();
   lead->add_option("GROUP", *group, kNamesOfGroup)->required();
-  lead->add_option("NODE", *node, "Its name or uid, e.g. n3")->required();
+  lead->add_option("NODE", *node, "Make this node the leader (name or uid)")->required();
   lead->callback(
       [&context, group, node] { context.action = [&context, group, node] { transfer(context, *group, *node); }; });
 }

@@ -45,7 +45,7 @@ void replicas(Context& context, const std::string& id) {
                    {"digest", "DIGEST OF BIDS"},
                    {"trouble", "TROUBLE"}},
                   {},
-                  "no node that answers serves " + auction.id};
+                  "no reachable node has a replica of " + auction.id};
   bool agree = !all.empty();
   for (const Replica& replica : all) {
     Section bids = history_section();
@@ -67,21 +67,21 @@ void replicas(Context& context, const std::string& id) {
   }
   Output output = context.output();
   output.list(section);
-  if (!silent.empty()) std::cerr << "gavel: no word from " << cell(silent) << '\n';
+  if (!silent.empty()) std::cerr << "gavel: no response from " << cell(silent) << '\n';
   if (!agree) fail_with(Exit::internal, "the replicas of " + auction.id + " do not agree, or not all answered");
-  output.text("all " + std::to_string(all.size()) + " agree, as of slot " + std::to_string(now.value));
+  output.text("all " + std::to_string(all.size()) + " replicas agree at log index " + std::to_string(now.value));
 }
 
 }  // namespace
 
 void add_replicas_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("replicas",
-                                     "Ask every node that serves an auction for its own history, and compare\n\n"
+                                     "Compare an auction's bid history across its replicas\n\n"
                                      "Examples:\n"
-                                     "  gavel replicas lot-7\n"
-                                     "  gavel replicas lot-7 -o json    with every bid");
+                                     "  gavel cluster replicas lot-7\n"
+                                     "  gavel cluster replicas lot-7 -o json   include every bid");
   auto id = std::make_shared<std::string>();
-  command->add_option("AUCTION", *id, "Its id, e.g. lot-7")->required();
+  command->add_option("AUCTION", *id, "Compare this auction, e.g. lot-7")->required();
   command->callback([&context, id] { context.action = [&context, id] { replicas(context, *id); }; });
 }
 

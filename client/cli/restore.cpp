@@ -34,31 +34,35 @@ void explain(Context& context, const std::string& file) {
     section.rows.push_back(row(*parts));
     all.push_back(*parts);
   }
-  context.output().text(file + ": of cluster " + harmless(archive.cluster) + ", made " + moment(archive.made));
+  context.output().text(file + ": backup of cluster " + harmless(archive.cluster) + ", created " +
+                        moment(archive.made));
   context.output().list(section);
   const auto holds = [&](const auto& what) { return std::any_of(all.begin(), all.end(), what); };
   if (holds([](const UnpackedGroup& one) { return one.sale || (one.auction && !one.auction->outcome); }))
     context.output().text(
-        "\nAn auction or a sale whose nodes are lost for good goes on from it, in the cluster that runs:\n\n"
-        "  gavel restore " +
+        "\nTo restore one auction or sale into the running cluster, run:\n\n"
+        "  gavel cluster restore " +
         file + " AUCTION");
   if (holds([](const UnpackedGroup& one) { return one.auction.has_value(); }))
-    context.output().text("\nThe bids of its auctions are shown by gavel history AUCTION --file " + file);
+    context.output().text("\nTo list an auction's bids, run:\n\n  gavel auction history AUCTION --file " + file);
   if (!holds([](const UnpackedGroup& one) { return one.directory.has_value(); }))
-    return context.output().text("\nNo cluster can be founded from it: it holds no directory.");
+    return context.output().text(
+        "\nThis file cannot restore a whole cluster: it lacks the metadata group, 'directory'.");
   context.output().text(
-      "\nA cluster is founded from it by its first node, on an empty data directory, while no other node of the old\n"
-      "cluster runs; others then join with empty data directories and take their seats. Nodes of the old cluster say\n"
-      "how they come in, and keep an archive of what they hold:\n\n"
+      "\nTo restore the whole cluster:\n\n"
+      "1. Stop every node of the old cluster.\n"
+      "2. Start the first node with an empty data directory:\n\n"
       "  gavel-node --bootstrap --restore " +
       file + " --cluster " + harmless(archive.cluster) +
-      " --data-dir DIRECTORY --name n1\n"
+      " --data-dir DIRECTORY --name n1\n\n"
+      "3. Start each other node with an empty data directory:\n\n"
       "  gavel-node --cluster " +
       harmless(archive.cluster) +
       " --data-dir DIRECTORY --name n2\n\n"
-      "With the packages' service: /usr/share/doc/gavel/tools/package/README.md, \"Restoring\".\n"
-      "What was acknowledged after the backup is not in it. Auctions that run in it go on, and those that it does not\n"
-      "hold go back on offer.");
+      "A node that starts with its old data is refused, and logs how to rejoin.\n"
+      "For the systemd service, see \"Back up and restore\" in the manual (/usr/share/doc/gavel).\n"
+      "Requests that were acknowledged after the backup are lost. Auctions in the backup resume.\n"
+      "If a running auction is missing from the backup, its item can be auctioned again.");
 }
 
 // ---- one auction ----------------------------------------------------------------------------------------------------
@@ -75,8 +79,11 @@ Listed listed_now(Cluster& cluster, const UnpackedGroup& filed) {
   const auto seats = [](const auto& one) { return Listed{one.id, one.group, one.genesis, one.members}; };
   if (!filed.sale) return seats(need(cluster.auction(filed.title())));
   const auto found = need(cluster.sales(filed.title()));
-  if (found.empty()) fail_with(Exit::not_found, "this cluster has no sale " + harmless(filed.title()));
-  if (found.front().archived) fail_with(Exit::rejected, filed.title() + " is archived; that is final");
+  if (found.empty())
+    fail_with(Exit::not_found, "cannot restore " + harmless(filed.title()) +
+                                   ": this cluster has no such sale; check --cluster, or restore the whole cluster");
+  if (found.front().archived)
+    fail_with(Exit::rejected, "cannot restore " + filed.title() + ": the sale is archived, which is final");
   return seats(found.front());
 }
 
@@ -89,9 +96,10 @@ struct Task {
 
 Task task_for(Cluster& cluster, const wire::Archive& archive, const RestoreOptions& options, const std::string& id) {
   if (standing_service(id))
-    fail_with(Exit::rejected,
-              id + " is no auction: it goes on in a cluster that is founded from the file; gavel restore " +
-                  options.file + " says how");
+    fail_with(Exit::rejected, "cannot restore " + id +
+                                  " by itself: it is not an auction or a sale. For the steps to restore the whole "
+                                  "cluster, run: gavel cluster restore " +
+                                  options.file);
   const auto meant = cluster.auction(id);
   const std::string title = meant ? meant->id : id;
   std::string ids;
@@ -104,15 +112,17 @@ Task task_for(Cluster& cluster, const wire::Archive& archive, const RestoreOptio
     if (parts->sale) return {group, *parts, listed_now(cluster, *parts)};
     auto now = need(meant);
     if (now.outcome)
-      fail_with(Exit::rejected, now.id + " ended at " + moment(now.outcome->closed_at) + "; that is final");
+      fail_with(Exit::rejected, "cannot restore " + now.id + ": the auction closed at " +
+                                    moment(now.outcome->closed_at) + ", and its result is final");
     if (wire::encode(now.terms) != wire::encode(parts->auction->terms))
-      fail_with(Exit::rejected, options.file + " is of another auction " + now.id + ": started " +
-                                    exact_moment(parts->auction->terms.start) + ", this one " +
+      fail_with(Exit::rejected, "cannot restore " + now.id + ": " + options.file +
+                                    " contains a different auction with that ID, started at " +
+                                    exact_moment(parts->auction->terms.start) + "; the running auction started at " +
                                     exact_moment(now.terms.start));
     return {group, *parts, listed_now(cluster, *parts)};
   }
-  fail_with(Exit::not_found, options.file + " holds no auction '" + harmless(title.substr(0, 64)) + "'" +
-                                 (ids.empty() ? "" : "; there are " + ids));
+  fail_with(Exit::not_found, options.file + " contains no auction or sale '" + harmless(title.substr(0, 64)) + "'" +
+                                 (ids.empty() ? "" : "; it contains " + ids));
 }
 
 /// Whoever leads the group, or hears somebody lead it, is named: then it is not lost.
@@ -120,9 +130,10 @@ void require_lost(const std::vector<NodeAnswer>& nodes, const Listed& listed, co
   for (const NodeAnswer& one : nodes) {
     const auto* word = own_word(one, listed.group);
     if (word == nullptr || !word->leader) continue;
-    fail_with(Exit::rejected, listed.id + " is not lost: " + harmless(names.of(word->leader)) + " leads it, says " +
-                                  harmless(one.node.name) +
-                                  ". --force gives up what it has accepted since the backup all the same");
+    fail_with(Exit::rejected,
+              "cannot restore " + listed.id + ": it is still running (" + harmless(one.node.name) + " reports that " +
+                  harmless(names.of(word->leader)) +
+                  " is its leader). To restore it anyway and discard every bid since the backup, add --force");
   }
 }
 
@@ -139,7 +150,9 @@ directory::NodeRecord target_for(const std::vector<NodeAnswer>& nodes, const Lis
       fit.push_back(one.node);
   }
   if (!wanted.empty()) return find_node(all, wanted);
-  if (fit.empty()) fail_with(Exit::no_quorum, "no node that is up has a slot free for " + listed.id);
+  if (fit.empty())
+    fail_with(Exit::no_quorum,
+              "cannot restore " + listed.id + ": no running node has free capacity; add or undrain a node, then retry");
   return *std::min_element(fit.begin(), fit.end(), [&](const auto& a, const auto& b) {
     return std::tuple(!is_seated(a), a.used, b.uid) < std::tuple(!is_seated(b), b.used, a.uid);
   });
@@ -148,7 +161,7 @@ directory::NodeRecord target_for(const std::vector<NodeAnswer>& nodes, const Lis
 wire::Operated hand_over(Connection& connection, const wire::RestorePiece& piece) {
   const auto outcome = need(checked(connection.restore(piece)));
   auto operated = wire::decode<wire::Operated>(outcome.body);
-  if (!operated) fail_with(Exit::internal, "the answer of " + outcome.gateway_name + " is not understood");
+  if (!operated) fail_with(Exit::internal, undecodable_response(outcome.gateway_name, operated.error()));
   if (!operated->done) fail_with(Exit::rejected, harmless(outcome.gateway_name) + ": " + harmless(operated->message));
   return *std::move(operated);
 }
@@ -174,7 +187,8 @@ Listed restore_on(Cluster& cluster, const Task& task, const directory::NodeRecor
     if (now.group != task.listed.group && now.genesis == std::vector<Uid>{node.uid}) return now;
     hand_over(connection, piece);
     if (bus::steady_now() > deadline)
-      fail_with(Exit::unknown, "outcome unknown: the directory has not taken it in time\nto find out: gavel status");
+      fail_with(Exit::unknown, "outcome unknown: the cluster did not confirm the restore of " + task.listed.id +
+                                   " in time\nto find out: gavel status");
     cluster.connection().turn(bus::steady_now() + kHandOverAgain);
   }
 }
@@ -186,7 +200,8 @@ void restore_one(Context& context, const Task& task, const RestoreOptions& optio
   if (!options.force) require_lost(nodes, task.listed, names);
   const auto node = target_for(nodes, task.listed, options.to, !task.unpacked.sale);
   const std::string id = harmless(task.listed.id);
-  std::cerr << "gavel: " << id << ": " << task.state.state->size() << " bytes to " << harmless(node.name) << '\n';
+  std::cerr << "gavel: " << id << ": sending " << task.state.state->size() << " bytes to " << harmless(node.name)
+            << '\n';
   const auto now = restore_on(cluster, task, node, options.force);
   if (task.unpacked.sale)
     return context.output().record({{"sale", now.id},
@@ -194,9 +209,9 @@ void restore_one(Context& context, const Task& task, const RestoreOptions& optio
                                     {"group", now.group.value},
                                     {"former", task.listed.group.value},
                                     {"time", iso(task.unpacked.stamp)}},
-                                   id + " goes on, on " + harmless(node.name) + ", as it was at " +
+                                   "restored " + id + " on " + harmless(node.name) + " as of " +
                                        exact_moment(task.unpacked.stamp) +
-                                       "; bids, invoices and payments after that are gone");
+                                       "; later bids, invoices and payments are lost");
   need(cluster.show(need(cluster.auction(now.id))));
   const auto& unpacked = *task.unpacked.auction;
   const bool over = need(context.cluster().now()) >= unpacked.terms.end;
@@ -211,22 +226,25 @@ void restore_one(Context& context, const Task& task, const RestoreOptions& optio
           {"price", unpacked.bids.empty() ? Row() : Row(format(unpacked.bids.back().amount))},
           {"ends", iso(unpacked.terms.end)},
           {"over", over}};
-  std::string text = id + " goes on, on " + harmless(node.name) + ", with " + std::to_string(unpacked.bids.size()) +
-                     (unpacked.bids.size() == 1 ? " bid" : " bids") + ", up to slot " +
-                     std::to_string(task.unpacked.slot.value) + " of " + exact_moment(task.unpacked.stamp) +
-                     "; bids that were acknowledged after that are gone";
+  std::string text = "restored " + id + " on " + harmless(node.name) + " with " + plural(unpacked.bids.size(), "bid") +
+                     ", as of " + exact_moment(task.unpacked.stamp) + " (log index " +
+                     std::to_string(task.unpacked.slot.value) + "); later bids are lost";
   if (over)
-    text += "\nits end has passed: it closes at once, with these bids; gavel result " + id + " tells how";
+    text +=
+        "\nits closing time has passed, so it closes now with these bids; to see the winner, run: gavel auction "
+        "result " +
+        id;
   else
     text += "\nit runs until " + until(unpacked.terms.end, need(context.cluster().now())) +
-            ", and other nodes take their seats (gavel members " + id + ")";
+            "; to see its new replicas, run: gavel cluster members " + id;
   context.output().record(all, text);
 }
 
 void restore(Context& context, const RestoreOptions& options) {
   if (options.auctions.empty()) {
     if (options.force || !options.to.empty())
-      fail_with(Exit::usage, "which auction? gavel restore " + options.file + " AUCTION restores it");
+      fail_with(Exit::usage,
+                "--to and --force require an auction or a sale: gavel cluster restore " + options.file + " AUCTION");
     return explain(context, options.file);
   }
   const auto archive = read_archive(options.file);
@@ -240,21 +258,23 @@ void restore(Context& context, const RestoreOptions& options) {
 }  // namespace
 
 void add_restore_command(CLI::App& app, Context& context) {
-  auto* use = app.add_subcommand(
-      "restore",
-      "Bring an auction or a sale back from a backup, when the nodes that served it are lost for good\n\n"
-      "Examples:\n"
-      "  gavel restore house.gavel                  what it holds, and how a cluster is founded from it\n"
-      "  gavel restore house.gavel lot-7            lot-7 goes on, in the cluster that runs\n"
-      "  gavel restore house.gavel lot-7 --to n3\n"
-      "Bids that were acknowledged after the backup are gone.\n"
-      "Exit code 1: the file is damaged. 3: the auction is led, or has ended.");
+  auto* use = app.add_subcommand("restore",
+                                 "Restore an auction or a sale from a backup\n\n"
+                                 "Examples:\n"
+                                 "  gavel cluster restore backup.gavel         show contents and instructions\n"
+                                 "  gavel cluster restore backup.gavel lot-7   restore lot-7 into the cluster\n"
+                                 "  gavel cluster restore backup.gavel lot-7 --to n3\n\n"
+                                 "Use this command when an auction or a sale has permanently lost its quorum.\n"
+                                 "The target node must run with --allow-restore. Bids that were acknowledged\n"
+                                 "after the backup are lost.\n"
+                                 "Exit code 1: the file is corrupt.\n"
+                                 "Exit code 3: the auction still has a leader, or has closed.");
   auto options = std::make_shared<RestoreOptions>();
-  use->add_option("FILE", options->file, "What gavel backup wrote")->required();
-  use->add_option("AUCTION", options->auctions, "Ids of auctions or sales (default: change nothing)");
-  use->add_option("--to", options->to, "The node that founds it anew (default: a member that is left, or an idle one)")
+  use->add_option("FILE", options->file, "Read this backup file")->required();
+  use->add_option("AUCTION", options->auctions, "Restore these auctions or sales (default: none)");
+  use->add_option("--to", options->to, "Restore onto this node (default: a surviving member, or the least busy node)")
       ->type_name("NODE");
-  use->add_flag("--force", options->force, "Even if somebody leads it: what it has accepted since the backup is lost");
+  use->add_flag("--force", options->force, "Restore even if the group still has a leader");
   use->callback([&context, options] { context.action = [&context, options] { restore(context, *options); }; });
 }
 

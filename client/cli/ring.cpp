@@ -86,14 +86,14 @@ std::string upright(const std::vector<RingMember>& members, bool coloured) {
 
 std::string draw_ring(const std::vector<RingMember>& members, std::size_t width, bool coloured) {
   if (members.empty()) return kMargin + "(no voters)\n";
-  if (members.size() == 1) return kMargin + coloured_label(members.front(), coloured) + "  alone\n";
+  if (members.size() == 1) return kMargin + coloured_label(members.front(), coloured) + "  (only voter)\n";
   const Loop loop(members, coloured);
   return loop.columns() <= width ? loop.text() : upright(members, coloured);
 }
 
 std::string draw_way(const std::vector<std::string>& labels, std::size_t width, bool coloured) {
   std::string text;
-  std::string line = "last way of the token: ";
+  std::string line = "last election token: ";
   std::size_t columns = line.size();
   if (labels.empty()) return {};
   for (std::size_t i = 0; i <= labels.size(); ++i) {

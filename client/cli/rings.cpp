@@ -24,8 +24,8 @@ std::vector<const GroupView*> chosen(const std::vector<GroupView>& groups, const
     std::vector<std::string> there;
     for (const GroupView& group : groups)
       if (!group.ended) there.push_back(harmless(group.title));
-    fail_with(Exit::not_found, "no node serves a group '" + harmless(title.substr(0, directory::kMaxText)) +
-                                   "'; there are " + joined(there));
+    fail_with(Exit::not_found, "no node has a replica of group '" + harmless(title.substr(0, directory::kMaxText)) +
+                                   "'; the groups are " + joined(there));
   }
   return found;
 }
@@ -33,12 +33,12 @@ std::vector<const GroupView*> chosen(const std::vector<GroupView>& groups, const
 /// What is to be said of the token; the arrows of the ring show the same by their numbers.
 std::string way_text(const GroupView& group, const Names& names, std::size_t width, bool coloured) {
   if (group.word == nullptr)
-    return group.leader ? "the token's last way is not known: the leader does not answer"
-                        : "no leader, and no way of a token";
+    return group.leader ? "last election token: unknown, because the leader does not respond"
+                        : "no election token: the group has no leader";
   const std::string leader = harmless(names.of(group.leader));
   if (group.word->way.empty())
-    return "no token: " + leader + " has won no election in this life; it leads because it founded the group";
-  if (group.word->way.size() == 1) return "no token: " + leader + " won the last election alone";
+    return "no election token: " + leader + " has been the leader since it created the group";
+  if (group.word->way.size() == 1) return "no election token: " + leader + " was the only voter in the last election";
   return draw_way(names.of(group.word->way), width - 2, coloured);
 }
 
@@ -77,7 +77,9 @@ std::string picture_of(const GroupView& group, const Names& names, std::size_t w
 
 void show_rings(Context& context, const std::vector<std::string>& titles) {
   const Sight sight = need(look_around(context.cluster()));
-  if (!sight.any_answer()) fail_with(Exit::no_quorum, "no node answered");
+  if (!sight.any_answer())
+    fail_with(Exit::no_quorum,
+              "no node responded; check that the nodes are running and that this machine can reach them");
   const auto groups = groups_in(sight);
   const auto wanted = chosen(groups, titles);
   const Names names = names_in(sight);
@@ -97,14 +99,16 @@ void show_rings(Context& context, const std::vector<std::string>& titles) {
 
 void add_ring_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("ring",
-                                     "Draw the rings of groups: leader, suspects, learners, the token's last way\n\n"
+                                     "Draw each group's election ring\n\n"
                                      "Examples:\n"
-                                     "  gavel ring                  of every group\n"
-                                     "  gavel ring lot-7\n"
-                                     "  gavel ring directory lot-7 -o json\n"
-                                     "[n5] leads, (n2) is suspected; a number on an arrow: which promise came on it.");
+                                     "  gavel cluster ring\n"
+                                     "  gavel cluster ring lot-7\n"
+                                     "  gavel cluster ring directory lot-7 -o json\n\n"
+                                     "[n5] marks the leader, and (n2) marks a node that is suspected to be down.\n"
+                                     "The numbers show the order in which the last election's token collected votes.");
   auto titles = std::make_shared<std::vector<std::string>>();
-  command->add_option("GROUP", *titles, "Auctions' ids, directory, lobby, likes, shop/products or shop/customers");
+  command->add_option("GROUP", *titles,
+                      "Draw only these: auction or sale IDs, directory, lobby, likes, shop/products, shop/customers");
   command->callback([&context, titles] { context.action = [&context, titles] { show_rings(context, *titles); }; });
 }
 

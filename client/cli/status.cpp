@@ -46,7 +46,7 @@ void show_to_people(const Picture& picture, Output output, bool all) {
   }
   output.text("\n" + painted("nodes", Ink::strong, output.coloured()));
   output.list(nodes_for_people(picture.sight, picture.groups));
-  output.text("\n" + painted("groups, their members in the order of the ring", Ink::strong, output.coloured()));
+  output.text("\n" + painted("groups (members in ring order)", Ink::strong, output.coloured()));
   output.list(groups_for_people(picture.groups, all));
 }
 
@@ -77,7 +77,9 @@ void show_once(Context& context, bool all) {
     output.record(whole(picture), "");
   else
     output.lists(sections_of(picture));
-  if (!picture.sight.any_answer()) fail_with(Exit::no_quorum, "no node answered");
+  if (!picture.sight.any_answer())
+    fail_with(Exit::no_quorum,
+              "no node responded; check that the nodes are running and that this machine can reach them");
 }
 
 // ---- --follow -------------------------------------------------------------------------------------------------------
@@ -155,7 +157,8 @@ void follow_status(Context& context, const StatusOptions& options) {
   const auto interval = parse_duration(options.interval);
   if (!interval) fail_with(Exit::usage, "--interval " + interval.error().message);
   constexpr Duration kShortest = 100ms;
-  if (*interval < kShortest) fail_with(Exit::usage, "--interval " + options.interval + ": 100ms at least");
+  if (*interval < kShortest)
+    fail_with(Exit::usage, "--interval " + options.interval + " is too short: use at least 100ms");
   // It goes on when its gateway ends; and a picture that is late shows what was.
   if (!context.made) {
     context.settings.stays = true;
@@ -165,7 +168,7 @@ void follow_status(Context& context, const StatusOptions& options) {
   for (;;) {
     const TimePoint next = bus::steady_now() + *interval;
     following.look();
-    if (!std::cout.flush()) fail_with(Exit::internal, "the standard output takes nothing more");
+    if (!std::cout.flush()) fail_with(Exit::internal, "cannot write to standard output");
     while (bus::steady_now() < next) {
       if (interrupted()) fail_with(Exit::interrupted, "");
       context.cluster().connection().turn(next);
@@ -176,18 +179,19 @@ void follow_status(Context& context, const StatusOptions& options) {
 }  // namespace
 
 void add_status_command(CLI::App& app, Context& context) {
-  auto* command = app.add_subcommand(
-      "status",
-      "The whole cluster: nodes, groups, leaders, positions, what is wrong; asked of every node itself\n\n"
-      "Examples:\n"
-      "  gavel status\n"
-      "  gavel status --follow             again every second, in place\n"
-      "  gavel status --follow -o json     a line every second\n"
-      "  gavel status -o json              with what each node counts");
+  auto* command = app.add_subcommand("status",
+                                     "Show the cluster's nodes, groups, leaders and problems\n\n"
+                                     "Examples:\n"
+                                     "  gavel status\n"
+                                     "  gavel status --follow           refresh the display every second\n"
+                                     "  gavel status --follow -o json   print one JSON line every second\n"
+                                     "  gavel status -o json            include each node's counters\n\n"
+                                     "The command queries every node directly, so it works without a quorum.");
   auto options = std::make_shared<StatusOptions>();
-  command->add_flag("-f,--follow", options->follow, "Go on until Ctrl-C; to a file or pipe, print what changed");
-  command->add_option("--interval", options->interval, "Between two looks, with --follow")->capture_default_str();
-  command->add_flag("--all", options->all, "Also nodes that only observe a group, and auctions that have ended");
+  command->add_flag("-f,--follow", options->follow, "Refresh until Ctrl-C (in a pipe, only on changes)");
+  command->add_option("--interval", options->interval, "Set the time between refreshes of --follow")
+      ->capture_default_str();
+  command->add_flag("--all", options->all, "Include observers and closed auctions");
   command->callback([&context, options] {
     context.action = [&context, options] {
       options->follow ? follow_status(context, *options) : show_once(context, options->all);

@@ -170,7 +170,8 @@ Section rings_section(const std::vector<GroupView>& groups, const Names& names) 
 }
 
 Section healing_section(const std::vector<GroupView>& groups) {
-  Section section{"healing", {{"group", "GROUP"}, {"what", "WHAT HAPPENS"}}, {}, "every auction has whom it wants"};
+  Section section{
+      "healing", {{"group", "GROUP"}, {"what", "WHAT HAPPENS"}}, {}, "no replica is being added or replaced"};
   for (const GroupView& group : groups)
     for (const std::string& what : group.healing) section.rows.push_back({{"group", group.title}, {"what", what}});
   return section;
@@ -246,7 +247,7 @@ Section groups_for_people(const std::vector<GroupView>& groups, bool all) {
                                                                    : ""}});
       first = false;
     }
-    if (first) section.rows.push_back({{"group", group.title}, {"remark", "nobody says anything of it"}});
+    if (first) section.rows.push_back({{"group", group.title}, {"remark", "no node reports this group"}});
   }
   return section;
 }

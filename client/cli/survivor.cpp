@@ -62,7 +62,7 @@ void add(Survivor& out, GroupId group, const store::Recovered& kept) {
   auto held = survivor::held_group(group, kept, {databases, [] { std::this_thread::sleep_for(10ms); }});
   if (!held) return unreadable(held.error());
   if (!*held) {
-    out.unread[group] = "its state was still on its way to this node";
+    out.unread[group] = "this node had not finished receiving its snapshot";
     return;
   }
   auto parts = take_apart((*held)->state);
@@ -77,7 +77,7 @@ void add(Survivor& out, GroupId group, const store::Recovered& kept) {
 
 Scratch::Scratch(const std::string& within) : path_(within + "/gavel-XXXXXX") {
   if (::mkdtemp(path_.data()) == nullptr)
-    fail_with(Exit::internal, "no directory can be made in " + within + ": " + std::strerror(errno));
+    fail_with(Exit::internal, "cannot create a temporary directory in " + within + ": " + std::strerror(errno));
 }
 
 Scratch::~Scratch() {
@@ -110,7 +110,7 @@ std::map<std::string, std::string> Survivor::missing_auctions() const {
   const auto look_for = [&](const std::string& id, GroupId group, const std::vector<Uid>& members) {
     if (archive.find(group) != nullptr) return;
     const auto why = unread.find(group);
-    missing[id] = (why == unread.end() ? "this node held nothing of it" : why->second) + "; it ran on " +
+    missing[id] = (why == unread.end() ? "this node had no replica of it" : why->second) + "; it ran on " +
                   harmless(joined(names.of(members)));
   };
   for (const auto& auction : known->directory->auctions)
@@ -152,20 +152,19 @@ Section section_of(const Survivor& survivor) {
 
 std::string doubt_about(const Survivor& survivor, const UnpackedGroup& auction) {
   const auto unsure = survivor.unsure_bids(auction);
-  const std::string certain =
-      "were committed, up to slot " + std::to_string(survivor.committed.at(auction.group).value);
-  return harmless(auction.title()) + " as this node alone had it, up to slot " + std::to_string(auction.slot.value) +
-         " of " + exact_moment(auction.stamp) + ". " +
-         (unsure == 0 ? "These bids " + certain
-                      : "Bids " + certain + "; the " + std::to_string(unsure) +
-                            " after that count too, and the last may never have been acknowledged") +
+  const std::string committed = std::to_string(survivor.committed.at(auction.group).value);
+  return "this is one node's copy of " + harmless(auction.title()) + " as of " + exact_moment(auction.stamp) +
+         " (log index " + std::to_string(auction.slot.value) + "). " +
+         (unsure == 0 ? "All listed bids were committed, up to log index " + committed
+                      : "Bids up to log index " + committed + " were committed. The list includes " +
+                            plural(unsure, "later bid") + " that may never have been acknowledged") +
          ". Bids that were acknowledged without this node are missing";
 }
 
 std::string doubt() {
-  return "This is what one node had. All up to slot COMMITTED was committed. The UNSURE bids after that\n"
-         "count too, and the last of them may never have been acknowledged. Bids that were acknowledged\n"
-         "without this node are missing.";
+  return "This is one node's copy of the data. Entries up to the log index under COMMITTED were committed.\n"
+         "UNSURE counts later bids, which are included but may never have been acknowledged.\n"
+         "Bids that were acknowledged without this node are missing.";
 }
 
 void verify_survivor(Output output, const std::string& directory) {
@@ -176,10 +175,13 @@ void verify_survivor(Output output, const std::string& directory) {
   for (const auto& [group, why] : survivor.unread)
     section.rows.push_back({{"group", "group " + std::to_string(group.value)}, {"id", group.value}, {"verdict", why}});
   output.list(section);
-  if (survivor.damaged) fail_with(Exit::internal, directory + " DOES NOT HOLD: a group's state cannot be read");
-  output.text(directory + " is whole" +
-              (survivor.archive.cluster.empty() ? std::string()
-                                                : ": of a node of cluster " + harmless(survivor.archive.cluster)) +
+  if (survivor.damaged)
+    fail_with(Exit::internal,
+              directory + " failed verification: a group's state cannot be read; use another node's data or a backup");
+  output.text(directory + " is intact" +
+              (survivor.archive.cluster.empty()
+                   ? std::string()
+                   : ": it belongs to a node of cluster " + harmless(survivor.archive.cluster)) +
               "\n" + doubt());
   for (const auto& [id, why] : survivor.missing_auctions()) output.text(harmless(id) + " is missing: " + why);
 }

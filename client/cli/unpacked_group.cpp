@@ -46,9 +46,8 @@ Row row(const UnpackedGroup& one) {
     all["what"] = counted_things(one.likes->things, "thing") + ", " + counted_things(one.likes->total, "like");
   } else if (one.database) {
     all["bytes"] = one.database->size;
-    all["what"] = one.database->size > 0
-                      ? "a database of " + in_megabytes(one.database->size)
-                      : "a database, which is not in it: each of its nodes has it in its data directory";
+    all["what"] = one.database->size > 0 ? "a database of " + in_megabytes(one.database->size)
+                                         : "a database (not included; it is in each replica's data directory)";
   } else if (one.sale) {
     const auto& book = one.sale->book();
     all["bids"] = book.offers();
@@ -75,7 +74,7 @@ Section unpacked_section() {
            {"bids", "BIDS"},
            {"what", "WHAT"}},
           {},
-          "it holds no group"};
+          "no groups"};
 }
 
 void verify_file(Context& context, const std::string& file) {
@@ -92,8 +91,9 @@ void verify_file(Context& context, const std::string& file) {
     section.rows.push_back(std::move(all));
   }
   context.output().list(section);
-  if (!wrong.empty()) fail_with(Exit::internal, file + " DOES NOT HOLD: " + wrong);
-  context.output().text(file + " is whole: of cluster " + harmless(archive.cluster) + ", made " + moment(archive.made));
+  if (!wrong.empty()) fail_with(Exit::internal, file + " failed verification: " + wrong + "; use another backup");
+  context.output().text(file + " is intact: cluster " + harmless(archive.cluster) + ", created " +
+                        moment(archive.made));
 }
 
 UnpackedAuction auction_in(const std::string& file, const std::string& typed) {
@@ -118,14 +118,16 @@ const UnpackedGroup& auction_among(const std::vector<UnpackedGroup>& groups, con
   if (wanted.empty() && auctions.size() == 1) return *auctions.begin()->second;
   if (const auto found = auctions.find(wanted); found != auctions.end()) return *found->second;
   if (std::ranges::any_of(groups, [&](const UnpackedGroup& one) { return one.sale && one.title() == wanted; }))
-    fail_with(Exit::not_found, harmless(wanted) + " is a sale: name one of its lots, like " + harmless(wanted) + "/1");
+    fail_with(Exit::not_found,
+              harmless(wanted) + " is a sale; specify one of its lots, e.g. " + harmless(wanted) + "/1");
   std::string ids;
   for (const auto& [id, one] : auctions) ids += (ids.empty() ? "" : ", ") + harmless(id);
-  if (wanted.empty() && !auctions.empty()) fail_with(Exit::usage, place + " holds several auctions; name one: " + ids);
+  if (wanted.empty() && !auctions.empty())
+    fail_with(Exit::usage, place + " contains several auctions; specify one of: " + ids);
   fail_with(Exit::not_found,
-            place + " holds " +
+            place + " contains " +
                 (wanted.empty() ? "no auction" : "no auction '" + harmless(wanted.substr(0, 64)) + "'") +
-                (ids.empty() ? "" : "; there are " + ids));
+                (ids.empty() ? "" : "; it contains " + ids));
 }
 
 }  // namespace gavel::cli

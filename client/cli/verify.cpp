@@ -37,16 +37,17 @@ void ask_digest(const Settings& settings, GroupId group, Slot slot, Shown& shown
   for (const TimePoint deadline = bus::steady_now() + settings.timeout;;) {
     const auto outcome = need(checked(connection.status()));
     const auto report = wire::decode<wire::StatusReport>(outcome.body);
-    if (!report) fail_with(Exit::internal, "its report is not understood");
+    if (!report) fail_with(Exit::internal, undecodable_response(outcome.gateway_name, report.error()));
     const auto at = std::find_if(report->groups.begin(), report->groups.end(),
                                  [&](const auto& status) { return status.group == group && !status.observer; });
-    if (at == report->groups.end()) fail_with(Exit::not_found, "it holds no replica any more");
+    if (at == report->groups.end()) fail_with(Exit::not_found, "no longer has a replica");
     for (const auto& mark : at->marks)
       if (mark.slot == slot) shown.digest = mark.digest;
     if (shown.digest) return;
-    if (at->applied >= slot) fail_with(Exit::not_found, "it kept no digest there (was it started again since?)");
+    if (at->applied >= slot)
+      fail_with(Exit::not_found, "has no digest for this log index, possibly because it restarted; retry");
     if (bus::steady_now() >= deadline)
-      fail_with(Exit::no_quorum, "it is behind, at slot " + std::to_string(at->applied.value));
+      fail_with(Exit::no_quorum, "is behind, at log index " + std::to_string(at->applied.value));
     connection.turn(bus::steady_now() + 20ms);
   }
 }
@@ -58,12 +59,12 @@ void check_rows(const Settings& settings, GroupId group, Shown& shown) {
   for (;;) {
     const auto outcome = need(checked(connection.local(group, wire::encode_any(question))));
     const auto answer = wire::decode_any<rows::Answer>(outcome.body);
-    if (!answer) fail_with(Exit::internal, "its database cannot be read");
+    if (!answer) fail_with(Exit::internal, "cannot read its database");
     const auto& now = std::get<rows::RowsNow>(*answer);
-    if (!now.trouble.empty()) fail_with(Exit::internal, "its rows cannot be counted: " + harmless(now.trouble));
+    if (!now.trouble.empty()) fail_with(Exit::internal, "cannot check its rows: " + harmless(now.trouble));
     if (now.done) {
       shown.broken = now.kept != now.counted;
-      if (shown.broken) shown.verdict = "ITS ROWS WERE CHANGED: they are not what was written to its database";
+      if (shown.broken) shown.verdict = "ITS ROWS WERE CHANGED: the database was modified outside Gavel or is corrupt";
       return;
     }
     connection.turn(bus::steady_now() + 50ms);
@@ -102,7 +103,7 @@ std::vector<Shown> replicas_of(const std::vector<NodeAnswer>& nodes, GroupId gro
     const bool voter = word != nullptr && word->config.is_voter(one.node.uid);
     if (own == nullptr && !voter) continue;
     all.push_back({one.node, own != nullptr ? role_of(*own, one.node.uid) : "", voter, {}, {}, 0, false, {}});
-    if (own == nullptr) all.back().verdict = one.report ? "it holds no replica yet" : "silent";
+    if (own == nullptr) all.back().verdict = one.report ? "has no replica yet" : "silent";
   }
   return all;
 }
@@ -127,7 +128,7 @@ Section section_of(const std::vector<Shown>& all, const Cluster::Group& group, S
                    {"bids", "BIDS"},
                    {"verdict", "VERDICT"}},
                   {},
-                  "no node that answers holds a replica of " + group.title};
+                  "no reachable node has a replica of " + group.title};
   for (const Shown& one : all)
     section.rows.push_back({{"group", group.title},
                             {"node", one.node.name},
@@ -171,33 +172,41 @@ void verify(Context& context, const std::string& title) {
   }
   Output output = context.output();
   output.list(section_of(all, group, slot));
-  const std::string where = group.title + " at slot " + std::to_string(slot.value);
-  if (!wrong.empty()) fail_with(Exit::internal, "THE REPLICAS OF " + where + " DO NOT AGREE: " + wrong);
+  const std::string where = group.title + " at log index " + std::to_string(slot.value);
+  if (!wrong.empty())
+    fail_with(Exit::internal, "THE REPLICAS OF " + where + " DO NOT AGREE: " + wrong +
+                                  "\nCopy the nodes' data directories before you restart any node, then follow the "
+                                  "troubleshooting page of the manual");
   if (2 * agree <= voters)
-    fail_with(Exit::no_quorum, "only " + std::to_string(agree) + " of " + std::to_string(voters) +
-                                   " voters showed their state of " + where + "; they agree");
-  output.text("all " + std::to_string(answered) + " that answered agree on " + where);
+    fail_with(Exit::no_quorum, "cannot verify " + where + ": only " + std::to_string(agree) + " of " +
+                                   std::to_string(voters) +
+                                   " voters could be checked, which is not a quorum; run `gavel health`, then retry");
+  output.text("all " + std::to_string(answered) + " checked replicas agree on " + where);
 }
 
 }  // namespace
 
 void add_verify_command(CLI::App& app, Context& context) {
-  auto* command = app.add_subcommand("verify",
-                                     "Has every replica the same state at one slot, and does the audit chain hold?\n\n"
-                                     "Examples:\n"
-                                     "  gavel verify lot-7\n"
-                                     "  gavel verify directory\n"
-                                     "  gavel verify shop/products                and has anybody changed its rows?\n"
-                                     "  gavel verify --file house.gavel\n"
-                                     "  gavel verify --data-dir /var/lib/gavel    what a stopped node holds\n"
-                                     "Exit code 1: they do not agree. 5: a majority did not answer.");
+  auto* command =
+      app.add_subcommand("verify",
+                         "Check that replicas agree and that stored data is intact\n\n"
+                         "Examples:\n"
+                         "  gavel cluster verify lot-7\n"
+                         "  gavel cluster verify directory\n"
+                         "  gavel cluster verify shop/products\n"
+                         "  gavel cluster verify --file backup.gavel\n"
+                         "  gavel cluster verify --data-dir /var/lib/gavel\n\n"
+                         "The command compares the state of every replica at one log index. It also checks\n"
+                         "an auction's hash chain and the rows of a shop database.\n"
+                         "Exit code 1: the replicas differ, or the data is corrupt.\n"
+                         "Exit code 5: too few replicas responded to form a quorum.");
   auto title = std::make_shared<std::string>();
   auto file = std::make_shared<std::string>();
   auto data_dir = std::make_shared<std::string>();
   auto* group = command->add_option("GROUP", *title, kNamesOfGroup);
-  auto* from_file = command->add_option("--file", *file, "A backup or an archive instead of the cluster");
+  auto* from_file = command->add_option("--file", *file, "Check a backup or an archive file");
   from_file->excludes(group)->type_name("FILE");
-  command->add_option("--data-dir", *data_dir, "The data of a stopped node instead of the cluster")
+  command->add_option("--data-dir", *data_dir, "Check the data directory of a stopped node")
       ->excludes(group)
       ->excludes(from_file)
       ->type_name("DIRECTORY");

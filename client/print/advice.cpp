@@ -11,82 +11,83 @@ std::string advice_of(const ClusterError& error) {
     case Remedy::correct_node:
       return {};
     case Remedy::find_node:
-      return "; is a node running, and is it of this --cluster? `gavel find` looks for nodes, --node HOST:PORT names "
-             "one";
+      return "; check that a node is running and that --cluster is correct. Discover nodes with `gavel cluster find`, "
+             "or specify one with --node HOST:PORT";
     case Remedy::add_port:
       return ", e.g. --node 127.0.0.1:7401";
     case Remedy::choose_cluster:
-      return "; --cluster NAME chooses another one";
+      return "; to use another cluster, specify --cluster NAME";
     case Remedy::wait_longer:
-      return "; `gavel status` shows who is there, --timeout S waits longer";
+      return "; check the cluster with `gavel status`, or retry with a longer --timeout";
     case Remedy::try_later:
       return "; try again later";
     case Remedy::list_things:
-      return "; `gavel items` lists what there is";
+      return "; to list the items, run: gavel auction item list";
     case Remedy::list_rooms:
-      return "; `gavel rooms` lists the rooms";
+      return "; to list the rooms, run: gavel room list";
     case Remedy::enter_lobby:
-      return "; whoever enters it opens it: gavel chat lobby";
+      return "; to open it, run: gavel room chat lobby";
     case Remedy::open_room:
-      return "; gavel " + std::string(about == "lobby" ? "chat " : "room open ") + about + " opens it";
+      return "; to open it, run: gavel room " + std::string(about == "lobby" ? "chat " : "add ") + about;
     case Remedy::like_something:
-      return ": gavel like lot-7";
+      return "; the first like creates it, e.g. gavel auction like lot-7";
     case Remedy::read_archive:
-      return "; gavel history --file FILE reads it";
+      return "; to read that file, run: gavel auction history --file FILE";
     case Remedy::read_former_node:
-      return "; gavel result " + about + " tells how it ended, gavel history " + about +
-             " --data-dir DIRECTORY reads what one of them left";
+      return "; see the outcome with `gavel auction result " + about +
+             "`, or read the bids from one of those nodes with `gavel auction history " + about +
+             " --data-dir DIRECTORY`";
     case Remedy::follow_fewer:
-      return "; `unwatch AUCTION` makes room";
+      return "; stop watching one with `unwatch AUCTION`";
     case Remedy::see_items:
-      return "gavel items list";
+      return "gavel auction item list";
     case Remedy::see_auctions:
-      return "gavel auctions";
+      return "gavel auction list";
     case Remedy::see_auction:
-      return "gavel show " + about;
+      return "gavel auction show " + about;
     case Remedy::see_bid:
-      return "gavel history " + about + " --session " + std::to_string(error.session.value) + " --number " +
+      return "gavel auction history " + about + " --session " + std::to_string(error.session.value) + " --number " +
              std::to_string(error.number.value);
     case Remedy::see_nodes:
-      return "gavel servers";
+      return "gavel cluster nodes";
     case Remedy::see_members:
-      return "gavel members";
+      return "gavel cluster members";
     case Remedy::see_room:
-      return "gavel chat " + about + " --history 20 < /dev/null";
+      return "gavel room chat " + about + " --history 20 < /dev/null";
     case Remedy::see_likes:
-      return "gavel likes " + about;
+      return "gavel auction likes " + about;
     case Remedy::log_in:
       return "; log in with: gavel login " + (about.empty() ? "NAME" : about);
     case Remedy::create_account:
-      return "; whoever has no account yet opens one: gavel account create NAME";
+      return "; if you have no account, run: gavel account create NAME";
     case Remedy::see_login:
       return "gavel login " + about;
     case Remedy::see_house:
-      return "gavel house";
+      return "gavel cluster settings";
     case Remedy::see_accounts:
       return "gavel account list";
     case Remedy::see_account:
-      return "gavel whoami";
+      return "gavel account whoami";
     case Remedy::see_own_items:
-      return "gavel seller items";
+      return "gavel shop list";
     case Remedy::see_cart:
-      return "gavel buyer cart show";
+      return "gavel shop cart show";
     case Remedy::see_purchases:
-      return "gavel buyer purchases";
+      return "gavel shop purchases";
     case Remedy::give_again:
-      return "say it again, it counts once: gavel buyer feedback " + about;
+      return "repeat the command (feedback is recorded only once): gavel shop feedback " + about;
     case Remedy::list_sales:
-      return "; `gavel sale list` lists what there is";
+      return "; to list the sales, run: gavel sale list";
     case Remedy::see_sales:
       return "gavel sale list";
     case Remedy::see_sale:
       return "gavel sale show " + about;
     case Remedy::see_mine:
-      return "gavel mine " + about;
+      return "gavel sale mine " + about;
     case Remedy::see_invoices:
       return "gavel sale invoices " + about;
     case Remedy::fill_shop:
-      return "; whoever sells something opens it: gavel seller register \"A lamp\" --category Lamps --price 25";
+      return "; to open the shop, add an item: gavel shop add \"A lamp\" --category Lamps --price 25";
   }
   return {};
 }

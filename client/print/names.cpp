@@ -36,7 +36,7 @@ const directory::NodeRecord& find_node(const std::vector<directory::NodeRecord>&
     std::string uids;
     for (const auto* node : found) uids += (uids.empty() ? "" : ", ") + gavel::print(node->uid);
     fail_with(Exit::not_found,
-              std::to_string(found.size()) + " nodes are called '" + shown + "'; name one by its uid: " + uids);
+              std::to_string(found.size()) + " nodes are named '" + shown + "'; specify one by its uid: " + uids);
   }
   if (found.size() == 1) return *found.front();
   std::vector<std::string> names;
@@ -44,7 +44,8 @@ const directory::NodeRecord& find_node(const std::vector<directory::NodeRecord>&
   std::sort(names.begin(), names.end());
   std::string all;
   for (const auto& name : names) all += (all.empty() ? "" : ", ") + name;
-  fail_with(Exit::not_found, "there is no node '" + shown + "'; there are " + (all.empty() ? "none" : all));
+  fail_with(Exit::not_found,
+            "there is no node '" + shown + "'; " + (all.empty() ? "no nodes have joined yet" : "the nodes are " + all));
 }
 
 std::string state_of(const directory::NodeRecord& node) {

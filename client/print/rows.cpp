@@ -112,7 +112,7 @@ Section items_section() {
            {"seller", "SELLER"},
            {"state", "STATE"}},
           {},
-          "no items; add one with: gavel items add \"A lamp\" --start 20.00"};
+          "no items; add one with: gavel auction item add \"A lamp\" --start 20.00"};
 }
 Section auctions_section(WallTime now) {
   return {"auctions",
@@ -125,7 +125,7 @@ Section auctions_section(WallTime now) {
            {"auctioneer", "AUCTIONEER"},
            {"served_by", "SERVED BY"}},
           {},
-          "no auctions; start one with: gavel start ITEM --for 60s"};
+          "no auctions; start one with: gavel auction start ITEM --duration 60s"};
 }
 Section history_section() {
   return {"bids",
@@ -150,7 +150,7 @@ Section clients_section() {
            {"calls", "CALLS"},
            {"watches", "WATCHES"}},
           {},
-          "nobody is served, but for whoever asks"};
+          "no other clients are connected"};
 }
 
 std::string describe(const auction::BidRecord& bid) {
@@ -166,11 +166,11 @@ std::string describe(const std::string& auction, const auction::Outcome& outcome
 std::string describe(const auction::Summary& s, WallTime now) {
   std::string text =
       harmless(s.terms.auction) + "  " + harmless(s.terms.title) + ", sold by " + harmless(s.terms.seller) + "\n";
-  text += "from " + format(s.terms.start_price) + " in steps of " + format(s.terms.increment) + ", open until " +
-          until(end_of(s), s.outcome ? end_of(s) : now) +
-          (s.end == WallTime{} ? "" : " (put off from " + moment(s.terms.end) + ")") + "\n";
+  text += "starting price " + format(s.terms.start_price) + ", bid increment " + format(s.terms.increment) +
+          ", open until " + until(end_of(s), s.outcome ? end_of(s) : now) +
+          (s.end == WallTime{} ? "" : " (extended from " + moment(s.terms.end) + ")") + "\n";
   text += s.leading ? describe(*s.leading) : "no bid yet";
-  if (!s.outcome) text += "; at least " + format(s.enough) + " is needed";
+  if (!s.outcome) text += "; the minimum bid is " + format(s.enough);
   text += "\n" + plural(s.participants, "participant");
   for (const std::string& name : s.present) text += (&name == &s.present.front() ? ": " : ", ") + harmless(name);
   if (s.outcome) text += "\n" + describe(s.terms.auction, *s.outcome);
@@ -197,8 +197,8 @@ Telling describe(const auction::Event& event) {
              {"auction", put_off->auction},
              {"end", iso(put_off->end)},
              {"outage_ms", put_off->outage.count() / 1000}},
-            harmless(put_off->auction) + ": nobody could bid for " + print(put_off->outage) + ", open until " +
-                moment(put_off->end)};
+            harmless(put_off->auction) + ": bidding was unavailable for " + print(put_off->outage) +
+                ", so the auction is extended until " + moment(put_off->end)};
   if (const auto* joined = std::get_if<auction::Joined>(&event)) return presence(*joined, "joined");
   return presence(std::get<auction::Left>(event), "left");
 }
@@ -206,10 +206,10 @@ Telling describe(const auction::Event& event) {
 Telling describe(const directory::Event& event, const Names& names) {
   if (const auto* node = std::get_if<directory::NodeChanged>(&event)) {
     const auto& n = node->node;
-    const std::string state = !node->member                     ? "left for good"
-                              : n.life == directory::Life::lost ? "is lost: others take its seats"
+    const std::string state = !node->member                     ? "was removed"
+                              : n.life == directory::Life::lost ? "is lost and is being replaced"
                               : n.life == directory::Life::down ? "is down"
-                              : n.draining                      ? "is drained"
+                              : n.draining                      ? "is draining"
                                                                 : "is up";
     return {{{"event", "node"},
              {"node", n.name},
@@ -219,7 +219,7 @@ Telling describe(const directory::Event& event, const Names& names) {
              {"slots", n.slots},
              {"alive", n.life == directory::Life::up},
              {"member", node->member}},
-            "node " + harmless(n.name) + " " + state + ", serves " + plural(n.used, "auction")};
+            "node " + harmless(n.name) + " " + state + " (hosts " + plural(n.used, "auction") + ")"};
   }
   if (const auto* item = std::get_if<directory::ItemChanged>(&event)) {
     Row r{{"event", "item"}};
@@ -231,14 +231,14 @@ Telling describe(const directory::Event& event, const Names& names) {
     const auto& s = opened->standing;
     const auto founders = names.of(s.genesis);
     return {{{"event", "standing"}, {"service", s.name}, {"group", s.group.value}, {"founders", founders}},
-            harmless(s.name) + " is open, founded by " + harmless(joined(founders))};
+            "created group " + harmless(s.name) + " on " + harmless(joined(founders))};
   }
   const auto& a = std::get<directory::AuctionChanged>(event).auction;
   Row r{{"event", "auction"}};
   r.update(row(a, names));
   if (a.outcome) return {r, describe(a.id, *a.outcome)};
   return {r, "auction " + harmless(a.id) + " runs until " + moment(a.terms.end) + " on " +
-                 harmless(joined(names.of(a.members))) + ", auctioneer " + harmless(names.of(a.active))};
+                 harmless(joined(names.of(a.members))) + ", leader " + harmless(names.of(a.active))};
 }
 
 }  // namespace gavel::cli

@@ -119,8 +119,8 @@ ClusterResult<void> ChatRoom::read_anew() {
   const auto& state = *now;
   missed_ = false;
   if (!state.lines.empty() && state.lines.size() >= state.rules.keep && state.lines.front().number > last_told_ + 1)
-    hooks_.warn("some lines of " + place_.room + " before number " + std::to_string(state.lines.front().number) +
-                " are not kept any more");
+    hooks_.warn("you missed messages in " + place_.room + ": the room no longer stores those before number " +
+                std::to_string(state.lines.front().number));
   leader_ = state.leader;
   people_.clear();
   for (const auto& member : state.members) people_.insert(member.name);
@@ -136,11 +136,11 @@ ClusterResult<void> ChatRoom::go_on_restored() {
                             : find_room(cluster_, place_.room, true);
   if (!now) return fail(std::move(now.error()));
   if (now->group == place_.group && !restored_)
-    return fail(ErrorKind::not_found, "the room " + place_.room + " is closed: its auction ended, and is archived");
+    return fail(ErrorKind::not_found, "the room " + place_.room + " is closed: its auction has ended and was archived");
   if (now->group != place_.group) outbox_.move_to(*now);
   place_ = *std::move(now);
   hooks_.tell({{{"event", "restored"}, {"room", place_.room}},
-               harmless(place_.room) + " goes on from a backup; what was said after it was made is gone"});
+               harmless(place_.room) + " was restored from a backup; messages sent after the backup are lost"});
   group_gone_ = restored_ = missed_ = false;
   former_ = seen_;
   last_told_ = last_own_ = 0;
@@ -163,7 +163,7 @@ void ChatRoom::on_answered(const Outbox::Answered& answered) {
 void ChatRoom::on_reentry(const chat::RoomReply& reply) {
   if (reply.verdict == chat::Verdict::done) return;
   over_ = {kind_of(reply.verdict),
-           "you are in " + place_.room + " no longer, and cannot come back: " + harmless(reply.message)};
+           "you are no longer in " + place_.room + " and cannot rejoin: " + harmless(reply.message)};
   outbox_.clear();
 }
 

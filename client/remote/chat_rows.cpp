@@ -11,8 +11,8 @@ std::string serving_words(const chat::Line& line, const LineAbout& about) {
   const Names none;
   const Names& names = about.names != nullptr ? *about.names : none;
   const std::string now = harmless(names.of(line.node));
-  if (about.former == line.node) return "— others serve the room with " + now + " now";
-  return "— " + now + " serves the room now" + (about.former ? ", after " + harmless(names.of(about.former)) : "");
+  if (about.former == line.node) return "— the room's replicas changed; " + now + " still hosts it";
+  return "— " + now + " now hosts the room" + (about.former ? ", replacing " + harmless(names.of(about.former)) : "");
 }
 
 std::string words_of_line(const chat::Line& line, const LineAbout& about) {
@@ -26,7 +26,7 @@ std::string words_of_line(const chat::Line& line, const LineAbout& about) {
     case chat::LineKind::left:
       return "— " + who + " left";
     case chat::LineKind::lapsed:
-      return "— " + who + " has gone without a word";
+      return "— " + who + " timed out";
     case chat::LineKind::notice:
       return "— " + who + " " + text;
     case chat::LineKind::bid:
@@ -56,7 +56,8 @@ std::string served_by(const chat::RoomState& state, const Names& names) {
   for (const Uid uid : state.serving)
     if (uid != state.leader) others.push_back(harmless(names.of(uid)));
   std::sort(others.begin(), others.end());
-  return harmless(names.of(state.leader)) + " serves the room" + (others.empty() ? "" : ", with " + joined(others));
+  return harmless(names.of(state.leader)) + " hosts the room" +
+         (others.empty() ? "" : ", with replicas on " + joined(others));
 }
 
 }  // namespace

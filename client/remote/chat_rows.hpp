@@ -17,7 +17,7 @@ struct LineAbout {
   /// For people: say in which room it is, where lines of several stand among each other.
   bool names_room = false;
 };
-/// "16:20:00 ann: hello", "— ben entered", "— n4 serves the room now, after n5", "** auctioneer: going once at 25.00
+/// "16:20:00 ann: hello", "— ben entered", "— n4 now hosts the room, replacing n5", "** auctioneer: going once at 25.00
 /// EUR".
 Telling describe(const std::string& room, const chat::Line& line, const LineAbout& about);
 Telling describe(const chat::Invited& invited, const std::string& how_to_enter);
@@ -25,7 +25,7 @@ Telling describe(const likes::Count& count);
 
 Row row(const std::string& room, const chat::RoomRules& rules);
 Row row(const chat::RoomState& state, const Names& names);
-/// "lobby: ann and 2 others are here; n5 serves it, with n1 and n2".
+/// "lobby: ann and 2 others are here; n5 hosts the room, with replicas on n1, n2".
 std::string describe(const chat::RoomState& state, const Names& names);
 Section members_of_room(const chat::RoomState& state);
 /// "burst 5, …": as `gavel room rules` shows them.

@@ -31,9 +31,9 @@ ClusterResult<std::optional<chat::Secret>> read_secret(const std::string& file) 
   const auto count = ::read(fd, bytes.data(), bytes.size());
   ::close(fd);
   if (count != static_cast<ssize_t>(chat::kSecretBytes))
-    return fail(ErrorKind::internal, file + " does not hold " + std::to_string(chat::kSecretBytes) +
-                                         " bytes, as it should; without it you are somebody new to the chat: rm " +
-                                         file);
+    return fail(ErrorKind::internal, "your chat identity in " + file + " is corrupt: expected " +
+                                         std::to_string(chat::kSecretBytes) +
+                                         " bytes. To start with a new identity, run: rm " + file);
   bytes.resize(chat::kSecretBytes);
   return chat::Secret{std::move(bytes)};
 }
@@ -63,8 +63,9 @@ ClusterResult<chat::Secret> secret_kept_in(const std::string& file) {
     if (*kept) return **std::move(kept);
     if (draws && !keep_secret(file, draw_secret())) break;
   }
-  std::cerr << "gavel: " << (file.empty() ? "there is no place to keep" : file + " cannot be made to keep")
-            << " who you are in the chat: the next time you are somebody else\n";
+  std::cerr << "gavel: cannot save your chat identity"
+            << (file.empty() ? ": there is no state directory (set XDG_STATE_HOME)" : " to " + file)
+            << "; the next command will use a new identity\n";
   return draw_secret();
 }
 

@@ -65,6 +65,15 @@ ClusterResult<std::optional<Wanted>> told_near(Connection& connection, const dir
 
 }  // namespace
 
+std::string undecodable_response(const std::string& node, const Error& why) {
+  return "cannot decode the response from " + harmless(node) + ": " + harmless(why.message) +
+         "; check that this program is not older than the node";
+}
+
+std::string unexpected_response(const std::string& node) {
+  return "unexpected response from " + harmless(node) + "; check that this program is not older than the node";
+}
+
 ClusterError refusal_of(const directory::Refused& refused) {
   return {kind_of(refused.refusal), harmless(refused.message)};
 }
@@ -137,7 +146,9 @@ ClusterResult<directory::HouseRules> Cluster::house_rules_near() {
 ClusterResult<directory::HouseRules> Cluster::set(const directory::SetHouseRules& rules) {
   const auto outcome = connection_->command(kDirectoryGroup, encoded(rules));
   if (is_too_new(outcome))
-    return fail(ErrorKind::rejected, "this cluster has no house rules until all its nodes run the newest program");
+    return fail(
+        ErrorKind::rejected,
+        "cannot change the settings: some nodes run a version without cluster settings; upgrade all nodes first");
   return expect<directory::HouseRulesNow, directory::Reply>(outcome, {Remedy::see_house}).map([](const auto& now) {
     return now.rules;
   });
@@ -219,7 +230,8 @@ ClusterResult<directory::AuctionStarted> Cluster::start(const directory::StartAu
   const auto outcome = connection_->command(kDirectoryGroup, encoded(start));
   if (is_too_new(outcome) && start.order != wire::Policy::sequencer)
     return fail(ErrorKind::rejected,
-                "this cluster orders by 'sequencer' only, until all its nodes run the newest program");
+                "cannot start the auction: some nodes run a version that supports only the 'sequencer' order; upgrade "
+                "all nodes first");
   return expect<directory::AuctionStarted, directory::Reply>(outcome, {Remedy::see_auctions});
 }
 
@@ -238,7 +250,8 @@ ClusterResult<std::vector<directory::Sale>> Cluster::sales_near(const std::strin
 ClusterResult<directory::Sale> Cluster::add(const directory::AddSale& sale) {
   const auto outcome = connection_->command(kDirectoryGroup, encoded(sale));
   if (is_too_new(outcome))
-    return fail(ErrorKind::rejected, "this cluster has no sales until all its nodes run the newest program");
+    return fail(ErrorKind::rejected,
+                "cannot add the sale: some nodes run a version without sales; upgrade all nodes first");
   return expect<directory::Sales, directory::Reply>(outcome, {Remedy::see_sales}).map([](const auto& added) {
     return added.sales.at(0);
   });
@@ -308,11 +321,10 @@ ClusterResult<Cluster::Group> Cluster::group(const std::string& title) {
     if (!open) return fail(open.error());
     if (*open) return Group{(*open)->group, title, {}};
     if (is_database(title))
-      return fail(ErrorKind::not_found, "there is no shop yet, and so no " + title, {Remedy::fill_shop});
+      return fail(ErrorKind::not_found, "the group " + title + " does not exist yet", {Remedy::fill_shop});
     return title == "lobby"
                ? fail(ErrorKind::not_found, "the lobby is not open yet", {Remedy::enter_lobby})
-               : fail(ErrorKind::not_found, "nothing has been liked yet, and so there is no group that counts",
-                      {Remedy::like_something});
+               : fail(ErrorKind::not_found, "the group likes does not exist yet", {Remedy::like_something});
   }
   const auto found = auction(title);
   if (found) return Group{found->group, found->id, *found};
@@ -367,7 +379,7 @@ std::optional<ClusterError> Cluster::log_gone(const directory::Auction& auction)
   if (!is_known || std::any_of((*told)->nodes.begin(), (*told)->nodes.end(), served)) return {};
   return ClusterError{ErrorKind::not_found,
                       auction.id + " ended at " + moment(auction.outcome->closed_at) +
-                          ", and its log is gone with the nodes that served it",
+                          ", and the nodes that stored its bids have left the cluster",
                       {Remedy::read_former_node, auction.id}};
 }
 
@@ -375,10 +387,8 @@ ClusterError Cluster::archived(const directory::Auction& auction) {
   const auto nodes = names();
   if (!nodes) return nodes.error();
   return {ErrorKind::not_found,
-          auction.id + " ended at " + moment(auction.outcome->closed_at) +
-              " and was archived: each node that served it to the end (" +
-              harmless(joined(nodes->of(auction.members))) + ") keeps archive/" + auction.id +
-              ".gavel in its data directory",
+          auction.id + " ended at " + moment(auction.outcome->closed_at) + " and was archived to archive/" +
+              auction.id + ".gavel in the data directories of " + harmless(joined(nodes->of(auction.members))),
           {Remedy::read_archive}};
 }
 
@@ -396,7 +406,7 @@ ClusterResult<client::Outcome> Cluster::in_its_group(const directory::Auction& i
 
 ClusterResult<Told<auction::BidReply>> Cluster::bid(const directory::Auction& in, const auction::Bid& bid) {
   auto outcome = in_its_group(
-      in, [&](GroupId group) { return connection_->command(group, encoded(bid), "the bid does not count"); });
+      in, [&](GroupId group) { return connection_->command(group, encoded(bid), "the bid was not placed"); });
   if (!outcome) return fail(std::move(outcome.error()));
   auto reply = expect<auction::BidReply, auction::Reply>(*outcome, {Remedy::see_bid, in.id});
   if (!reply) return fail(std::move(reply.error()));

@@ -22,6 +22,10 @@ std::optional<ClusterError> error_in(const client::Outcome& outcome, const Help&
 /// The outcome if it is ok.
 ClusterResult<client::Outcome> checked(client::Outcome outcome);
 
+/// Messages for a response that this program cannot decode, and for one of the wrong type.
+std::string undecodable_response(const std::string& node, const Error& why);
+std::string unexpected_response(const std::string& node);
+
 ClusterError refusal_of(const directory::Refused& refused);
 /// Of the marketplace's groups.
 ClusterError refusal_of(shop::Refusal refusal, const std::string& message);
@@ -38,9 +42,7 @@ template <class Answer>
 ClusterResult<Answer> expect_any(const client::Outcome& outcome, const Help& shows_in = {}) {
   if (auto error = error_in(outcome, shows_in)) return fail(*std::move(error));
   auto answer = wire::decode_any<Answer>(outcome.body);
-  if (!answer)
-    return fail(ErrorKind::internal,
-                "the answer of " + outcome.gateway_name + " is not understood: " + answer.error().message);
+  if (!answer) return fail(ErrorKind::internal, undecodable_response(outcome.gateway_name, answer.error()));
   if (const auto* refused = std::get_if<std::variant_alternative_t<0, Answer>>(&*answer))
     return fail(refusal_of(*refused));
   return *std::move(answer);
@@ -52,7 +54,7 @@ ClusterResult<Wanted> expect(const client::Outcome& outcome, const Help& shows_i
   auto answer = expect_any<Answer>(outcome, shows_in);
   if (!answer) return fail(std::move(answer.error()));
   if (auto* wanted = std::get_if<Wanted>(&*answer)) return std::move(*wanted);
-  return fail(ErrorKind::internal, "an answer of another kind came from " + outcome.gateway_name);
+  return fail(ErrorKind::internal, unexpected_response(outcome.gateway_name));
 }
 
 }  // namespace gavel::cli

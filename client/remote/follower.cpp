@@ -26,7 +26,8 @@ ClusterResult<void> Follower::follow(const directory::Auction& auction, bool wit
   if (cluster_.connection().watched() >= kMostTopics) {
     const auto open =
         std::count_if(followed_.begin(), followed_.end(), [](const auto& entry) { return !entry.second.closed; });
-    return fail(ErrorKind::rejected, std::to_string(open) + " auctions are followed already", {Remedy::follow_fewer});
+    return fail(ErrorKind::rejected, "cannot watch another auction: you are already watching " + std::to_string(open),
+                {Remedy::follow_fewer});
   }
   // The state is read at some slot; the events from the next slot on are all that it does not hold.
   const auto summary = cluster_.show(auction);
@@ -109,16 +110,15 @@ ClusterResult<void> Follower::follow_directory_silently() {
 }
 
 void Follower::watch_directory(Slot slot, std::uint32_t index) {
-  directory_watch_ =
-      cluster_.connection().watch(kDirectoryGroup, slot, index, {},
-                                  {[this](const client::Event& event) { on_directory_event(event); },
-                                   [this](const client::Resync& resync) {
-                                     likes_opened_ = true;
-                                     if (resync.restored && tells_directory_)
-                                       tell_({{{"event", "restored"}},
-                                              "the cluster was restored from a backup; what came after it "
-                                              "was made is gone"});
-                                   }});
+  directory_watch_ = cluster_.connection().watch(
+      kDirectoryGroup, slot, index, {},
+      {[this](const client::Event& event) { on_directory_event(event); },
+       [this](const client::Resync& resync) {
+         likes_opened_ = true;
+         if (resync.restored && tells_directory_)
+           tell_({{{"event", "restored"}},
+                  "the cluster was restored from a backup; changes made after the backup are lost"});
+       }});
 }
 
 void Follower::unfollow(const std::string& auction) {
@@ -156,7 +156,8 @@ void Follower::end_lost(Followed& followed) {
   followed.closed = true;
   drop(followed);
   tell_({{{"event", "restored"}, {"auction", followed.auction.id}, {"bids", Row()}, {"lost", followed.last_bid}},
-         harmless(followed.auction.id) + " is gone: the cluster was restored from a backup that does not hold it"});
+         harmless(followed.auction.id) +
+             " no longer exists: the cluster was restored from a backup that does not contain it"});
 }
 
 ClusterResult<void> Follower::go_on_restored(GroupId from) {
@@ -179,8 +180,9 @@ ClusterResult<void> Follower::go_on_restored(GroupId from) {
       bids.begin());
   const auto lost = former.last_bid - std::min(former.last_bid, kept);
   tell_({{{"event", "restored"}, {"auction", now->id}, {"bids", kept}, {"lost", lost}},
-         harmless(now->id) + " goes on from a backup, with its first " + std::to_string(kept) + " bids; " +
-             (lost == 0 ? "none that came later is known here" : std::to_string(lost) + " that came later are gone")});
+         harmless(now->id) + " was restored from a backup with " + plural(kept, "bid") + "; " +
+             (lost == 0 ? "this client saw no later bids"
+                        : plural(lost, "later bid") + (lost == 1 ? " is lost" : " are lost"))});
   auto entry = followed_.extract(from);
   entry.key() = now->group;
   Followed& followed = followed_.insert(std::move(entry)).position->second;
@@ -259,7 +261,7 @@ ClusterResult<bool> Follower::go_on_elsewhere(GroupId group) {
   const bool with_room_and_likes = followed_.at(group).with_room_and_likes;
   drop(followed_.at(group));
   followed_.erase(group);
-  tell_({{{"event", "restored"}, {"auction", auction->id}}, harmless(auction->id) + " goes on from a backup"});
+  tell_({{{"event", "restored"}, {"auction", auction->id}}, harmless(auction->id) + " was restored from a backup"});
   return follow(*auction, false, with_room_and_likes).map([] { return true; });
 }
 

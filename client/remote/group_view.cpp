@@ -14,7 +14,7 @@ const directory::NodeRecord* record_of(const std::vector<directory::NodeRecord>&
 std::string progress(const wire::GroupStatus& word, Uid uid) {
   const auto at =
       std::find_if(word.members.begin(), word.members.end(), [&](const auto& member) { return member.uid == uid; });
-  if (at == word.members.end() || !at->heard) return "not heard yet";
+  if (at == word.members.end() || !at->heard) return "no response yet";
   const auto whole = std::max<std::uint64_t>(word.last.value, 1);
   return "catching up, " + std::to_string(std::min<std::uint64_t>(100, 100 * at->durable.value / whole)) + " %";
 }
@@ -73,11 +73,11 @@ std::vector<std::string> healing(const std::vector<Uid>& members, const wire::Gr
   for (const Uid uid : members) {
     const auto* record = record_of(nodes, uid);
     if (record == nullptr || record->life == directory::Life::lost || record->draining)
-      lines.push_back("nobody free for " + name(uid) + "'s seat (" +
-                      (record == nullptr ? std::string("removed") : state_of(*record)) + ")");
+      lines.push_back("no node has capacity to replace " + name(uid) + " (" +
+                      (record == nullptr ? std::string("removed") : state_of(*record)) + "); add a node");
   }
   if (word == nullptr) {
-    lines.emplace_back("no leader heard");
+    lines.emplace_back(kNoLeaderStep);
     return lines;
   }
   std::vector<Uid> coming;
@@ -89,7 +89,7 @@ std::vector<std::string> healing(const std::vector<Uid>& members, const wire::Gr
       if (!std::binary_search(members.begin(), members.end(), uid)) going.push_back(uid);
   for (std::size_t i = 0; i < std::max(coming.size(), going.size()); ++i) {
     if (i >= coming.size()) {
-      lines.push_back("promoted; " + name(going[i]) + " leaves");
+      lines.push_back(name(going[i]) + " is leaving the group");
       continue;
     }
     const std::string step =

@@ -9,6 +9,9 @@
 
 namespace gavel::cli {
 
+/// The last line of healing() when no node reports that it is the group's leader.
+inline constexpr const char* kNoLeaderStep = "waiting for a leader";
+
 /// What that node says of its own replica of the group; null if it has none or is silent.
 const wire::GroupStatus* own_word(const NodeAnswer& one, GroupId group);
 /// The same, and null if it only observes.

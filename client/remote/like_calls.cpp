@@ -18,7 +18,7 @@ ClusterError no_such_thing(Cluster& cluster, const std::string& id) {
   std::vector<std::string> ids;
   for (const auto& item : *items) ids.push_back(item.id);
   for (const auto& auction : *auctions) ids.push_back(auction.id);
-  ClusterError error{ErrorKind::not_found, "there is no item and no auction '" + harmless(id) + "'"};
+  ClusterError error{ErrorKind::not_found, "there is no item or auction '" + harmless(id) + "'"};
   if (const auto meant = nearest(id, ids); !meant.empty())
     error.message += "; did you mean " + meant + "?";
   else
@@ -35,9 +35,10 @@ ClusterResult<std::string> find_thing(Cluster& cluster, const std::string& typed
         .map([&](const sale::Story& story) { return typed.substr(0, slash + 1) + story.number; });
   const std::string id = without_first_run(typed);
   if (id.size() > likes::kMaxThing || !is_item_id(id.substr(0, id.find('.'))))
-    return fail(ErrorKind::misused, "'" + harmless(typed.substr(0, likes::kMaxThing)) +
-                                        "' is neither an item nor an auction: lot-7, or lot-7.2 for its second "
-                                        "auction");
+    return fail(
+        ErrorKind::misused,
+        "'" + harmless(typed.substr(0, likes::kMaxThing)) +
+            "' is not a valid item or auction ID; use an ID such as lot-7, or lot-7.2 for the item's second auction");
   const auto is_item = cluster.has_item(id);
   if (!is_item) return fail(is_item.error());
   if (*is_item) return id;

@@ -57,7 +57,7 @@ void Outbox::tick() {
   if (call_ && !first.warned && now >= first.sent + kWorthSaying) {
     first.warned = true;
     hooks_.warn("no acknowledgement from " + place_.room +
-                " yet; it goes on being tried, there is no need to repeat it");
+                " yet; retrying automatically, so do not send your message again");
   }
   if (!call_ && now >= not_before_) send();
 }
@@ -97,7 +97,7 @@ void Outbox::on_reply(chat::RoomReply reply, const client::Outcome& outcome) {
     again_at(now + reply.wait);
     if (now < pace_told_ + kTellPaceEvery) return;
     pace_told_ = now;
-    return hooks_.warn(harmless(reply.message) + "; what you say goes out by itself then");
+    return hooks_.warn(harmless(reply.message) + "; your message will be sent automatically");
   }
   const bool is_about_being_in =
       !std::holds_alternative<chat::Enter>(first.command) && !std::holds_alternative<chat::Leave>(first.command);

@@ -16,7 +16,7 @@ namespace {
 bus::KeyPair own_pair() {
   const std::string file = state_file("key-pair");
   if (!file.empty())
-    if (auto kept = read_private(file, "then be taken for you"); kept && *kept && (*kept)->size() == keys::kKeyBytes)
+    if (auto kept = read_private(file, "impersonate you"); kept && *kept && (*kept)->size() == keys::kKeyBytes)
       return keys::own_pair(**std::move(kept));
   const Bytes secret = bus::random_bytes(keys::kKeyBytes);
   if (!file.empty()) static_cast<void>(write_private(file, secret));  // or the next run is somebody new

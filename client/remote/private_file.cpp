@@ -18,7 +18,8 @@ constexpr mode_t kOwnerOnly = 0600;
 constexpr std::size_t kMost = 1U << 16U;
 
 tl::unexpected<ClusterError> failed(const std::string& file, const char* what) {
-  return fail(ErrorKind::internal, file + what + std::strerror(errno));
+  const int cause = errno;
+  return fail(ErrorKind::internal, what + file + ": " + std::strerror(cause));
 }
 
 /// Until then a power cut takes the file's new name away. Some file systems have no need of it, and refuse.
@@ -36,15 +37,15 @@ ClusterResult<std::optional<Bytes>> read_private(const std::string& file, const 
   const int fd = ::open(file.c_str(), O_RDONLY | O_CLOEXEC);
   if (fd < 0) {
     if (errno == ENOENT) return std::nullopt;
-    return failed(file, " cannot be read: ");
+    return failed(file, "cannot read ");
   }
   struct stat about {};
   if (::fstat(fd, &about) == 0 && (about.st_mode & (S_IRWXG | S_IRWXO)) != 0)
-    std::cerr << "gavel: others can read " << file << ", and " << danger << "; chmod 600 it\n";
+    std::cerr << "gavel: other users can read " << file << " and " << danger << "; run: chmod 600 " << file << '\n';
   Bytes bytes(kMost, '\0');
   const auto count = ::read(fd, bytes.data(), bytes.size());
   ::close(fd);
-  if (count < 0) return failed(file, " cannot be read: ");
+  if (count < 0) return failed(file, "cannot read ");
   bytes.resize(static_cast<std::size_t>(count));
   return bytes;
 }
@@ -53,15 +54,15 @@ ClusterResult<void> write_private(const std::string& file, BytesView bytes) {
   const std::string temporary = file + ".new-" + std::to_string(::getpid());
   ::unlink(temporary.c_str());
   const int fd = ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, kOwnerOnly);
-  if (fd < 0) return failed(file, " cannot be made: ");
+  if (fd < 0) return failed(file, "cannot create ");
   const auto count = ::write(fd, bytes.data(), bytes.size());
   const bool whole = count == static_cast<ssize_t>(bytes.size()) && ::fsync(fd) == 0;
   ::close(fd);
   if (whole && std::rename(temporary.c_str(), file.c_str()) == 0) {
     if (sync_directory_of(file)) return {};
-    return failed(file, " may be lost in a power cut: ");
+    return failed(file, "cannot sync the directory of ");
   }
-  auto error = failed(file, " cannot be written: ");
+  auto error = failed(file, "cannot write ");
   ::unlink(temporary.c_str());
   return error;
 }

@@ -14,7 +14,9 @@ ClusterResult<Told<auction::Summary>> ask_until(Connection& connection, GroupId 
     if (auto error = error_in(outcome)) return fail(*std::move(error));
     const auto answer = wire::decode_any<auction::Answer>(outcome.body);
     const auto* summary = answer ? std::get_if<auction::Summary>(&*answer) : nullptr;
-    if (summary == nullptr) return fail(ErrorKind::internal, "its answer is not understood");
+    if (summary == nullptr)
+      return fail(ErrorKind::internal, answer ? unexpected_response(outcome.gateway_name)
+                                              : undecodable_response(outcome.gateway_name, answer.error()));
     if (outcome.slot >= at_least || bus::steady_now() >= deadline)
       return Told<auction::Summary>{*summary, std::move(outcome)};
     connection.turn(bus::steady_now() + 20ms);
@@ -43,7 +45,7 @@ ReplicaHistory ask_history(const Settings& settings, const directory::NodeRecord
   const auto chain = auction::verify_chain(auction.terms, replica.bids, replica.outcome);
   if (replica.applied < at_least)
     replica.trouble = {ErrorKind::unavailable,
-                       "it is behind: slot " + std::to_string(at_least.value) + " is not applied"};
+                       "the replica is behind: it has not applied log index " + std::to_string(at_least.value)};
   else if (!chain)
     replica.trouble = {ErrorKind::internal, chain.error().message};
   return replica;

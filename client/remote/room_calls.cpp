@@ -9,7 +9,7 @@ namespace gavel::cli {
 namespace {
 
 const char* const kWhatRoomsThereAre =
-    "a room is lobby, an auction's id like lot-7, or a private room's name like @friends";
+    "use lobby, an auction or sale ID such as lot-7, or a private room such as @friends";
 
 std::string shown_name(const std::string& text) { return "'" + harmless(text.substr(0, directory::kMaxText)) + "'"; }
 
@@ -18,22 +18,22 @@ std::string shown_name(const std::string& text) { return "'" + harmless(text.sub
 ClusterResult<void> check_room_name(const std::string& room) {
   if (room.starts_with(chat::kPrivateMark)) return check_private_room_name(room);
   if (is_item_id(room.substr(0, room.find('.')))) return {};
-  return fail(ErrorKind::misused, shown_name(room) + " is no room: " + kWhatRoomsThereAre);
+  return fail(ErrorKind::misused, shown_name(room) + " is not a valid room name; " + kWhatRoomsThereAre);
 }
 
 ClusterResult<void> check_private_room_name(const std::string& room) {
   if (is_private_room(room)) return {};
-  return fail(ErrorKind::misused, shown_name(room) +
-                                      " is no private room: its name is '@', then lower-case letters, digits and "
-                                      "single dashes, at most " +
-                                      std::to_string(directory::kMaxItemId) + ", like @friends");
+  return fail(ErrorKind::misused, shown_name(room) + " is not a valid private room name; use '@' followed by up to " +
+                                      std::to_string(directory::kMaxItemId) +
+                                      " lowercase letters, digits and single dashes, e.g. @friends");
 }
 
 ClusterResult<void> check_member_name(const std::string& name) {
   if (is_member_name(name)) return {};
-  return fail(ErrorKind::misused, shown_name(name) + " is no name in a room: 1 to " + std::to_string(chat::kMaxName) +
-                                      " bytes of UTF-8 without a space at either end, and not " +
-                                      std::string(chat::kAuctioneer));
+  return fail(ErrorKind::misused, shown_name(name) + " is not a valid chat name; use 1 to " +
+                                      std::to_string(chat::kMaxName) +
+                                      " bytes of UTF-8 without leading or trailing spaces ('" +
+                                      std::string(chat::kAuctioneer) + "' is reserved)");
 }
 
 ClusterResult<chat::Speaker> own_speaker(Cluster& cluster) {
@@ -51,7 +51,7 @@ ClusterResult<RoomPlace> room_of_auction(Cluster& cluster, const std::string& ro
   if (auction) return RoomPlace{auction->id, auction->group, *auction};
   if (auction.error().kind != ErrorKind::not_found) return fail(std::move(auction.error()));
   if (const auto sale = cluster.sales(room); sale && !sale->empty()) return RoomPlace{room, sale->front().group, {}};
-  return fail(ErrorKind::not_found, auction.error().message + ", and so no room", {Remedy::list_rooms});
+  return fail(ErrorKind::not_found, auction.error().message + ", so it has no chat room", {Remedy::list_rooms});
 }
 
 }  // namespace
@@ -64,9 +64,7 @@ ClusterResult<RoomPlace> find_room(Cluster& cluster, const std::string& room, bo
   const auto open = cluster.standing(lobby);
   if (!open) return fail(open.error());
   if (*open) return RoomPlace{room, (*open)->group, {}};
-  return fail(ErrorKind::not_found,
-              room + (room == lobby ? " is not open yet: nobody has entered it"
-                                    : " is not there: no private room has been opened yet"),
+  return fail(ErrorKind::not_found, room + (room == lobby ? " is not open yet" : " does not exist"),
               {Remedy::open_room, room});
 }
 
@@ -162,7 +160,7 @@ ClusterResult<Told<chat::RoomState>> look_into_room(Cluster& cluster, const Room
                                                        : fail(refusal_of(none->verdict, none->message));
   if (auto* state = std::get_if<chat::RoomState>(&*answer))
     return Told<chat::RoomState>{std::move(*state), *std::move(outcome)};
-  return fail(ErrorKind::internal, "an answer of another kind came from " + outcome->gateway_name);
+  return fail(ErrorKind::internal, unexpected_response(outcome->gateway_name));
 }
 
 ClusterResult<Told<std::vector<chat::RoomBrief>>> rooms_in(Cluster& cluster, GroupId group, const chat::Speaker& who) {
