@@ -105,6 +105,11 @@ Result<Digest> read_service(const wire::SnapshotRecord& snapshot, BytesView mach
   return fail("unknown service type " + std::to_string(snapshot.service) + "; use a newer version of gavel");
 }
 
+/// Separates a path that leads to no readable file from a machine that lacks resources or fails.
+bool is_about_path(int cause) {
+  return cause == ENOENT || cause == ENOTDIR || cause == ELOOP || cause == ENAMETOOLONG || cause == EACCES;
+}
+
 bool write_all(int fd, BytesView bytes) {
   while (!bytes.empty()) {
     const auto count = ::write(fd, bytes.data(), bytes.size());
@@ -122,7 +127,11 @@ wire::Archive read_archive(const std::string& file) {
   if (std::filesystem::is_directory(file, ignored))
     fail_with(Exit::not_found, "cannot read '" + file + "': it is a directory; specify a backup file");
   std::ifstream in(file, std::ios::binary);
-  if (!in) fail_with(Exit::not_found, "cannot read '" + file + "': " + std::strerror(errno));
+  if (!in) {
+    const int cause = errno;
+    fail_with(is_about_path(cause) ? Exit::not_found : Exit::internal,
+              "cannot read '" + file + "': " + std::strerror(cause));
+  }
   auto archive = wire::read_archive([&](std::size_t most) {
     Bytes next(most, '\0');
     in.read(next.data(), static_cast<std::streamsize>(most));
@@ -171,7 +180,11 @@ ArchiveFile::~ArchiveFile() {
   ::unlink(temporary_.c_str());
 }
 
-void ArchiveFile::fail(const std::string& what) { fail_with(Exit::internal, what + ": " + std::strerror(errno)); }
+void ArchiveFile::fail(const std::string& what) {
+  const std::string cause = std::strerror(errno);
+  failed_ = true;
+  fail_with(Exit::internal, what + ": " + cause + "; check the free space and the permissions there, then retry");
+}
 
 void ArchiveFile::check(const Result<void>& written) {
   if (!written) fail_with(Exit::internal, written.error().message);

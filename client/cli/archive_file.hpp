@@ -40,6 +40,8 @@ class ArchiveFile {
   void finish();
   /// With all of it at once, instead of what is written above.
   void finish(BytesView whole);
+  /// Tells whether writing to the local file has failed, which no other source of the data can remedy.
+  bool has_failed() const { return failed_; }
 
  private:
   void write(BytesView bytes);
@@ -49,6 +51,7 @@ class ArchiveFile {
   std::string file_;
   std::string temporary_;
   int fd_ = -1;
+  bool failed_ = false;
   wire::ArchiveWriter writer_;
 };
 

@@ -126,6 +126,7 @@ wire::ArchivedGroup fetch(Cluster& cluster, const Cluster::Group& group, Archive
       return state;
     } catch (const Failure& failure) {
       if (failure.code == Exit::interrupted || failure.code == Exit::not_authorised) throw;
+      if (out && out->has_failed()) throw;
       if (out) out->go_back(*before);
       refusals += "\n" + harmless(one->node.name) + ": " + failure.message;
     }
@@ -231,6 +232,14 @@ void choose(Survivor& survivor, const BackupOptions& options) {
                        [&](const UnpackedGroup& one) { return one.title() == title; });
   };
   const auto missing = survivor.missing_auctions();
+  const bool wants_database =
+      options.groups.empty() ||
+      std::ranges::any_of(options.groups, [](const std::string& title) { return is_database(title); });
+  if (wants_database && !survivor.copy_failure.empty())
+    fail_with(Exit::internal,
+              "cannot back up " + options.data_dir + ": " + survivor.copy_failure +
+                  ". The backup needs free space next to " + options.file +
+                  " for two copies of the databases. To leave the databases out, name the other groups");
   std::vector<std::string> wanted;
   for (const std::string& typed : options.groups) {
     const std::string title = wanted.emplace_back(survivor.auction_called(typed));
@@ -243,6 +252,10 @@ void choose(Survivor& survivor, const BackupOptions& options) {
                                     : ": " + why->second));
   }
   if (options.groups.empty()) {
+    if (survivor.corrupt.contains(kDirectoryGroup))
+      fail_with(Exit::internal, "cannot back up the whole cluster: the group 'directory' in " + options.data_dir + " " +
+                                    survivor.unread.at(kDirectoryGroup) +
+                                    ". Use another node's data, or name the auctions and sales to back up");
     if (survivor.directory_group() == nullptr)
       fail_with(Exit::rejected,
                 "cannot back up the whole cluster: " + options.data_dir +
@@ -288,10 +301,15 @@ void backup_survivor(Context& context, const BackupOptions& options) {
   write_survivor(survivor, file);
   context.output().list(section_of(survivor));
   context.output().text(doubt());
-  if (options.groups.empty())
+  if (options.groups.empty()) {
     for (const auto& [id, why] : missing)
       std::cerr << "gavel: " << harmless(id)
                 << " is NOT in the backup, so a restored cluster will have none of its bids: " << why << '\n';
+    for (const auto& service : survivor.directory_group()->directory->standing)
+      if (survivor.archive.find(service.group) == nullptr)
+        std::cerr << "gavel: " << harmless(service.name)
+                  << " is NOT in the backup: " << survivor.why_missing(service.group) << '\n';
+  }
   context.output().text(backup_written(options.file));
 }
 

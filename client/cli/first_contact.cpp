@@ -38,6 +38,8 @@ bool accepts(Context& context, const keys::Key& theirs) {
 
 bool has_met(Context& context, Failure& failure) {
   if (failure.code != Exit::no_quorum || !context.made) return false;
+  // A node has accepted this client, so the key is not the cause.
+  if (context.made->connection().client().welcomed()) return false;
   const auto ours = key_for(context.settings);
   if (!ours) return false;
   const auto reception =

@@ -46,7 +46,9 @@ void replicas(Context& context, const std::string& id) {
                    {"trouble", "TROUBLE"}},
                   {},
                   "no reachable node has a replica of " + auction.id};
-  bool agree = !all.empty();
+  bool differ = false;
+  std::optional<Row> first_history;
+  std::vector<std::string> unchecked;
   for (const Replica& replica : all) {
     Section bids = history_section();
     for (const auto& bid : replica.history.bids) bids.rows.push_back(row(bid));
@@ -63,12 +65,26 @@ void replicas(Context& context, const std::string& id) {
                             {"trouble", replica.history.trouble ? Row(with_advice(*replica.history.trouble)) : Row()},
                             {"outcome", replica.history.outcome ? row(*replica.history.outcome) : Row()},
                             {"bids", bids.rows}});
-    agree = agree && !replica.history.trouble && section.rows.back()["bids"] == section.rows.front()["bids"];
+    if (replica.history.trouble && !replica.history.corrupt) {
+      unchecked.push_back(harmless(replica.node->node.name));
+      continue;
+    }
+    if (!first_history) first_history = section.rows.back()["bids"];
+    differ = differ || replica.history.corrupt || section.rows.back()["bids"] != *first_history;
   }
   Output output = context.output();
   output.list(section);
   if (!silent.empty()) std::cerr << "gavel: no response from " << cell(silent) << '\n';
-  if (!agree) fail_with(Exit::internal, "the replicas of " + auction.id + " do not agree, or not all answered");
+  if (differ)
+    fail_with(Exit::internal, "the replicas of " + auction.id +
+                                  " do not agree; copy the nodes' data directories before you restart any node, then "
+                                  "run: gavel cluster verify " +
+                                  auction.id);
+  if (all.empty() || !unchecked.empty())
+    fail_with(Exit::internal,
+              "cannot compare the replicas of " + auction.id + ": " +
+                  (all.empty() ? "none is reachable" : "no complete history came from " + joined(unchecked)) +
+                  "; run `gavel health`, then retry");
   output.text("all " + std::to_string(all.size()) + " replicas agree at log index " + std::to_string(now.value));
 }
 

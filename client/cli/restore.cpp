@@ -1,11 +1,13 @@
 // restore: an auction whose group has lost its majority for good goes on from a backup, in the cluster that runs; and
 // without an auction, what a backup holds and how a cluster is founded from it.
 #include <algorithm>
+#include <set>
 
 #include "client/cli/archive_file.hpp"
 #include "client/cli/commands.hpp"
 #include "client/cli/unpacked_group.hpp"
 #include "client/print/rows.hpp"
+#include "client/remote/auction_ids.hpp"
 #include "client/remote/group_view.hpp"
 #include "common/base/digest.hpp"
 #include "common/base/print.hpp"
@@ -102,12 +104,12 @@ Task task_for(Cluster& cluster, const wire::Archive& archive, const RestoreOptio
                                   options.file);
   const auto meant = cluster.auction(id);
   const std::string title = meant ? meant->id : id;
-  std::string ids;
+  std::set<std::string> ids;
   for (const auto& group : archive.groups) {
     auto parts = take_apart(group);
     if (!parts) fail_with(Exit::internal, options.file + ": " + parts.error().message);
     if (!parts->auction && !parts->sale) continue;
-    ids += (ids.empty() ? "" : ", ") + harmless(parts->title());
+    ids.insert(harmless(parts->title()));
     if (parts->title() != title) continue;
     if (parts->sale) return {group, *parts, listed_now(cluster, *parts)};
     auto now = need(meant);
@@ -121,8 +123,10 @@ Task task_for(Cluster& cluster, const wire::Archive& archive, const RestoreOptio
                                     exact_moment(now.terms.start));
     return {group, *parts, listed_now(cluster, *parts)};
   }
+  // Only the cluster knows which of an item's auctions its ID means.
+  if (!meant && auction_meant(id, ids)) fail_with(meant.error());
   fail_with(Exit::not_found, options.file + " contains no auction or sale '" + harmless(title.substr(0, 64)) + "'" +
-                                 (ids.empty() ? "" : "; it contains " + ids));
+                                 (ids.empty() ? "" : "; it contains " + joined({ids.begin(), ids.end()})));
 }
 
 /// Whoever leads the group, or hears somebody lead it, is named: then it is not lost.

@@ -51,14 +51,17 @@ std::string database_in(const std::string& directory, GroupId group) {
 void add(Survivor& out, GroupId group, const store::Recovered& kept) {
   const auto unreadable = [&](const Error& why) {
     out.unread[group] = "cannot be read: " + harmless(why.message);
-    out.damaged = true;
+    out.corrupt.insert(group);
   };
   const bool is_database = survivor::is_database(kept);
   if (is_database && !out.scratch) return;
   const std::string databases = is_database ? out.scratch->path() : std::string();
   if (is_database)
-    if (auto copied = survivor::copy_database(group, out.directory, databases); !copied)
-      return unreadable(copied.error());
+    if (auto copied = survivor::copy_database(group, out.directory, databases); !copied) {
+      out.copy_failure = harmless(copied.error().message);
+      out.unread[group] = "not checked: " + out.copy_failure;
+      return;
+    }
   auto held = survivor::held_group(group, kept, {databases, [] { std::this_thread::sleep_for(10ms); }});
   if (!held) return unreadable(held.error());
   if (!*held) {
@@ -102,6 +105,11 @@ const UnpackedGroup* Survivor::directory_group() const {
   return at == groups.end() ? nullptr : &*at;
 }
 
+std::string Survivor::why_missing(GroupId group) const {
+  const auto why = unread.find(group);
+  return why == unread.end() ? "this node had no replica of it" : why->second;
+}
+
 std::map<std::string, std::string> Survivor::missing_auctions() const {
   std::map<std::string, std::string> missing;
   const auto* known = directory_group();
@@ -109,9 +117,7 @@ std::map<std::string, std::string> Survivor::missing_auctions() const {
   const Names names(known->directory->nodes);
   const auto look_for = [&](const std::string& id, GroupId group, const std::vector<Uid>& members) {
     if (archive.find(group) != nullptr) return;
-    const auto why = unread.find(group);
-    missing[id] = (why == unread.end() ? "this node had no replica of it" : why->second) + "; it ran on " +
-                  harmless(joined(names.of(members)));
+    missing[id] = why_missing(group) + "; it ran on " + harmless(joined(names.of(members)));
   };
   for (const auto& auction : known->directory->auctions)
     if (!auction.outcome) look_for(auction.id, auction.group, auction.members);
@@ -175,9 +181,12 @@ void verify_survivor(Output output, const std::string& directory) {
   for (const auto& [group, why] : survivor.unread)
     section.rows.push_back({{"group", "group " + std::to_string(group.value)}, {"id", group.value}, {"verdict", why}});
   output.list(section);
-  if (survivor.damaged)
+  if (!survivor.corrupt.empty())
     fail_with(Exit::internal,
               directory + " failed verification: a group's state cannot be read; use another node's data or a backup");
+  if (!survivor.copy_failure.empty())
+    fail_with(Exit::internal, "cannot finish verifying " + directory + ": " + survivor.copy_failure +
+                                  ". If the temporary directory is full, set TMPDIR to another one");
   output.text(directory + " is intact" +
               (survivor.archive.cluster.empty()
                    ? std::string()

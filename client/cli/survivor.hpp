@@ -5,6 +5,7 @@
 
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -36,9 +37,12 @@ struct Survivor {
   std::vector<UnpackedGroup> groups;  ///< the same, taken apart
   std::map<GroupId, Slot> committed;
   std::map<GroupId, std::string> unread;  ///< why a group is not among them
-  bool damaged = false;                   ///< one of them cannot be read, as opposed to one that never came
+  std::set<GroupId> corrupt;  ///< The unread groups that cannot be read, as opposed to those that never arrived.
+  std::string copy_failure;   ///< Why a database could not be copied to `scratch`. This is no sign of corruption.
 
   const UnpackedGroup* directory_group() const;
+  /// Returns the reason why this group is not in `groups`.
+  std::string why_missing(GroupId group) const;
   /// Auctions that ran, as the node's directory has it, and are not among the groups: each with why, and who has it.
   std::map<std::string, std::string> missing_auctions() const;
   /// The id of the auction that is meant, of those that the node knew; otherwise what was typed.

@@ -78,6 +78,8 @@ void ask(const Settings& settings, const Cluster::Group& group, Slot slot, Shown
     if (is_database(group.title)) check_rows(settings, group.id, shown);
     if (!group.auction) return;
     const auto history = ask_history(settings, shown.node, *group.auction, slot);
+    // A history that did not arrive is no evidence that the replica differs.
+    if (history.trouble && !history.corrupt) fail_with(*history.trouble);
     shown.chain = auction::chain_start(group.auction->terms);
     for (const auto& bid : history.bids) {
       if (bid.slot > slot) break;
@@ -87,6 +89,7 @@ void ask(const Settings& settings, const Cluster::Group& group, Slot slot, Shown
     shown.broken = history.trouble.has_value();
     if (history.trouble) shown.verdict = harmless(with_advice(*history.trouble));
   } catch (const Failure& failure) {
+    shown.digest.reset();  // A partly checked replica neither agrees nor differs.
     shown.verdict = failure.message;
     shown.forbidden = failure.code == Exit::not_authorised;
   }
@@ -151,6 +154,7 @@ void verify(Context& context, const std::string& title) {
   at_once(all.size(), [&](std::size_t i) {
     if (all[i].verdict.empty()) ask(context.settings, group, slot, all[i]);
   });
+  if (interrupted()) fail_with(Exit::interrupted, "");
   for (const Shown& one : all)
     if (one.forbidden) fail_with(Exit::not_authorised, one.verdict);
 

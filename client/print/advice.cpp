@@ -11,7 +11,8 @@ std::string advice_of(const ClusterError& error) {
     case Remedy::correct_node:
       return {};
     case Remedy::find_node:
-      return "; check that a node is running and that --cluster is correct. Discover nodes with `gavel cluster find`, "
+      return "; check that a node is running and that --cluster names its cluster. Discover nodes with `gavel cluster "
+             "find`, "
              "or specify one with --node HOST:PORT";
     case Remedy::add_port:
       return ", e.g. --node 127.0.0.1:7401";

@@ -5,10 +5,10 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <cstring>
 #include <iostream>
 #include <optional>
 
+#include "client/remote/private_file.hpp"
 #include "client/remote/state_place.hpp"
 #include "common/bus/clock.hpp"
 
@@ -19,23 +19,14 @@ constexpr mode_t kOnlyMine = 0600;
 
 /// Nothing if there is no such file.
 ClusterResult<std::optional<chat::Secret>> read_secret(const std::string& file) {
-  const int fd = ::open(file.c_str(), O_RDONLY | O_CLOEXEC);
-  if (fd < 0) {
-    if (errno == ENOENT) return std::nullopt;
-    return fail(ErrorKind::internal, file + " cannot be read: " + std::strerror(errno));
-  }
-  struct stat about {};
-  if (::fstat(fd, &about) == 0 && (about.st_mode & (S_IRWXG | S_IRWXO)) != 0)
-    std::cerr << "gavel: others can read " << file << ", and then be taken for you; chmod 600 it\n";
-  Bytes bytes(chat::kSecretBytes + 1, '\0');
-  const auto count = ::read(fd, bytes.data(), bytes.size());
-  ::close(fd);
-  if (count != static_cast<ssize_t>(chat::kSecretBytes))
+  auto bytes = read_private(file, "impersonate you");
+  if (!bytes) return fail(std::move(bytes.error()));
+  if (!*bytes) return std::nullopt;
+  if ((*bytes)->size() != chat::kSecretBytes)
     return fail(ErrorKind::internal, "your chat identity in " + file + " is corrupt: expected " +
                                          std::to_string(chat::kSecretBytes) +
                                          " bytes. To start with a new identity, run: rm " + file);
-  bytes.resize(chat::kSecretBytes);
-  return chat::Secret{std::move(bytes)};
+  return chat::Secret{**std::move(bytes)};
 }
 
 /// Under that name if nobody has kept one meanwhile. False: it could not be written.

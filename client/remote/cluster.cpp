@@ -328,8 +328,10 @@ ClusterResult<Cluster::Group> Cluster::group(const std::string& title) {
   }
   const auto found = auction(title);
   if (found) return Group{found->group, found->id, *found};
-  if (found.error().kind == ErrorKind::not_found && !title.empty())
-    if (const auto sale = sales(title); sale && !sale->empty()) return Group{sale->front().group, title, {}};
+  if (found.error().kind != ErrorKind::not_found || title.empty()) return fail(found.error());
+  const auto sale = sales(title);
+  if (!sale) return fail(sale.error());
+  if (!sale->empty()) return Group{sale->front().group, title, {}};
   return fail(found.error());
 }
 

@@ -1,6 +1,7 @@
 #include "client/remote/pass.hpp"
 
 #include <filesystem>
+#include <iostream>
 #include <system_error>
 #include <utility>
 
@@ -15,11 +16,15 @@ namespace {
 /// Of this user, the same for all clusters.
 bus::KeyPair own_pair() {
   const std::string file = state_file("key-pair");
-  if (!file.empty())
-    if (auto kept = read_private(file, "impersonate you"); kept && *kept && (*kept)->size() == keys::kKeyBytes)
-      return keys::own_pair(**std::move(kept));
+  const auto kept = file.empty() ? std::optional<Bytes>() : read_private(file, "impersonate you");
+  if (kept && *kept && (*kept)->size() == keys::kKeyBytes) return keys::own_pair(**kept);
   const Bytes secret = bus::random_bytes(keys::kKeyBytes);
-  if (!file.empty()) static_cast<void>(write_private(file, secret));  // or the next run is somebody new
+  // A file that cannot be read now may be readable later, so it must not be replaced.
+  if (!kept)
+    std::cerr << "gavel: " + kept.error().message +
+                     "; using a temporary identity, for which your logins are not valid\n";
+  else if (!file.empty())
+    static_cast<void>(write_private(file, secret));  // or the next run is somebody new
   return keys::own_pair(secret);
 }
 
@@ -32,7 +37,11 @@ ClusterResult<std::optional<keys::Key>> key_for(const Settings& settings) {
   std::error_code error;
   if (settings.key.empty() && (path.empty() || !std::filesystem::exists(path, error))) return std::nullopt;
   auto file = keys::read_key(path);
-  if (!file) return fail(ErrorKind::misused, (settings.key.empty() ? "" : "--key ") + file.error().message);
+  if (!file && !settings.key.empty()) return fail(ErrorKind::misused, "--key " + file.error().message);
+  if (!file)
+    return fail(ErrorKind::internal, "cannot load the key that you trusted for cluster '" + settings.cluster +
+                                         "': " + file.error().message +
+                                         "; remove that file to trust the key again, or specify --key FILE");
   return std::move(file->key);
 }
 

@@ -55,8 +55,10 @@ ClusterResult<void> write_private(const std::string& file, BytesView bytes) {
   ::unlink(temporary.c_str());
   const int fd = ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, kOwnerOnly);
   if (fd < 0) return failed(file, "cannot create ");
-  const auto count = ::write(fd, bytes.data(), bytes.size());
-  const bool whole = count == static_cast<ssize_t>(bytes.size()) && ::fsync(fd) == 0;
+  // A short write sets no errno. Writing the rest reveals the cause, such as a full disk.
+  for (ssize_t count = 0; !bytes.empty() && (count = ::write(fd, bytes.data(), bytes.size())) > 0;)
+    bytes.remove_prefix(static_cast<std::size_t>(count));
+  const bool whole = bytes.empty() && ::fsync(fd) == 0;
   ::close(fd);
   if (whole && std::rename(temporary.c_str(), file.c_str()) == 0) {
     if (sync_directory_of(file)) return {};

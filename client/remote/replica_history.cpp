@@ -48,6 +48,7 @@ ReplicaHistory ask_history(const Settings& settings, const directory::NodeRecord
                        "the replica is behind: it has not applied log index " + std::to_string(at_least.value)};
   else if (!chain)
     replica.trouble = {ErrorKind::internal, chain.error().message};
+  replica.corrupt = replica.applied >= at_least && !chain;
   return replica;
 }
 

@@ -14,6 +14,8 @@ struct ReplicaHistory {
   Slot applied;
   /// Why it does not count: it is silent, behind, or its chain breaks. Nothing if it does.
   std::optional<ClusterError> trouble;
+  /// The history arrived and fails its hash chain. Any other trouble means that it could not be checked.
+  bool corrupt = false;
   std::vector<auction::BidRecord> bids;
   std::optional<auction::Outcome> outcome;
 };

@@ -50,7 +50,9 @@ ClusterResult<RoomPlace> room_of_auction(Cluster& cluster, const std::string& ro
   auto auction = cluster.running(room);
   if (auction) return RoomPlace{auction->id, auction->group, *auction};
   if (auction.error().kind != ErrorKind::not_found) return fail(std::move(auction.error()));
-  if (const auto sale = cluster.sales(room); sale && !sale->empty()) return RoomPlace{room, sale->front().group, {}};
+  const auto sale = cluster.sales(room);
+  if (!sale) return fail(sale.error());
+  if (!sale->empty()) return RoomPlace{room, sale->front().group, {}};
   return fail(ErrorKind::not_found, auction.error().message + ", so it has no chat room", {Remedy::list_rooms});
 }
 

@@ -149,7 +149,7 @@ class NewDisk(ClusterTest):
             self.client.wait_for_voters(group, ["n1", "n2", "n3"])
         _, said, _ = self.client.run("health")
         self.assertIn("3 of 4 nodes up", said)
-        self.assertIn("gavel remove", said)
+        self.assertIn("gavel cluster remove", said)
         self.kill(next(node for node in self.cluster.live() if node is not emptied))
         self.bids(load, 20)
         self.assert_nothing_lost(auction, load)

@@ -67,7 +67,7 @@ class Keys(KeyedClusterTest):
         auction = self.auction()
         load = self.load(auction, client=self.with_key("house.pub"))
         self.refused(self.with_key(None), "requires a key", "--key")
-        self.refused(self.with_key("other.pub"), "wrong house key (theirs …", "ours …")
+        self.refused(self.with_key("other.pub"), "wrong cluster key (the cluster has …", "you have …")
         self.kill(self.leader(auction))
         self.bids(load, 50)
         self.assert_nothing_lost(auction, load)
@@ -100,7 +100,7 @@ class Keys(KeyedClusterTest):
         state = {"XDG_STATE_HOME": str(self.path("state"))}
         command = self.with_key(None).command("servers")
         terminal = Terminal(command, **state)
-        terminal.wait_for("this is the first time")
+        terminal.wait_for("this is your first connection")
         terminal.wait_for("[y/N]")
         terminal.type("y\n")
         terminal.wait_for("n3")
@@ -120,7 +120,7 @@ class Keys(KeyedClusterTest):
         accepted.write_text(self.path("other.pub").read_text())
         warned = again()
         self.assertEqual(warned.returncode, EXIT_NOT_AUTHORISED)
-        self.assertIn("had another key when you accepted it", warned.stderr)
+        self.assertIn("differs from the one that you trusted", warned.stderr)
 
     def test_who_listens(self) -> None:
         """nodes let operators listen, and a bidder's key opens nothing there"""
@@ -193,5 +193,5 @@ class FirstKey(KeyTest):
         newly = self.load(auction, seed=3)
         self.roll("with the new key alone", "--key", new)
         self.bids(newly, 20)
-        self.refused(self.with_key("house.pub"), "wrong house key")
+        self.refused(self.with_key("house.pub"), "wrong cluster key")
         self.assert_nothing_lost(auction, load, keyed, newly)

@@ -105,7 +105,7 @@ class MarketBackup(ClusterTest):
         finally:
             stop.set()
             buyer.join(40)
-        self.assertNotIn("which is not in it", self.gavel("restore", file))
+        self.assertNotIn("not included", self.gavel("restore", file))
         self.gavel("verify", "--file", file)
 
         with self.subTest("damage is found and named"):

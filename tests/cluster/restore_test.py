@@ -70,10 +70,10 @@ class Restore(ClusterTest):
         self.gavel("bid", "nothing", "10.00", code=EXIT_NOT_FOUND)
 
         # What is used wrongly changes nothing.
-        self.assertIn("leads it", self.gavel("restore", file, auction, code=EXIT_REJECTED))
+        self.assertIn("is still running", self.gavel("restore", file, auction, code=EXIT_REJECTED))
         self.gavel("restore", file, "lot-99", code=EXIT_NOT_FOUND)
         self.gavel("restore", file, "--force", code=2)
-        self.assertIn(f"gavel restore {file} AUCTION", self.gavel("restore", file))
+        self.assertIn(f"gavel cluster restore {file} AUCTION", self.gavel("restore", file))
         damaged = self.directory / "damaged.gavel"
         whole = bytearray(file.read_bytes())
         whole[len(whole) // 2] ^= 1

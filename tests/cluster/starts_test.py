@@ -37,14 +37,14 @@ class Starts(ClusterTest):
         nobody = self.cluster.client()
         self.kill(*self.cluster.nodes)
         code, output, _ = nobody.run("--timeout", 1, "health")
-        self.assertEqual((code, output.splitlines()[0]), (5, "no node answers"))
+        self.assertEqual((code, output.splitlines()[0]), (5, "no node responds"))
         node = self.cluster.add_node()
         self.cluster.wait_serving([node])
         code, output, _ = self.cluster.client([node]).run("--timeout", 1, "health")
         self.say(output)
-        self.assertEqual((code, output.splitlines()[0]), (5, "no node tells how the cluster is"))
+        self.assertEqual((code, output.splitlines()[0]), (5, "no node can report the cluster's status"))
         self.assertIn("joining", output)
-        self.assertNotIn("no node answers", output)
+        self.assertNotIn("no node responds", output)
 
     def test_name(self) -> None:
         """a node that is started again without --name keeps the one that it had"""

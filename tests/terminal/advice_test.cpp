@@ -51,15 +51,15 @@ TEST_CASE("terminal: an unknown outcome comes with the command that finds out") 
   const auto error = error_in(outcome_of(client::OutcomeKind::unknown), {Remedy::see_bid, "lot-7"});
   REQUIRE(error);
   CHECK(failure_of(*error).message ==
-        "outcome unknown: no answer in 5 s\nto find out: gavel history lot-7 --session 21 --number 4");
+        "outcome unknown: no answer in 5 s\nto find out: gavel auction history lot-7 --session 21 --number 4");
 }
 
 TEST_CASE("terminal: advice follows what was wrong") {
   CHECK(with_advice({ErrorKind::unavailable, "all are busy", {Remedy::try_later}}) == "all are busy; try again later");
   CHECK(with_advice({ErrorKind::not_found, "lobby is not open yet", {Remedy::open_room, "lobby"}}) ==
-        "lobby is not open yet; gavel chat lobby opens it");
+        "lobby is not open yet; to open it, run: gavel room chat lobby");
   CHECK(with_advice({ErrorKind::not_found, "@us is not there", {Remedy::open_room, "@us"}}) ==
-        "@us is not there; gavel room open @us opens it");
+        "@us is not there; to open it, run: gavel room add @us");
 }
 
 TEST_CASE("terminal: a node whose name cannot be used is an error before anybody is asked") {

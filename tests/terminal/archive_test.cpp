@@ -14,6 +14,7 @@
 #include "node/services/floor.hpp"
 #include "node/services/likes_service.hpp"
 #include "node/services/rooms.hpp"
+#include "tests/terminal/scripted_gateway.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -136,8 +137,8 @@ TEST_CASE("terminal: what a backup of one auction is good for can be asked, and 
   auto* const standard_output = std::cout.rdbuf(said.rdbuf());
   const auto put_back = std::shared_ptr<void>(nullptr, [&](void*) { std::cout.rdbuf(standard_output); });
   CHECK_NOTHROW(context.action());
-  CHECK(said.str().find("gavel restore " + place.file() + " AUCTION") != std::string::npos);
-  CHECK(said.str().find("No cluster can be founded from it") != std::string::npos);
+  CHECK(said.str().find("gavel cluster restore " + place.file() + " AUCTION") != std::string::npos);
+  CHECK(said.str().find("cannot restore a whole cluster") != std::string::npos);
   CHECK(said.str().find("--bootstrap") == std::string::npos);
 }
 
@@ -148,6 +149,25 @@ TEST_CASE("terminal: of several auctions of an item, a file gives the newest by 
   CHECK(auction_in(place.file(), "lot-7.2").terms.auction == "lot-7.2");
   CHECK(auction_in(place.file(), "lot-7.1").terms.auction == "lot-7");
   CHECK_THROWS_AS(auction_in(place.file(), "lot-7.3"), Failure);
+}
+
+TEST_CASE("terminal: a restore does not blame the backup when the cluster does not respond") {
+  const Place place;
+  write_archive(place.file(), {"house", {1}, {auction_with_one_bid({6}, "lot-7.2")}});
+  const ScriptedGateway silent([](const wire::Call&, const std::string&) { return std::nullopt; });
+  Context context;
+  context.settings.cluster = ScriptedGateway::kCluster;
+  context.settings.nodes = {silent.address()};
+  context.settings.timeout = 200ms;
+  CLI::App app;
+  add_commands(app, context);
+  app.parse("restore " + place.file() + " lot-7");
+  try {
+    context.action();
+    FAIL("the restore succeeded without a cluster");
+  } catch (const Failure& failure) {
+    CHECK(failure.code == Exit::no_quorum);
+  }
 }
 
 TEST_CASE("terminal: a state that is not the service's own is an error in words") {

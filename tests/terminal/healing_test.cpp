@@ -50,7 +50,7 @@ TEST_CASE("terminal: healing is told step by step") {
   const auto learning = word({{1}, {2}, {3}, {4}}, {{5}});
   CHECK(healing(auction, &learning, kNodes) == Lines{"n5 replaces n2: catching up, 63 %"});
   const auto promoted = word({{1}, {2}, {3}, {4}, {5}});
-  CHECK(healing(auction, &promoted, kNodes) == Lines{"promoted; n2 leaves"});
+  CHECK(healing(auction, &promoted, kNodes) == Lines{"n2 is leaving the group"});
   const auto growing = word({{1}, {3}, {4}}, {{5}});
   CHECK(healing(auction, &growing, kNodes) == Lines{"n5 joins: catching up, 63 %"});
 }
@@ -58,10 +58,11 @@ TEST_CASE("terminal: healing is told step by step") {
 TEST_CASE("terminal: a seat that nobody can take is named, and so is a group without a leader") {
   const auto auction = served_by({{1}, {2}, {3}});
   const auto settled = word({{1}, {2}, {3}});
-  CHECK(healing(auction, &settled, kNodes) == Lines{"nobody free for n2's seat (lost)"});
-  CHECK(healing(auction, nullptr, kNodes).back() == "no leader heard");
+  CHECK(healing(auction, &settled, kNodes) == Lines{"no node has capacity to replace n2 (lost); add a node"});
+  CHECK(healing(auction, nullptr, kNodes).back() == "waiting for a leader");
   CHECK(healing(auction, &settled, {node(1), node(3, directory::Life::up, true)}) ==
-        Lines{"nobody free for 2's seat (removed)", "nobody free for n3's seat (draining)"});
+        Lines{"no node has capacity to replace 2 (removed); add a node",
+              "no node has capacity to replace n3 (draining); add a node"});
 }
 
 TEST_CASE("terminal: an auction that has ended wants nobody") {
@@ -78,7 +79,7 @@ TEST_CASE("terminal: a node is found by its name and by its uid, and a wrong nam
     FAIL("a node that is not there was found");
   } catch (const Failure& failure) {
     CHECK(failure.code == Exit::not_found);
-    CHECK(failure.message == "there is no node 'n9'; there are n1, n2, n3, n4, n5");
+    CHECK(failure.message == "there is no node 'n9'; the nodes are n1, n2, n3, n4, n5");
   }
 }
 

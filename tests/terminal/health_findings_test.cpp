@@ -88,16 +88,18 @@ using Kinds = std::vector<std::string>;
 TEST_CASE("terminal: a cluster that lacks nothing is healthy") {
   const SmallCluster cluster;
   CHECK(cluster.findings().empty());
-  CHECK(cluster.summary() == "5 nodes up, 2 groups, all led, all healthy");
+  CHECK(cluster.summary() == "5 nodes up, 2 groups, all healthy");
 }
 
 TEST_CASE("terminal: a node that is gone degrades, and is told once, with where it sits") {
   SmallCluster cluster;
   cluster.dies(3);
   CHECK(cluster.kinds() == Kinds{"silent"});
-  CHECK(cluster.findings().front().what == "does not answer; sits in directory, lot-7");
+  CHECK(cluster.findings().front().what ==
+        "does not respond (member of directory, lot-7); check that the node is running and that this machine can reach "
+        "it");
   CHECK(worst_of(cluster.findings()) == Health::degraded);
-  CHECK(cluster.summary() == "4 of 5 nodes up, 2 groups, all led, degraded: 1 finding");
+  CHECK(cluster.summary() == "4 of 5 nodes up, 2 groups, degraded: 1 finding");
   cluster.node(3).node.life = directory::Life::down;
   CHECK(cluster.kinds() == Kinds{"node"});
 }
@@ -106,8 +108,8 @@ TEST_CASE("terminal: a node that is gone is told from the one that has joined un
   SmallCluster cluster;
   cluster.dies(3);
   cluster.node(1).node.name = "n3";
-  CHECK(cluster.findings().front().what ==
-        "does not answer; this is uid 3, not the node of that name that answers; sits in directory, lot-7");
+  CHECK(cluster.findings().front().what.starts_with(
+      "does not respond (member of directory, lot-7); this is uid 3, not the running node with the same name"));
   const auto rows = nodes_for_people(cluster.sight, groups_in(cluster.sight)).rows;
   CHECK(rows[0]["node"] == "n3 (1)");
   CHECK(rows[1]["node"] == "n2");
@@ -149,6 +151,22 @@ TEST_CASE("terminal: a leader that hears no majority serves nothing") {
   CHECK(cluster.kinds().front() == "no_majority");
 }
 
+TEST_CASE("terminal: a group without a quorum names the nodes that would restore it") {
+  SmallCluster cluster;
+  const auto finding = [&] {
+    for (const Finding& one : cluster.findings())
+      if (one.kind == "no_majority" && one.group == "lot-7") return one.what;
+    return std::string();
+  };
+  cluster.dies(3);
+  cluster.dies(4);
+  CHECK(finding() == "has no quorum: 2 of 4 replicas are up; start n3 or n4");
+  cluster.said(5, kLot).members[0].heard = false;
+  CHECK(finding() == "has no quorum: 1 of 4 replicas is up; start or reconnect 2 of n2, n3, n4");
+  cluster.dies(5);
+  CHECK(finding() == "has no quorum: 1 of 4 replicas is up; start 2 of n3, n4, n5");
+}
+
 TEST_CASE("terminal: a group that is led and answers nobody is broken, whatever its members say of themselves") {
   SmallCluster cluster;
   for (const std::uint64_t uid : {2, 3, 4, 5}) cluster.sight.probes[kLot][{uid}] = false;
@@ -156,9 +174,9 @@ TEST_CASE("terminal: a group that is led and answers nobody is broken, whatever 
   CHECK(cluster.kinds() == Kinds{"stalled"});
   CHECK(cluster.findings().front().group == "lot-7");
   CHECK(worst_of(cluster.findings()) == Health::broken);
-  CHECK(cluster.summary() == "5 nodes up, 2 groups, all led, 1 at a standstill, broken: 1 finding");
+  CHECK(cluster.summary() == "5 nodes up, 2 groups, 1 stalled, broken: 1 finding");
   cluster.sight.probes[kDirectoryGroup][{5}] = false;
-  CHECK(cluster.summary() == "5 nodes up, 2 groups, all led, nothing is ordered, broken: 2 findings");
+  CHECK(cluster.summary() == "5 nodes up, 2 groups, 2 stalled, broken: 2 findings");
 }
 
 TEST_CASE(
@@ -237,13 +255,15 @@ TEST_CASE("terminal: followers that do not hear each other are named, though the
   cluster.said(2, kDirectoryGroup).members[2].heard = false;
   REQUIRE(cluster.kinds() == Kinds{"cut"});
   CHECK(cluster.findings().front().node == "n2");
-  CHECK(cluster.findings().front().what.starts_with("does not hear n3"));
+  CHECK(cluster.findings().front().what.starts_with("receives no heartbeats from n3"));
 }
 
 TEST_CASE("terminal: mixed versions, draining and a group that could be larger are findings") {
   SmallCluster cluster;
   cluster.node(2).report->version = "0.2.0";
-  CHECK(cluster.findings().front().what == "the nodes run different versions: 0.1.0 on n1, n3, n4, n5; 0.2.0 on n2");
+  CHECK(cluster.findings().front().what ==
+        "the nodes run different versions: 0.1.0 on n1, n3, n4, n5; 0.2.0 on n2; upgrade the nodes that run an older "
+        "version");
   cluster.node(2).report->version = "0.1.0";
   cluster.node(1).node.draining = true;
   CHECK(cluster.kinds() == Kinds{"draining"});
@@ -257,7 +277,7 @@ TEST_CASE("terminal: when nobody answers that is the only finding") {
   SmallCluster cluster;
   for (std::uint64_t uid = 1; uid <= 5; ++uid) cluster.dies(uid);
   CHECK(cluster.kinds() == Kinds{"no_answer"});
-  CHECK(cluster.summary() == "no node answers");
+  CHECK(cluster.summary() == "no node responds");
 }
 
 TEST_CASE("terminal: the tables of status fit a hundred columns, and observers show on demand only") {

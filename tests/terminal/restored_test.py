@@ -71,8 +71,8 @@ class Restored(unittest.TestCase):
             began = time.monotonic()
             run = self.run_gavel(command, "vase", "--timeout", "20")
             self.assertEqual(run.returncode, 4, f"{command}: {run.stderr}")
-            self.assertIn("its log is gone", run.stderr)
-            self.assertIn("gavel result vase", run.stderr)
+            self.assertIn("the nodes that stored its bids have left", run.stderr)
+            self.assertIn("gavel auction result vase", run.stderr)
             self.assertLess(time.monotonic() - began, 10, command)
         self.assertIn("ann", self.gavel("history", "vase", "--data-dir", self.place / "former"))
 

@@ -50,7 +50,7 @@ TEST_CASE("terminal: a ring is a loop, the first half above from left to right a
 TEST_CASE("terminal: whoever is alone is drawn without a loop, and nobody is said to be nobody") {
   auto one = ring_of(1);
   one[0].is_leader = true;
-  CHECK(draw_ring(one, 80) == "  [n1]  alone\n");
+  CHECK(draw_ring(one, 80) == "  [n1]  (only voter)\n");
   CHECK(draw_ring({}, 80) == "  (no voters)\n");
 }
 
@@ -109,8 +109,8 @@ TEST_CASE("terminal: colours change nothing about where things stand") {
 }
 
 TEST_CASE("terminal: the token's way is a chain of numbered arrows that ends at home") {
-  CHECK(draw_way({"n5", "n1", "n3"}, 80) == "last way of the token: n5 ─1─▶ n1 ─2─▶ n3 ─▶ home");
-  CHECK(draw_way({"n5"}, 80) == "last way of the token: n5");
+  CHECK(draw_way({"n5", "n1", "n3"}, 80) == "last election token: n5 ─1─▶ n1 ─2─▶ n3 ─▶ home");
+  CHECK(draw_way({"n5"}, 80) == "last election token: n5");
   CHECK(draw_way({}, 80).empty());
   for (const std::string& line : lines_of(draw_way({"node-1", "node-2", "node-3", "node-4", "node-5"}, 60)))
     CHECK(width_of(line) <= 60);

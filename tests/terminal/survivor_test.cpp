@@ -69,7 +69,7 @@ TEST_CASE("terminal: data without a directory found no cluster, and their auctio
   data.keep_auction();
   const auto whole = data.outcome_of("backup --to " + data.file());
   CHECK(whole.code == Exit::rejected);
-  CHECK(says(whole, "holds no directory"));
+  CHECK(says(whole, "does not contain the cluster's metadata"));
   CHECK_FALSE(std::filesystem::exists(data.file()));
   CHECK(data.outcome_of("backup lamp --to " + data.file()).code == Exit::ok);
   CHECK(read_archive(data.file()).groups.size() == 1);
@@ -81,11 +81,19 @@ TEST_CASE("terminal: an auction that ran and is not in the data is named, with w
   data.keep_directory();
   const auto never = data.outcome_of("history lamp");
   CHECK(never.code == Exit::not_found);
-  CHECK(says(never, "held nothing of it; it ran on node-1, node-2, node-3"));
+  CHECK(says(never, "had no replica of it; it ran on node-1, node-2, node-3"));
   data.keep(data.auction.group, {});
-  CHECK(says(data.outcome_of("history lamp"), "still on its way"));
+  CHECK(says(data.outcome_of("history lamp"), "had not finished receiving"));
   CHECK(data.outcome_of("verify").code == Exit::ok);
   CHECK(data.outcome_of("backup --to " + data.file()).code == Exit::ok);
+}
+
+TEST_CASE("terminal: a corrupt directory group is reported as corrupt, not as absent") {
+  Data data;
+  data.keep(kDirectoryGroup, "rubbish");
+  const auto failure = data.outcome_of("backup --to " + data.file());
+  CHECK(failure.code == Exit::internal);
+  CHECK(says(failure, "cannot be read"));
 }
 
 TEST_CASE("terminal: a state that cannot be read is damage, and the others are read all the same") {
