@@ -5,7 +5,7 @@ import re
 import subprocess
 from typing import Any, Iterator
 
-from examples_test import ManualTest
+from examples_test import CLI, SNIFFER, ManualTest
 from harness import ROOT
 from processes import plain_environment, wait_until
 from sniffer_test import Sniffer
@@ -27,9 +27,9 @@ def keys_in(value: Any) -> Iterator[str]:
 class Keys(ManualTest):
     OPTIONS = (*ManualTest.OPTIONS, "--log-format", "json")
 
-    def assert_printed(self, text: str, printed: Any, but: tuple[str, ...] = ()) -> None:
-        """What the text sets as a word of code, or as a key in JSON. `but`: words there that are no keys."""
-        named = {*re.findall(r"`([a-z_]+)`", text), *re.findall(r'(?:[{,`]) ?\n? ?"([a-z_]+)"', text)} - set(but)
+    def assert_printed(self, text: str, printed: Any) -> None:
+        """What the text sets as a word of code, or as a key in JSON."""
+        named = {*re.findall(r"`([a-z_]+)`", text), *re.findall(r'(?:[{,`]) ?\n? ?"([a-z_]+)"', text)}
         self.assertGreater(len(named), 1, text)
         self.assertEqual(named - set(keys_in(printed)), set(), text)
 
@@ -49,24 +49,25 @@ class Keys(ManualTest):
         lines, top = Sniffer(self, "lines", "-o", "jsonl", "--raw", "-q"), Sniffer(self, "top", "-o", "jsonl", "--top")
         auction = self.auction()
         bid = self.client.ask("--as", "ann", "bid", auction, "20.50")
-        self.assert_printed(passage("client/README.md", "stand its minor units:", "Beside a number"), bid)
-        self.assert_printed(passage("client/README.md", "found again there, by", "\n"), self.lines_of("bidders", auction, count=3))
+        self.assert_printed(passage(CLI, "appear in minor units:", "\n"), bid)
+        self.assert_printed(passage(CLI, "identifies each bid by", "\n"), self.lines_of("bidders", auction, count=3))
         said = subprocess.run(self.client.command("-o", "jsonl", "--as", "ann", "chat", "lobby"), input="hello\n", capture_output=True,
                               text=True, timeout=30, check=True, env=plain_environment()).stdout
-        self.assert_printed(passage("client/README.md", "- `-o jsonl`: ", ", where"), [json.loads(line) for line in said.splitlines()])
+        self.assert_printed(passage("tools/docs/reference/chat.md", "a message has the keys", "\n"),
+                            [json.loads(line) for line in said.splitlines()])
 
-        self.assert_printed(passage("node/README.md", "`status` is an object of", " as well"), self.lines_of("status", "-f"), but=("ring",))
-        self.assert_printed(passage("node/README.md", "`gavel status -o json` counts", ")"), self.client.status())
+        monitoring = "tools/docs/reference/monitoring.md"
+        self.assert_printed(passage(monitoring, "The JSON output has the keys", "\n"), self.lines_of("status", "-f"))
+        self.assert_printed(passage(monitoring, "counters include", "\n"), self.client.status())
         logged = [json.loads(line) for node in self.cluster.nodes for line in node.log.read_text().splitlines() if line.endswith("}")]
-        self.assert_printed("{" + passage("node/README.md", "\n{", "```"), logged)
+        self.assert_printed("{" + passage("tools/docs/reference/node.md", "\n{", "```"), logged)
 
         (self.directory / "lots.csv").write_text("lot,title,start\n1,A lamp,100\n")
         self.typed(["gavel sale add winter Winter", "gavel sale import winter lots.csv", "gavel sale start winter --for 1h",
                     *(f"gavel sale register winter --accept --as {name} && gavel bid winter/1 {amount} --as {name}"
                       for name, amount in (("ann", 100), ("ben", 150)))])
-        self.assert_printed(passage("client/SALES.md", "a line for each notice and bidder, with", "whose"),
+        self.assert_printed(passage("tools/docs/how-to/manage-a-sale.md", "Each line has the keys", "."),
                             self.lines_of("sale", "notices", "winter", "--after", "0", "--follow"))
 
-        page = "tools/sniffer/README.md"
-        self.assert_printed(passage(page, "nothing to say.\n", "`--top").replace('"bytes"', ""), wait_until("a line", lines.rows, 10)[0])
-        self.assert_printed(passage(page, "`--top -o jsonl`:", "\n\n"), wait_until("a table", top.rows, 10)[0])
+        self.assert_printed(passage(SNIFFER, "- Messages:", "\n"), wait_until("a line", lines.rows, 10)[0])
+        self.assert_printed(passage(SNIFFER, "- Rates:", "\n"), wait_until("a table", top.rows, 10)[0])

@@ -14,6 +14,8 @@ from payment_test import Service
 from processes import plain_environment, wait_until
 
 PASSWORD = "correct horse\n"
+CLI = "tools/docs/reference/cli.md"
+SNIFFER = "tools/docs/reference/sniffer.md"
 
 
 def example(page: str, beginning: str) -> list[str]:
@@ -21,6 +23,12 @@ def example(page: str, beginning: str) -> list[str]:
     blocks = (ROOT / page).read_text().split("```")[1::2]
     block = next(block for block in blocks if f"\n{beginning}" in block)
     return [line for line in (re.split(r"  +", line)[0] for line in block.splitlines()[1:]) if line]
+
+
+def commands(page: str, heading: str) -> list[str]:
+    """Returns the commands that follow a prompt in the section with this heading."""
+    section = (ROOT / page).read_text().split(f"# {heading}\n")[1].split("\n#")[0]
+    return re.findall(r"(?m)^ *\$ (.*)", section)
 
 
 class ManualTest(ClusterTest):
@@ -48,23 +56,24 @@ class Examples(ManualTest):
     def test_auction(self) -> None:
         """the manual's first auction goes as it is written"""
         self.typed(example("README.md", "gavel items add"))
-        self.typed([line.replace("lot-7", "lot-8").replace("5m", "10s") for line in example("client/README.md", "gavel items add")])
+        self.typed([line.replace("lot-7", "lot-8").replace("5m", "10s") for line in example(CLI, "gavel auction item add")])
 
     def test_sale(self) -> None:
         """the manual's first sale goes as it is written"""
         (self.directory / "lots.csv").write_text("lot,title,start\n12A,A lamp,100\n")
         self.typed(["gavel sale add autumn Autumn", "gavel sale import autumn lots.csv", "gavel sale export autumn catalogue lots.xlsx"])
-        lines = [line + " --accept" * ("register" in line) for line in example("client/SALES.md", "gavel house --zone")]  # no terminal
+        steps = commands("tools/docs/how-to/manage-a-sale.md", "Run a sale from start to finish")
+        lines = [line + " --accept" * ("register" in line) for line in steps]  # no terminal
         lines.insert(lines.index("gavel sale bill winter"), "gavel sale end winter --reason 'two hours have passed'")
         self.typed(lines)
         self.assertIn("winter-0001", (self.directory / "invoices.html").read_text())
 
     def test_pages(self) -> None:
         """the manual's sale for the pages takes its bid by HTTP as it is written"""
-        self.typed(example("tools/web/README.md", "gavel sale add"))
+        self.typed(commands("tools/docs/how-to/serve-the-web-ui.md", "Serve it locally"))
         server, url = web_server.launch(self.cluster)
         self.addCleanup(server.kill)
-        script = "\n".join(example("tools/web/INTERFACE.md", "post()")).replace("http://127.0.0.1:7480", url.rstrip("/"))
+        script = "\n".join(example("tools/docs/reference/http-api.md", "post()")).replace("http://127.0.0.1:7480", url.rstrip("/"))
         self.assertIn('"verdict":"accepted"', self.shell(script).stdout)
 
     def test_sniffer(self) -> None:
@@ -72,7 +81,7 @@ class Examples(ManualTest):
         self.load(self.auction())
         self.kill(self.manager())
         self.client.wait_for_leader("directory", other_than=[node.name for node in self.cluster.nodes if node not in self.cluster.live()])
-        table = (ROOT / "tools/sniffer/README.md").read_text().split("| to see | say |")[1].split("\n\n")[0]
+        table = (ROOT / SNIFFER).read_text().split("| To see | Use |")[1].split("\n\n")[0]
         ways = [way for way in re.findall(r"`(-[^`]*)`", table) if not re.search("FILE|SESSION|--story|--nth", way)]
         self.assertGreater(len(ways), 10)
         for way in ways:
@@ -82,7 +91,7 @@ class Examples(ManualTest):
     def test_metrics(self) -> None:
         """the metrics of the manual, with their types, are those that a node tells"""
         self.load(self.auction())
-        rows = re.findall(r"(?m)^\| (`gavel_.*?) \| (\w+) \|", (ROOT / "node/METRICS.md").read_text().replace("`_", "`gavel_group_"))
+        rows = re.findall(r"(?m)^\| (`gavel_.*?) \| (\w+) \|", (ROOT / "tools/docs/reference/monitoring.md").read_text())
         documented = {name: kind for names, kind in rows for name in re.findall(r"`(\w+)", names)}
         with urllib.request.urlopen(self.cluster.nodes[0].card()["metrics"], timeout=20) as answer:
             self.assertEqual(dict(re.findall(r"(?m)^# TYPE (\w+) (\w+)", answer.read().decode())), documented)
@@ -99,7 +108,8 @@ class Shop(ManualTest):
 
     def test_day(self) -> None:
         """the manual's day of a seller and a buyer goes as it is written"""
-        self.typed(example("client/README.md", "gavel account create sue"))
+        for name in ("sue", "ann"):
+            self.typed(example("tools/docs/reference/shop.md", f"gavel account create {name}"))
 
 
 class Accounts(ManualTest):
@@ -107,15 +117,15 @@ class Accounts(ManualTest):
 
     def make_cluster(self) -> LocalCluster:
         cluster = super().make_cluster()
-        subprocess.run([cluster.programs / "gavel", "keygen", "house.key", "--operator", "ops.key"], cwd=self.directory, check=True)
-        cluster.options += ["--key", str(self.directory / "house.key")]
+        subprocess.run([cluster.programs / "gavel", "keygen", "cluster.key", "--operator", "ops.key"], cwd=self.directory, check=True)
+        cluster.options += ["--key", str(self.directory / "cluster.key")]
         cluster.operators_key = self.directory / "ops.key"
         return cluster
 
     def test_house(self) -> None:
         """the manual's house with a key and accounts goes as it is written"""
         self.client.start_auction(self.client.add_item("A lamp", "20", "1", "--id", "lot-7"), 300)
-        export, *lines = example("node/ACCOUNTS.md", "export GAVEL_KEY")
+        export, *lines = commands("tools/docs/how-to/manage-accounts.md", "Require accounts")
         for line in lines:
             elsewhere = "export HOME=$PWD/ann; " if line.startswith(("gavel account create", "gavel bid")) else ""
             self.assertEqual(self.shell(f"{elsewhere}{export}; {line}").returncode, 0, line)
@@ -131,10 +141,10 @@ class Survivor(ManualTest):
         self.client.ask("--as", "ann", "bid", auction, "20.00")
         [left] = self.cluster.nodes
         self.kill(left)
-        *steps, founding = example("node/README.md", "gavel verify --data-dir")
+        *steps, founding = commands("tools/docs/how-to/troubleshooting.md", "Rebuild the cluster from a surviving node")
         for step in steps:
             self.assertEqual(self.shell(step.replace("/var/lib/gavel", str(left.data))).returncode, 0, step)
-        flags = founding.replace("house.gavel", str(self.directory / "house.gavel")).split()[3:]
+        flags = founding.replace("rescue.gavel", str(self.directory / "rescue.gavel")).split()[3:]
         self.cluster.wait_serving([self.cluster.add_node(flags)])
         wait_until("the bid is there", lambda: [row["bidder"] for row in self.client.try_ask("history", auction) or []] == ["ann"], 20)
 
@@ -142,7 +152,7 @@ class Survivor(ManualTest):
 class Settings(unittest.TestCase):
     def test_file(self) -> None:
         """a node takes the manual's configuration file, and has each of its keys"""
-        lines = example("node/README.md", "data-dir = ")
+        lines = example("tools/docs/reference/node.md", "data-dir = ")
         file = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "gavel.toml"
         file.write_text("\n".join(lines))
         said = subprocess.run([programs_directory() / "gavel-node", "--config", file, "--check-config"], capture_output=True, text=True,

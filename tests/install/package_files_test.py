@@ -33,17 +33,17 @@ class Files(unittest.TestCase):
         return done.stdout
 
     def test_a_node_takes_each_example(self) -> None:
-        self.output("gavel", "keygen", "house.key")
+        self.output("gavel", "keygen", "cluster.key")
         for name in ("one-machine", "three-machines", "containers"):
             text = (EXAMPLES / f"{name}.toml").read_text()
-            (self.place / "gavel.toml").write_text(re.sub(r'"/\S+/house.key"', '"house.key"', text))
+            (self.place / "gavel.toml").write_text(re.sub(r'"/\S+/cluster.key"', '"cluster.key"', text))
             self.assertIn("/var/lib/gavel", self.output("gavel-node", "--config", "gavel.toml", "--check-config"))
 
     def test_alerts_and_dashboard_ask_for_metrics_that_there_are(self) -> None:
         panels = json.loads((EXAMPLES / "grafana-dashboard.json").read_text())["panels"]
         rules = [{"record": f"panel{panel['id']}", "expr": panel["targets"][0]["expr"]} for panel in panels]
         (self.place / "panels.yml").write_text(json.dumps({"groups": [{"name": "panels", "rules": rules}]}))
-        documented = (ROOT / "node/METRICS.md").read_text().replace("`_", "`gavel_group_")
+        documented = (ROOT / "tools/docs/reference/monitoring.md").read_text()
         for file in (self.place / "panels.yml", EXAMPLES / "prometheus-alerts.yml"):
             self.output("promtool", "check", "rules", file)
             self.assertLessEqual(set(re.findall(r"(gavel_\w+?)(?:_bucket)?\b", file.read_text())), set(re.findall(r"\w+", documented)))

@@ -67,6 +67,12 @@ class Manual(unittest.TestCase):
         found = [f"{page.relative_to(ROOT)}: {mistake}" for page in PAGES for mistake in mistakes_in(page, page.read_text())]
         self.assertFalse(found, "\n".join(["", *found]))
 
+    def test_the_index_links_to_every_page_of_the_manual(self) -> None:
+        manual = ROOT / "tools/docs"
+        linked = set(re.findall(r"\]\(([\w./-]+)\)", (manual / "README.md").read_text()))
+        pages = {str(page.relative_to(manual)) for page in manual.rglob("*.md") if page.name != "README.md"}
+        self.assertEqual(pages - linked, set())
+
     def test_each_kind_of_mistake_is_found(self) -> None:
         text = "```\nmake upp && gavel sale ad\n```\n`gavel bid lot-7 5 --as ann --az`, [a](#limits), [b](#limit), [c](NO.md)"
         self.assertEqual(mistakes_in(ROOT / "README.md", text),

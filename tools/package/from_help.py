@@ -77,7 +77,7 @@ def man_page(page: Help, version: str) -> str:
         lines += [f".TP\n\\fB{roff(typed)}\\fR\n{roff(meaning)}" for typed, meaning in entries]
     related = {"gavel", "-".join(page.words[:-1]), *(f"{name}-{below}" for below in page.commands())} - {"", name}
     lines += [*paragraphs(page.footer), ".SH SEE ALSO", *(f".BR {roff(other)} (1)," for other in sorted(related)),
-              "/usr/share/doc/gavel/README.md"]
+              "/usr/share/doc/gavel/tools/docs/README.md"]
     return "\n".join(lines) + "\n"
 
 

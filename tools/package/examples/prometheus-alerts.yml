@@ -6,27 +6,27 @@ groups:
         expr: up{job="gavel"} == 0
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} does not answer"}
+        annotations: {summary: "{{ $labels.instance }} does not respond"}
       - alert: GavelMajorityDown
         expr: 2 * sum(up{job="gavel"}) <= count(up{job="gavel"})
         for: 15s
         labels: {severity: critical}
-        annotations: {summary: "half of the nodes or more do not answer"}
+        annotations: {summary: "at least half of the nodes do not respond"}
       - alert: GavelNoLeader
         expr: max by (group) (gavel_group_has_leader{group!=""}) == 0
         for: 15s
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.group }} has no leader and takes no bids; see gavel health"}
+        annotations: {summary: "{{ $labels.group }} has no leader and accepts no bids; see gavel health"}
       - alert: GavelVoterMissing
         expr: max by (group) (gavel_group_voters) > max by (group) (gavel_group_voters_heard)
         for: 2m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.group }} lacks a voter, and no node takes its seat"}
+        annotations: {summary: "{{ $labels.group }} is missing a voter, and no spare node has replaced it"}
       - alert: GavelLinkCut
         expr: gavel_group_voters_heard{group="directory"} < on (group) group_left max by (group) (gavel_group_voters_heard)
         for: 2m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} does not hear a node that others hear; see gavel health before you stop one"}
+        annotations: {summary: "{{ $labels.instance }} cannot reach a node that others can reach; run gavel health before you stop a node"}
       - alert: GavelAlarm
         expr: gavel_alarms > 0
         for: 1m
@@ -41,12 +41,12 @@ groups:
         expr: gavel_group_applied_lag_slots > 1000
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} stays behind in {{ $labels.group }}"}
+        annotations: {summary: "{{ $labels.instance }} is lagging in {{ $labels.group }}"}
       - alert: GavelBidsSlow
         expr: histogram_quantile(0.99, sum by (le) (rate(gavel_command_seconds_bucket[5m]))) > 0.25
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "one command in a hundred takes longer than 250 ms"}
+        annotations: {summary: "99th-percentile command latency is above 250 ms"}
       - alert: GavelDiskSlow
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(gavel_disk_sync_seconds_bucket[5m]))) > 0.1
         for: 10m
@@ -56,9 +56,9 @@ groups:
         expr: gavel_disk_free_bytes / gavel_disk_size_bytes < 0.1
         for: 5m
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} has less than a tenth of its disk left"}
+        annotations: {summary: "{{ $labels.instance }} has less than 10% of its disk free"}
       - alert: GavelClientsNearlyFull
         expr: sum(gavel_clients) / sum(gavel_clients_room) > 0.8
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "the nodes have room for few more clients"}
+        annotations: {summary: "the cluster is close to its client capacity"}
