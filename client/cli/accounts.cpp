@@ -1,5 +1,9 @@
 // One's own account: create, login, logout, show, alias, password; the first three of seller and buyer, too.
+#include <pwd.h>
+#include <unistd.h>
+
 #include "client/cli/password.hpp"
+#include "client/cli/question.hpp"
 #include "client/cli/shopping.hpp"
 #include "client/print/times.hpp"
 #include "client/remote/shop_rows.hpp"
@@ -30,20 +34,53 @@ ClusterError Shopping::as_caller(ClusterError error) {
   return error;
 }
 
+void Shopping::confirm_order(const std::vector<products::Wanted>& order) {
+  if (!needs_confirmation(context_)) return;
+  std::vector<CartRow> rows;
+  std::string text;
+  for (const auto& line : order) {
+    auto item = need(calls_.item(line.item));
+    item.price = line.price;  // the purchase is made at this price or not at all
+    item.units = line.units;  // so that the total includes every line
+    text += "  " + describe_units(line.units, item) + "\n";
+    rows.push_back({{line.item, line.units}, std::move(item)});
+  }
+  confirm(context_, "your order:\n" + text + "pay " + total_of(rows) + " as " + harmless(by().account) + "?");
+}
+
+std::string describe_units(std::uint64_t units, const products::ShopItem& item) {
+  return plural(units, "unit") + " of item " + std::to_string(item.id) + " (" + harmless(item.name) + ") at " +
+         format(item.price) + (units == 1 ? "" : " each");
+}
+
+namespace {
+
+/// The name under which a user acts who has not given --as.
+std::string default_name(const std::string& account) {
+  if (!account.empty()) return account;
+  const passwd* user = getpwuid(getuid());
+  return user != nullptr ? user->pw_name : "anonymous";
+}
+
+}  // namespace
+
 void recall_log_in(Settings& settings) {
   const auto memory = ShopMemory::of_user(settings);
   auto kept = memory.logged_in(settings.as_given ? settings.as : std::string());
   if (kept && !*kept && settings.as_given) kept = memory.logged_in();
-  if (!kept || !*kept) return;  // `gavel account` says what is wrong with the file
-  settings.account = (*kept)->account;
-  settings.log_in = (*kept)->session.bytes;
+  if (kept && *kept) {  // otherwise `gavel account` says what is wrong with the file
+    settings.account = (*kept)->account;
+    settings.log_in = (*kept)->session.bytes;
+  }
+  if (!settings.as_given) settings.as = default_name(settings.account);
 }
 
 namespace {
 
 /// In a shell, before a log-in or a log-out.
 void leave_rooms_of_account(Context& context) {
-  if (context.rooms && need(context.cluster().house_rules_near()).accounts_required) context.rooms->become_another();
+  if (context.rooms && (!context.settings.as_given || need(context.cluster().house_rules_near()).accounts_required))
+    context.rooms->become_another();
 }
 
 void go_on_as(Context& context, const shop::Caller& caller) {
@@ -51,6 +88,9 @@ void go_on_as(Context& context, const shop::Caller& caller) {
   context.account = context.settings.account = caller.account;
   context.settings.log_in = caller.session.bytes;
   context.cluster().set_log_in(caller);
+  if (context.settings.as_given) return;
+  context.settings.as = default_name(caller.account);
+  context.cluster().set_name(context.settings.as);
 }
 
 void keep_log_in(Context& context, Shopping& shopping, const shop::Caller& session) {
@@ -76,7 +116,7 @@ void log_in(Context& context, const std::string& typed) {
       need(shopping.calls().log_in(name, ask_password(context, "password for " + harmless(name) + ": ")));
   keep_log_in(context, shopping, session);
   context.output().record({{"account", session.account}}, "you are logged in as " + harmless(session.account) +
-                                                              ", until you log out or say nothing for " +
+                                                              "; the login expires when it is unused for " +
                                                               print(customers::kIdle));
 }
 
@@ -119,13 +159,13 @@ void take_alias(Context& context, const std::string& alias) {
   const bool counts = need(context.cluster().house_rules_near()).accounts_required;
   context.output().record({{"account", now.account}, {"alias", alias.empty() ? Row() : Row(alias)}},
                           "you bid as " + harmless(alias.empty() ? now.account : alias) +
-                              (counts ? " from now on" : " once this house requires accounts"));
+                              (counts ? " from now on" : " once this cluster requires accounts"));
 }
 
 void change_password(Context& context) {
   Shopping shopping(context);
   const std::string name = shopping.by().account;
-  const auto present = ask_password(context, "present password of " + harmless(name) + ": ");
+  const auto present = ask_password(context, "current password for " + harmless(name) + ": ");
   const auto next = ask_new_password(context, name);
   need(check_password(next));
   keep_log_in(context, shopping, need(shopping.calls().log_in(name, present, next)));
@@ -137,34 +177,35 @@ void change_password(Context& context) {
 void add_login_and_logout(CLI::App& under, Context& context, const std::string& path) {
   auto name = std::make_shared<std::string>();
   auto* enter = under.add_subcommand("login",
-                                     "Log in; the session is kept for you until you log out\n\n"
+                                     "Log in to an account\n\n"
                                      "Examples:\n" +
                                          path + "login ann\n" + path +
-                                         "login ann < password.txt\n"
-                                         "Who is logged in as several says by --as which one is meant; otherwise it is "
-                                         "the latest.");
+                                         "login ann < password.txt\n\n"
+                                         "Later commands act as this account. If you are logged in to several "
+                                         "accounts, they use the latest login, or the one that --as names.");
   enter->add_option("NAME", *name, "The account (default: --as)")->check(given);
   enter->callback([&context, name] { context.action = [&context, name] { log_in(context, *name); }; });
 
   auto* leave = under.add_subcommand("logout",
-                                     "End the session, or all sessions of the account\n\n"
+                                     "Log out\n\n"
                                      "Examples:\n" +
                                          path + "logout\n" + path + "logout --everywhere");
   auto everywhere = std::make_shared<bool>(false);
-  leave->add_flag("--everywhere", *everywhere, "Also on other machines");
+  leave->add_flag("--everywhere", *everywhere, "End the account's sessions on all machines");
   leave->callback(
       [&context, everywhere] { context.action = [&context, everywhere] { log_out(context, *everywhere); }; });
 }
 
 void add_alias_command(CLI::App& account, Context& context) {
   auto* command = account.add_subcommand("alias",
-                                         "Bid under another name, of which only the house knows whose it is\n\n"
+                                         "Bid under an alias that only admins can trace\n\n"
                                          "Examples:\n"
                                          "  gavel account alias magpie\n"
                                          "  gavel account alias --off");
   auto alias = std::make_shared<std::string>();
-  auto* name = command->add_option("ALIAS", *alias, "Up to 32 characters; it stays yours")->check(given);
-  auto* off = command->add_flag("--off")->description("Under your own name again")->excludes(name);
+  auto* name =
+      command->add_option("ALIAS", *alias, "The alias, up to 32 characters. It stays reserved for you")->check(given);
+  auto* off = command->add_flag("--off")->description("Bid under your account name again")->excludes(name);
   command->callback([&context, alias, off] {
     if (alias->empty() && off->count() == 0) throw CLI::RequiredError("ALIAS or --off");
     context.action = [&context, alias] { take_alias(context, *alias); };
@@ -177,23 +218,23 @@ void add_log_in_commands(CLI::App& under, Context& context, const std::string& c
   const std::string path = "  gavel " + under.get_name() + " ";
   auto name = std::make_shared<std::string>();
   auto* open = under.add_subcommand(create,
-                                    "Open an account, to buy and to sell with\n\n"
+                                    "Create your own account\n\n"
                                     "Examples:\n" +
                                         path + create + " ann\n" + path + create +
-                                        " ann < password.txt\n"
-                                        "The password is asked for, or is the next line of the standard input.");
-  open->add_option("NAME", *name, "What it is called, up to 32 characters")->required()->check(given);
+                                        " ann < password.txt\n\n"
+                                        "Gavel prompts for the password, or reads one line from standard input.");
+  open->add_option("NAME", *name, "The account name, up to 32 characters")->required()->check(given);
   open->callback([&context, name] { context.action = [&context, name] { create_account(context, *name); }; });
   add_login_and_logout(under, context, path);
 }
 
 void add_account_commands(CLI::App& app, Context& context) {
   auto* account = app.add_subcommand("account",
-                                     "Your account; for the house, everybody's roles and limits\n\n"
+                                     "Manage accounts, roles and limits\n\n"
                                      "Examples:\n"
                                      "  gavel account create ann\n"
                                      "  gavel account login ann\n"
-                                     "  gavel account            as whom you are logged in\n"
+                                     "  gavel account show\n"
                                      "  gavel account logout\n"
                                      "  gavel account set ann --role bidder --limit 5000");
   account->require_subcommand(0, 1);
@@ -202,16 +243,16 @@ void add_account_commands(CLI::App& app, Context& context) {
   });
   add_log_in_commands(*account, context, "create");
   account
-      ->add_subcommand("show", "As whom you are logged in, and until when\n\nExamples:\n  gavel account show -o json")
+      ->add_subcommand("show",
+                       "Show your account and when the login expires\n\nExamples:\n  gavel account show -o json")
       ->callback([&context] { context.action = [&context] { show_account(context); }; });
   add_alias_command(*account, context);
   account
-      ->add_subcommand(
-          "password",
-          "Change your password; your other sessions end\n\n"
-          "Examples:\n"
-          "  gavel account password\n"
-          "The present one and the new one are asked for, or are the next two lines of the standard input.")
+      ->add_subcommand("password",
+                       "Change your password and end other sessions\n\n"
+                       "Examples:\n"
+                       "  gavel account password\n\n"
+                       "Gavel prompts for the current and the new password, or reads two lines from standard input.")
       ->callback([&context] { context.action = [&context] { change_password(context); }; });
   add_account_management(*account, context);
 

@@ -23,11 +23,11 @@ Money read_amount(const std::string& text, const std::string& currency, Currency
   if (!money) fail_with(Exit::usage, money.error().message);
   if (!currency.empty() && money->currency != otherwise)
     fail_with(Exit::usage,
-              "--currency is " + currency + ", and the amount is in " + std::string(money->currency.code()));
+              "--currency is " + currency + ", but the amount is in " + std::string(money->currency.code()));
   if (lost_its_beginning(text))
     fail_with(Exit::usage, "'" + text +
-                               "' is what a shell makes of an amount that begins with $: put it in single "
-                               "quotes ('$100'), or leave the $ away; for nothing write 0");
+                               "' looks like an amount whose $ was expanded by the shell; use single quotes ('$100') "
+                               "or omit the $. For zero, write 0");
   return *money;
 }
 

@@ -35,9 +35,10 @@ struct StartOptions {
 
 void start(Context& context, const StartOptions& options) {
   const auto length = parse_duration(options.duration);
-  if (!length) fail_with(Exit::usage, "--for " + length.error().message);
+  if (!length) fail_with(Exit::usage, "--duration " + length.error().message);
   if (*length > directory::kMaxAuction)
-    fail_with(Exit::rejected, "--for " + harmless(options.duration) + " is too long: an auction is open for at most " +
+    fail_with(Exit::rejected, "--duration " + harmless(options.duration) +
+                                  " is too long: an auction is open for at most " +
                                   std::to_string(directory::kMaxAuction / 24h) + "d");
   const auto started = need(
       context.cluster().start({options.item, *length, {}, context.settings.as, *wire::policy_named(options.order)}));
@@ -58,10 +59,10 @@ void start(Context& context, const StartOptions& options) {
 void refuse_group(const std::string& name) {
   if (!is_database(name)) return;
   const bool sells = standing_service(name) == ServiceKind::products;
-  fail_with(Exit::not_found, name + " is no auction: it is the group that keeps " +
-                                 (sells ? "what the shop sells, which gavel buyer search shows"
-                                        : "the shop's accounts and carts, of which gavel buyer cart shows yours") +
-                                 "; gavel members " + name + " shows who serves it");
+  fail_with(Exit::not_found,
+            name + " is not an auction: it is the group that stores " +
+                (sells ? "the shop's items (see gavel shop search)" : "accounts and carts (see gavel shop cart)") +
+                "; to list its replicas, run: gavel cluster members " + name);
 }
 
 void show(Context& context, const std::string& id) {
@@ -83,7 +84,7 @@ std::vector<auction::BidRecord> bids_of_survivor(const HistoryOptions& options) 
   const std::string id = options.auction.empty() ? "" : survivor.auction_called(options.auction);
   const auto missing = survivor.missing_auctions();
   if (const auto gone = missing.find(id); gone != missing.end())
-    fail_with(Exit::not_found, options.data_dir + " does not hold " + gone->first + ": " + gone->second);
+    fail_with(Exit::not_found, options.data_dir + " does not contain " + gone->first + ": " + gone->second);
   const auto is_wanted = [&](const UnpackedGroup& one) { return one.auction && one.title() == id; };
   const auto archive = std::filesystem::path(options.data_dir) / "archive" / (id + ".gavel");
   if (std::none_of(survivor.groups.begin(), survivor.groups.end(), is_wanted) && std::filesystem::exists(archive))
@@ -96,7 +97,8 @@ std::vector<auction::BidRecord> bids_of_survivor(const HistoryOptions& options) 
 void list_history_of_lot(Context& context, const HistoryOptions& options) {
   if (!options.data_dir.empty() || options.session != 0 || options.number != 0)
     fail_with(Exit::usage,
-              "--data-dir, --session and --number are for auctions; gavel mine shows whether a bid for a lot counts");
+              "--data-dir, --session and --number apply only to single auctions; to check your bid on a lot, run: "
+              "gavel sale mine");
   Section section = history_of_lot(context, options.auction, options.file);
   std::erase_if(section.rows, [&](const Row& one) { return one["ordinal"].get<std::uint64_t>() < options.from; });
   context.output().list(section);
@@ -129,12 +131,14 @@ void list_history(Context& context, const HistoryOptions& options) {
     fail_with(Exit::not_found, "no such bid is among the accepted ones, as of " + as_of);
 }
 
-/// "; for the auction before it: gavel result cup.1". An item is auctioned again only when that one is over.
+/// "; for the item's previous auction, run: gavel auction result cup.1". An item is auctioned again only when that one
+/// is over.
 std::string hint_at_former(const std::string& auction) {
   const auto point = auction.find('.');
   const auto run = point == std::string::npos ? 0 : std::strtoul(auction.c_str() + point + 1, nullptr, 10);
   if (run < 2) return {};
-  return "; for the auction before it: gavel result " + auction.substr(0, point + 1) + std::to_string(run - 1);
+  return "; for the item's previous auction, run: gavel auction result " + auction.substr(0, point + 1) +
+         std::to_string(run - 1);
 }
 
 void result(Context& context, const std::string& id) {
@@ -156,9 +160,9 @@ void result(Context& context, const std::string& id) {
 /// A command whose only argument is an auction.
 void add_simple(CLI::App& app, Context& context, const std::string& name, const std::string& about,
                 void (*run)(Context&, const std::string&)) {
-  auto* command = app.add_subcommand(name, about + "\n\nExamples:\n  gavel " + name + " lot-7");
+  auto* command = app.add_subcommand(name, about + "\n\nExamples:\n  gavel auction " + name + " lot-7");
   auto id = std::make_shared<std::string>();
-  command->add_option("AUCTION", *id, "Its id, e.g. lot-7")->required();
+  command->add_option("AUCTION", *id, "The auction ID, such as lot-7")->required();
   command->callback([&context, id, run] { context.action = [&context, id, run] { run(context, *id); }; });
 }
 
@@ -166,52 +170,52 @@ void add_simple(CLI::App& app, Context& context, const std::string& name, const 
 
 void add_auction_commands(CLI::App& app, Context& context) {
   auto* list = app.add_subcommand("auctions",
-                                  "List auctions, running and ended\n\n"
+                                  "List running and ended auctions\n\n"
                                   "Examples:\n"
-                                  "  gavel auctions --running");
+                                  "  gavel auction list --running");
   auto which = std::make_shared<directory::Which>(directory::Which::all);
   auto* running = list->add_flag_callback(
-      "--running", [which] { *which = directory::Which::running; }, "Only those that run");
+      "--running", [which] { *which = directory::Which::running; }, "List only running auctions");
   list->add_flag_callback(
-          "--ended", [which] { *which = directory::Which::ended; }, "Only those that ended")
+          "--ended", [which] { *which = directory::Which::ended; }, "List only ended auctions")
       ->excludes(running);
   list->callback([&context, which] { context.action = [&context, which] { list_auctions(context, *which); }; });
 
   auto* begin = app.add_subcommand("start",
                                    "Start the auction of an item\n\n"
                                    "Examples:\n"
-                                   "  gavel start lot-7\n"
-                                   "  gavel start lot-7 --for 2m30s\n"
-                                   "  gavel start lot-7 --order raft");
+                                   "  gavel auction start lot-7\n"
+                                   "  gavel auction start lot-7 --duration 2m30s\n"
+                                   "  gavel auction start lot-7 --order raft");
   auto typed = std::make_shared<StartOptions>();
-  begin->add_option("ITEM", typed->item, "The item's id, e.g. lot-7")->required();
-  begin->add_option("--for", typed->duration, "How long it is open")->capture_default_str();
-  begin->add_option("--order", typed->order, "How its nodes agree on the order of bids")
+  begin->add_option("ITEM", typed->item, "The item ID, such as lot-7")->required();
+  begin->add_option("--for", typed->duration, "Keep the auction open for this long")->capture_default_str();
+  begin->add_option("--order", typed->order, "Order the bids with this protocol")
       ->check(CLI::IsMember(std::vector<std::string>(wire::kPolicyNames.begin(), wire::kPolicyNames.end())))
       ->capture_default_str();
   begin->callback([&context, typed] { context.action = [&context, typed] { start(context, *typed); }; });
 
-  add_simple(app, context, "show", "Who leads an auction, and what would be enough", show);
-  add_simple(app, context, "result", "How an auction ended", result);
+  add_simple(app, context, "show", "Show the high bidder and the minimum bid", show);
+  add_simple(app, context, "result", "Show the winner and the final price", result);
 
   auto* past = app.add_subcommand("history",
-                                  "The accepted bids of an auction, in order\n\n"
+                                  "List the accepted bids in order\n\n"
                                   "Examples:\n"
-                                  "  gavel history lot-7\n"
-                                  "  gavel history lot-7 --session 21 --number 1    does that bid count?\n"
-                                  "  gavel history --file n1/archive/lot-7.gavel    of an auction that ended long ago\n"
-                                  "  gavel history lot-7 --data-dir /var/lib/gavel  as a node had it that is stopped");
+                                  "  gavel auction history lot-7\n"
+                                  "  gavel auction history lot-7 --session 21 --number 1   check one bid\n"
+                                  "  gavel auction history --file n1/archive/lot-7.gavel   read an archive\n"
+                                  "  gavel auction history lot-7 --data-dir /var/lib/gavel");
   auto options = std::make_shared<HistoryOptions>();
-  past->add_option("AUCTION", options->auction, "Its id, e.g. lot-7");
-  auto* file = past->add_option("--file", options->file, "A backup or an archive instead of the cluster");
+  past->add_option("AUCTION", options->auction, "The auction ID, such as lot-7");
+  auto* file = past->add_option("--file", options->file, "Read from this backup or archive instead of the cluster");
   file->type_name("FILE");
-  past->add_option("--data-dir", options->data_dir, "The data of a stopped node instead of the cluster")
+  past->add_option("--data-dir", options->data_dir, "Read from the data directory of a stopped node")
       ->excludes(file)
       ->type_name("DIRECTORY");
-  past->add_option("--from", options->from, "First bid to show")
+  past->add_option("--from", options->from, "Start at this bid number")
       ->check(CLI::Range(std::int64_t{1}, std::numeric_limits<std::int64_t>::max()).description(""));
-  past->add_option("--session", options->session, "Only bids of this session");
-  past->add_option("--number", options->number, "Only the bid with this number in its session");
+  past->add_option("--session", options->session, "List only the bids of this client session");
+  past->add_option("--number", options->number, "List only the bid with this request number");
   past->callback([&context, options] {
     if (options->auction.empty() && options->file.empty() && options->data_dir.empty())
       throw CLI::RequiredError("AUCTION");

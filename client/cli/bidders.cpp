@@ -126,7 +126,7 @@ void bid_in_sale(const Settings& settings, const BiddersOptions& options, std::s
 }
 
 void bidders(Context& context, const BiddersOptions& options) {
-  duration_option("--for", options.duration);
+  duration_option("--duration", options.duration);
   duration_option("--pause", options.pause);
   if (is_of_sale(context, options.auction)) {
     const Exit code = run_users(options.bidders, "bidder", [&](std::size_t i) {
@@ -144,15 +144,17 @@ void bidders(Context& context, const BiddersOptions& options) {
 
 void add_bidders_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("bidders",
-                                     "Let several bidders bid each other up, and print every answer\n\n"
+                                     "Run competing bidders and print every response\n\n"
                                      "Examples:\n"
-                                     "  gavel bidders lot-7 --bidders 3 --for 10s -o jsonl");
+                                     "  gavel load bids lot-7 --bidders 3 --duration 10s -o jsonl");
   auto options = std::make_shared<BiddersOptions>();
-  command->add_option("AUCTION", options->auction, "Its id, e.g. lot-7; or a sale, or one of its lots")->required();
-  command->add_option("--bidders", options->bidders, "How many")->check(CLI::Range(1, 64))->capture_default_str();
-  command->add_option("--for", options->duration, "How long")->capture_default_str();
-  command->add_option("--pause", options->pause, "Longest rest after a bid")->capture_default_str();
-  command->add_option("--seed", options->seed, "Of amounts and rests")->capture_default_str();
+  command->add_option("AUCTION", options->auction, "An auction, a sale or a lot")->required();
+  command->add_option("--bidders", options->bidders, "Run this many bidders, at most 64")
+      ->check(CLI::Range(1, 64))
+      ->capture_default_str();
+  command->add_option("--for", options->duration, "Run for this long")->capture_default_str();
+  command->add_option("--pause", options->pause, "Pause for up to this long after each bid")->capture_default_str();
+  command->add_option("--seed", options->seed, "Seed the random amounts and pauses")->capture_default_str();
   command->callback([&context, options] { context.action = [&context, options] { bidders(context, *options); }; });
 }
 

@@ -9,14 +9,35 @@
 namespace gavel::cli {
 namespace {
 
-/// Somebody who leads already pays more for nothing: asked before, where somebody is there.
-void ask_leader(Context& context, const directory::Auction& auction, const std::string& bidder, const Money& amount) {
+/// A bid of more than this many times the minimum bid may be a slip. It is also the default of a sale.
+constexpr std::int64_t kFarAboveFactor = 10;
+
+/// Prompts if the bid is far above the price, or if the high bidder would only raise their own price.
+void confirm_bid(Context& context, const directory::Auction& auction, const std::string& bidder, const Money& amount) {
   const auto summary = need(context.cluster().show(auction)).value;
-  if (summary.outcome || !summary.leading || summary.leading->bidder != bidder) return;
+  if (summary.outcome) return;
   if (amount.currency != summary.enough.currency || amount.minor < summary.enough.minor) return;  // which is refused
-  if (!agrees(context, "you lead " + harmless(auction.id) + " already, with " + format(summary.leading->amount) +
-                           "; bid " + format(amount) + " all the same?"))
-    fail_with(Exit::rejected, "no bid was made");
+  std::vector<std::string> doubts;
+  if (summary.leading && summary.leading->bidder == bidder)
+    doubts.push_back("you are already the high bidder in " + harmless(auction.id) + ", at " +
+                     format(summary.leading->amount));
+  if ((amount.minor - 1) / kFarAboveFactor >= std::max(summary.enough.minor, auction.terms.increment.minor))
+    doubts.push_back("this is far above the minimum bid of " + format(summary.enough) +
+                     ", and the winner pays the full amount");
+  if (!doubts.empty() && !agrees(context, joined(doubts, "; ") + "; bid " + format(amount) + " anyway?"))
+    fail_with(Exit::rejected, "no bid was placed");
+}
+
+/// `gavel bid 30 lot-7`. An ID may be a number too, so this applies only if the amount is invalid.
+void refuse_swapped_arguments(const BidOptions& options) {
+  if (options.amount.empty() || !parse_money(options.auction, {})) return;
+  try {
+    check_amount(options.amount, options.currency);
+  } catch (const Failure&) {
+    if (options.amount.front() < 'a' || options.amount.front() > 'z') throw;
+    fail_with(Exit::usage, "the auction or lot comes before the amount; run: gavel bid " +
+                               harmless(options.amount.substr(0, directory::kMaxText)) + " " + options.auction);
+  }
 }
 
 /// And told after it, elsewhere.
@@ -27,13 +48,14 @@ void tell_leader(Context& context, const directory::Auction& auction, const std:
   if (!told || told->value.empty()) return;  // the bid counts, whatever becomes of this question
   const auto& former = told->value.front();
   if (former.ordinal == ordinal - 1 && former.bidder == bidder)
-    std::cerr << "gavel: " << harmless(bidder) << " led already, with " << format(former.amount) << '\n';
+    std::cerr << "gavel: " << harmless(bidder) << " was already the high bidder, at " << format(former.amount) << '\n';
 }
 
 void bid(Context& context, const BidOptions& options) {
+  refuse_swapped_arguments(options);
   if (names_lot(options.auction)) return bid_for_lot(context, options);
   if (!options.maximum.empty() || !options.absentee.empty())
-    fail_with(Exit::usage, "--max and --for are for lots of sales, like winter/12A");
+    fail_with(Exit::usage, "--max and --bidder apply only to a lot of a sale, such as winter/12A");
   check_amount(options.amount, options.currency);
   const auto auction = need(context.cluster().running(options.auction));
   const Money amount = read_amount(options.amount, options.currency, auction.terms.start_price.currency);
@@ -41,12 +63,9 @@ void bid(Context& context, const BidOptions& options) {
   const auto own = need(own_names(context.cluster()));
   const std::string& bidder = own.bidder;
   if (context.settings.as_given && own.name != context.settings.as)
-    std::cerr << "gavel: this house takes bids from who is logged in, and that is " << harmless(own.name) << '\n';
-  if (!context.settings.as_given && !context.settings.account.empty() && own.name != context.settings.account)
-    std::cerr << "gavel: names are free in this house, so this bid is by " << harmless(own.name) << "; --as "
-              << harmless(context.settings.account) << " bids under the account's name\n";
+    std::cerr << "gavel: this cluster requires accounts, so --as is ignored; you bid as " << harmless(own.name) << '\n';
   const bool asks = !options.meant && somebody_is_there(context);
-  if (asks) ask_leader(context, auction, bidder, amount);
+  if (asks) confirm_bid(context, auction, bidder, amount);
   const auto told = need(context.cluster().bid(auction, {bidder, amount}));
   const auto& reply = told.value;
   const bool accepted = reply.verdict == auction::Verdict::accepted;
@@ -84,7 +103,7 @@ void tell_presence(Context& context, const directory::Auction& auction, const au
                            {"name", presence.name},
                            {"present", presence.present},
                            {"participants", presence.participants}},
-                          harmless(presence.name) + (presence.present ? " takes part in " : " has left ") + auction.id +
+                          harmless(presence.name) + (presence.present ? " has joined " : " has left ") + auction.id +
                               " (" + std::to_string(presence.participants) +
                               (presence.participants == 1 ? " participant)" : " participants)"));
 }
@@ -136,32 +155,36 @@ void watch(Context& context, const WatchOptions& options) {
 
 void add_bid_commands(CLI::App& app, Context& context) {
   auto* make = app.add_subcommand("bid",
-                                  "Bid in an auction, or for a lot of a sale\n\n"
+                                  "Bid in an auction, or on a lot of a sale\n\n"
                                   "Examples:\n"
                                   "  gavel bid lot-7 120.00\n"
                                   "  gavel bid lot-7 \"120.00 USD\" --as ann\n"
                                   "  gavel bid winter/12A --max 400");
   auto options = std::make_shared<BidOptions>();
-  make->add_option("AUCTION", options->auction, "Its id, e.g. lot-7; or a lot, e.g. winter/12A")->required();
-  auto* amount = make->add_option("AMOUNT", options->amount, "How much, e.g. 120.00")->required();
-  make->add_option("--max", options->maximum, "Instead, for a lot: bid up to so much, as others make it necessary")
+  make->add_option("AUCTION", options->auction, "An auction ID such as lot-7, or a lot such as winter/12A")->required();
+  auto* amount =
+      make->add_option("AMOUNT", options->amount, "The amount to bid, such as 120.00; omit it with --max")->required();
+  make->add_option("--max", options->maximum,
+                   "Leave a maximum (proxy) bid on a lot. Gavel bids for you up to this amount")
       ->type_name("AMOUNT")
       ->check(given)
       ->excludes(amount)
       ->each([amount](const std::string& /*maximum*/) { amount->required(false); });
-  make->add_option("--for", options->absentee, "For the house: an absentee bid of that bidder")
+  make->add_option("--for", options->absentee, "Place an absentee bid for this bidder (admin)")
       ->type_name("NAME")
       ->check(given);
-  make->add_flag("--yes", options->meant, "It is meant, even if it is far above the price or you lead already");
-  make->add_option("--currency", options->currency, "If the amount names none (default: the auction's)");
+  make->add_flag("--yes", options->meant,
+                 "Do not prompt, even if the bid is far above the price or you are the high bidder");
+  make->add_option("--currency", options->currency,
+                   "Use this currency if the amount has none (default: the auction's)");
   make->callback([&context, options] { context.action = [&context, options] { bid(context, *options); }; });
 
   auto id = std::make_shared<std::string>();
   auto* join = app.add_subcommand("join",
-                                  "Take part in an auction\n\n"
+                                  "Join an auction as a participant\n\n"
                                   "Examples:\n"
-                                  "  gavel join lot-7 --as ann");
-  join->add_option("AUCTION", *id, "Its id, e.g. lot-7")->required();
+                                  "  gavel auction join lot-7 --as ann");
+  join->add_option("AUCTION", *id, "The auction ID, such as lot-7")->required();
   join->callback([&context, id] {
     context.action = [&context, id] {
       const auto auction = need(context.cluster().running(*id));
@@ -170,10 +193,10 @@ void add_bid_commands(CLI::App& app, Context& context) {
     };
   });
   auto* leave = app.add_subcommand("leave",
-                                   "Take part no longer; a leading bid stands\n\n"
+                                   "Leave an auction; your bids remain valid\n\n"
                                    "Examples:\n"
-                                   "  gavel leave lot-7 --as ann");
-  leave->add_option("AUCTION", *id, "Its id, e.g. lot-7")->required();
+                                   "  gavel auction leave lot-7 --as ann");
+  leave->add_option("AUCTION", *id, "The auction ID, such as lot-7")->required();
   leave->callback([&context, id] {
     context.action = [&context, id] {
       const auto auction = need(context.cluster().running(*id));
@@ -183,19 +206,18 @@ void add_bid_commands(CLI::App& app, Context& context) {
   });
 
   auto* look = app.add_subcommand("watch",
-                                  "What happens in an auction, or without one in the whole cluster\n\n"
+                                  "Show the events of an auction, a sale or the whole cluster\n\n"
                                   "Examples:\n"
-                                  "  gavel watch lot-7        the bids up to now, and how it stands\n"
-                                  "  gavel watch lot-7 -f     and those to come, until it closes, what is said in its "
-                                  "room, and its likes\n"
-                                  "  gavel watch -f           nodes, items and auctions as they come and go\n"
-                                  "  gavel watch winter -f    the lots of a sale, or with winter/12A one of them\n"
-                                  "  gavel watch --mine       your notices in sales: outbid, won, extended, withdrawn");
+                                  "  gavel watch lot-7        show the bids so far and the status\n"
+                                  "  gavel watch lot-7 -f     follow bids, chat and likes until the close\n"
+                                  "  gavel watch -f           follow changes to nodes, items and auctions\n"
+                                  "  gavel watch winter -f    follow all lots of a sale\n"
+                                  "  gavel watch --mine       follow your notices, such as outbid and won");
   auto watched = std::make_shared<WatchOptions>();
-  look->add_option("AUCTION", watched->auction, "Its id, e.g. lot-7");
-  look->add_flag("-f,--follow", watched->go_on, "Go on until the close");
-  look->add_flag("--no-chat", watched->no_chat, "Only the auction, not what is said in its room and how it is liked");
-  look->add_flag("--mine", watched->mine, "Your notices as they come, in that sale or in all");
+  look->add_option("AUCTION", watched->auction, "An auction, a sale or a lot (default: the whole cluster)");
+  look->add_flag("-f,--follow", watched->go_on, "Keep printing events until the close");
+  look->add_flag("--no-chat", watched->no_chat, "Omit chat messages and likes");
+  look->add_flag("--mine", watched->mine, "Follow your notices in one sale, or in all sales");
   look->callback([&context, watched] { context.action = [&context, watched] { watch(context, *watched); }; });
 }
 

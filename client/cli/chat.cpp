@@ -20,16 +20,16 @@ void chat_in(Context& context, const ChatOptions& options) {
 void add_chat_command(CLI::App& app, Context& context) {
   auto* command =
       app.add_subcommand("chat",
-                         "Talk in a room: the lobby, an auction's, or a private one\n\n"
+                         "Chat interactively in a room\n\n"
                          "Examples:\n"
-                         "  gavel chat lobby --as ann\n"
-                         "  gavel chat lot-7                 the room of that auction\n"
-                         "  gavel chat @friends              a private room that you opened, or are invited to\n"
-                         "  gavel chat lobby --history 50 -o jsonl < texts.txt\n"
-                         "A line is said when it is sent off; /help lists what else can be done. Ctrl-D leaves.");
+                         "  gavel room chat lobby --as ann\n"
+                         "  gavel room chat lot-7       the room of an auction\n"
+                         "  gavel room chat @friends    a private room\n"
+                         "  gavel room chat lobby --history 50 -o jsonl < messages.txt\n\n"
+                         "Press Enter to send a message, and Ctrl-D to leave. Type /help for more commands.");
   auto options = std::make_shared<ChatOptions>();
-  command->add_option("ROOM", options->room, "lobby, an auction's id, or @name")->required();
-  command->add_option("--history", options->history, "Lines to show of what was said before")
+  command->add_option("ROOM", options->room, "lobby, an auction or sale ID, or @name")->required();
+  command->add_option("--history", options->history, "Show this many earlier messages")
       ->check(CLI::Range(0U, chat::kMostKept).description(""))
       ->capture_default_str();
   command->callback([&context, options] { context.action = [&context, options] { chat_in(context, *options); }; });

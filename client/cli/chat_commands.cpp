@@ -17,14 +17,14 @@ constexpr const char* kUsualMute = "10m";
 struct SlashHelp {
   std::string_view name, arguments, about;
 };
-constexpr std::array<SlashHelp, 8> kSlashes{{{"/who", "", "who is here, and who serves the room"},
-                                             {"/invite", " NAME", "NAME may enter this private room"},
-                                             {"/uninvite", " NAME", "and no longer"},
-                                             {"/mute", " NAME [10m]", "NAME says nothing for so long"},
-                                             {"/unmute", " NAME", "NAME may speak again"},
-                                             {"/moderator", " NAME", "NAME moderates, too"},
-                                             {"/leave", "", "leave the room; exit, quit and Ctrl-D do as well"},
-                                             {"/help", "", "this list; // says a text that begins with /"}}};
+constexpr std::array<SlashHelp, 8> kSlashes{{{"/who", "", "list the room's members and replicas"},
+                                             {"/invite", " NAME", "invite NAME to this private room"},
+                                             {"/uninvite", " NAME", "revoke the invitation"},
+                                             {"/mute", " NAME [10m]", "mute NAME for this long"},
+                                             {"/unmute", " NAME", "unmute NAME"},
+                                             {"/moderator", " NAME", "make NAME a moderator"},
+                                             {"/leave", "", "leave the room (also exit, quit or Ctrl-D)"},
+                                             {"/help", "", "show this list; type // to start a message with /"}}};
 
 const SlashHelp& slash_called(const std::string& name) {
   const std::string_view wanted = name == "/quit" || name == "/exit" ? "/leave" : std::string_view(name);
@@ -33,7 +33,7 @@ const SlashHelp& slash_called(const std::string& name) {
   const auto meant = nearest(name, slash_names());
   fail_with(Exit::usage, "unknown command " + harmless(shortened(name)) +
                              (meant.empty() ? "" : "; did you mean " + meant + "?") +
-                             "; /help lists them, // says a text that begins with /");
+                             " (/help lists the commands; type // to start a message with /)");
 }
 
 }  // namespace
@@ -69,7 +69,7 @@ Slash read_slash_command(const std::string& line, const std::string& room, const
   const std::size_t least = help.arguments.empty() ? 1 : 2;
   const std::size_t most = help.name == "/mute" ? 3 : least;
   if (words->size() < least || words->size() > most)
-    fail_with(Exit::usage, "write " + std::string(help.name) + std::string(help.arguments));
+    fail_with(Exit::usage, "usage: " + std::string(help.name) + std::string(help.arguments));
   if (help.name == "/who") return {SlashWhat::who, {}};
   if (help.name == "/leave") return {SlashWhat::leave, {}};
   if (help.name == "/help") return {SlashWhat::help, {}};

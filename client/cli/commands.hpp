@@ -21,11 +21,13 @@ namespace gavel::cli {
 
 /// Help for an option that takes the name of a group.
 inline constexpr const char* kNamesOfGroup =
-    "The id of an auction or a sale, directory, lobby, likes, shop/products or shop/customers";
+    "An auction ID, a sale ID, directory, lobby, likes, shop/products or shop/customers";
 
 struct Context {
   Settings settings;
   std::function<void()> action;
+  /// The command was given `--yes`.
+  bool assume_yes = false;
   /// Made when first needed, kept for the next line of a shell.
   std::unique_ptr<Cluster> made;
   /// In a shell: what is joined, bid for or watched is followed from then on, and the command does not wait for events.
@@ -74,15 +76,17 @@ void add_bidders_command(CLI::App& app, Context& context);
 void add_talkers_command(CLI::App& app, Context& context);
 void add_likers_command(CLI::App& app, Context& context);
 void add_keygen_command(CLI::App& app, Context& context);
-/// All of the above.
+/// All of the above, in the grammar of grammar.hpp.
 void add_commands(CLI::App& app, Context& context);
 
 /// Those that make no sense within the shell.
 void add_shell_command(CLI::App& app, Context& context);
 void add_completion_command(CLI::App& app, Context& context);
 void add_help_command(CLI::App& app, Context& context);
+void add_version_command(CLI::App& app, Context& context);
 
-/// Puts the log-in that was kept into the settings: that of --as if there is one, else the latest.
+/// Puts the log-in that was kept into the settings: that of --as if there is one, else the latest. Without --as, the
+/// user acts as that account, or under the system user name if there is none.
 void recall_log_in(Settings& settings);
 
 /// An amount as the user typed it, in the currency that is written there or, if none is, that --currency names, or else

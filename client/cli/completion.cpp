@@ -1,19 +1,32 @@
 // completion: a script that completes what is typed after `gavel`.
 #include "client/cli/commands.hpp"
+#include "client/cli/grammar.hpp"
 
 namespace gavel::cli {
 namespace {
 
-std::vector<std::string> names_of(const std::vector<CLI::App*>& commands) {
+std::string top_level_names(const CLI::App& app, bool hidden) {
   std::vector<std::string> names;
-  for (const CLI::App* command : commands) names.push_back(command->get_name());
-  return names;
+  for (const CLI::App* command : app.get_subcommands({}))
+    if (command->get_group().empty() == hidden) names.push_back(command->get_name());
+  return joined(names, " ");
+}
+
+/// Branches that set `whole` to the released spelling, by which the script decides what an argument may be.
+std::string cases_of_spellings() {
+  std::string cases = "    \"lot list\") whole=view ;;\n";
+  for (const auto& [current, released] : spellings()) {
+    cases.append("    \"").append(current).append("\"|\"").append(current).append(" \"*) whole=\"").append(released);
+    cases.append("${whole#\"").append(current).append("\"}\" ;;\n");
+  }
+  return cases;
 }
 
 std::vector<std::string> options_of(const CLI::App& app) {
   std::vector<std::string> names;
   for (const CLI::Option* option : app.get_options())
-    for (const std::string& name : option->get_lnames()) names.push_back("--" + name);
+    for (const std::string& name : option->get_lnames())
+      if (name != kHiddenOptionName) names.push_back("--" + name);
   return names;
 }
 
@@ -81,7 +94,7 @@ constexpr const char* kWordsOfSales = R"bash(  case $whole in
       done ;;
     "sale "*|"lot "*|"receipt get"|view|clerk|mine|audit|bid|show|history|watch|result|bidders|members|verify|backup|transfer-leader|ring)
       if [[ $word == */* ]]; then
-        words+=" $(gavel --timeout 1 view "${word%%/*}" -o jsonl 2>/dev/null | sed -n 's|^{"sale":"\([^"]*\)","lot":"\([^"]*\)".*|\1/\2|p')"
+        words+=" $(gavel --timeout 1 lot list "${word%%/*}" -o jsonl 2>/dev/null | sed -n 's|^{"sale":"\([^"]*\)","lot":"\([^"]*\)".*|\1/\2|p')"
       elif [[ $command != sale && $command != lot || $before == "${whole#* }" ]]; then
         local slash=; case $command in lot|receipt|bid|history) slash=/ ;; esac
         values=$(gavel --timeout 1 sale list -o jsonl 2>/dev/null | sed -n 's|^{"sale":"\([^"]*\)".*|\1'$slash'|p')
@@ -123,16 +136,23 @@ std::string bash_completion(CLI::App& app) {
          "  if [[ -n $values ]]; then COMPREPLY=($(compgen -W \"$values\" -- \"$word\")); return; fi\n"
          "  case $whole in\n"
          "    '') words=\"" +
-         joined(names_of(app.get_subcommands({})), " ") + " " + joined(options_of(app), " ") + "\" ;;\n" + known.words +
+         top_level_names(app, false) + " " + joined(options_of(app), " ") +
+         "\"\n"
+         "      [[ -n $(compgen -W \"$words\" -- \"$word\") ]] || words=\"" +
+         top_level_names(app, true) + "\" ;;\n" + known.words +
          "  esac\n"
+         "  case $whole in\n" +
+         cases_of_spellings() +
+         "  esac\n"
+         "  command=${whole%% *}\n"
          "  case $command in\n"
-         "    start) words+=\" $(gavel --timeout 1 items list -o jsonl 2>/dev/null | grep -E "
+         "    start) words+=\" $(gavel --timeout 1 auction item list -o jsonl 2>/dev/null | grep -E "
          "'\"state\":\"(on offer|unsold)\"' | sed -n 's/^{\"id\":\"\\([^\"]*\\)\".*/\\1/p')\" ;;\n"
          "    "
          "bid|join|leave|show|history|watch|result|replicas|bidders|members|verify|backup|transfer-leader|ring|like|"
          "likes|"
          "likers)\n"
-         "      words+=\" $(gavel --timeout 1 auctions -o jsonl 2>/dev/null | sed -n "
+         "      words+=\" $(gavel --timeout 1 auction list -o jsonl 2>/dev/null | sed -n "
          "'s/^{\"id\":\"\\([^\"]*\\)\".*/\\1/p')\" ;;\n"
          "  esac\n"
          "  case $command in\n"
@@ -145,12 +165,12 @@ std::string bash_completion(CLI::App& app) {
          "  esac\n"
          "  case $command in\n"
          "    chat|say|who|room|talkers)\n"
-         "      words+=\" $(gavel --timeout 1 rooms -o jsonl 2>/dev/null | sed -n "
+         "      words+=\" $(gavel --timeout 1 room list -o jsonl 2>/dev/null | sed -n "
          "'s/^{\"room\":\"\\([^\"]*\\)\".*/\\1/p')\" ;;\n"
          "  esac\n"
          "  case $command in\n"
          "    drain|undrain|remove|clients|transfer-leader|log-level)\n"
-         "      words+=\" $(gavel --timeout 1 servers -o jsonl 2>/dev/null | sed -n "
+         "      words+=\" $(gavel --timeout 1 cluster nodes -o jsonl 2>/dev/null | sed -n "
          "'s/^{\"node\":\"\\([^\"]*\\)\".*/\\1/p')\" ;;\n"
          "  esac\n"
          "  case $command in log-level) words+=\" all trace debug info warn error\" ;; esac\n" +
@@ -194,9 +214,11 @@ complete -c gavel -f -a '(__gavel)'
 
 void add_completion_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("completion",
-                                     "Print a completion script\n\n"
+                                     "Print a completion script for bash, zsh or fish\n\n"
                                      "Examples:\n"
-                                     "  source <(gavel completion bash)");
+                                     "  source <(gavel completion bash)\n"
+                                     "  source <(gavel completion zsh)\n"
+                                     "  gavel completion fish | source");
   auto shell = std::make_shared<std::string>();
   command->add_option("SHELL", *shell, "bash, zsh or fish")
       ->required()

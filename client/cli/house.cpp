@@ -17,8 +17,8 @@ std::optional<Money> typed_limit(const std::string& text, const std::string& non
   if (text.empty()) return {};
   if (text == none) return Money{};
   if (text.find_first_of("123456789") == std::string::npos)
-    fail_with(Exit::usage,
-              "--limit is an amount above 0, or '" + none + "'; who is not to bid at all gets --role guest");
+    fail_with(Exit::usage, "--limit must be an amount above 0, or '" + none +
+                               "'; to stop an account from bidding, set --role guest");
   return read_amount(text, {}, {});
 }
 
@@ -41,16 +41,16 @@ void house_rules(Context& context, const HouseOptions& options) {
   Row all{{"accounts", rules.accounts_required ? "required" : "free"},
           {"bidders", rules.bidders_approved ? "approved" : "everybody"}};
   all.update(limit_row(rules.limit));
-  std::string text = rules.accounts_required ? "accounts  required: bids, texts and likes come from who is logged in"
-                                             : "accounts  free: everybody is who they say they are, and the other "
-                                               "rules hold only for visitors of the pages";
-  text += rules.bidders_approved ? "\nbidders   approved: an account is a guest until the house gives it a role"
-                                 : "\nbidders   everybody who has an account";
-  text +=
-      "\nlimit     " +
-      (rules.limit.minor == 0 ? "none"
-                              : format(rules.limit) + " for each bid in an auction, for all lots together in a sale") +
-      ", unless an account has its own";
+  std::string text = rules.accounts_required
+                         ? "accounts  required: users must log in to bid, chat and like"
+                         : "accounts  free: authentication is off, and the other settings apply only in the web UI";
+  text += rules.bidders_approved ? "\nbidders   approved: an account is a guest until an admin gives it a role"
+                                 : "\nbidders   everybody: every account may bid";
+  text += "\nlimit     " +
+          (rules.limit.minor == 0
+               ? "none"
+               : format(rules.limit) + " for each bid in an auction, and for all lots together in a sale") +
+          ", unless an account has its own";
   all["zone"] = rules.zone.empty() ? Row() : Row(rules.zone);
   if (!rules.zone.empty()) text += "\nzone      " + harmless(rules.zone);
   context.output().record(all, text);
@@ -75,14 +75,14 @@ void add_account(Context& context, const HouseOptions& options) {
 
 void set_rights(Context& context, const HouseOptions& options) {
   const customers::SetRights rights{options.name, typed_role(options.role), typed_limit(options.limit, "usual")};
-  if (!rights.role && !rights.limit) fail_with(Exit::usage, "say what is to change: --role, --limit, or both");
+  if (!rights.role && !rights.limit) fail_with(Exit::usage, "nothing to change; give --role, --limit or both");
   const auto rules = need(context.cluster().house_rules());
   const auto account = need(ShopCalls(context.cluster()).set(rights));
   context.output().record(account_row(account, rules),
                           harmless(account.name) + ": " + describe_profile(shop::in_effect(account.profile, rules)));
   if (!rules.accounts_required)
-    std::cerr << "gavel: outside the pages this counts for bids once accounts are required: gavel house --accounts "
-                 "required\n";
+    std::cerr
+        << "gavel: this applies to bids only in the web UI until you run: gavel cluster settings --accounts required\n";
 }
 
 void list_accounts(Context& context, const HouseOptions& options) {
@@ -129,23 +129,25 @@ struct HouseCommand {
 
 void add_house_command(CLI::App& app, Context& context) {
   const HouseCommand house(app, context, house_rules, "house",
-                           "The house rules: who may bid, and how much; options change them\n\n"
+                           "Show or change who may bid, and how much\n\n"
                            "Examples:\n"
-                           "  gavel house\n"
-                           "  gavel house --accounts required --bidders approved --limit 1000");
-  house.app->add_option("--accounts", house.options->accounts, "Whether bids, texts and likes need a log-in")
+                           "  gavel cluster settings\n"
+                           "  gavel cluster settings --accounts required --bidders approved");
+  house.app->add_option("--accounts", house.options->accounts, "Set whether users must log in to bid, chat and like")
       ->check(CLI::IsMember({"required", "free"}));
-  house.app->add_option("--bidders", house.options->bidders, "Which accounts may bid")
+  house.app->add_option("--bidders", house.options->bidders, "Set which accounts may bid")
       ->check(CLI::IsMember({"everybody", "approved"}));
-  house.app->add_option("--zone", house.options->zone, "In which the times of new sales are meant, e.g. Europe/Berlin")
+  house.app->add_option("--zone", house.options->zone, "Set the time zone of new sales, such as Europe/Berlin")
       ->check(given);
-  house.takes_limit("The highest bid of an account without a limit of its own, or 'none'");
+  house.takes_limit("Set the default bidding limit, or 'none'");
 }
 
 void add_account_management(CLI::App& account, Context& context) {
-  const std::string roles = "Each may do what those before it may; usual: as the house rules say";
+  const std::string roles =
+      "Set the role. Each role includes those before it; house is the admin role, and usual follows the cluster "
+      "settings";
   const HouseCommand add(account, context, add_account, "add",
-                         "For the house: open an account with a role\n\n"
+                         "Create an account with a role (admin)\n\n"
                          "Examples:\n"
                          "  gavel account add office --role house --key ops.key\n"
                          "  gavel account add sue --role seller < password.txt");
@@ -153,23 +155,23 @@ void add_account_management(CLI::App& account, Context& context) {
   add.takes_role(roles)->required();
 
   const HouseCommand set(account, context, set_rights, "set",
-                         "For the house: approve a bidder, or change a role or a limit\n\n"
+                         "Change an account's role or limit (admin)\n\n"
                          "Examples:\n"
                          "  gavel account set ann --role bidder --limit 5000\n"
                          "  gavel account set eve --role guest");
   set.takes_name();
   set.takes_role(roles);
-  set.takes_limit("Its highest bid, or 'usual' for that of the house rules");
+  set.takes_limit("Set the bidding limit, or 'usual' for the cluster's default");
 
   HouseCommand(account, context, list_accounts, "list",
-               "For the house: all accounts, with their roles, limits and aliases\n\n"
+               "List accounts, roles, limits and aliases (admin)\n\n"
                "Examples:\n"
                "  gavel account list\n"
-               "  gavel account list --role usual     those to which the house has given no role")
-      .takes_role("Only these");
+               "  gavel account list --role usual     accounts with no assigned role")
+      .takes_role("List only accounts with this role");
 
   HouseCommand(account, context, reset_password, "reset",
-               "For operators: set a new password for who has lost theirs\n\n"
+               "Reset an account's password (operator)\n\n"
                "Examples:\n"
                "  gavel account reset ann --key ops.key")
       .takes_name();

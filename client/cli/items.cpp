@@ -21,15 +21,15 @@ void add_item(Context& context, const AddOptions& options) {
   const auto own = need(own_names(context.cluster()));
   item.seller = options.seller.empty() ? own.name : options.seller;
   if (item.seller != own.name && !own.may_name_sellers)
-    fail_with(Exit::not_authorised, "--seller: offering somebody else's item needs a log-in with the role house");
+    fail_with(Exit::not_authorised, "--seller: to offer another seller's item, log in as an admin (role house)");
   const auto added = need(context.cluster().add(item));
   context.output().record({{"id", added.id},
                            {"title", item.title},
                            {"start_price", format(item.start_price)},
                            {"increment", format(item.increment)},
                            {"seller", item.seller}},
-                          added.id + " is on offer from " + format(item.start_price) + "; start it with: gavel start " +
-                              added.id + " --for 60s");
+                          added.id + " is on offer from " + format(item.start_price) +
+                              "; start it with: gavel auction start " + added.id + " --duration 60s");
 }
 
 void list_items(Context& context) {
@@ -45,9 +45,9 @@ void show_item(Context& context, const std::string& id) {
   const auto item = std::find_if(items.begin(), items.end(), [&](const auto& one) { return one.id == id; });
   if (item == items.end())
     fail_with(Exit::not_found,
-              "there is no item '" + harmless(id.substr(0, directory::kMaxText)) + "'; see gavel items");
+              "there is no item '" + harmless(id.substr(0, directory::kMaxText)) + "'; see gavel auction item list");
   context.output().record(row(*item), item->id + "  " + harmless(item->title) + ", sold by " + harmless(item->seller) +
-                                          ", from " + format(item->start_price) + " in steps of " +
+                                          ", from " + format(item->start_price) + " with a bid increment of " +
                                           format(item->increment) + ": " + std::string(words_for(item->state)));
 }
 
@@ -55,33 +55,33 @@ void show_item(Context& context, const std::string& id) {
 
 void add_item_commands(CLI::App& app, Context& context) {
   auto* items = app.add_subcommand("items",
-                                   "The catalogue: add an item, list what there is\n\n"
+                                   "Add, list and show the items to be auctioned\n\n"
                                    "Examples:\n"
-                                   "  gavel items list\n"
-                                   "  gavel items add \"A lamp\" --start 20.00");
+                                   "  gavel auction item list\n"
+                                   "  gavel auction item add \"A lamp\" --start 20.00");
   items->require_subcommand(0, 1);
   items->callback([&context] {
     if (!context.action) context.action = [&context] { list_items(context); };
   });
 
   auto* add = items->add_subcommand("add",
-                                    "Put an item on offer\n\n"
+                                    "Add an item to be auctioned\n\n"
                                     "Examples:\n"
-                                    "  gavel items add \"A lamp\" --start 20.00\n"
-                                    "  gavel items add \"A lamp\" --start 20.00 --increment 0.50 --id lot-7");
+                                    "  gavel auction item add \"A lamp\" --start 20.00\n"
+                                    "  gavel auction item add \"A lamp\" --start 20 --increment 0.50 --id lot-7");
   auto options = std::make_shared<AddOptions>();
-  add->add_option("TITLE", options->title, "What it is")->required();
-  add->add_option("--start", options->start, "Start price, e.g. 20.00 or \"20.00 USD\"")->required();
-  add->add_option("--increment", options->increment, "Least step between bids")->capture_default_str();
-  add->add_option("--currency", options->currency, "Currency of amounts that name none (default: EUR)");
-  add->add_option("--id", options->id, "Its id, e.g. lot-7 (default: the next free lot-N)")->check(given);
-  add->add_option("--seller", options->seller, "Who sells it (default: --as)")->check(given);
+  add->add_option("TITLE", options->title, "The item's title")->required();
+  add->add_option("--start", options->start, "Set the start price, such as 20.00 or \"20.00 USD\"")->required();
+  add->add_option("--increment", options->increment, "Set the bid increment")->capture_default_str();
+  add->add_option("--currency", options->currency, "Use this currency for amounts that have none (default: EUR)");
+  add->add_option("--id", options->id, "Use this item ID (default: the next free lot-N)")->check(given);
+  add->add_option("--seller", options->seller, "Name the seller (default: you)")->check(given);
   add->callback([&context, options] { context.action = [&context, options] { add_item(context, *options); }; });
 
   auto* list = items->add_subcommand("list",
                                      "List all items\n\n"
                                      "Examples:\n"
-                                     "  gavel items list -o jsonl");
+                                     "  gavel auction item list -o jsonl");
   list->alias("ls");
   list->callback([&context] { context.action = [&context] { list_items(context); }; });
 
@@ -89,8 +89,8 @@ void add_item_commands(CLI::App& app, Context& context) {
   auto* show = items->add_subcommand("show",
                                      "Show one item\n\n"
                                      "Examples:\n"
-                                     "  gavel items show lot-7");
-  show->add_option("ITEM", *id, "Its id, e.g. lot-7")->required();
+                                     "  gavel auction item show lot-7");
+  show->add_option("ITEM", *id, "The item ID, such as lot-7")->required();
   show->callback([&context, id] { context.action = [&context, id] { show_item(context, *id); }; });
 }
 

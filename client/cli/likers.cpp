@@ -26,7 +26,7 @@ class Liker {
         group_(group),
         options_(options),
         began_(bus::steady_now()),
-        until_(began_ + duration_option("--for", options.duration)) {}
+        until_(began_ + duration_option("--duration", options.duration)) {}
 
   void run() {
     while (bus::steady_now() < until_ && !interrupted()) {
@@ -81,7 +81,7 @@ class Liker {
 };
 
 void likers(Context& context, LikersOptions options) {
-  duration_option("--for", options.duration);
+  duration_option("--duration", options.duration);
   options.thing = need(find_thing(context.cluster(), options.thing));
   const auto group = need(context.cluster().open_standing("likes")).group;
   const Exit code =
@@ -93,22 +93,26 @@ void likers(Context& context, LikersOptions options) {
 
 void add_likers_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("likers",
-                                     "Let several like a thing as fast as they can, and print every answer\n\n"
+                                     "Send likes and print every response\n\n"
                                      "Examples:\n"
-                                     "  gavel likers lot-7 --likers 3 --for 10s -o jsonl\n"
-                                     "  gavel likers lot-7 --rate 500        likes a second of each, gathered");
+                                     "  gavel load likes lot-7 --likers 3 --duration 10s -o jsonl\n"
+                                     "  gavel load likes lot-7 --rate 500");
   auto options = std::make_shared<LikersOptions>();
   constexpr double kFastest = 1e6;
-  command->add_option("THING", options->thing, "An item's or auction's id, e.g. lot-7")->required();
-  command->add_option("--likers", options->likers, "How many")->check(CLI::Range(1, 64))->capture_default_str();
-  command->add_option("--for", options->duration, "How long")->capture_default_str();
-  command->add_option("--each", options->each, "Likes at a time")
+  command->add_option("THING", options->thing, "An item or auction ID, such as lot-7")->required();
+  command->add_option("--likers", options->likers, "Run this many users, at most 64")
+      ->check(CLI::Range(1, 64))
+      ->capture_default_str();
+  command->add_option("--for", options->duration, "Run for this long")->capture_default_str();
+  command->add_option("--each", options->each, "Send this many likes each time")
       ->check(CLI::Range(1U, likes::kMostAtOnce).description(""))
       ->capture_default_str();
-  command->add_option("--rate", options->rate, "Times a second (default: when the last was answered)")
+  command
+      ->add_option("--rate", options->rate,
+                   "Like this many times a second for each user, in batches if needed (default: after each response)")
       ->check(CLI::Range(0.001, kFastest).description(""))
       ->check([](const std::string& text) {
-        return text.find_first_of("nN") == std::string::npos ? "" : text + " is no rate";
+        return text.find_first_of("nN") == std::string::npos ? "" : text + " is not a valid rate";
       });
   command->callback([&context, options] { context.action = [&context, options] { likers(context, *options); }; });
 }

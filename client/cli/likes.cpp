@@ -44,7 +44,7 @@ void show_counts(Context& context, const std::string& typed) {
                     {{"thing", "THING"}, {"total", "LIKES"}},
                     {},
                     "nothing has been liked yet; be the first: "
-                    "gavel like lot-7"};
+                    "gavel auction like lot-7"};
     if (const auto group = need(likes_group(cluster)))
       for (const auto& count : need(all_counts(cluster, *group)))
         section.rows.push_back({{"thing", count.thing}, {"total", count.total}});
@@ -65,7 +65,7 @@ void follow_count(Context& context, const std::string& typed) {
     auto telling = describe(count);
     if (restored) {
       telling.row["event"] = "restored";
-      telling.sentence += ": the cluster was restored from a backup, and later ones are gone";
+      telling.sentence += ": the cluster was restored from a backup, and later likes are lost";
     }
     output.line(telling.row, telling.sentence);
   });
@@ -95,29 +95,29 @@ void follow_count(Context& context, const std::string& typed) {
 
 void add_like_commands(CLI::App& app, Context& context) {
   auto* give = app.add_subcommand("like",
-                                  "Like an item or an auction, once or often\n\n"
+                                  "Like an item or an auction\n\n"
                                   "Examples:\n"
-                                  "  gavel like lot-7\n"
-                                  "  gavel like lot-7 500");
+                                  "  gavel auction like lot-7\n"
+                                  "  gavel auction like lot-7 500");
   auto thing = std::make_shared<std::string>();
   auto count = std::make_shared<std::uint64_t>(1);
   constexpr std::uint64_t kMost = 1'000'000'000'000;
-  give->add_option("THING", *thing, "An item's or auction's id, e.g. lot-7")->required();
-  give->add_option("N", *count, "How often")
+  give->add_option("THING", *thing, "An item or auction ID, such as lot-7")->required();
+  give->add_option("N", *count, "The number of likes")
       ->check(CLI::Range(std::uint64_t{1}, kMost).description(""))
       ->capture_default_str();
   give->callback(
       [&context, thing, count] { context.action = [&context, thing, count] { like(context, *thing, *count); }; });
 
   auto* show = app.add_subcommand("likes",
-                                  "How often things were liked\n\n"
+                                  "Show like counts\n\n"
                                   "Examples:\n"
-                                  "  gavel likes              of everything\n"
-                                  "  gavel likes lot-7\n"
-                                  "  gavel likes lot-7 -f     and each new count, until Ctrl-C");
+                                  "  gavel auction likes\n"
+                                  "  gavel auction likes lot-7\n"
+                                  "  gavel auction likes lot-7 -f");
   auto follow = std::make_shared<bool>(false);
-  auto* which = show->add_option("THING", *thing, "An item's or auction's id, e.g. lot-7");
-  show->add_flag("-f,--follow", *follow, "Go on with each new count")->needs(which);
+  auto* which = show->add_option("THING", *thing, "An item or auction ID, such as lot-7");
+  show->add_flag("-f,--follow", *follow, "Print each new count until you press Ctrl-C")->needs(which);
   show->callback([&context, thing, follow] {
     context.action = [&context, thing, follow] {
       *follow ? follow_count(context, *thing) : show_counts(context, *thing);

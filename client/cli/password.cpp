@@ -47,7 +47,8 @@ std::string line_of_input(Context& context) {
 
 std::string typed_unseen(Context& context, const std::string& prompt) {
   const Unseen unseen;
-  if (!unseen) fail_with(Exit::internal, "the terminal cannot be kept from showing the password: pipe it in instead");
+  if (!unseen)
+    fail_with(Exit::internal, "cannot hide the password on this terminal; pass it on standard input instead");
   std::cerr << prompt << std::flush;
   const auto end_line = std::shared_ptr<void>(nullptr, [](void*) { std::cerr << '\n'; });
   return line_of_input(context);
@@ -60,7 +61,7 @@ desk::Password ask_password(Context& context, const std::string& prompt) {
                       : ::isatty(STDIN_FILENO) != 0 ? typed_unseen(context, prompt)
                                                     : piped_line(line_of_input(context));
   if (typed.empty())
-    fail_with(Exit::usage, "there is no password: type it when you are asked, or put it on the standard input");
+    fail_with(Exit::usage, "no password was given; type it at the prompt, or pass it on standard input");
   return {std::move(typed)};
 }
 
@@ -68,8 +69,8 @@ desk::Password ask_new_password(Context& context, const std::string& name) {
   auto password = ask_password(context, "new password for " + harmless(name) + ": ");
   need(check_password(password));
   const bool is_typed = !context.next_line && ::isatty(STDIN_FILENO) != 0;
-  if (is_typed && ask_password(context, "the same again: ").bytes != password.bytes)
-    fail_with(Exit::usage, "these were two different passwords; nothing was done");
+  if (is_typed && ask_password(context, "repeat the password: ").bytes != password.bytes)
+    fail_with(Exit::usage, "the passwords do not match; nothing was changed");
   return password;
 }
 

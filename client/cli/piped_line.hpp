@@ -11,7 +11,7 @@ namespace gavel::cli {
 /// if it is no text that could be understood.
 inline std::string piped_line(std::string line) {
   if (line.starts_with("\xff\xfe") || line.starts_with("\xfe\xff") || line.find('\0') != std::string::npos)
-    fail_with(Exit::usage, "what is to be read is UTF-16, or no text: save it as UTF-8");
+    fail_with(Exit::usage, "the input is UTF-16 or binary; save it as UTF-8");
   if (line.starts_with("\xef\xbb\xbf")) line.erase(0, 3);
   if (line.ends_with('\r')) line.pop_back();
   return line;

@@ -1,8 +1,6 @@
 #include "client/cli/program.hpp"
 
 #include <langinfo.h>
-#include <pwd.h>
-#include <unistd.h>
 
 #include <clocale>
 #include <cstdlib>
@@ -10,6 +8,8 @@
 
 #include "client/cli/commands.hpp"
 #include "client/cli/first_contact.hpp"
+#include "client/cli/grammar.hpp"
+#include "client/cli/wrong_kind.hpp"
 #include "client/remote/pass.hpp"
 #include "common/base/version.hpp"
 #include "common/bus/standard_streams.hpp"
@@ -18,26 +18,16 @@ namespace gavel::cli {
 namespace {
 
 constexpr const char* kAboutProgram =
-    "Talks to a Gavel cluster.\n\n"
+    "The command-line client of Gavel, a fault-tolerant auction server.\n\n"
     "Examples:\n"
-    "  gavel items add \"A lamp\" --start 20.00 --id lot-7\n"
-    "  gavel start lot-7 --for 60s\n"
+    "  gavel auction item add \"A lamp\" --start 20.00 --id lot-7\n"
+    "  gavel auction start lot-7 --duration 60s\n"
     "  gavel bid lot-7 25.00 --as ann\n"
-    "  gavel watch lot-7 -f\n"
-    "  gavel chat lobby --as ann\n"
-    "  gavel like lot-7\n"
-    "  gavel sale import winter lots.xlsx\n"
-    "  gavel buyer search lamps\n"
-    "  gavel result lot-7 -o json\n"
-    "  gavel status\n"
-    "  gavel shell\n\n"
-    "Exit codes: 0 ok, 1 internal, 2 usage, 3 rejected, 4 not found, 5 no leader, no majority or no node,\n"
-    "6 outcome unknown (the message names the command that finds out), 7 not authorised, 130 interrupted.";
+    "  gavel sale import winter lots.xlsx";
 
-std::string user_name() {
-  const passwd* user = getpwuid(getuid());
-  return user != nullptr ? user->pw_name : "anonymous";
-}
+constexpr const char* kExitCodes =
+    "Exit codes: 0 ok, 1 internal error, 2 usage, 3 rejected, 4 not found, 5 no quorum or no node, 6 outcome unknown, "
+    "7 not authorized, 130 interrupted.";
 
 }  // namespace
 
@@ -51,7 +41,7 @@ int run_program(int argc, char** argv) {
 
   Context context;
   CLI::App app(kAboutProgram, "gavel");
-  app.set_version_flag("--version", std::string("gavel ") + kVersion);
+  app.set_version_flag("--version", std::string("gavel ") + kVersion, "Print the version");
   app.require_subcommand(1);
   app.fallthrough();
   add_global_options(app, context.settings);
@@ -59,24 +49,27 @@ int run_program(int argc, char** argv) {
   add_shell_command(app, context);
   add_completion_command(app, context);
   add_help_command(app, context);
+  add_version_command(app, context);
+  app.footer(kExitCodes);  // last, because commands inherit the footer
 
   const Exit parsed = parse(app, {argv + 1, argv + argc});
   if (parsed != Exit::ok || !context.action) return static_cast<int>(parsed);
   context.settings.as_given = !context.settings.as.empty();
-  if (!context.settings.as_given) context.settings.as = user_name();
   catch_interrupts();
   try {
     const auto cluster = wire::checked_cluster_name(context.settings.cluster);
     if (!cluster) fail_with(Exit::usage, "--cluster: " + cluster.error().message);
-    if (app.got_subcommand("keygen")) context.settings.key.clear();  // GAVEL_KEY may name what it is to make
+    const std::string command = current_spelling(path_of(parsed_command(app)));
+    if (command == "cluster keygen" || command == "version")
+      context.settings.key.clear();  // GAVEL_KEY may name what it is to make
     if (const auto checked = check_key(context.settings); !checked) fail_with(checked.error());
     recall_log_in(context.settings);
     try {
-      context.action();
+      run_action(app, context);
     } catch (Failure& failure) {
       if (!has_met(context, failure)) throw;
       context.made.reset();  // it came without the key
-      context.action();
+      run_action(app, context);
     }
   } catch (const Failure& failure) {
     if (!failure.message.empty()) std::cerr << "gavel: " << failure.message << '\n';
@@ -87,10 +80,10 @@ int run_program(int argc, char** argv) {
   }
   if (!std::cout.flush()) {
     if (context.made && context.made->connection().has_commanded()) {
-      std::cerr << "gavel: it was done, but what there was to say could not be written to the standard output\n";
+      std::cerr << "gavel: the command succeeded, but its output could not be written to standard output\n";
       return 0;
     }
-    std::cerr << "gavel: what there was to say could not be written to the standard output\n";
+    std::cerr << "gavel: cannot write to standard output\n";
     return static_cast<int>(Exit::internal);
   }
   return 0;

@@ -24,4 +24,11 @@ bool agrees(Context& context, const std::string& question) {
   return answer.starts_with('y') || answer.starts_with('Y');
 }
 
+bool needs_confirmation(const Context& context) { return !context.assume_yes && somebody_is_there(context); }
+
+void confirm(Context& context, const std::string& question) {
+  if (needs_confirmation(context) && !agrees(context, question))
+    fail_with(Exit::rejected, "cancelled; nothing was changed");
+}
+
 }  // namespace gavel::cli

@@ -11,5 +11,9 @@ namespace gavel::cli {
 bool somebody_is_there(const Context& context);
 /// Waits for the answer while the connection goes on; anything but yes means no.
 bool agrees(Context& context, const std::string& question);
+/// Whether a command that has `--yes` should prompt.
+bool needs_confirmation(const Context& context);
+/// Prompts if needs_confirmation(). Throws Failure{rejected} unless the answer is yes.
+void confirm(Context& context, const std::string& question);
 
 }  // namespace gavel::cli

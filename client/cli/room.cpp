@@ -14,7 +14,7 @@ void open_room(Context& context, const std::string& room) {
   const auto reply = need(require_in_room(context.cluster(), place, chat::OpenRoom{room, who, draw_secret()}));
   context.output().record({{"room", room}, {"who", who.name}, {"present", reply.present}},
                           room + " is open, and you moderate it; invite with: gavel room invite " + room +
-                              " NAME, enter with: gavel chat " + room);
+                              " NAME, enter with: gavel room chat " + room);
 }
 
 struct RoomOptions {
@@ -66,27 +66,31 @@ void add_moderating(CLI::App& room, Context& context, const std::string& name, c
                     const std::string& example, MakeCommand make) {
   auto* command = room.add_subcommand(name, about + "\n\nExamples:\n  gavel room " + example);
   auto options = std::make_shared<RoomOptions>();
-  command->add_option("ROOM", options->room, "lobby, an auction's id, or @name")->required();
-  command->add_option("NAME", options->name, "Who")->required();
-  if (name == "mute") command->add_option("--for", options->length, "For how long")->capture_default_str();
-  if (name == "moderator") command->add_flag("--off", options->off, "No longer");
+  command->add_option("ROOM", options->room, "lobby, an auction or sale ID, or @name")->required();
+  command->add_option("NAME", options->name, "The user")->required();
+  if (name == "mute")
+    command->add_option("--for", options->length, "Mute the user for this long")->capture_default_str();
+  if (name == "moderator") command->add_flag("--off", options->off, "Remove the user as a moderator");
   command->callback(
       [&context, options, make] { context.action = [&context, options, make] { moderate(context, *options, make); }; });
 }
 
 void add_rules(CLI::App& room, Context& context) {
   auto* command = room.add_subcommand("rules",
-                                      "How a room is kept; without options it shows that\n\n"
+                                      "Show or change a room's limits\n\n"
                                       "Examples:\n"
                                       "  gavel room rules lobby\n"
                                       "  gavel room rules @friends --keep 500 --pace 200ms");
   auto options = std::make_shared<RoomOptions>();
-  command->add_option("ROOM", options->room, "lobby, an auction's id, or @name")->required();
-  command->add_option("--keep", options->keep, "Lines that a newcomer can be told, at most 1000");
-  command->add_option("--bytes", options->bytes, "Longest text, at most 4096");
-  command->add_option("--burst", options->burst, "Texts in a row, at most 1000, and from then on");
-  command->add_option("--pace", options->pace, "one in so long, e.g. 500ms; 0s: no limit");
-  command->add_option("--lease", options->lease, "Who is silent for so long has gone, e.g. 90s");
+  command->add_option("ROOM", options->room, "lobby, an auction or sale ID, or @name")->required();
+  command->add_option("--keep", options->keep, "Keep this many messages as history, at most 1000");
+  command->add_option("--bytes", options->bytes, "Limit a message to this many bytes, at most 4096");
+  command->add_option("--burst", options->burst,
+                      "Allow this many messages in a row before --pace applies, at most 1000");
+  command->add_option("--pace", options->pace, "Allow one message in this time, such as 500ms; 0s removes the limit")
+      ->type_name("DURATION");
+  command->add_option("--lease", options->lease, "Remove a member whose client is silent for this long, such as 90s")
+      ->type_name("DURATION");
   command->callback([&context, options] { context.action = [&context, options] { rules(context, *options); }; });
 }
 
@@ -94,35 +98,40 @@ void add_rules(CLI::App& room, Context& context) {
 
 void add_room_commands(CLI::App& app, Context& context) {
   auto* room = app.add_subcommand("room",
-                                  "Private rooms, and what moderators do in any\n\n"
+                                  "Chat, and moderate chat rooms\n\n"
                                   "Examples:\n"
-                                  "  gavel room open @friends\n"
+                                  "  gavel room chat lobby\n"
+                                  "  gavel room add @friends\n"
                                   "  gavel room invite @friends ben\n"
-                                  "  gavel room mute lobby eve --for 10m");
+                                  "  gavel room mute lobby eve --duration 10m");
   room->require_subcommand(1);
-  auto* open = room->add_subcommand("open", "Open a private room\n\nExamples:\n  gavel room open @friends");
-  auto name = std::make_shared<std::string>();
-  open->add_option("ROOM", *name, "@ and its name")->required();
-  open->callback([&context, name] { context.action = [&context, name] { open_room(context, *name); }; });
-  add_moderating(*room, context, "invite", "Let somebody into a private room", "invite @friends ben",
+  for (const std::string verb : {"open", "add"}) {
+    const std::string about = verb == "add" ? "Create a private room" : "Create a private room (same as add)";
+    auto* open = room->add_subcommand(verb, about + "\n\nExamples:\n  gavel room " + verb + " @friends");
+    auto name = std::make_shared<std::string>();
+    open->add_option("ROOM", *name, "The room's name, starting with @")->required();
+    open->callback([&context, name] { context.action = [&context, name] { open_room(context, *name); }; });
+  }
+  add_moderating(*room, context, "invite", "Invite a user to a private room", "invite @friends ben",
                  [](const RoomOptions& o, const chat::Speaker& who) -> chat::Command {
                    return chat::Invite{o.room, who, o.name, true};
                  });
-  add_moderating(*room, context, "uninvite", "And no longer; who is in it stays", "uninvite @friends ben",
-                 [](const RoomOptions& o, const chat::Speaker& who) -> chat::Command {
+  add_moderating(*room, context, "uninvite", "Revoke an invitation; a user already in the room stays",
+                 "uninvite @friends ben", [](const RoomOptions& o, const chat::Speaker& who) -> chat::Command {
                    return chat::Invite{o.room, who, o.name, false};
                  });
-  add_moderating(*room, context, "mute", "Somebody in the room says nothing for a while", "mute lobby eve --for 10m",
+  add_moderating(*room, context, "mute", "Mute a user for a time", "mute lobby eve --duration 10m",
                  [](const RoomOptions& o, const chat::Speaker& who) -> chat::Command {
-                   const auto length = duration_option("--for", o.length);
-                   if (length == Duration::zero()) fail_with(Exit::usage, "--for 0 mutes nobody; unmute lets speak");
+                   const auto length = duration_option("--duration", o.length);
+                   if (length == Duration::zero())
+                     fail_with(Exit::usage, "--duration must be above 0; to end a mute, run: gavel room unmute");
                    return chat::Mute{o.room, who, o.name, length};
                  });
-  add_moderating(*room, context, "unmute", "Somebody may speak again", "unmute lobby eve",
+  add_moderating(*room, context, "unmute", "Unmute a user", "unmute lobby eve",
                  [](const RoomOptions& o, const chat::Speaker& who) -> chat::Command {
                    return chat::Mute{o.room, who, o.name, {}};
                  });
-  add_moderating(*room, context, "moderator", "Somebody in the room moderates it", "moderator lobby ann",
+  add_moderating(*room, context, "moderator", "Make a member of the room a moderator", "moderator lobby ann",
                  [](const RoomOptions& o, const chat::Speaker& who) -> chat::Command {
                    return chat::Appoint{o.room, who, o.name, !o.off};
                  });

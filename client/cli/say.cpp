@@ -10,7 +10,7 @@ void say(Context& context, const std::string& room, const std::vector<std::strin
   need(check_room_name(room));
   const std::string text = joined(words, " ");
   if (text.find_first_not_of(' ') == std::string::npos)
-    fail_with(Exit::usage, "there is nothing to say: TEXT is empty");
+    fail_with(Exit::usage, "cannot send the message: TEXT is empty");
   const auto who = need(own_speaker(context.cluster()));
   const auto place = need(find_room(context.cluster(), room, room == chat::kLobby));
   const auto told = need(do_within_room(context.cluster(), place, who, chat::Say{place.room, who, text}));
@@ -62,8 +62,8 @@ void list_rooms(Context& context) {
     const auto rooms = rooms_in(cluster, auction.group, who);
     if (!rooms && rooms.error().kind == ErrorKind::interrupted) fail_with(rooms.error());
     if (!rooms)
-      std::cerr << "gavel: of the room of " << harmless(auction.id)
-                << " nothing is known: " << with_advice(rooms.error()) << '\n';
+      std::cerr << "gavel: cannot read the room of " << harmless(auction.id) << ": " << with_advice(rooms.error())
+                << '\n';
     else
       for (const auto& room : rooms->value)
         section.rows.push_back(brief_row(room, "auction of " + auction.terms.title));
@@ -75,28 +75,28 @@ void list_rooms(Context& context) {
 
 void add_say_commands(CLI::App& app, Context& context) {
   auto* speak = app.add_subcommand("say",
-                                   "Say one thing in a room\n\n"
+                                   "Send one message to a room\n\n"
                                    "Examples:\n"
-                                   "  gavel say lobby hello everybody\n"
-                                   "  gavel say lot-7 \"is the lamp brass?\" --as ann");
+                                   "  gavel room say lobby hello everybody\n"
+                                   "  gavel room say lot-7 \"is the lamp brass?\" --as ann");
   auto room = std::make_shared<std::string>();
   auto words = std::make_shared<std::vector<std::string>>();
-  speak->add_option("ROOM", *room, "lobby, an auction's id, or @name")->required();
-  speak->add_option("TEXT", *words, "What to say")->required();
+  speak->add_option("ROOM", *room, "lobby, an auction or sale ID, or @name")->required();
+  speak->add_option("TEXT", *words, "The message")->required();
   speak->callback(
       [&context, room, words] { context.action = [&context, room, words] { say(context, *room, *words); }; });
 
   auto* present = app.add_subcommand("who",
-                                     "Who is in a room, and which nodes serve it\n\n"
+                                     "Show a room's members and replicas\n\n"
                                      "Examples:\n"
-                                     "  gavel who lobby");
-  present->add_option("ROOM", *room, "lobby, an auction's id, or @name")->required();
+                                     "  gavel room show lobby");
+  present->add_option("ROOM", *room, "lobby, an auction or sale ID, or @name")->required();
   present->callback([&context, room] { context.action = [&context, room] { who_is_in(context, *room); }; });
 
   app.add_subcommand("rooms",
-                     "List the rooms: the lobby, those of auctions that run, and private ones you know of\n\n"
+                     "List the rooms that you can join\n\n"
                      "Examples:\n"
-                     "  gavel rooms")
+                     "  gavel room list")
       ->callback([&context] { context.action = [&context] { list_rooms(context); }; });
 }
 

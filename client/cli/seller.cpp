@@ -1,6 +1,7 @@
 // seller: what is for sale at a fixed price, and what became of it.
 #include <charconv>
 
+#include "client/cli/question.hpp"
 #include "client/cli/shopping.hpp"
 #include "client/remote/shop_rows.hpp"
 
@@ -32,6 +33,10 @@ void change_price(Context& context, std::uint64_t item, const std::string& typed
   const auto& by = shopping.by();
   const auto now = need(shopping.calls().item(item));
   const Money price = read_amount(typed, {}, now.price.currency);
+  // Buyers can take the item at once, so a misplaced decimal point cannot be corrected.
+  if (price.currency == now.price.currency && price.minor <= now.price.minor / 10)
+    confirm(context, "lower the price of item " + std::to_string(item) + " (" + harmless(now.name) + ") from " +
+                         format(now.price) + " to " + format(price) + "?");
   show_own_item(context, shopping.done(shopping.calls().change(products::ChangePrice{by, item, price})));
 }
 
@@ -49,7 +54,7 @@ Units read_units(const std::string& typed) {
   const auto most = std::int64_t{shop::kMaxUnits};
   if (error != std::errc() || rest != end || number > most || number < -most || typed.starts_with("+-"))
     fail_with(Exit::usage, "'" + harmless(typed.substr(0, 40)) +
-                               "' is no number of units: write 10 for ten, +5 for five more, or -2 for two fewer");
+                               "' is not a number of units; write 10 for ten, +5 for five more, or -2 for two fewer");
   return {number, is_difference};
 }
 
@@ -65,7 +70,7 @@ void change_units(Context& context, std::uint64_t item, const std::string& typed
 void list_offers(Context& context) {
   Shopping shopping(context);
   Section section = shop_items_section(
-      "you offer nothing yet; begin with: gavel seller register \"A lamp\" --category Lamps --price 25");
+      "you have no items for sale; add one with: gavel shop add \"A lamp\" --category Lamps --price 25");
   for (const auto& item : need(shopping.calls().items_of(shopping.by().account))) section.rows.push_back(row(item));
   context.output().list(section);
 }
@@ -86,20 +91,20 @@ void show_rating(Context& context, const std::string& seller) {
 }
 
 void add_register(CLI::App& seller, Context& context) {
-  auto* add = seller.add_subcommand(
-      "register",
-      "Put an item up for sale at a fixed price\n\n"
-      "Examples:\n"
-      "  gavel seller register \"A lamp\" --category Lamps --price 25\n"
-      "  gavel seller register \"A lamp\" --category Lamps --price 25,50 --units 3 --used --keywords red,brass");
+  auto* add = seller.add_subcommand("register",
+                                    "Put an item up for sale at a fixed price\n\n"
+                                    "Examples:\n"
+                                    "  gavel shop add \"A lamp\" --category Lamps --price 25\n"
+                                    "  gavel shop add \"A lamp\" --category Lamps --price 25 --keywords red,brass");
   auto options = std::make_shared<RegisterOptions>();
-  add->add_option("NAME", options->name, "What it is, up to 32 characters")->required();
-  add->add_option("--category", options->category, "Where buyers look for it")->required()->check(given);
-  add->add_option("--price", options->price, "Of one unit, e.g. 25.00 or \"25.00 USD\"")->required();
-  add->add_option("--units", options->units, "How many there are")->capture_default_str();
-  add->add_option("--keywords", options->keywords, "Up to 5, of up to 8 characters each")->delimiter(',');
-  add->add_flag("--used", options->used, "It is not new");
-  add->add_option("--currency", options->currency, "Currency of a price that names none (default: EUR)");
+  add->add_option("NAME", options->name, "The item's name, up to 32 characters")->required();
+  add->add_option("--category", options->category, "List the item in this category")->required()->check(given);
+  add->add_option("--price", options->price, "Set the unit price, such as 25.00 or \"25.00 USD\"")->required();
+  add->add_option("--units", options->units, "Set the number of units in stock")->capture_default_str();
+  add->add_option("--keywords", options->keywords, "Set up to 5 comma-separated keywords of up to 8 characters each")
+      ->delimiter(',');
+  add->add_flag("--used", options->used, "Mark the item as used");
+  add->add_option("--currency", options->currency, "Use this currency if the price has none (default: EUR)");
   add->callback([&context, options] { context.action = [&context, options] { register_item(context, *options); }; });
 }
 
@@ -110,7 +115,7 @@ void add_change(CLI::App& seller, Context& context, const std::string& name, con
   auto* command = seller.add_subcommand(name, about);
   auto item = std::make_shared<std::uint64_t>(0);
   auto typed = std::make_shared<std::string>();
-  command->add_option("ITEM", *item, "Its number: see gavel seller items")->required();
+  command->add_option("ITEM", *item, "The item number, from gavel shop list")->required()->check(shop_item_number);
   command->add_option(what, *typed, about_it)->required();
   command->callback(
       [&context, item, typed, run] { context.action = [&context, item, typed, run] { run(context, *item, *typed); }; });
@@ -122,29 +127,28 @@ void add_seller_commands(CLI::App& app, Context& context) {
   auto* seller = app.add_subcommand("seller",
                                     "Sell at fixed prices\n\n"
                                     "Examples:\n"
-                                    "  gavel seller login sue\n"
-                                    "  gavel seller register \"A lamp\" --category Lamps --price 25 --units 3\n"
-                                    "  gavel seller price 7 20.00\n"
-                                    "  gavel seller units 7 +5\n"
-                                    "  gavel seller sales");
+                                    "  gavel login sue\n"
+                                    "  gavel shop add \"A lamp\" --category Lamps --price 25 --units 3\n"
+                                    "  gavel shop price 7 20.00\n"
+                                    "  gavel shop units 7 +5\n"
+                                    "  gavel shop sales");
   seller->require_subcommand(1);
   add_log_in_commands(*seller, context, "create-account");
   add_register(*seller, context);
-  add_change(*seller, context, "price", "Change an item's price\n\nExamples:\n  gavel seller price 7 20.00", "PRICE",
-             "Of one unit", change_price);
+  add_change(*seller, context, "price", "Change an item's price\n\nExamples:\n  gavel shop price 7 20.00", "PRICE",
+             "The new unit price", change_price);
   add_change(*seller, context, "units",
-             "Change how many units there are\n\nExamples:\n"
-             "  gavel seller units 7 +5     five more\n"
-             "  gavel seller units 7 -2     two fewer\n"
-             "  gavel seller units 7 10     ten",
-             "UNITS", "10, +5 or -2", change_units);
-  seller->add_subcommand("items", "What you offer\n\nExamples:\n  gavel seller items -o json")->callback([&context] {
-    context.action = [&context] { list_offers(context); };
-  });
+             "Change an item's stock\n\nExamples:\n"
+             "  gavel shop units 7 +5     add five units\n"
+             "  gavel shop units 7 -2     remove two units\n"
+             "  gavel shop units 7 10     set the stock to ten",
+             "UNITS", "The new stock (10), or a change (+5, -2)", change_units);
+  seller->add_subcommand("items", "List the items that you sell\n\nExamples:\n  gavel shop list -o json")
+      ->callback([&context] { context.action = [&context] { list_offers(context); }; });
   auto* sales = seller->add_subcommand("sales",
-                                       "What you sold, what became of each payment, and what you are paid\n\n"
+                                       "List your sales, their payments and your payout\n\n"
                                        "Examples:\n"
-                                       "  gavel seller sales");
+                                       "  gavel shop sales");
   sales->alias("payout");
   sales->callback([&context] { context.action = [&context] { list_sold(context); }; });
   add_rating_command(*seller, context);
@@ -152,8 +156,7 @@ void add_seller_commands(CLI::App& app, Context& context) {
 
 void add_rating_command(CLI::App& under, Context& context) {
   const bool of_buyer = under.get_name() == "buyer";
-  auto* rating = under.add_subcommand(
-      "rating", "What buyers thought of a seller\n\nExamples:\n  gavel " + under.get_name() + " rating sue");
+  auto* rating = under.add_subcommand("rating", "Show a seller's rating\n\nExamples:\n  gavel shop rating sue");
   auto name = std::make_shared<std::string>();
   rating->add_option("SELLER", *name, of_buyer ? "The seller's account" : "The seller's account (default: yours)")
       ->required(of_buyer)

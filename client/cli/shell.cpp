@@ -7,6 +7,7 @@
 #include "client/cli/first_contact.hpp"
 #include "client/cli/piped_line.hpp"
 #include "client/cli/sale/lots.hpp"
+#include "client/cli/wrong_kind.hpp"
 #include "client/remote/auction_ids.hpp"
 #include "client/remote/shop_calls.hpp"
 #include "client/remote/state_place.hpp"
@@ -60,7 +61,7 @@ void Shell::begin_rooms() {
                                                     [this](const std::string& text) { warn(text); },
                                                     {},
                                                     [this](const ClusterError& error) { warn(with_advice(error)); }},
-                                    "chat ", true);
+                                    "room chat ", true);
   if (context_.cluster().connection().client().welcomed())
     listen_for_invitations();
   else
@@ -164,8 +165,7 @@ Exit Shell::execute(const std::string& line) {
 Exit Shell::execute(std::vector<std::string> words) {
   if (words.size() > 1 && words.front() == "gavel") words.erase(words.begin());  // as hints have it
   const Format format = context_.settings.format;
-  CLI::App app(
-      "The same commands as on the command line; unwatch AUCTION, unchat ROOM, help and exit (or quit) besides.", "");
+  CLI::App app("Type any gavel command without the word gavel. Type exit or quit to leave.", "");
   app.require_subcommand(1);
   app.fallthrough();
   add_output_option(app, context_.settings);
@@ -176,7 +176,7 @@ Exit Shell::execute(std::vector<std::string> words) {
   const Exit parsed = parse(app, words);
   if (parsed == Exit::ok && context_.action) {
     const auto restore = std::shared_ptr<void>(nullptr, [&](void*) { context_.settings.format = format; });
-    context_.action();
+    run_action(app, context_);
   }
   context_.settings.format = format;
   return parsed;
@@ -184,15 +184,15 @@ Exit Shell::execute(std::vector<std::string> words) {
 
 void Shell::add_own_commands(CLI::App& app) {
   auto id = std::make_shared<std::string>();
-  auto* unwatch = app.add_subcommand("unwatch", "Follow an auction no longer");
-  unwatch->add_option("AUCTION", *id, "Its id")->required();
+  auto* unwatch = app.add_subcommand("unwatch", "Stop following an auction");
+  unwatch->add_option("AUCTION", *id, "The auction ID")->required();
   unwatch->callback([this, id] {
     context_.action = [this, id] {
       if (const auto auction = auction_meant(*id, context_.follower->auctions())) context_.follower->unfollow(*auction);
     };
   });
-  auto* unchat = app.add_subcommand("unchat", "Leave a room that chat entered");
-  unchat->add_option("ROOM", *id, "lobby, an auction's id, or @name")->required();
+  auto* unchat = app.add_subcommand("unchat", "Leave a chat room");
+  unchat->add_option("ROOM", *id, "lobby, an auction or sale ID, or @name")->required();
   unchat->callback([this, id] {
     context_.action = [this, id] {
       const auto names = context_.rooms->names();
@@ -206,6 +206,7 @@ void Shell::add_own_commands(CLI::App& app) {
     };
   });
   add_help_command(app, context_);
+  add_version_command(app, context_);
 }
 
 void Shell::greet() {
@@ -261,7 +262,7 @@ void Shell::learn(const Telling& telling) {
 
 void add_shell_command(CLI::App& app, Context& context) {
   app.add_subcommand("shell",
-                     "Commands a line each, with history, completion and live events above the prompt\n\n"
+                     "Run commands interactively, with history, completion and live events\n\n"
                      "Examples:\n"
                      "  gavel shell --as ann\n"
                      "  gavel shell < commands.txt")

@@ -55,7 +55,8 @@ class Shell {
   std::string piped_;
 };
 
-/// Splits a line at spaces; "..." and '...' keep theirs. Error: a quote that is not closed.
+/// Splits a line at spaces; "..." and '...' keep theirs. An apostrophe within a word is text in the message
+/// of `say`, and wherever it would leave a quote open. Error: a quote that is not closed.
 Result<std::vector<std::string>> split_words(const std::string& line);
 /// What may follow these words, if the last one is an option that takes certain words only.
 std::vector<std::string> words_after_option(const std::vector<std::string>& words);

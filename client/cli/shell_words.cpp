@@ -1,24 +1,33 @@
 // The words of a line of the shell: how a line is split into them, and what the one that is being typed may become.
 #include <algorithm>
+#include <sstream>
 #include <utility>
 
+#include "client/cli/grammar.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/shell.hpp"
 #include "common/wire/log_levels.hpp"
 
 namespace gavel::cli {
+namespace {
 
-Result<std::vector<std::string>> split_words(const std::string& line) {
+/// Which quotation marks are part of the text.
+enum class Literal : std::uint8_t { none, apostrophes, all };
+
+Result<std::vector<std::string>> split_line(const std::string& line, Literal literal) {
   std::vector<std::string> words;
   std::optional<std::string> word;
   char quote = 0;
+  const auto is_apostrophe = [&] {
+    return literal == Literal::all || (literal == Literal::apostrophes && word && !word->starts_with('-'));
+  };
   for (const char c : line) {
     if (quote != 0) {
       if (c == quote)
         quote = 0;
       else
         *word += c;
-    } else if (c == '"' || c == '\'') {
+    } else if ((c == '"' && literal != Literal::all) || (c == '\'' && !is_apostrophe())) {
       quote = c;
       if (!word) word.emplace();
     } else if (c == ' ' || c == '\t') {
@@ -28,9 +37,26 @@ Result<std::vector<std::string>> split_words(const std::string& line) {
       *word += c;
     }
   }
-  if (quote != 0) return fail(std::string("a ") + quote + " is not closed");
+  if (quote != 0) return fail(std::string("the quote ") + quote + " is not closed");
   if (word) words.push_back(*word);
   return words;
+}
+
+bool is_say_command(const std::string& line) {
+  std::istringstream words(line);
+  std::string word;
+  words >> word;
+  if (word == "gavel") words >> word;
+  if (word == "room") words >> word;
+  return word == "say";
+}
+
+}  // namespace
+
+Result<std::vector<std::string>> split_words(const std::string& line) {
+  const bool says = is_say_command(line);
+  auto words = split_line(line, says ? Literal::apostrophes : Literal::none);
+  return words ? words : split_line(line, says ? Literal::all : Literal::apostrophes);
 }
 
 std::vector<std::string> words_after_option(const std::vector<std::string>& words) {
@@ -52,14 +78,9 @@ std::vector<std::string> commands_under(const std::vector<std::string>& words) {
   CLI::App app;
   Context nothing;
   add_commands(app, nothing);
-  const CLI::App* at = &app;
-  for (const std::string& word : words) {
-    const auto named = at->get_subcommands([&](const CLI::App* one) { return one->check_name(word); });
-    if (named.empty()) return {};
-    at = named.front();
-  }
+  const CLI::App* at = find_command(app, words);
   std::vector<std::string> names;
-  if (at != &app)
+  if (at != nullptr && at != &app)
     for (const CLI::App* command : at->get_subcommands({})) names.push_back(command->get_name());
   return names;
 }
@@ -84,6 +105,18 @@ std::vector<std::string> words_of_sales(Cluster& cluster, const std::string& com
   return all;
 }
 
+/// The hidden aliases are offered only if nothing else begins with `word`.
+std::vector<std::string> top_level_commands(const std::string& word) {
+  CLI::App app;
+  Context nothing;
+  add_commands(app, nothing);
+  std::vector<std::string> listed{"exit", "help", "quit", "unchat", "unwatch", "version"};
+  std::vector<std::string> hidden;
+  for (const CLI::App* command : app.get_subcommands({}))
+    (command->get_group().empty() ? hidden : listed).push_back(command->get_name());
+  return std::ranges::any_of(listed, [&](const std::string& name) { return name.starts_with(word); }) ? listed : hidden;
+}
+
 bool is_of_marketplace(const std::string& command) {
   return command == "account" || command == "seller" || command == "buyer";
 }
@@ -92,20 +125,19 @@ bool is_of_marketplace(const std::string& command) {
 
 std::vector<std::string> Shell::complete(const std::string& before, const std::string& word) {
   std::vector<std::string> all;
-  const auto words = split_words(before);
-  if (words && words->empty()) {
-    CLI::App app;
-    Context nothing;
-    add_commands(app, nothing);
-    for (const CLI::App* command : app.get_subcommands({})) all.push_back(command->get_name());
-    for (const char* own : {"exit", "help", "quit", "unchat", "unwatch"}) all.emplace_back(own);
-  } else if (const auto choices = words_after_option(words ? *words : std::vector<std::string>()); !choices.empty()) {
+  const auto typed = split_words(before).value_or(std::vector<std::string>{"help"});
+  // What an argument may be is decided by the command's released name.
+  const std::string line = joined(typed, " ");
+  const auto words = split_words(line == "lot list" ? "view" : released_spelling(line));
+  if (typed.empty()) {
+    all = top_level_commands(word);
+  } else if (const auto choices = words_after_option(typed); !choices.empty()) {
     all = choices;
-  } else if (words && words->front() == "start") {
+  } else if (words && !words->empty() && words->front() == "start") {
     all.assign(startable_.begin(), startable_.end());
-  } else if (const auto under = commands_under(words ? *words : std::vector<std::string>()); !under.empty()) {
+  } else if (const auto under = commands_under(typed); !under.empty()) {
     all = under;
-  } else if (words && is_of_marketplace(words->front())) {
+  } else if (words && !words->empty() && is_of_marketplace(words->front())) {
     // Its items are numbers, and the ids that are known here are those of auctions.
     if (words->size() == 3 && (*words)[1] == "feedback") all = {"down", "up"};
   } else if (words && words->size() == 2 && words->front() == "log-level") {

@@ -30,12 +30,20 @@ class Shopping {
   /// The error of a call made as by(), with whose log-in would help. A session that has ended is forgotten.
   ClusterError as_caller(ClusterError error);
 
+  /// At a terminal, shows the order and its total. Throws Failure{rejected} unless the buyer agrees.
+  void confirm_order(const std::vector<products::Wanted>& order);
+
  private:
   Context& context_;
   ShopCalls calls_;
   ShopMemory memory_;
   std::optional<shop::Caller> by_;
 };
+
+/// "2 units of item 1 (A lamp) at 25.00 EUR each".
+std::string describe_units(std::uint64_t units, const products::ShopItem& item);
+/// For ->check() of an argument that is the number of a shop item.
+std::string shop_item_number(const std::string& text);
 
 /// create, login and logout under one of the marketplace's commands; `create` is what the first is called there.
 void add_log_in_commands(CLI::App& under, Context& context, const std::string& create);

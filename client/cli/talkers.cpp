@@ -26,7 +26,7 @@ class Talker {
       : cluster_(need(Cluster::at(settings_of_user(settings, "talker", index)))),
         options_(options),
         pause_(duration_option("--pause", options.pause)),
-        until_(bus::steady_now() + duration_option("--for", options.duration)),
+        until_(bus::steady_now() + duration_option("--duration", options.duration)),
         room_(
             cluster_, need(find_room(cluster_, options.room, true)), {cluster_.settings().as, draw_secret()},
             {[this](const Telling& telling) { heard(telling); },
@@ -93,7 +93,7 @@ class Talker {
 
 void talkers(Context& context, const TalkersOptions& options) {
   need(check_room_name(options.room));
-  duration_option("--for", options.duration);
+  duration_option("--duration", options.duration);
   duration_option("--pause", options.pause);
   static_cast<void>(need(find_room(context.cluster(), options.room, true)));  // said once if there is none
   const Exit code =
@@ -104,18 +104,22 @@ void talkers(Context& context, const TalkersOptions& options) {
 }  // namespace
 
 void add_talkers_command(CLI::App& app, Context& context) {
-  auto* command = app.add_subcommand("talkers",
-                                     "Let several talk in a room, and print what became of every text\n\n"
-                                     "Examples:\n"
-                                     "  gavel talkers lobby --talkers 3 --for 10s -o jsonl\n"
-                                     "  gavel talkers lobby --listen       and every line that each heard\n"
-                                     "How fast one may talk is the room's: gavel room rules lobby --pace 0s");
+  auto* command =
+      app.add_subcommand("talkers",
+                         "Send chat messages and print every result\n\n"
+                         "Examples:\n"
+                         "  gavel load chat lobby --talkers 3 --duration 10s -o jsonl\n"
+                         "  gavel load chat lobby --listen\n\n"
+                         "The room's rate limit applies. To lift it, run: gavel room rules lobby --pace 0s");
   auto options = std::make_shared<TalkersOptions>();
-  command->add_option("ROOM", options->room, "lobby, an auction's id, or @name")->required();
-  command->add_option("--talkers", options->talkers, "How many")->check(CLI::Range(1, 64))->capture_default_str();
-  command->add_option("--for", options->duration, "How long")->capture_default_str();
-  command->add_option("--pause", options->pause, "Between two texts at least")->capture_default_str();
-  command->add_flag("--listen", options->listen, "Print every line that a talker hears");
+  command->add_option("ROOM", options->room, "lobby, an auction or sale ID, or @name")->required();
+  command->add_option("--talkers", options->talkers, "Run this many users, at most 64")
+      ->check(CLI::Range(1, 64))
+      ->capture_default_str();
+  command->add_option("--for", options->duration, "Run for this long")->capture_default_str();
+  command->add_option("--pause", options->pause, "Pause for at least this long between messages")
+      ->capture_default_str();
+  command->add_flag("--listen", options->listen, "Also print every message that each user receives");
   command->callback([&context, options] { context.action = [&context, options] { talkers(context, *options); }; });
 }
 

@@ -1,5 +1,6 @@
 #include "client/print/options.hpp"
 
+#include <algorithm>
 #include <cmath>
 #include <cstdlib>
 #include <iostream>
@@ -25,7 +26,7 @@ const std::map<std::string, Format>& formats() {
 }  // namespace
 
 void add_output_option(CLI::App& app, Settings& settings) {
-  app.add_option("-o,--output", settings.format, "table, json or jsonl (one line a row)")
+  app.add_option("-o,--output", settings.format, "Print table, json or jsonl")
       ->transform([](const std::string& text) {
         const auto at = formats().find(text);
         // CLI11 takes what a validator throws for what is wrong with the option.
@@ -38,44 +39,42 @@ void add_output_option(CLI::App& app, Settings& settings) {
 }
 
 void add_global_options(CLI::App& app, Settings& settings) {
-  app.add_option("--cluster", settings.cluster, "Which cluster")
+  app.add_option("--cluster", settings.cluster, "Cluster name")
       ->envname("GAVEL_CLUSTER")
       ->capture_default_str()
       ->type_name("NAME");
-  app.add_option("--node", settings.nodes,
-                 "A node to go through, again for each further one (default: whoever is heard)")
+  app.add_option("--node", settings.nodes, "Connect to this node instead of discovering one; repeatable")
       ->envname("GAVEL_NODE")
       ->delimiter(',')
       ->allow_extra_args(false)
       ->type_name("HOST:PORT");
-  app.add_option("--key", settings.key, "The cluster's public key (house.pub), or an operators' key")
+  app.add_option("--key", settings.key, "Use this public cluster key or operator key")
       ->envname("GAVEL_KEY")
       ->check(given)
       ->type_name("FILE");
-  app.add_option("--as", settings.as, "Who you are (default: your user name)")
+  app.add_option("--as", settings.as, "Act as this user instead of the logged-in account or system user")
       ->envname("GAVEL_AS")
       ->check(given)
       ->type_name("NAME");
   add_output_option(app, settings);
   app.add_option_function<std::string>(
          "--timeout", [&settings](const std::string& text) { settings.timeout = *parse_timeout(text); },
-         "Seconds that a call may take, all attempts together (default: 5)")
+         "Time limit for a request, including retries (default: 5s)")
       ->check(timeout_given)
-      ->type_name("S");
-  app.add_option("--beacon-port", settings.beacon_port, "UDP port of the nodes' beacons")
+      ->type_name("DURATION");
+  app.add_option("--beacon-port", settings.beacon_port, "UDP port for discovery")
       ->envname("GAVEL_BEACON_PORT")
       ->check(CLI::Range(1, 65535).description(""))
       ->capture_default_str()
       ->type_name("PORT");
-  app.add_option("--beacon-address", settings.beacon_address,
-                 "Broadcast or multicast address of the beacons (default: the interface's)")
+  app.add_option("--beacon-address", settings.beacon_address, "Broadcast or multicast address for discovery")
       ->envname("GAVEL_BEACON_ADDRESS")
       ->type_name("ADDRESS");
-  app.add_option("--beacon-interface", settings.beacon_interface, "Own address to hear beacons at")
+  app.add_option("--beacon-interface", settings.beacon_interface, "Local address for discovery")
       ->envname("GAVEL_BEACON_INTERFACE")
       ->capture_default_str()
       ->type_name("ADDRESS");
-  app.add_flag("-v,--verbose", settings.verbose, "Tell on stderr which gateways and sessions are used");
+  app.add_flag("-v,--verbose", settings.verbose, "Log connections and sessions to stderr");
 }
 
 std::vector<std::string> choices_of(const CLI::Option& option) {
@@ -111,7 +110,8 @@ Result<Duration> parse_timeout(const std::string& text) {
                       : fits ? Result<Duration>(Duration(std::llround(seconds * 1e6)))
                              : Result<Duration>(Duration{});
   if (!length || *length < kLeast || *length > kMost)
-    return fail("'" + harmless(text.substr(0, 40)) + "': write seconds from 0.001 to 86400, or 500ms, or 1m30s");
+    return fail("'" + harmless(text.substr(0, 40)) +
+                "': expected a duration from 0.001 to 86400 seconds, such as 500ms, 5s or 1m30s");
   return length;
 }
 
@@ -123,11 +123,11 @@ std::string timeout_given(const std::string& text) {
 std::string at_least_one(const std::string& text) {
   std::uint64_t number = 0;
   if (CLI::detail::lexical_cast(text, number) && number > 0) return {};
-  return "'" + harmless(text.substr(0, 40)) + "' is not a whole number from 1 on";
+  return "'" + harmless(text.substr(0, 40)) + "' is not a positive integer";
 }
 
 std::string given(const std::string& text) {
-  return text.empty() ? "nothing stands there: is a variable not set?" : std::string();
+  return text.empty() ? "the value is empty; check for an unset shell variable" : std::string();
 }
 
 namespace {
@@ -155,10 +155,54 @@ std::string enumerated(const std::vector<std::string>& words) {
   return all;
 }
 
-std::vector<std::string> names_of_commands(CLI::App& app) {
+/// Without the hidden ones.
+std::vector<std::string> names_of_commands(const CLI::App& app) {
   std::vector<std::string> names;
-  for (const CLI::App* command : app.get_subcommands({})) names.push_back(command->get_name());
+  for (const CLI::App* command : app.get_subcommands({}))
+    if (!command->get_group().empty()) names.push_back(command->get_name());
   return names;
+}
+
+/// Like nearest(), but two swapped letters are the closest match: "stauts" is "status", and not "start".
+std::string likely_meant(const std::string& typed, const std::vector<std::string>& names) {
+  for (std::size_t i = 1; i < typed.size(); ++i) {
+    std::string swapped = typed;
+    std::swap(swapped[i - 1], swapped[i]);
+    if (std::ranges::find(names, swapped) != names.end()) return swapped;
+  }
+  return nearest(typed, names);
+}
+
+/// The commands that the user may have meant. A verb without its noun gives each noun that has the verb.
+std::vector<std::string> commands_meant(const CLI::App& parent, const std::string& typed) {
+  const auto own = names_of_commands(parent);
+  std::vector<std::string> all = own;
+  for (const std::string& noun : own)
+    for (const std::string& verb : names_of_commands(*parent.get_subcommand(noun))) all.push_back(verb);
+  for (const CLI::App* command : parent.get_subcommands({})) all.push_back(command->get_name());
+  const std::string word = std::ranges::find(all, typed) != all.end() ? typed : likely_meant(typed, all);
+  if (word.empty()) return {};
+  if (std::ranges::find(own, word) != own.end()) return {word};
+  std::vector<std::string> meant;
+  for (const std::string& noun : own)
+    if (std::ranges::count(names_of_commands(*parent.get_subcommand(noun)), word) > 0)
+      meant.push_back(std::string(noun).append(" ").append(word));
+  return meant.empty() ? std::vector{word} : meant;
+}
+
+/// "; did you mean --follow?" for the first word that is a misspelled option of the command.
+std::string option_meant(const CLI::App& command, const std::vector<std::string>& extra) {
+  std::vector<std::string> names;
+  for (const CLI::App* at = &command; at != nullptr; at = at->get_parent())
+    for (const CLI::Option* option : at->get_options())
+      for (const std::string& name : option->get_lnames()) names.push_back(name);
+  for (const std::string& word : extra) {
+    if (!word.starts_with("--")) continue;
+    const std::string typed = word.substr(2, std::min<std::size_t>(word.find('=') - 2, 40));
+    if (const auto meant = likely_meant(typed, names); !meant.empty() && meant != typed)
+      return "; did you mean --" + meant + "?";
+  }
+  return {};
 }
 
 std::vector<std::string> missing_in(const CLI::App& command) {
@@ -185,19 +229,24 @@ std::string with_short_bounds(const std::string& complaint) {
 
 }  // namespace
 
+std::string unknown_command(const CLI::App& parent, const std::string& word) {
+  const std::string typed = harmless(word.substr(0, 40));
+  const bool is_top = parent.get_parent() == nullptr;
+  const std::string unknown = "unknown command '" + (is_top ? "" : parent.get_name() + " ") + typed + "'";
+  if (const auto meant = commands_meant(parent, typed); !meant.empty())
+    return unknown + "; did you mean " + joined(meant, " or ") + "?";
+  const auto names = names_of_commands(parent);
+  return is_top || names.empty() ? unknown : unknown + "; the commands are " + enumerated(names);
+}
+
 std::string what_is_wrong(CLI::App& app, const CLI::ParseError& error) {
   CLI::App& command = *command_named(app).command;
   const auto names = names_of_commands(command);
   const auto extra = app.remaining(true);
-  if (!names.empty() && !extra.empty() && !extra.front().starts_with('-')) {
-    const std::string typed = harmless(extra.front().substr(0, 40));
-    if (&command != &app)
-      return "unknown command '" + command.get_name() + " " + typed + "'; there are " + enumerated(names);
-    const auto meant = nearest(typed, names);
-    return "unknown command '" + typed + "'" + (meant.empty() ? "" : "; did you mean " + meant + "?");
-  }
+  if (!names.empty() && !extra.empty() && !extra.front().starts_with('-'))
+    return unknown_command(command, extra.front());
   if (!extra.empty() && (!names.empty() || dynamic_cast<const CLI::ExtrasError*>(&error) != nullptr))
-    return "not expected: " + harmless(joined(extra, " "));
+    return "not expected: " + harmless(joined(extra, " ")) + option_meant(command, extra);
   if (dynamic_cast<const CLI::RequiredError*>(&error) == nullptr) return with_short_bounds(error.what());
   if (const auto missing = missing_in(command); !missing.empty())
     return enumerated(missing) + (missing.size() == 1 ? " is required" : " are required");
@@ -216,8 +265,9 @@ Exit parse(CLI::App& app, std::vector<std::string> words) {
       return Exit::ok;
     }
     const std::string command = command_named(app).path;  // empty: in the shell
-    std::cerr << "gavel: " << what_is_wrong(app, error) << "; see " << (command.empty() ? "help" : command + " --help")
-              << '\n';
+    const std::string wrong = what_is_wrong(app, error);
+    std::cerr << "gavel: " << wrong << (wrong.ends_with('?') ? " See " : "; see ")
+              << (command.empty() ? "help" : command + " --help") << '\n';
     return Exit::usage;
   }
 }

@@ -19,6 +19,9 @@ Exit parse(CLI::App& app, std::vector<std::string> words);
 /// What is wrong with a line that `app` refused: all that is missing or too much, in the order in which it is typed.
 std::string what_is_wrong(CLI::App& app, const CLI::ParseError& error);
 
+/// The error for a word that is no command below `parent`, with the commands that the user may have meant.
+std::string unknown_command(const CLI::App& parent, const std::string& word);
+
 /// The words that the option takes, if it takes certain ones only.
 std::vector<std::string> choices_of(const CLI::Option& option);
 

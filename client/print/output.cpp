@@ -167,7 +167,7 @@ void Output::line(const Row& row, const std::string& sentence) {
     text(sentence);
   else
     out_ << on_one_line(row) << '\n' << std::flush;
-  if (!out_) fail_with(Exit::internal, "what there is to say cannot be written to the standard output");
+  if (!out_) fail_with(Exit::internal, "cannot write to standard output");
 }
 
 void Output::text(const std::string& text) {

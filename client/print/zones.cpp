@@ -29,7 +29,7 @@ std::string as_offset(std::chrono::seconds offset) {
 
 Result<void> check_zone(const std::string& zone) {
   if (zone_named(zone)) return {};
-  return fail("unknown time zone '" + harmless(zone.substr(0, 64)) + "'; write it like Europe/Berlin or UTC");
+  return fail("unknown time zone '" + harmless(zone.substr(0, 64)) + "'; use a name such as Europe/Berlin or UTC");
 }
 
 Result<WallTime> parse_time(const std::string& text, const std::string& zone) {
@@ -44,16 +44,17 @@ Result<WallTime> parse_time(const std::string& text, const std::string& zone) {
   const int day = parts.tm_mday;
   const std::chrono::seconds local(::timegm(&parts));
   if (!rest || *rest != '\0' || parts.tm_mday != day || parts.tm_year < 100)
-    return fail(shown + " is no time; write it like \"2026-12-20 18:00\"");
+    return fail(shown + " is not a valid time; use the form \"2026-12-20 18:00\"");
   if (has_offset) return WallTime{} + (local - offset);
   if (zone.empty())
-    return fail("the house has named no time zone: gavel house --zone Europe/Berlin, or add an offset like +01:00");
+    return fail(
+        "no time zone is set; run gavel cluster settings --zone Europe/Berlin, or add an offset such as +01:00");
   if (auto known = check_zone(zone); !known) return fail(known.error().message);
   const auto found = zone_named(zone)->get_info(date::local_seconds(local));
   if (found.result == date::local_info::nonexistent)
-    return fail(shown + " does not exist in " + zone + ": clocks are put forward then");
+    return fail(shown + " does not exist in " + zone + ": the clocks go forward at that time");
   if (found.result == date::local_info::ambiguous)
-    return fail(shown + " comes twice in " + zone + ": add " + as_offset(found.first.offset) + " for the first, or " +
+    return fail(shown + " occurs twice in " + zone + ": add " + as_offset(found.first.offset) + " for the first, or " +
                 as_offset(found.second.offset) + " for the second");
   return WallTime{} + (local - found.first.offset);
 }

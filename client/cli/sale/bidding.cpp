@@ -22,9 +22,9 @@ void accept_terms(Context& context, const OpenedSale& opened) {
   row["steps"] = joined(steps);
   if (!row["tax"].is_null()) row["tax"] = cell(row["tax"]) + ", on the premium unless the lot says otherwise";
   const std::string terms = as_lines(row, "title currency steps soft_close cap premium tax") +
-                            "\n\nEach bid binds you." + (conditions.empty() ? "" : "\n\n" + conditions);
+                            "\n\nEvery bid is binding." + (conditions.empty() ? "" : "\n\n" + conditions);
   if (!somebody_is_there(context))
-    fail_with(Exit::rejected, "these are the terms of " + opened.id() + "; --accept accepts them\n" + terms);
+    fail_with(Exit::rejected, "these are the terms of " + opened.id() + "; to accept them, add --accept\n" + terms);
   if (!agrees(context, terms + "\n\naccept these terms?")) fail_with(Exit::rejected, "you were not registered");
 }
 
@@ -41,7 +41,7 @@ void register_by_house(Context& context, OpenedSale& opened, const TypedWords& t
       fail_with(Exit::not_found, "there is no account " + gavel::quoted(registration.bidder));
     if (has_none)
       std::cerr << "gavel: " << harmless(registration.bidder)
-                << " has no account: only the house can bid with this paddle\n";
+                << " has no account: only an admin can bid with this paddle\n";
     if (has_none || typed.has("--link")) registration.without_account = has_none;
     registration.cover = has_none ? rules.limit : shop::in_effect(account->profile, rules).limit;
   }
@@ -50,7 +50,7 @@ void register_by_house(Context& context, OpenedSale& opened, const TypedWords& t
 
 void register_bidder(Context& context, const TypedWords& typed) {
   if ((typed.has("--limit") || typed.has("--link")) && !typed.has("--for"))
-    fail_with(Exit::usage, "--limit and --link are for the house, with --for NAME");
+    fail_with(Exit::usage, "--limit and --link require --bidder NAME and the admin role");
   auto opened = open_sale(context, typed["SALE"]);
   const std::string name = typed.has("--for") ? typed["--for"] : own_bidder(context);
   if (!typed.has("--for")) {
@@ -77,36 +77,51 @@ void ask_who_leads(Context& context, OpenedSale& opened, const sale::Bid& bid) {
   for (const auto& lot : need(opened.calls.mine(bid.bidder)).lots)
     if (lot.fate == sale::Fate::leads && sale::lot_key(lot.view.number) == sale::lot_key(bid.lot) &&
         bid.amount.minor >= lot.view.enough &&
-        !agrees(context,
-                "you lead already, at " + format(lot.view.price) + "; bid " + format(bid.amount) + " all the same?"))
-      fail_with(Exit::rejected, "no bid was made; --max raises a maximum and leaves the price");
+        !agrees(context, "you are already the high bidder, at " + format(lot.view.price) + "; bid " +
+                             format(bid.amount) + " anyway?"))
+      fail_with(Exit::rejected, "no bid was placed; use --max to raise your maximum bid without raising the price");
+}
+
+/// A maximum bid normally raises the price by one increment. At or above the buy-now price, it buys the lot.
+void confirm_buy_now(Context& context, OpenedSale& opened, const sale::Bid& bid) {
+  const auto story = opened.calls.ask<sale::Story>(sale::AskStory{bid.lot});
+  if (!story && story.error().kind == ErrorKind::not_found) return;  // the bid reports it
+  const auto lot = need(story).lot;
+  if (lot.terms.buy_now == 0 || bid.amount.currency != opened.currency() || bid.amount.minor < lot.terms.buy_now ||
+      has_ended(lot.view.state))
+    return;
+  if (!agrees(context, "a maximum bid of " + format(bid.amount) + " reaches the buy-now price; buy " + opened.id() +
+                           "/" + lot.view.number + " for " + opened.money(lot.terms.buy_now) +
+                           (lot.view.state == sale::State::planned ? " when it opens?" : " now?")))
+    fail_with(Exit::rejected,
+              "no bid was placed; to bid without buying, stay below " + opened.money(lot.terms.buy_now));
 }
 
 std::string why_refused(const OpenedSale& opened, const sale::Bid& bid, const sale::BidReply& reply) {
   using sale::Verdict;
   std::string why = harmless(reply.message);
   if (reply.verdict == Verdict::not_registered)
-    why += "; gavel sale register " + opened.id() + (bid.via == sale::Via::online ? "" : " --for NAME");
-  if (reply.verdict == Verdict::far_above) why += "; --yes bids " + format(bid.amount) + " all the same";
+    why += "; gavel sale register " + opened.id() + (bid.via == sale::Via::online ? "" : " --bidder NAME");
+  if (reply.verdict == Verdict::far_above) why += "; to bid " + format(bid.amount) + " anyway, add --yes";
   if (reply.verdict == Verdict::own_item) why = "a seller cannot bid for their own lot";
-  if (reply.verdict == Verdict::paused) why = "it takes bids again when the house resumes it";
+  if (reply.verdict == Verdict::paused) why = "bidding continues when an admin resumes it";
   if (reply.verdict == Verdict::not_open)
-    why = "until it opens, an English lot takes a maximum (--max), and others take nothing";
+    why = "before a lot opens, you can only leave a maximum bid (--max), and only on an English lot";
   if (why.empty() && reply.verdict <= Verdict::below_increment)
-    why = opened.money(std::max<sale::Amount>(reply.lot->enough, 1)) + " would be enough";
+    why = "the minimum bid is " + opened.money(std::max<sale::Amount>(reply.lot->enough, 1));
   return std::string(words_for(reply.verdict)) + ": " + (why.empty() ? describe_lot(opened.id(), *reply.lot) : why);
 }
 
 std::string what_bid_did(const OpenedSale& opened, const sale::Bid& bid, const sale::BidReply& reply) {
   const sale::LotView& lot = *reply.lot;
   const std::string name = opened.id() + "/" + lot.number;
-  const std::string what = (bid.maximum ? "a maximum of " : "") + format(bid.amount);
+  const std::string what = (bid.maximum ? "a maximum bid of " : "") + format(bid.amount);
   if (reply.verdict == sale::Verdict::outbid)
-    return "outbid at once: an earlier maximum leads " + name + " at " + format(lot.price) + "; " +
-           opened.money(lot.enough) + " is the least to bid now";
+    return "outbid immediately: an earlier maximum bid leads " + name + " at " + format(lot.price) +
+           "; the minimum bid is now " + opened.money(lot.enough);
   if (lot.state == sale::State::sold) return "won: " + name + " for " + format(lot.price);
-  if (lot.state == sale::State::planned) return "accepted: " + what + " counts when " + name + " opens";
-  if (lot.bids == 0) return "accepted: " + format(bid.amount) + " is under seal until " + name + " ends";
+  if (lot.state == sale::State::planned) return "accepted: " + what + " takes effect when " + name + " opens";
+  if (lot.bids == 0) return "accepted: " + format(bid.amount) + " stays sealed until " + name + " ends";
   return "accepted: " + what + " leads " + name + (bid.maximum ? " at " + format(lot.price) : "") +
          (lot.reserve == sale::Reserve::not_met ? "; the reserve is not met" : "");
 }
@@ -180,10 +195,11 @@ void bid_for_lot(Context& context, const BidOptions& options) {
                 is_own ? sale::Via::online : sale::Via::absentee};
   const bool asks = !options.meant && somebody_is_there(context);
   if (asks && is_own && !bid.maximum) ask_who_leads(context, opened, bid);
+  if (asks && bid.maximum) confirm_buy_now(context, opened, bid);
   auto reply = need(opened.calls.bid(bid));
   if (asks && reply.verdict == sale::Verdict::far_above) {
-    if (!agrees(context, harmless(reply.message) + "; bid " + format(bid.amount) + " all the same?"))
-      fail_with(Exit::rejected, "no bid was made");
+    if (!agrees(context, harmless(reply.message) + "; bid " + format(bid.amount) + " anyway?"))
+      fail_with(Exit::rejected, "no bid was placed");
     bid.meant = true;
     reply = need(opened.calls.bid(bid));
   }
@@ -210,16 +226,16 @@ void bid_for_lot(Context& context, const BidOptions& options) {
 }
 
 void add_sale_bidding(const SaleGroups& under, Context& context) {
-  SaleCommand(under.sale, context, register_bidder, "register", "Accept a sale's terms, and get a paddle",
-              "sale register winter\nsale register winter --for ann --limit 5000")
+  SaleCommand(under.sale, context, register_bidder, "register", "Accept a sale's terms and get a paddle",
+              "sale register winter\nsale register winter --bidder ann --limit 5000")
       .of_sale()
-      .flag("--accept", "Accept them without being asked")
-      .takes("--for NAME", "For the house: give that bidder a paddle, or another limit")
-      .flag("--link", "With --for: the account that was opened since is of that bidder")
-      .takes("--limit AMOUNT", "With --for: of all lots won and led together, or 'usual'");
-  SaleCommand(under.top, context, show_mine, "mine",
-              "What you lead in sales, where you are outbid, what you won and owe", "mine\nmine winter")
-      .takes("SALE", "Its id (default: all)");
+      .flag("--accept", "Accept the terms without a prompt")
+      .takes("--for NAME", "Register this bidder, or change their limit (admin)")
+      .flag("--link", "With --bidder, link the paddle to an account of that name that was created later")
+      .takes("--limit AMOUNT", "With --bidder, limit the total of all lots won and led; 'usual' restores the default");
+  SaleCommand(under.top, context, show_mine, "mine", "Show your bids, wins and what you owe",
+              "sale mine\nsale mine winter")
+      .takes("SALE", "The sale ID (default: all sales)");
 }
 
 }  // namespace gavel::cli

@@ -16,9 +16,18 @@ constexpr const char* kDeskKeys =
     "n next lot   f floor bid   t telephone\n"
     "g going      h hammer      p pass\n"
     "u undo       r resume      q quit\n"
-    "a number first: 250f bids, 250a asks,\n"
-    "17h sells to paddle 17, 12An opens 12A,\n"
-    "Esc forgets it\n";
+    "type a number first: 250f bids 250,\n"
+    "250a asks for 250, "
+    "12An opens lot 12A,\n"
+    "17h sells to paddle 17; Esc clears\n";
+
+/// A key that arrives sooner than this after the screen changed was pressed for what the screen showed before.
+constexpr Duration kReactionTime = 500ms;
+
+/// Whether the same bid leads the same lot in both.
+bool same_standing(const sale::LotView& a, const sale::LotView& b) {
+  return a.number == b.number && a.price == b.price && a.bids == b.bids && a.leader == b.leader;
+}
 
 /// Five lines high, if that fits.
 std::string big_figures(const std::string& amount, std::size_t columns) {
@@ -55,6 +64,7 @@ class ClerksDesk {
       give_sign();
       if (const auto read = look(); !read) message_ = read.error().message;
       screen_ ? paint() : print_news();
+      note_what_is_shown();
       const std::string key = keyboard_.next(context_.cluster().connection(), sign_at_);
       if (key == "q" && refused_ && ::isatty(STDIN_FILENO) == 0) fail_with(Exit::rejected, "some keys were refused");
       if (key == "q") return;
@@ -94,6 +104,22 @@ class ClerksDesk {
     return {};
   }
 
+  /// Starts the reaction time for each change on the screen, unless the clerk's last key entered that very amount.
+  void note_what_is_shown() {
+    if (!lot_ || ::isatty(STDIN_FILENO) == 0) return;  // a script does not read the screen
+    const sale::LotView& lot = lot_->view;
+    const TimePoint seen_at = bus::steady_now() + kReactionTime;
+    if (!same_standing(lot, displayed_) && !(own_bid_ && same_standing(lot, *own_bid_))) standing_seen_at_ = seen_at;
+    if (lot.number != displayed_.number || (lot.enough != displayed_.enough && lot.enough != own_ask_))
+      asking_seen_at_ = seen_at;
+    displayed_ = lot;
+  }
+
+  static void require_seen(TimePoint seen_at) {
+    if (bus::steady_now() < seen_at)
+      fail_with(Exit::rejected, "the price has just changed, so nothing was recorded; check it and press again");
+  }
+
   // ---- keys
 
   void on_key(char key) {
@@ -120,6 +146,8 @@ class ClerksDesk {
   }
 
   void act(char key, const std::string& entry) {
+    own_bid_.reset();
+    own_ask_ = 0;
     const auto hammer = std::exchange(hammer_, std::nullopt);
     const auto doubted = std::exchange(doubted_, std::nullopt);
     if (key == '\x1b' || (key == 'n' && doubted)) return;
@@ -127,12 +155,15 @@ class ClerksDesk {
     if (key == 'u') return call(sale::Desk{sale::Call::undo, {}});
     if (key == 'y' && doubted) return enter_bid(*doubted);
     if (key == 'r' && opened_.view.paused != WallTime{})
-      return call(sale::Intervene{{}, sale::Action::resume, {}, "the clerk goes on"});
+      return call(sale::Intervene{{}, sale::Action::resume, {}, "resumed by the clerk"});
     if (std::string_view("ftaghpr").find(key) == std::string_view::npos)
       fail_with(Exit::usage, "that key does nothing");
-    if (!lot_ || opened_.view.live.empty()) fail_with(Exit::rejected, "no lot is on the desk: n opens the next one");
+    if (!lot_ || opened_.view.live.empty())
+      fail_with(Exit::rejected, "no lot is on the desk; press n to open the next one");
     const sale::LotView& lot = lot_->view;
-    if (key == 'r') return call(sale::Intervene{lot.number, sale::Action::resume, {}, "the clerk goes on"});
+    if (key == 'r') return call(sale::Intervene{lot.number, sale::Action::resume, {}, "resumed by the clerk"});
+    if (key == 'g' || key == 'p' || (key == 'h' && !hammer)) require_seen(standing_seen_at_);
+    if ((key == 'f' || key == 't' || key == 'a') && entry.empty()) require_seen(asking_seen_at_);
     if (key == 'g' || key == 'p')
       return call(
           sale::Desk{key == 'g' ? sale::Call::going : sale::Call::pass, lot.number, lot.price.minor, 0, lot.bids});
@@ -140,7 +171,11 @@ class ClerksDesk {
       return strike(hammer.value_or(sale::Desk{sale::Call::hammer, lot.number, lot.price.minor, 0, lot.bids}), entry);
     const Money amount =
         entry.empty() ? Money{lot.enough, opened_.currency()} : read_amount(entry, {}, opened_.currency());
-    if (key == 'a') return call(sale::Desk{sale::Call::ask, lot.number, amount.minor});
+    if (key == 'a') {
+      call(sale::Desk{sale::Call::ask, lot.number, amount.minor});
+      own_ask_ = amount.minor;
+      return;
+    }
     enter_bid({lot.number, {}, amount, false, false, key == 't' ? sale::Via::telephone : sale::Via::floor});
   }
 
@@ -161,11 +196,14 @@ class ClerksDesk {
 
   void enter_bid(sale::Bid bid) {
     const auto reply = need(opened_.calls.bid(bid));
-    if (reply.verdict == sale::Verdict::accepted) return;
+    if (reply.verdict == sale::Verdict::accepted) {
+      if (reply.lot && reply.lot->price == bid.amount) own_bid_ = reply.lot;
+      return;
+    }
     message_ = format(bid.amount) + ": " + std::string(words_for(reply.verdict)) +
                (reply.message.empty() ? "" : "; " + reply.message);
     if (reply.verdict != sale::Verdict::far_above) return;
-    message_ += "; y bids it";
+    message_ += "; press y to confirm";
     bid.meant = true;
     doubted_ = bid;
   }
@@ -236,6 +274,11 @@ class ClerksDesk {
   std::uint64_t seen_ = 0;  ///< of the board's changes
   std::string number_;
   std::optional<sale::LotEntry> lot_;
+  sale::LotView displayed_;
+  std::optional<sale::LotView> own_bid_;  ///< the lot as the clerk's last key left it, if that key entered a bid
+  sale::Amount own_ask_ = 0;              ///< the asking price, if the clerk's last key set it
+  TimePoint standing_seen_at_ = kLongAgo;
+  TimePoint asking_seen_at_ = kLongAgo;
   std::string entry_;
   std::optional<sale::Desk> hammer_;  ///< waits for a paddle
   std::optional<sale::Bid> doubted_;  ///< waits for a yes
@@ -255,8 +298,8 @@ void run_desk(Context& context, const TypedWords& typed) {
 }  // namespace
 
 void add_sale_clerk(const SaleGroups& under, Context& context) {
-  SaleCommand(under.top, context, run_desk, "clerk",
-              "For the house: the desk of a live sale, with a key for each action", "clerk winter")
+  SaleCommand(under.top, context, run_desk, "clerk", "Run a live sale from the clerk's desk (admin)",
+              "sale clerk winter")
       .of_sale();
 }
 

@@ -31,8 +31,8 @@ SaleCalls sale_in_file(const std::string& file, const std::string& id) {
     if (parts->title() == id) return {id, [state = parts->sale](BytesView question) { return state->query(question); }};
     others.push_back(harmless(parts->title()));
   }
-  fail_with(Exit::not_found,
-            file + " holds no sale " + gavel::quoted(id) + (others.empty() ? "" : "; there are " + joined(others)));
+  fail_with(Exit::not_found, file + " contains no sale " + gavel::quoted(id) +
+                                 (others.empty() ? "" : "; it contains " + joined(others)));
 }
 
 }  // namespace
@@ -41,7 +41,7 @@ sale::Amount TypedWords::amount(const std::string& name, Currency currency) cons
   if (!has(name) || words.at(name) == "none") return 0;
   const Money money = read_amount(words.at(name), {}, currency);
   if (money.currency != currency) fail_with(Exit::usage, name + ": the sale is in " + std::string(currency.code()));
-  if (money.minor == 0) fail_with(Exit::usage, name + ": an amount above 0 is needed");
+  if (money.minor == 0) fail_with(Exit::usage, name + ": the amount must be above 0");
   return money.minor;
 }
 
@@ -55,7 +55,8 @@ std::uint64_t TypedWords::number(const std::string& name, std::uint64_t most) co
   std::uint64_t number = 0;
   const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
   if (read.ec != std::errc() || *read.ptr != '\0' || number > most)
-    fail_with(Exit::usage, name + ": " + gavel::quoted(text) + " is no whole number up to " + std::to_string(most));
+    fail_with(Exit::usage,
+              name + ": " + gavel::quoted(text) + " is not a whole number from 0 to " + std::to_string(most));
   return number;
 }
 
@@ -100,7 +101,9 @@ LotAddress::LotAddress(const std::string& typed) : sale(typed.substr(0, typed.fi
 LotAddress lot_named(const std::string& typed) {
   LotAddress address(typed);
   if (address.sale.empty() || address.lot.empty())
-    fail_with(Exit::usage, gavel::quoted(typed) + " is no lot: name its sale and its number, like winter/12A");
+    fail_with(Exit::usage, gavel::quoted(typed) +
+                               " is not a lot; write SALE/NUMBER, such as winter/12A. For a whole sale use gavel sale, "
+                               "and for a single auction use gavel auction");
   return address;
 }
 
@@ -116,7 +119,7 @@ bool is_of_sale(Context& context, const std::string& typed) {
 
 OpenedSale open_sale(Context& context, const std::string& id, const std::string& file) {
   if (names_lot(id))
-    fail_with(Exit::usage, gavel::quoted(id) + " is a lot, and this is for a whole sale; see gavel lot --help");
+    fail_with(Exit::usage, gavel::quoted(id) + " is a lot, but this command needs a whole sale; see gavel lot --help");
   OpenedSale opened{file.empty() ? need(SaleCalls::open(context.cluster(), id)) : sale_in_file(file, id), {}};
   opened.view = need(opened.calls.view());
   return opened;
@@ -129,7 +132,7 @@ std::string zone_of(Context& context, const OpenedSale& opened) {
 std::string own_bidder(Context& context) {
   std::string name = need(own_names(context.cluster())).name;
   if (context.settings.as_given && name != context.settings.as)
-    std::cerr << "gavel: this house goes by who is logged in, and that is " << harmless(name) << '\n';
+    std::cerr << "gavel: this cluster requires accounts, so --as is ignored; you act as " << harmless(name) << '\n';
   return name;
 }
 
@@ -152,14 +155,14 @@ void ProgressLine::show(std::size_t done, std::size_t all) {
 }
 
 void add_sale_commands(CLI::App& app, Context& context) {
-  const SaleGroups under{SaleCommand::group(app, "sale", "Sales of many lots: set one up, take part, settle it",
+  const SaleGroups under{SaleCommand::group(app, "sale", "Run a sale of many lots, or take part in one",
                                             "sale add winter \"Winter sale\" --premium 25 --tax 19\n"
                                             "sale import winter lots.xlsx\n"
-                                            "sale start winter --for 2h --every 1m\n"
+                                            "sale start winter --duration 2h --every 1m\n"
                                             "sale register winter\n"
                                             "bid winter/12A --max 400"),
-                         SaleCommand::group(app, "lot", "One lot of a sale: add it, and put right what went wrong",
-                                            "lot add winter/12A --title \"A lamp\" --start 100\n"
+                         SaleCommand::group(app, "lot", "Show and manage the lots of a sale",
+                                            "lot list winter\nlot add winter/12A --title \"A lamp\" --start 100\n"
                                             "lot void winter/12A 7 --reason \"typed 4000 for 400\""),
                          app};
   for (const auto add :

@@ -45,10 +45,12 @@ class SaleCommand {
   /// Of the one that was declared last.
   SaleCommand& one_of(const std::vector<std::string>& words);
   SaleCommand& flag(const char* name, const char* about);
-  SaleCommand& of_sale() { return needs("SALE", "Its id, e.g. winter"); }
-  SaleCommand& of_lot() { return needs("LOT", "Sale and number, e.g. winter/12A"); }
-  SaleCommand& with_reason() { return needs("--reason TEXT", "Everybody sees it, and the record keeps it"); }
-  SaleCommand& or_of_file() { return takes("--file FILE", "A backup or an archive instead of the cluster"); }
+  SaleCommand& of_sale() { return needs("SALE", "The sale ID, such as winter"); }
+  SaleCommand& of_lot() { return needs("LOT", "The sale and lot number, such as winter/12A"); }
+  SaleCommand& with_reason() {
+    return needs("--reason TEXT", "Give the reason. It is public and stays in the audit trail");
+  }
+  SaleCommand& or_of_file() { return takes("--file FILE", "Read from this backup or archive instead of the cluster"); }
 
  private:
   CLI::App* app_;

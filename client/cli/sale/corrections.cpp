@@ -1,4 +1,5 @@
 // What the house puts right: sale pause, resume, end; lot pause, resume, end, withdraw, reopen, offer, void.
+#include "client/cli/question.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/rows.hpp"
 
@@ -16,13 +17,14 @@ void tell_of_lot(Context& context, OpenedSale& opened, const sale::Command& comm
   const auto lot = need(opened.calls.tell(command)).lot.value();
   context.output().record(lot_row(opened.id(), lot).row, describe_lot(opened.id(), lot));
   if (!std::holds_alternative<sale::Respond>(command) && is_billed(opened, lot.number))
-    std::cerr << "gavel: the lot stands on an invoice, which gavel sale bill " << opened.id() << " corrects\n";
+    std::cerr << "gavel: the lot is already invoiced; to correct the invoice, run: gavel sale bill " << opened.id()
+              << '\n';
 }
 
 void intervene_in_lot(Context& context, const TypedWords& typed, sale::Action action) {
   const LotAddress address = lot_named(typed["LOT"]);
   if (action == sale::Action::reopen && typed.has("--for") == typed.has("--live"))
-    fail_with(Exit::usage, "say how it ends, by one of --for and --live");
+    fail_with(Exit::usage, "give either --duration or --live to set how the lot ends");
   const bool is_timed = action >= sale::Action::reopen && typed.has("--for");
   const Duration length = is_timed ? typed.duration("--for") : Duration{};
   auto opened = open_sale(context, address.sale);
@@ -54,6 +56,11 @@ template <bool Takes>
 void respond_to_offer(Context& context, const TypedWords& typed) {
   const LotAddress address = lot_named(typed["LOT"]);
   auto opened = open_sale(context, address.sale);
+  if (Takes && needs_confirmation(context)) {
+    const sale::LotView lot = need(opened.calls.ask<sale::Story>(sale::AskStory{address.lot})).lot.view;
+    if (lot.offered_to != 0)
+      confirm(context, "buy " + opened.id() + "/" + lot.number + " at a hammer price of " + format(lot.price) + "?");
+  }
   tell_of_lot(context, opened,
               sale::Respond{address.lot, typed.has("--for") ? typed["--for"] : own_bidder(context), Takes});
 }
@@ -62,50 +69,47 @@ void respond_to_offer(Context& context, const TypedWords& typed) {
 
 void add_sale_corrections(const SaleGroups& under, Context& context) {
   using sale::Action;
-  SaleCommand(under.sale, context, with_sale<Action::pause>, "pause", "For the house: stop all its clocks",
+  SaleCommand(under.sale, context, with_sale<Action::pause>, "pause", "Pause a sale and all its lots (admin)",
               "sale pause winter --reason \"the power is out\"")
       .of_sale()
       .with_reason();
   SaleCommand(under.sale, context, with_sale<Action::resume>, "resume",
-              "For the house: go on; every lot has the time that it had",
-              "sale resume winter --reason \"the power is back\"")
+              "Resume a sale; lots keep their time left (admin)", "sale resume winter --reason \"the power is back\"")
       .of_sale()
       .with_reason();
-  SaleCommand(under.sale, context, with_sale<Action::end>, "end",
-              "For the house: end all its lots now; those that have not opened are passed",
+  SaleCommand(under.sale, context, with_sale<Action::end>, "end", "End all lots now, passing unopened ones (admin)",
               "sale end winter --reason \"the hall closes\"")
       .of_sale()
       .with_reason();
   const auto of_house = [&](SaleCommand::Run run, const char* name, const char* about, const char* example) {
     return SaleCommand(under.lot, context, run, name, about, example).of_lot().with_reason();
   };
-  of_house(void_bid, "void", "For the house: reckon a lot as if that bid had never been",
+  of_house(void_bid, "void", "Void a bid and recalculate the lot (admin)",
            "lot void winter/12A 7 --reason \"typed 4000 for 400\"")
-      .needs("BID", "Its ordinal, as gavel lot bids shows it");
-  of_house(with_lot<Action::pause>, "pause", "For the house: stop its clock",
-           "lot pause winter/12A --reason \"a doubt\"");
-  of_house(with_lot<Action::resume>, "resume", "For the house: go on, with the time that it had",
+      .needs("BID", "The bid number, from gavel lot bids");
+  of_house(with_lot<Action::pause>, "pause", "Pause a lot (admin)", "lot pause winter/12A --reason \"checking a bid\"");
+  of_house(with_lot<Action::resume>, "resume", "Resume a lot with the time it had left (admin)",
            "lot resume winter/12A --reason \"cleared up\"");
-  of_house(with_lot<Action::end>, "end", "For the house: end it now, as it stands",
+  of_house(with_lot<Action::end>, "end", "End a lot now, at its current price (admin)",
            "lot end winter/12A --reason \"as announced\"");
-  of_house(with_lot<Action::withdraw>, "withdraw", "For the house: take it out of the sale; all its bids lapse",
+  of_house(with_lot<Action::withdraw>, "withdraw", "Withdraw a lot and cancel its bids (admin)",
            "lot withdraw winter/12A --reason \"not genuine\"");
-  of_house(with_lot<Action::reopen>, "reopen", "For the house: open it again, with the bids that count",
-           "lot reopen winter/12A --for 10m --reason \"a bidder was cut off\"")
-      .takes("--for TIME", "How long")
-      .flag("--live", "Until the clerk's hammer");
+  of_house(with_lot<Action::reopen>, "reopen", "Reopen a lot with its valid bids (admin)",
+           "lot reopen winter/12A --duration 10m --reason \"a bidder was cut off\"")
+      .takes("--for TIME", "Keep the lot open for this long")
+      .flag("--live", "Keep the lot open until the clerk sells it");
   of_house(with_lot<Action::offer_next>, "offer",
-           "For the house: take it from its buyer, and offer it to the next bidder at that bidder's highest bid",
-           "lot offer winter/12A --for 2d --reason \"the buyer does not pay\"")
-      .needs("--for TIME", "How long the offer stands");
+           "Offer a lot to the next bidder at their highest bid, in place of its buyer (admin)",
+           "lot offer winter/12A --duration 2d --reason \"the buyer does not pay\"")
+      .needs("--for TIME", "Keep the offer open for this long");
   SaleCommand(under.lot, context, respond_to_offer<true>, "accept", "Buy a lot that is offered to you",
               "lot accept winter/12A")
       .of_lot()
-      .takes("--for NAME", "For the house: as that bidder has said");
-  SaleCommand(under.lot, context, respond_to_offer<false>, "decline", "Turn down a lot that is offered to you",
+      .takes("--for NAME", "Respond on behalf of this bidder (admin)");
+  SaleCommand(under.lot, context, respond_to_offer<false>, "decline", "Decline a lot that is offered to you",
               "lot decline winter/12A")
       .of_lot()
-      .takes("--for NAME", "For the house: as that bidder has said");
+      .takes("--for NAME", "Respond on behalf of this bidder (admin)");
 }
 
 }  // namespace gavel::cli

@@ -4,6 +4,7 @@
 
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/keyboard.hpp"
+#include "client/cli/sale/lots.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/remote/sale_board.hpp"
 #include "common/bus/clock.hpp"
@@ -174,12 +175,30 @@ void view_sale(Context& context, const TypedWords& typed) {
   stays ? screen.run() : screen.print_once();
 }
 
+void list_lots(Context& context, const TypedWords& typed) {
+  auto opened = open_sale(context, typed["SALE"]);
+  const WallTime now = opened.view.paused == WallTime{} ? need(context.cluster().now()) : opened.view.paused;
+  Section lots = sale_section("lots", "lot title state price bids leader reserve ends", "the sale has no lots yet");
+  for (const auto& lot : need(opened.calls.lots())) lots.rows.push_back(lot_row(opened.id(), lot, now).row);
+  context.output().list(lots);
+}
+
+void list_public_bids(Context& context, const TypedWords& typed) {
+  lot_named(typed["LOT"]);
+  context.output().list(history_of_lot(context, typed["LOT"], typed["--file"]));
+}
+
 }  // namespace
 
 void add_sale_view(const SaleGroups& under, Context& context) {
-  SaleCommand(under.top, context, view_sale, "view", "A sale on the whole screen: prices, time left, and how you stand",
-              "view winter\nview winter | cat     once, as on a plain terminal; watch -f tells what follows")
+  SaleCommand(under.top, context, view_sale, "view", "Show a sale full-screen, with live prices and your standing",
+              "sale view winter\nsale view winter | cat     print it once")
       .of_sale();
+  SaleCommand(under.lot, context, list_lots, "list", "List the lots of a sale", "lot list winter").of_sale();
+  SaleCommand(under.lot, context, list_public_bids, "history", "List the public bids on a lot",
+              "lot history winter/12A")
+      .of_lot()
+      .or_of_file();
 }
 
 }  // namespace gavel::cli
