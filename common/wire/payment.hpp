@@ -22,6 +22,8 @@ namespace gavel::payment {
 /// Longest key, and longest name of who pays, in bytes.
 inline constexpr std::size_t kMaxKey = 64;
 inline constexpr std::size_t kMaxPayer = 64;
+/// Longest reason for a decline or a failed refund that a node keeps, in bytes. It cuts longer messages.
+inline constexpr std::size_t kMaxReason = 200;
 /// Longest frame that the service takes.
 inline constexpr std::int64_t kMaxRequestBytes = 4096;
 
@@ -59,8 +61,9 @@ enum class Outage : std::uint8_t {
   silent = 1,    ///< it hears nothing: nothing is done, nothing answered
   mute = 2,      ///< it does what it is asked for, and its answers are lost
   refusing = 3,  ///< it does nothing, and answers `unavailable`
+  refunds = 4,   ///< Charges work, and every refund fails.
 };
-inline constexpr std::array<std::string_view, 4> kOutageNames{"none", "silent", "mute", "refusing"};
+inline constexpr std::array<std::string_view, 5> kOutageNames{"none", "silent", "mute", "refusing", "refunds"};
 constexpr bool is_known(Outage outage) { return static_cast<std::size_t>(outage) < kOutageNames.size(); }
 
 // Requests.
@@ -98,13 +101,13 @@ struct Charged {
   std::string key;
   Verdict verdict = Verdict::approved;
   std::optional<Money> amount;  ///< that the key stands for; none: it stands for no charge
-  std::string message;          ///< what was wrong and what would be right; empty if nothing was
+  std::string message;          ///< Why it failed. The payer sees this after `declined` and `bad_request`.
   GAVEL_FIELDS(key, verdict, amount, message);
 };
 struct Refunded {
   static constexpr std::uint64_t kKind = 411;
   std::string key;
-  Verdict verdict = Verdict::undone;  ///< or bad_request, unavailable
+  Verdict verdict = Verdict::undone;  ///< Any other verdict is a failure, and the node sends the refund again.
   std::optional<Money> amount;        ///< that was given back; none: nothing had been charged
   std::string message;
   GAVEL_FIELDS(key, verdict, amount, message);

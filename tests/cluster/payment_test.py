@@ -166,7 +166,7 @@ class Payment(unittest.TestCase):
         buyer.start()
         wait_until("the file may grow no more", lambda: not process.alive(), 60)
         self.assertEqual(process.exit_code(), 1)
-        self.assertIn("payments.db: cannot be read or written", self.service.log.read_text())
+        self.assertIn(f"cannot read or write {self.service.data}/payments.db", self.service.log.read_text())
         told = len(buyer.told)
         self.assertLess(told, len(buyer.keys))
         self.service.start("--approve", "0")
@@ -190,6 +190,8 @@ class Payment(unittest.TestCase):
         buyer = Buyer(self.service, [])
         charge: list[object] = [b"ann", [CENTS, b"EUR"]]
         self.assertEqual(buyer.ask(CHARGE, CHARGED, "one", charge), "unavailable")
+        self.assertEqual(self.run_program("faults", address, "--outage", "refunds", "--duration", "1h")[0], 0)
+        self.assertEqual(buyer.ask(REFUND, REFUNDED, "one", []), "unavailable", "a released node would book any other verdict")
         self.assertEqual(self.run_program("faults", address)[0], 0)
         self.assertEqual(buyer.ask(CHARGE, CHARGED, "one", charge), "approved")
         mistakes: list[tuple[int, str, list[str]]] = [
@@ -197,7 +199,7 @@ class Payment(unittest.TestCase):
             (2, "100", ["--data-dir", "x", "--approve", "101"]), (2, "--delay", ["--data-dir", "x", "--delay", "soon"]),
             (2, "adress", ["--adress"]), (2, "address", ["faults"]),
             (1, "listen", ["--data-dir", str(self.directory / "other"), "--listen", address]),
-            (1, "made", ["--data-dir", "/dev/null/x"])]
+            (1, "cannot create", ["--data-dir", "/dev/null/x"])]
         for code, word, arguments in mistakes:
             got, message = self.run_program(*arguments)
             self.assertEqual(got, code)

@@ -82,6 +82,15 @@ TEST_CASE("a charge is decided once, also when it is asked for twice at once, an
   CHECK(desk.charge("two").verdict == Verdict::declined);
 }
 
+TEST_CASE("a declined charge has a reason, and the same one after a restart") {
+  Desk desk(kNone);
+  const std::string reason = desk.charge("one").message;
+  CHECK_FALSE(reason.empty());
+  desk.reopen(kAll);
+  CHECK(desk.charge("one").message == reason);
+  CHECK(desk.charge("two").message.empty());
+}
+
 TEST_CASE("a key that stands for another amount or payer is refused, and told what it stands for") {
   Desk desk(kAll);
   REQUIRE(desk.charge("one").verdict == Verdict::approved);

@@ -5,13 +5,13 @@
 namespace gavel::payment {
 namespace {
 
-std::string key_rule() { return "a key is 1 to " + std::to_string(kMaxKey) + " visible ASCII characters"; }
-std::string payer_rule() { return "a payer is a text of 1 to " + std::to_string(kMaxPayer) + " bytes"; }
+std::string key_rule() { return "the key must be 1 to " + std::to_string(kMaxKey) + " visible ASCII characters"; }
+std::string payer_rule() { return "the payer must be 1 to " + std::to_string(kMaxPayer) + " bytes of text"; }
 
 std::string wrong_with(const Charge& asked) {
   if (!is_key(asked.key)) return key_rule();
   if (!is_payer(asked.payer)) return payer_rule();
-  if (asked.amount.minor <= 0) return "an amount is more than 0, not " + format(asked.amount);
+  if (asked.amount.minor <= 0) return "the amount must be more than 0, not " + format(asked.amount);
   return {};
 }
 
@@ -25,6 +25,10 @@ Verdict verdict_of(State state) {
       break;
   }
   return Verdict::undone;
+}
+
+std::string reason_for(State state, const std::string& key) {
+  return state == State::declined ? std::string(reason_for_decline(key)) : std::string();
 }
 
 }  // namespace
@@ -52,13 +56,13 @@ Charged Cashier::charge(const Charge& asked, WallTime now) {
   if (!known) {
     const State state = approves(chances_, asked.key) ? State::approved : State::declined;
     journal_.add({asked.key, state, asked.payer, asked.amount}, now);
-    return {asked.key, verdict_of(state), asked.amount, {}};
+    return {asked.key, verdict_of(state), asked.amount, reason_for(state, asked.key)};
   }
   if (known->amount && (known->amount != asked.amount || known->payer != asked.payer))
     return {asked.key, Verdict::other_charge, known->amount,
-            "this key stands for " + format(*known->amount) + " from " + known->payer + ", not for " +
-                format(asked.amount) + " from " + asked.payer + ": each purchase needs a key of its own"};
-  return {asked.key, verdict_of(known->state), known->amount, {}};
+            "this key was used for " + format(*known->amount) + " from " + known->payer + ", not for " +
+                format(asked.amount) + " from " + asked.payer};
+  return {asked.key, verdict_of(known->state), known->amount, reason_for(known->state, asked.key)};
 }
 
 Refunded Cashier::refund(const Refund& asked, WallTime now) {

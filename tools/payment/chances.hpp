@@ -2,6 +2,7 @@
 // it.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <string_view>
 
@@ -17,6 +18,13 @@ struct Chances {
 
 inline bool approves(const Chances& chances, std::string_view key) {
   return Random(digest_of(Digest{chances.seed}, key).value).next() % 100 < chances.percent;
+}
+
+/// Depends on the key alone, so that a repeated charge gets the same reason after a restart.
+inline std::string_view reason_for_decline(std::string_view key) {
+  constexpr std::array<std::string_view, 3> kReasons{"insufficient funds", "the card has expired",
+                                                     "the card's limit is exceeded"};
+  return kReasons[digest_of(key).value % kReasons.size()];
 }
 
 }  // namespace gavel::payment

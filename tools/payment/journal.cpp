@@ -29,7 +29,7 @@ std::string name_of(State state) { return std::string(kStates[static_cast<std::s
 State state_of(const std::string& name) {
   for (std::size_t i = 0; i < kStates.size(); ++i)
     if (kStates[i] == name) return static_cast<State>(i);
-  throw SQLite::Exception("'" + name + "' is no state of a charge");
+  throw SQLite::Exception("invalid charge state '" + name + "'");
 }
 
 Money money_of(std::int64_t minor, const std::string& code) {
@@ -44,7 +44,8 @@ struct Journal::Open {
   explicit Open(const std::string& path)
       : file(path), database(path, SQLite::OPEN_READWRITE | SQLite::OPEN_CREATE, kPatienceMs) {
     const int format = database.execAndGet("PRAGMA user_version").getInt();
-    if (format > kFormat) throw SQLite::Exception("it was written by a later version of this program");
+    if (format > kFormat)
+      throw SQLite::Exception("a newer version of gavel-payment wrote this file; upgrade gavel-payment");
     database.exec("PRAGMA journal_mode = WAL");
     database.exec("PRAGMA synchronous = FULL");  // what is committed is on the disk
     database.exec(kTable);
@@ -68,7 +69,7 @@ Result<std::unique_ptr<Journal>> Journal::open(const std::string& file) {
   try {
     return std::unique_ptr<Journal>(new Journal(std::make_unique<Open>(file)));
   } catch (const SQLite::Exception& error) {
-    return fail(file + ": cannot be used: " + error.what());
+    return fail(file + ": cannot open the journal: " + error.what());
   }
 }
 
@@ -79,7 +80,7 @@ Result<void> Journal::together(const std::function<void()>& work) {
     transaction.commit();
     return {};
   } catch (const SQLite::Exception& error) {
-    return fail(open_->file + ": cannot be read or written: " + error.what());
+    return fail("cannot read or write " + open_->file + ": " + error.what());
   }
 }
 

@@ -14,7 +14,7 @@ inline Result<keys::Key> payment_key(const std::string& path) {
   if (!file) return fail("--key " + file.error().message);
   if (file->key.holder != keys::Holder::payments)
     return fail("--key " + path + " is " + keys::what_is(file->key.holder) +
-                "; right would be one made by gavel keygen --from house.key --payment FILE");
+                ", not a payment key. Create one with: gavel cluster keygen --from house.key --payment FILE");
   return std::move(file->key);
 }
 

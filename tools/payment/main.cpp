@@ -45,11 +45,11 @@ Result<void> run(const Settings& settings) {
   if (!service) return tl::unexpected<Error>(service.error());
   if (auto written = write_card(settings.data_directory, (*service)->endpoint()); !written) return written;
   (*service)->stop_at(end);
-  say("serves cluster '" + settings.cluster + "' at " + (*service)->endpoint() + ", and approves " +
-      std::to_string(settings.chances.percent) + " of 100 charges");
+  say("serving cluster '" + settings.cluster + "' at " + (*service)->endpoint() + ", approving " +
+      std::to_string(settings.chances.percent) + "% of charges");
   while (!(*service)->stopped())
     if (auto turned = (*service)->turn(kNever); !turned) return turned;
-  say("ends");
+  say("stopped");
   return {};
 }
 

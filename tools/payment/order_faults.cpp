@@ -46,7 +46,7 @@ int failed(cli::Exit code, const std::string& why) {
 int order_faults(const FaultsOrder& order) {
   const auto address = bus::resolve(order.address);
   if (!address) return failed(cli::Exit::usage, order.address + ": " + address.error().message);
-  if (address->port == 0) return failed(cli::Exit::usage, order.address + ": the port is missing");
+  if (address->port == 0) return failed(cli::Exit::usage, order.address + ": the port is missing; use HOST:PORT");
   bus::ClientSocket socket;
   if (!order.key.empty()) {
     const auto key = payment_key(order.key);
@@ -60,7 +60,9 @@ int order_faults(const FaultsOrder& order) {
   socket.send(wire::seal({order.cluster, {}, {}, {kLevel}}, order.faults));
   const TimePoint end = bus::steady_now() + kPatience;
   while (!listening.answer && !listening.lost && bus::steady_now() < end) socket.poll(end, listening);
-  if (!listening.answer) return failed(cli::Exit::no_quorum, "no payment service answers at " + order.address);
+  if (!listening.answer)
+    return failed(cli::Exit::no_quorum,
+                  "no payment service responds at " + order.address + "; check the address and --key");
   if (!listening.answer->done) return failed(cli::Exit::rejected, listening.answer->message);
   return 0;
 }

@@ -16,8 +16,8 @@ namespace {
 constexpr const char* kJournalFile = "/payments.db";
 
 std::string words_for(const SetFaults& faults) {
-  std::string words = "outage: " + std::string(kOutageNames[static_cast<std::size_t>(faults.outage)]) +
-                      ", answers are late by " + cli::print(faults.delay);
+  std::string words = "injected faults: outage " + std::string(kOutageNames[static_cast<std::size_t>(faults.outage)]) +
+                      ", response delay " + cli::print(faults.delay);
   return words + (faults.length > Duration{} ? ", for " + cli::print(faults.length) : "");
 }
 
@@ -26,7 +26,7 @@ std::string words_for(const SetFaults& faults) {
 Result<std::unique_ptr<Service>> Service::open(const Settings& settings) {
   std::error_code error;
   std::filesystem::create_directories(settings.data_directory, error);
-  if (error) return fail(settings.data_directory + ": cannot be made: " + error.message());
+  if (error) return fail("cannot create " + settings.data_directory + ": " + error.message());
   auto journal = Journal::open(settings.data_directory + kJournalFile);
   if (!journal) return tl::unexpected<Error>(journal.error());
   bus::ServerOptions options;
@@ -76,20 +76,26 @@ void Service::take(const Caller& caller, Request request, TimePoint now) {
   const Outage outage = troubles_.outage(now);
   if (outage == Outage::silent) return;
   if (outage == Outage::refusing) {
-    const std::string why = "the payment service is out of order: ask again later";
+    const std::string why = "simulated outage";
     if (const auto* charge = std::get_if<Charge>(&request))
       return answer(caller, Charged{charge->key, Verdict::unavailable, {}, why});
     return answer(caller, Refunded{std::get<Refund>(request).key, Verdict::unavailable, {}, why});
+  }
+  if (const auto* refund = std::get_if<Refund>(&request); refund && outage == Outage::refunds) {
+    // A node below level 3 books every verdict but `unavailable` as a successful refund.
+    const Verdict verdict = caller.level < 3 ? Verdict::unavailable : Verdict::declined;
+    return answer(caller, Refunded{refund->key, verdict, {}, "the merchant's balance is too low"});
   }
   callers_.push_back(caller);
   requests_.push_back(std::move(request));
 }
 
 FaultsSet Service::set_faults(const SetFaults& faults, TimePoint now) {
-  if (!settings_.allow_faults) return {false, "this payment service was started without --allow-faults"};
+  if (!settings_.allow_faults)
+    return {false, "this payment service does not accept faults; restart it with --allow-faults"};
   for (const Duration time : {faults.delay, faults.length})
     if (time < Duration{} || time > kLongestFault)
-      return {false, "a fault lasts from 0 to " + cli::print(kLongestFault)};
+      return {false, "the delay and the duration must be between 0 and " + cli::print(kLongestFault)};
   troubles_.set(faults, now);
   say(words_for(faults), "warn");
   return {true, {}};
