@@ -38,6 +38,7 @@ std::vector<PaymentClient::Outcome> PaymentClient::turn(TimePoint now) {
   if (calls_.under_way() > 0 && now >= connect_at_) connect(now);
   if (open_)
     calls_.send_due(now, [this](const Call& call) {
+      silent_since_ = std::min(silent_since_, now_);
       return socket_.send(wire::seal({service_.cluster, {}, service_.self, {kLevel}}, call));
     });
   came_ = true;
@@ -45,8 +46,8 @@ std::vector<PaymentClient::Outcome> PaymentClient::turn(TimePoint now) {
     came_ = false;
     socket_.poll(kLongAgo, *this);
   }
-  if (waits() && trouble_.empty() && now - silent_since_ >= kSilence)
-    trouble_ = "the payment service at " + service_.endpoint + " does not answer";
+  if (waits() && trouble_.empty() && silent_since_ <= now - kSilence)
+    trouble_ = "the payment service at " + service_.endpoint + " does not respond";
   return std::exchange(outcomes_, {});
 }
 
@@ -72,23 +73,27 @@ void PaymentClient::on_lost() {
   is_lost_ = true;
   connect_at_ = now_ + kReconnectPause;
   way_ = (way_ + 1) % service_.ways.size();
-  trouble_ = "the payment service at " + service_.endpoint + " cannot be reached" +
-             (service_.ways.front() ? ", or it was not started with the key for it (gavel keygen --payment)" : "");
+  trouble_ = "the payment service at " + service_.endpoint + " cannot be reached. Check that it is running" +
+             (service_.ways.front() ? " with this cluster's payment key (gavel cluster keygen --payment)" : "");
 }
 
 void PaymentClient::on_message(BytesView payload) {
   came_ = true;
-  silent_since_ = now_;
+  silent_since_ = kNever;  // The pause before a failed request is sent again is not the service's silence.
   const auto opened = wire::open(payload, service_.cluster);
   const auto answer = opened ? opened->body<payment::Answer>() : fail(opened.error().message);
   if (!answer) {
-    trouble_ = "the payment service is not understood: " + answer.error().message;
+    trouble_ = "cannot decode the payment service's response: " + answer.error().message;
     return;
   }
   if (const auto* refused = std::get_if<payment::Refused>(&*answer))
-    trouble_ = "the payment service does not understand this node: " + refused->message;
+    trouble_ = "the payment service rejected this node's request: " + host::plain_reason(refused->message);
   const auto take = [this](const auto& outcome) {
-    trouble_ = outcome.verdict == payment::Verdict::unavailable ? outcome.message : std::string();
+    trouble_.clear();
+    if (outcome.verdict == payment::Verdict::unavailable) {
+      const std::string reason = host::plain_reason(outcome.message);
+      trouble_ = "the payment service is unavailable" + (reason.empty() ? "" : ": " + reason);
+    }
     if (calls_.take(outcome)) outcomes_.emplace_back(outcome);
   };
   if (const auto* charged = std::get_if<payment::Charged>(&*answer)) take(*charged);

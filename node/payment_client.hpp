@@ -44,6 +44,7 @@ class PaymentClient final : private bus::ClientSink {
   bool waits() const { return calls_.under_way() > 0; }
   /// Why nothing is answered, for people; empty while nothing is wrong.
   const std::string& trouble() const { return trouble_; }
+  const host::PaymentCalls& calls() const { return calls_; }
 
  private:
   void on_connected() override;
@@ -58,7 +59,7 @@ class PaymentClient final : private bus::ClientSink {
   std::string trouble_;
   TimePoint now_ = kLongAgo;         ///< of the present turn
   TimePoint connect_at_ = kLongAgo;  ///< anew, if there is something to ask; kNever: it is connected
-  TimePoint silent_since_ = kLongAgo;
+  TimePoint silent_since_ = kNever;  ///< When the first request since the last answer was made.
   std::size_t way_ = 0;
   bool open_ = false;     ///< connected, or about to be
   bool is_lost_ = false;  ///< which is the trouble

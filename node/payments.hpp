@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -30,11 +31,12 @@ class Payments {
   void ask(TimePoint now, std::vector<PaymentClient::Call> calls);
   /// Sends what is due, and tells the node what was answered.
   void turn(Now now, host::Node& node, host::NodeEffects& effects);
-  /// What keeps purchases from being paid.
+  /// What keeps purchases from being paid, and the refunds that have failed.
   void add_alarms(std::vector<std::string>& alarms) const;
 
  private:
   void find();
+  void log_refunds();
 
   const std::string place_;
   const std::string cluster_;
@@ -44,10 +46,11 @@ class Payments {
   Uid self_;
   std::uint16_t port_ = 0;
   std::optional<bus::Resolver> resolver_;
-  std::string address_;                  ///< where the service is; empty: not known yet
-  std::optional<PaymentClient> client_;  ///< to that address
-  bool was_out_ = false;                 ///< as the log has it
-  bool came_ = false;                    ///< something, since the last turn
+  std::string address_;                   ///< where the service is; empty: not known yet
+  std::optional<PaymentClient> client_;   ///< to that address
+  std::set<std::string> logged_refunds_;  ///< The keys of the failed refunds that the log has reported.
+  bool was_out_ = false;                  ///< as the log has it
+  bool came_ = false;                     ///< something, since the last turn
 };
 
 }  // namespace gavel::node

@@ -48,8 +48,8 @@ ClusterError refusal_of(shop::Refusal refusal, const std::string& message) {
 ClusterResult<void> check_password(const desk::Password& password) {
   const auto length = password.bytes.size();
   if (length >= desk::kLeastPassword && length <= desk::kMostPassword) return {};
-  return fail(ErrorKind::misused, "a password has " + std::to_string(desk::kLeastPassword) + " to " +
-                                      std::to_string(desk::kMostPassword) + " bytes, and this one has " +
+  return fail(ErrorKind::misused, "the password must be " + std::to_string(desk::kLeastPassword) + " to " +
+                                      std::to_string(desk::kMostPassword) + " bytes long, not " +
                                       std::to_string(length));
 }
 
@@ -314,6 +314,25 @@ ClusterResult<shop::Purchase> ShopCalls::purchase(const shop::Caller& by, const 
   });
 }
 
+ClusterResult<std::map<std::string, std::string>> ShopCalls::decline_reasons(
+    const shop::Caller& by, const std::vector<shop::Purchase>& purchases) {
+  std::map<std::string, std::string> reasons;
+  if (cluster_.connection().client().level() < products::AskDeclines::kSince) return reasons;
+  std::vector<products::AskDeclines> questions;
+  for (const auto& one : purchases) {
+    const bool failed_before = one.state == shop::PurchaseState::due && one.attempt > 1;
+    if (one.state != shop::PurchaseState::declined && !failed_before) continue;
+    if (questions.empty() || questions.back().keys.size() == products::kPage) questions.push_back({by, {}});
+    questions.back().keys.push_back(one.key);
+  }
+  for (const auto& question : questions) {
+    auto page = ask<products::Declines>(question);
+    if (!page) return fail(std::move(page.error()));
+    for (auto& [key, reason] : page->declines) reasons[key] = std::move(reason);
+  }
+  return reasons;
+}
+
 ClusterResult<Told<shop::Purchase>> ShopCalls::buy(const products::Buy& buy) {
   return tell<products::PurchaseNow>(buy, {Remedy::see_purchases}).map(purchase_in);
 }
@@ -339,7 +358,8 @@ ClusterResult<shop::Purchase> ShopCalls::follow(const shop::Caller& by, Told<sho
   TimePoint look = bus::steady_now() + kLookAgain;
   while (is_under_way(now.state) && bus::steady_now() < until) {
     connection.turn(std::min(until, look));
-    if (interrupted()) return fail(ErrorKind::interrupted, "purchase " + std::to_string(now.number) + " goes on");
+    if (interrupted())
+      return fail(ErrorKind::interrupted, "purchase " + std::to_string(now.number) + " is still in progress");
     if (bus::steady_now() >= impatient) {
       impatient = kNever;
       waiting();

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -86,6 +87,9 @@ class ShopCalls {
   ClusterResult<std::vector<shop::Purchase>> purchases(const shop::Caller& by);
 
   ClusterResult<shop::Purchase> purchase(const shop::Caller& by, const std::string& key);
+  /// Why these purchases were declined, by key. A cluster below level 3 keeps no reasons.
+  ClusterResult<std::map<std::string, std::string>> decline_reasons(const shop::Caller& by,
+                                                                    const std::vector<shop::Purchase>& purchases);
 
   /// How it stands after the command, which is not yet how it ends.
   ClusterResult<Told<shop::Purchase>> buy(const products::Buy& buy);

@@ -16,7 +16,7 @@ namespace {
 
 constexpr const char* kSession = "session-";
 constexpr const char* kPurchase = "purchase-";
-constexpr const char* kDanger = "speak for you in the shop";
+constexpr const char* kDanger = "use your shop account";
 
 struct KeptSession {
   std::string cluster;
@@ -45,13 +45,13 @@ ClusterResult<std::optional<BegunPurchase>> read_purchase(const std::string& rec
   std::filesystem::rename(record, record + ".damaged", ignored);
   return fail(
       ErrorKind::unknown,
-      "a purchase that was begun before may have been made: what was written down of it is damaged, and was put "
-      "aside. If it has not been made, say it again",
+      "an interrupted purchase may have completed, but its local record is corrupt and was renamed to end in .damaged. "
+      "If the purchase did not complete, run the command again",
       {Remedy::see_purchases});
 }
 
 ClusterError no_place() {
-  return {ErrorKind::internal, "there is no place to keep it: neither HOME nor XDG_STATE_HOME is a directory of yours"};
+  return {ErrorKind::internal, "cannot save local state: set HOME or XDG_STATE_HOME to a directory that you own"};
 }
 
 }  // namespace

@@ -122,7 +122,7 @@ Section purchases_section() {
            {"state", "STATE"},
            {"due", "TO BE PAID UNTIL", moment_in}},
           {},
-          "nothing was bought yet; what there is shows: gavel buyer search"};
+          "no purchases yet; find items with: gavel shop search"};
 }
 
 std::vector<CartRow> rows_of_cart(const std::vector<customers::CartLine>& lines,
@@ -144,7 +144,7 @@ Section cart_section(const std::vector<CartRow>& cart) {
                    {"seller", "SELLER"},
                    {"state", "STATE"}},
                   {},
-                  "the cart is empty; put something in: gavel buyer cart add ITEM"};
+                  "the cart is empty; add an item with: gavel shop cart add ITEM"};
   for (const auto& [line, item] : cart) {
     Row one{{"item", line.item}, {"name", Row()}, {"units", line.units}, {"price", Row()}, {"seller", Row()}};
     if (item) {
@@ -188,7 +188,7 @@ Section sales_section(const std::vector<shop::Purchase>& sales, const std::strin
                    {"buyer", "BUYER"},
                    {"state", "STATE"}},
                   {},
-                  "nothing was sold yet; what you offer shows: gavel seller items"};
+                  "nothing sold yet; list your items with: gavel shop list"};
   for (const auto& sale : sales)
     for (const auto& line : sale.lines) {
       if (line.seller != seller) continue;

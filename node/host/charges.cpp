@@ -25,15 +25,18 @@ void Charges::run(Now now, NodeEffects& effects) {
 void Charges::on_payment(Now now, const payment::Outcome& outcome, NodeEffects& effects) {
   const auto asked = asked_.find(std::visit([](const auto& one) { return one.key; }, outcome));
   if (asked == asked_.end()) return;
-  if (const auto* hosted = replicas_.find(asked->second.group))
-    proposals_.propose(now, hosted->group, Proposals::About::charged, digest_of(asked->first).value,
-                       hosted->machine().charged(outcome), effects);
+  const auto* hosted = replicas_.find(asked->second.group);
+  if (!hosted) return;
+  Bytes command = hosted->machine().charged(outcome, hosted->replica->level());
+  if (command.empty()) return;  // The answer settles nothing, so the request stays open.
+  proposals_.propose(now, hosted->group, Proposals::About::charged, digest_of(asked->first).value, std::move(command),
+                     effects);
 }
 
 std::string Charges::trouble() const {
   if (setup_.takes_payments || asked_.empty()) return {};
-  return "invoices wait to be paid: this node leads their sale and knows no payment service. Start it with --payment "
-         "HOST:PORT";
+  return "invoice payments are pending: this node leads their sale but has no payment service. Restart it with "
+         "--payment HOST:PORT";
 }
 
 }  // namespace gavel::host

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/plain_text.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel::host {
@@ -9,8 +10,51 @@ namespace {
 
 /// Before another look whether there is room to send.
 constexpr Duration kPause = 10ms;
+/// A node's status names at most this many failed refunds.
+constexpr std::size_t kNamedRefunds = 10;
 
 }  // namespace
+
+bool is_final(const payment::Outcome& outcome) {
+  using cluster::broken;
+  using cluster::Mistake;
+  if (const auto* charged = std::get_if<payment::Charged>(&outcome))
+    return charged->verdict != payment::Verdict::unavailable || broken(Mistake::silence_declines);
+  const auto verdict = std::get<payment::Refunded>(outcome).verdict;
+  return verdict == payment::Verdict::undone ||
+         (verdict != payment::Verdict::unavailable && broken(Mistake::books_failed_refund));
+}
+
+std::string plain_reason(std::string_view message) {
+  std::size_t size = std::min(message.size(), payment::kMaxReason);
+  // A cut must not split a UTF-8 sequence.
+  while (size > 0 && size < message.size() && (static_cast<unsigned char>(message[size]) & 0xc0U) == 0x80U) --size;
+  std::string text(message.substr(0, size));
+  std::ranges::replace_if(
+      text, [](unsigned char byte) { return byte < ' ' || byte == 0x7f; }, ' ');
+  text.erase(text.find_last_not_of(' ') + 1);
+  text.erase(0, text.find_first_not_of(' '));
+  if (!is_plain_text(text, 0, payment::kMaxReason))
+    std::ranges::replace_if(
+        text, [](unsigned char byte) { return byte > 0x7f; }, '?');
+  return text;
+}
+
+std::string decline_reason(const payment::Charged& charged) {
+  switch (charged.verdict) {
+    case payment::Verdict::declined:
+    case payment::Verdict::bad_request:
+      return plain_reason(charged.message);
+    case payment::Verdict::other_charge:
+      // The provider's message describes another payer's charge, which this payer must not see.
+      return "the payment key was already used for a different payment";
+    case payment::Verdict::approved:
+    case payment::Verdict::undone:
+    case payment::Verdict::unavailable:
+      break;
+  }
+  return {};
+}
 
 PaymentCalls::Name PaymentCalls::name_of(const Call& call) {
   return std::visit([](const auto& one) { return Name(one.kKind, one.key); }, call);
@@ -21,7 +65,7 @@ bool PaymentCalls::ask(Call call, TimePoint now) {
   if (calls_.contains(name)) return true;
   const Name replaced(payment::Charge::kKind, name.second);
   const bool replaces = name != replaced && calls_.contains(replaced);
-  if (calls_.size() >= options_.most && !replaces) return false;
+  if (calls_.size() - failed_refunds_.size() >= options_.most && !replaces) return false;
   if (replaces) forget(replaced);
   calls_.emplace(name, UnderWay{std::move(call), now, options_.first_repeat});
   due_.emplace(now, name);
@@ -60,17 +104,38 @@ void PaymentCalls::send_all_again(TimePoint now) {
 }
 
 bool PaymentCalls::take(const Outcome& outcome) {
-  const auto [name, verdict] = std::visit(
-      [](const auto& one) {
-        using T = std::remove_cvref_t<decltype(one)>;
-        constexpr bool kCharged = std::same_as<T, payment::Charged>;
-        return std::pair(Name(kCharged ? payment::Charge::kKind : payment::Refund::kKind, one.key), one.verdict);
-      },
-      outcome);
-  const bool is_none = verdict == payment::Verdict::unavailable && !cluster::broken(cluster::Mistake::silence_declines);
-  if (is_none || !calls_.contains(name)) return false;
-  forget(name);
-  return true;
+  const auto* refunded = std::get_if<payment::Refunded>(&outcome);
+  const Name name = refunded ? Name(payment::Refund::kKind, refunded->key)
+                             : Name(payment::Charge::kKind, std::get<payment::Charged>(outcome).key);
+  if (!calls_.contains(name)) return false;
+  if (is_final(outcome)) {
+    if (refunded) failed_refunds_.erase(refunded->key);
+    forget(name);
+    return true;
+  }
+  if (refunded) {
+    const std::string reason = plain_reason(refunded->message);
+    failed_refunds_[refunded->key] =
+        reason.empty() ? "the payment service answered \"" + std::string(words_for(refunded->verdict)) + '"' : reason;
+  }
+  return false;
+}
+
+void PaymentCalls::add_alarms(std::vector<std::string>& alarms) const {
+  std::size_t named = 0;
+  for (const auto& [key, reason] : failed_refunds_) {
+    if (named++ == kNamedRefunds) {
+      alarms.push_back(std::to_string(failed_refunds_.size()) +
+                       " refunds have failed in all; this node's log lists every payment key");
+      return;
+    }
+    alarms.push_back(failed_refund_alarm(key, reason));
+  }
+}
+
+std::string failed_refund_alarm(const std::string& key, const std::string& reason) {
+  return "refund of payment " + key + " failed: " + reason +
+         "; the node retries until it succeeds. Look up this key at your payment provider";
 }
 
 TimePoint PaymentCalls::next() const { return due_.empty() ? kNever : std::max(due_.begin()->first, room_at_); }

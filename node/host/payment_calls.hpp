@@ -8,8 +8,10 @@
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <variant>
+#include <vector>
 
 #include "common/base/random.hpp"
 #include "common/base/time.hpp"
@@ -18,12 +20,22 @@
 namespace gavel::host {
 
 struct PaymentOptions {
-  /// Calls under way at once.
+  /// Calls under way at once. Failed refunds do not count, or they could block all charges.
   std::size_t most = 4'096;
   /// Until a call is made again; grows by half each time. Up to a fifth more at random, lest all come at once.
   Duration first_repeat = 1s;
   Duration last_repeat = 30s;
 };
+
+/// Whether the answer is final. Otherwise the request stays open and is sent again. Only `undone` ends a refund: after
+/// any other verdict the payer may still be charged.
+bool is_final(const payment::Outcome& outcome);
+/// Turns a provider's message into one line of plain text of at most payment::kMaxReason bytes.
+std::string plain_reason(std::string_view message);
+/// Why a charge failed, for the payer to read. Empty if it did not fail, or if the provider gave no reason.
+std::string decline_reason(const payment::Charged& charged);
+/// The text for the node's status and log.
+std::string failed_refund_alarm(const std::string& key, const std::string& reason);
 
 class PaymentCalls {
  public:
@@ -40,8 +52,14 @@ class PaymentCalls {
   void send_due(TimePoint now, const std::function<bool(const Call&)>& send);
   /// Whatever was sent may be lost: all of it is due.
   void send_all_again(TimePoint now);
-  /// Whether somebody waits for it; each outcome is told once. That the service is unavailable is none.
+  /// Whether somebody waits for it; each outcome is told once. After an answer that is not final
+  /// this returns false, and the call is sent again at its usual time.
   bool take(const Outcome& outcome);
+
+  /// The provider's latest reason for each refund that has failed and is being retried, by payment key.
+  const std::map<std::string, std::string>& failed_refunds() const { return failed_refunds_; }
+  /// One alarm for each of the first failed refunds, and one that counts the rest.
+  void add_alarms(std::vector<std::string>& alarms) const;
 
   std::size_t under_way() const { return calls_.size(); }
   /// When send_due() has something to do.
@@ -63,7 +81,8 @@ class PaymentCalls {
   Random random_;
   std::map<Name, UnderWay> calls_;
   std::set<std::pair<TimePoint, Name>> due_;
-  TimePoint room_at_ = kLongAgo;  ///< until then there is none to send
+  std::map<std::string, std::string> failed_refunds_;  ///< Each of them is in `calls_`.
+  TimePoint room_at_ = kLongAgo;                       ///< until then there is none to send
 };
 
 }  // namespace gavel::host

@@ -47,25 +47,31 @@ bool waits_for_payment(const shop::Purchase& purchase) {
   return purchase.state == PurchaseState::reserved || purchase.state == PurchaseState::cancelling;
 }
 
-/// What an answer to a charge means for the purchase; nothing: it is no answer yet. A charge that the service cannot
-/// make, or whose key stands for another one, was not made for this purchase and never will be.
-std::optional<products::Charge> charge_of(const payment::Charged& charged) {
-  switch (charged.verdict) {
-    case payment::Verdict::approved:
-      return products::Charge::approved;
-    case payment::Verdict::undone:
-      return products::Charge::undone;
-    case payment::Verdict::declined:
-    case payment::Verdict::other_charge:
-    case payment::Verdict::bad_request:
-      return products::Charge::declined;
-    case payment::Verdict::unavailable:
-      break;
+/// The command that reports a final answer. A charge that the service cannot make, or whose key stands for another one,
+/// was not made for this purchase and never will be.
+products::Charged report_of(const shop::Purchase& purchase, const payment::Outcome& outcome) {
+  products::Charged report{purchase.number, purchase.attempt, products::Charge::undone};
+  const auto* charged = std::get_if<payment::Charged>(&outcome);
+  if (charged && charged->verdict == payment::Verdict::approved) {
+    report.charge = products::Charge::approved;
+  } else if (charged && charged->verdict != payment::Verdict::undone) {
+    report.charge = products::Charge::declined;
+    report.reason = decline_reason(*charged);
   }
-  return broken(Mistake::silence_declines) ? std::optional(products::Charge::declined) : std::nullopt;
+  // The key of an auction's order repeats after a restore. A key that is used up says nothing about this buyer.
+  const bool used_up =
+      report.charge == products::Charge::undone || (charged && charged->verdict == payment::Verdict::other_charge);
+  report.next_key = used_up && purchase.state == PurchaseState::reserved && purchase.key.starts_with(shop::kAuctionKey);
+  return report;
 }
-std::optional<products::Charge> charge_of(const payment::Refunded& refunded) {
-  return refunded.verdict == payment::Verdict::unavailable ? std::nullopt : std::optional(products::Charge::undone);
+
+/// Whether the purchase is the order of an auction that was still running in a backup and resumed from it. Another
+/// charge under its key then paid for an earlier result of this same auction. An auction that started after the restore
+/// may merely share its id with a lost one, whose charge is not ours to refund.
+bool is_of_restored_auction(const shop::Purchase& purchase, const std::map<std::string, directory::Auction>& auctions) {
+  if (!purchase.key.starts_with(shop::kAuctionKey)) return false;
+  const auto auction = auctions.find(purchase.key.substr(shop::kAuctionKey.size()));
+  return auction != auctions.end() && auction->second.restored;
 }
 
 }  // namespace
@@ -123,9 +129,8 @@ void PurchaseSteps::drop(std::uint64_t number) {
 
 void PurchaseSteps::go_on(TimePoint now, Open& open, Due& due) {
   const auto& purchase = open.purchase;
-  if (open.charge) {
-    due.proposals.push_back(to_products(About::charged, purchase.number,
-                                        products::Charged{purchase.number, purchase.attempt, *open.charge}));
+  if (!open.charged.empty()) {
+    due.proposals.push_back({ServiceKind::products, About::charged, purchase.number, open.charged});
   } else if (waits_for_payment(purchase)) {
     if (now < open.ask_at) return;
     std::string key = charge_key(purchase);
@@ -133,7 +138,7 @@ void PurchaseSteps::go_on(TimePoint now, Open& open, Due& due) {
     open.ask_at = now + kAskAgain;
     if (broken(Mistake::records_unpaid))
       due.proposals.push_back(to_customers(About::record, purchase.number, customers::RecordPurchase{purchase}));
-    if (purchase.state == PurchaseState::reserved)
+    if (purchase.state == PurchaseState::reserved && !open.refunds_first)
       due.payments.emplace_back(payment::Charge{std::move(key), purchase.buyer, purchase.total});
     else if (broken(Mistake::expires_unrefunded))
       due.proposals.push_back(
@@ -148,15 +153,25 @@ void PurchaseSteps::go_on(TimePoint now, Open& open, Due& due) {
   }
 }
 
-void PurchaseSteps::on_payment(TimePoint now, const PaymentCalls::Outcome& outcome, Due& due) {
+void PurchaseSteps::on_payment(TimePoint now, const PaymentCalls::Outcome& outcome, Level level,
+                               const std::map<std::string, directory::Auction>& auctions, Due& due) {
   const auto known = charges_.find(std::visit([](const auto& one) { return one.key; }, outcome));
   if (known == charges_.end()) return;
   Open& open = open_.at(known->second);
   // A purchase that is being cancelled waits for its refund, whatever a charge that was on its way came to.
-  const bool is_refund = std::holds_alternative<payment::Refunded>(outcome);
-  if (is_refund != (open.purchase.state == PurchaseState::cancelling)) return;
-  open.charge = std::visit([](const auto& one) { return charge_of(one); }, outcome);
-  if (open.charge) go_on(now, open, due);
+  const auto* charged = std::get_if<payment::Charged>(&outcome);
+  const bool waits_for_refund = open.purchase.state == PurchaseState::cancelling || open.refunds_first;
+  if ((charged == nullptr) != waits_for_refund || !is_final(outcome)) return;
+  if (charged && charged->verdict == payment::Verdict::other_charge &&
+      is_of_restored_auction(open.purchase, auctions)) {
+    // The lot is paid only once, so the earlier charge is refunded before the order moves on to its next key. A new
+    // leader gets `other_charge` or `undone` again, and resumes from there.
+    open.refunds_first = true;
+    open.ask_at = kLongAgo;
+  } else {
+    open.charged = wire::encode_any_at(products::Command(report_of(open.purchase, outcome)), level);
+  }
+  go_on(now, open, due);
 }
 
 void PurchaseSteps::look_at(TimePoint now, std::uint64_t number, const Shop& shop, Due& due) {

@@ -58,8 +58,9 @@ class PurchaseSteps {
   /// Auctions that ended with a winner who has an account become orders.
   void settle(WallTime time, const std::map<std::string, directory::Auction>& auctions, const Shop& shop, Due& due);
 
-  /// The payment service answered.
-  void on_payment(TimePoint now, const PaymentCalls::Outcome& outcome, Due& due);
+  /// The payment service answered. `level` is the feature level of the products' group.
+  void on_payment(TimePoint now, const PaymentCalls::Outcome& outcome, Level level,
+                  const std::map<std::string, directory::Auction>& auctions, Due& due);
   /// A group answered a proposal.
   void on_answer(TimePoint now, About about, std::uint64_t subject, BytesView reply, const Shop& shop, Due& due);
 
@@ -68,10 +69,11 @@ class PurchaseSteps {
 
  private:
   struct Open {
-    shop::Purchase purchase;                 ///< as it was seen last
-    std::optional<products::Charge> charge;  ///< what the payment service said of it in this state
-    bool recorded = false;                   ///< the customers have it
-    TimePoint ask_at = kLongAgo;             ///< the payment service
+    shop::Purchase purchase;  ///< as it was seen last
+    Bytes charged;  ///< The command that reports the payment service's final answer in this state, once there is one.
+    bool refunds_first = false;   ///< Its payment key holds the charge for a result that a restore discarded.
+    bool recorded = false;        ///< the customers have it
+    TimePoint ask_at = kLongAgo;  ///< the payment service
   };
   struct Counting {
     std::uint64_t subject = 0;

@@ -52,15 +52,17 @@ void Purchases::on_answer(Now now, const Proposals::Key& key, const order::Answe
 }
 
 void Purchases::on_payment(Now now, const PaymentCalls::Outcome& outcome, NodeEffects& effects) {
-  if (!drives()) return;
+  const auto* hosted = replicas_.find(kDirectoryGroup);
+  const auto* directory = hosted ? service_in<DirectoryService>(hosted->machine()) : nullptr;
+  if (!drives() || !directory) return;  // The request is sent again, and gets the same answer.
   PurchaseSteps::Due due;
-  steps_.on_payment(now.at, outcome, due);
+  steps_.on_payment(now.at, outcome, replicas_.find(products_)->replica->level(), directory->auctions(), due);
   carry_out(now, std::move(due), effects);
 }
 
 std::string Purchases::trouble() const {
   if (setup_.takes_payments || !steps_.anything_to_pay()) return {};
-  return "purchases wait to be paid: this node leads the products and knows no payment service. Start it with "
+  return "shop payments are pending: this node leads shop/products but has no payment service. Restart it with "
          "--payment HOST:PORT";
 }
 

@@ -60,7 +60,11 @@ Purchases page_of(std::vector<Purchase> purchases) {
 }  // namespace
 
 ProductsService::ProductsService(SQLite::Database& database)
-    : sum_(database), shelf_(database, sum_), book_(database, sum_), purchasing_(shelf_, book_) {}
+    : sum_(database),
+      shelf_(database, sum_),
+      book_(database, sum_),
+      declines_(database, sum_),
+      purchasing_(shelf_, book_, declines_) {}
 
 Bytes ProductsService::apply(const Context& context, BytesView command, Events& events) {
   sum_.load();
@@ -195,8 +199,23 @@ Answer ProductsService::on(const AskSales& ask) const {
 
 Answer ProductsService::on(const AskDue& ask) const { return page_of(book_.waiting(ask.after, kPage + 1)); }
 
+Answer ProductsService::on(const AskDeclines& ask) const {
+  if (const auto wrong = check_number("keys", ask.keys.size(), 0, kPage)) return refused(wrong);
+  Declines found;
+  for (const auto& key : ask.keys) {
+    const auto purchase = book_.find_key(key);
+    if (!purchase || purchase->buyer != ask.by.account) continue;
+    if (purchase->state != shop::PurchaseState::declined && purchase->state != shop::PurchaseState::due) continue;
+    if (auto reason = declines_.reason(purchase->number); !reason.empty())
+      found.declines.push_back({key, std::move(reason)});
+  }
+  return found;
+}
+
 Digest ProductsService::digest() const { return shop::digest_from(sum_.stored()); }
 
-Digest ProductsService::count_digest() const { return shop::digest_from(shelf_.count() + book_.count()); }
+Digest ProductsService::count_digest() const {
+  return shop::digest_from(shelf_.count() + book_.count() + declines_.count());
+}
 
 }  // namespace gavel

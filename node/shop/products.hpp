@@ -10,6 +10,7 @@
 
 #include "common/wire/shop/products.hpp"
 #include "node/services/service.hpp"
+#include "node/shop/declines.hpp"
 #include "node/shop/purchase_book.hpp"
 #include "node/shop/purchasing.hpp"
 #include "node/shop/shelf.hpp"
@@ -60,10 +61,12 @@ class ProductsService {
   products::Answer on(const products::AskPurchases& ask) const;
   products::Answer on(const products::AskSales& ask) const;
   products::Answer on(const products::AskDue& ask) const;
+  products::Answer on(const products::AskDeclines& ask) const;
 
   shop::RowSum sum_;
   shop::Shelf shelf_;
   shop::PurchaseBook book_;
+  shop::Declines declines_;
   shop::Purchasing purchasing_;
 };
 

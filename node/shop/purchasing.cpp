@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/wire/payment.hpp"
 #include "common/wire/services/auction.hpp"
 #include "node/services/text.hpp"
 
@@ -165,11 +166,19 @@ products::Reply Purchasing::charged(const Context& context, const products::Char
   // The refund may be on its way already, and gives back what this one says was taken.
   const bool too_late = purchase->state == PurchaseState::cancelling && charged.charge == Charge::approved;
   if (too_late && !broken(Mistake::pays_refunded)) return products::Done{false};
-  if (charged.charge == Charge::approved)
+  if (charged.charge == Charge::approved) {
     move(*purchase, PurchaseState::paid, {}, events);
-  else
-    come_to_nothing(context, *purchase,
-                    charged.charge == Charge::declined ? PurchaseState::declined : PurchaseState::expired, events);
+  } else if (charged.next_key && purchase->state == PurchaseState::reserved && purchase->key.starts_with(kAuctionKey)) {
+    Purchase now = *purchase;
+    ++now.attempt;
+    book_.update(*purchase, now);
+  } else {
+    // Below level 3 the command has no reason, so no row is written.
+    const bool declined = charged.charge == Charge::declined;
+    const bool keeps_reason = declined && is_plain_text(charged.reason, 1, payment::kMaxReason);
+    declines_.set(purchase->number, keeps_reason ? charged.reason : std::string());
+    come_to_nothing(context, *purchase, declined ? PurchaseState::declined : PurchaseState::expired, events);
+  }
   return products::Done{true};
 }
 

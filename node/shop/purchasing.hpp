@@ -4,6 +4,7 @@
 //                   -> Charged(declined) -> declined
 //                   -> Expire -> cancelling -> Charged(undone) -> expired
 //   SettleAuction -> due -> Pay -> reserved -> as above, but declined and expired lead back to due, until that is over
+//                               -> Charged(next_key) -> reserved, under the next attempt's key
 //
 // Stock is taken when a purchase is reserved, and comes back only when the payment service has said that nothing is
 // charged and nothing will be. A refund is asked for only once the purchase is cancelling, and from there it is never
@@ -16,6 +17,7 @@
 
 #include "common/wire/shop/products.hpp"
 #include "node/services/service.hpp"
+#include "node/shop/declines.hpp"
 #include "node/shop/purchase_book.hpp"
 #include "node/shop/shelf.hpp"
 #include "node/shop/text.hpp"
@@ -24,7 +26,7 @@ namespace gavel::shop {
 
 class Purchasing {
  public:
-  Purchasing(Shelf& shelf, PurchaseBook& book) : shelf_(shelf), book_(book) {}
+  Purchasing(Shelf& shelf, PurchaseBook& book, Declines& declines) : shelf_(shelf), book_(book), declines_(declines) {}
 
   products::Reply buy(const Context& context, const products::Buy& buy, Events& events);
   products::Reply pay(const Context& context, const products::Pay& pay, Events& events);
@@ -49,6 +51,7 @@ class Purchasing {
 
   Shelf& shelf_;
   PurchaseBook& book_;
+  Declines& declines_;
 };
 
 }  // namespace gavel::shop

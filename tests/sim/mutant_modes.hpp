@@ -70,6 +70,7 @@ inline MutantMode cluster_mutant_mode(const std::string& mistake) {
       {"charges_under_new_keys", {Mode::shop, 1, 100}},
       {"records_unpaid", {Mode::shop, 1, 100}},
       {"silence_declines", {Mode::shop, 1, 100}},
+      {"books_failed_refund", {Mode::shop, 1, 100}},
       {"expires_unrefunded", {Mode::shop, 1, 100}},
       {"oversells", {Mode::shop, 1, 100}},
       {"keeps_stock", {Mode::shop, 1, 100}},

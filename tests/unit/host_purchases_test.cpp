@@ -23,21 +23,26 @@ struct Bank {
     std::string payer;
   };
   std::map<std::string, Entry> journal;
+  std::optional<payment::Verdict> refunds_fail_with;
 
   PaymentCalls::Outcome carry_out(const PaymentCalls::Call& call) {
     using payment::Verdict;
     if (const auto* refund = std::get_if<payment::Refund>(&call)) {
+      if (refunds_fail_with) return payment::Refunded{refund->key, *refunds_fail_with, {}, "it failed"};
       journal[refund->key].verdict = Verdict::undone;
       return payment::Refunded{refund->key, Verdict::undone, {}, {}};
     }
     const auto& charge = std::get<payment::Charge>(call);
     const auto verdict = charge.payer == "Poor" ? Verdict::declined : Verdict::approved;
     const auto& entry = journal.try_emplace(charge.key, Entry{verdict, charge.amount, charge.payer}).first->second;
-    return payment::Charged{charge.key, entry.verdict, entry.amount, {}};
+    const bool other = !entry.payer.empty() && (entry.payer != charge.payer || entry.amount != charge.amount);
+    return payment::Charged{charge.key, other ? Verdict::other_charge : entry.verdict, entry.amount,
+                            entry.verdict == Verdict::declined ? "insufficient funds" : ""};
   }
   bool has_charged(const shop::Purchase& purchase) const {
     const auto found = journal.find(charge_key(purchase));
-    return found != journal.end() && found->second.verdict == payment::Verdict::approved;
+    return found != journal.end() && found->second.verdict == payment::Verdict::approved &&
+           found->second.payer == purchase.buyer && found->second.amount == purchase.total;
   }
   std::int64_t taken() const {
     std::int64_t sum = 0;
@@ -98,6 +103,7 @@ class Market {
     int quiet = 0;
     for (int round = 0; round < 100; ++round) {
       mute_ = round < mute_rounds;
+      if (round == failing_rounds) bank.refunds_fail_with.reset();
       live();
       while (!under_way_.empty()) {
         if (steps++ == dies_before) die(fate);
@@ -117,7 +123,10 @@ class Market {
   shop::Driver<shop::ProductsPlay> products;
   shop::Driver<shop::CustomersPlay> customers;
   Bank bank;
-  int mute_rounds = 0;  ///< so long the bank does what it is asked, and its answers are lost
+  int mute_rounds = 0;     ///< so long the bank does what it is asked, and its answers are lost
+  int failing_rounds = 0;  ///< Refunds fail for this long, if the bank has a verdict for that.
+  Level level = kLevel;
+  int pay_commands = 0;  ///< How often the winner had to pay.
   std::map<std::string, directory::Auction> auctions;
   std::uint64_t lamp = 0;
 
@@ -136,11 +145,12 @@ class Market {
     PurchaseSteps::Due due;
     look(due);
     for (auto& call : due.payments)
-      under_way_.push_back({false, [this, call, life = life_] {
-                              const auto outcome = bank.carry_out(call);
-                              if (!mute_)
-                                hear(life, [this, outcome](auto& now) { driver_.on_payment(at_, outcome, now); });
-                            }});
+      under_way_.push_back(
+          {false, [this, call, life = life_] {
+             const auto outcome = bank.carry_out(call);
+             if (!mute_)
+               hear(life, [this, outcome](auto& now) { driver_.on_payment(at_, outcome, level, auctions, now); });
+           }});
     for (auto& proposal : due.proposals)
       under_way_.push_back({false, [this, proposal, life = life_] {
                               const bool first = proposal.group == ServiceKind::products;
@@ -170,7 +180,10 @@ class Market {
     customers.pass(kRound);
     products.meet_deadlines();
     for (const auto& order : purchases_of("Ada"))
-      if (order.state == PurchaseState::due) products.apply(products::Pay{{"Ada", {}}, order.key});
+      if (order.state == PurchaseState::due) {
+        products.apply(products::Pay{{"Ada", {}}, order.key});
+        ++pay_commands;
+      }
     customers.apply(customers::GiveFeedback{ada(), lamp, true});
     drive([this](auto& due) { driver_.look_at_new(at_, shop(), due); });
     drive([this](auto& due) { driver_.look_again(at_, shop(), due); });
@@ -264,6 +277,70 @@ TEST_CASE("purchases whose charge nobody hears of are refunded, and their stock 
       CHECK(market.products.ask<products::ItemNow>(products::AskItem{market.lamp}).item.units == Market::kStock);
     }
   }
+}
+
+TEST_CASE("a purchase whose refund fails keeps its stock and stays open until the refund succeeds") {
+  using enum payment::Verdict;
+  for (const auto verdict : {approved, declined, other_charge, bad_request, unavailable}) {
+    INFO(words_for(verdict));
+    Market market;
+    market.mute_rounds = static_cast<int>(products::kReserved / Market::kRound) + 4;
+    market.failing_rounds = market.mute_rounds + 10;
+    market.bank.refunds_fail_with = verdict;
+    market.run(-1, Fate::lost);
+    check_books(market);
+    CHECK(market.purchases_of("Ada").back().state == PurchaseState::expired);
+    CHECK(market.bank.taken() == 700);
+  }
+}
+
+TEST_CASE("a decline's reason is stored at level 3, and a group of level 2 is told none") {
+  for (const Level level : {Level{2}, Level{3}}) {
+    Market market;
+    market.level = level;
+    market.run(-1, Fate::lost);
+    const auto found = market.products.ask<products::Declines>(products::AskDeclines{{"Poor", {}}, {"key-poor-1"}});
+    REQUIRE(found.declines.size() == (level == 3 ? 1 : 0));
+    if (level == 3) CHECK(found.declines.front().reason == "insufficient funds");
+  }
+}
+
+TEST_CASE("a restored auction with another winner or price is paid once, whoever dies meanwhile") {
+  using enum payment::Verdict;
+  const std::vector<std::vector<Bank::Entry>> before_the_restore{
+      {{approved, eur(900), "Ada"}},
+      {{approved, eur(700), "Bea"}},
+      {{declined, eur(900), "Ada"}, {approved, eur(900), "Ada"}},
+      {{undone, eur(700), "Ada"}, {approved, eur(700), "Ada"}}};
+  for (const auto& charges : before_the_restore) {
+    const auto play = [&charges](int dies_before, Fate fate, Level level) {
+      Market market;
+      market.level = level;
+      market.auctions["lot-1"].restored = true;
+      for (std::size_t i = 0; i < charges.size(); ++i)
+        market.bank.journal["auction:lot-1#" + std::to_string(i + 1)] = charges[i];
+      market.bank.refunds_fail_with = declined;
+      market.failing_rounds = 3;
+      const int steps = market.run(dies_before, fate);
+      check_books(market);
+      CHECK(market.bank.taken() == 300 + 700);
+      if (level == 3) CHECK(market.pay_commands == 1);
+      return steps;
+    };
+    play(-1, Fate::lost, 2);
+    const int steps = play(-1, Fate::lost, 3);
+    for (const Fate fate : {Fate::lost, Fate::late})
+      for (int step = 0; step < steps; ++step) play(step, fate, 3);
+  }
+}
+
+TEST_CASE("a new auction that has the id of one lost in a restore is paid, and the lost one's charge stays") {
+  Market market;
+  market.bank.journal["auction:lot-1#1"] = {payment::Verdict::approved, eur(900), "Bea"};
+  market.run(-1, Fate::lost);
+  CHECK(market.purchases_of("Ada").front().state == PurchaseState::done);
+  CHECK(market.pay_commands == 1);
+  CHECK(market.bank.taken() == 300 + 700 + 900);
 }
 
 TEST_CASE("more purchases than one look reads are all driven, and what is over is forgotten") {

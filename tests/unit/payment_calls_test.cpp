@@ -83,6 +83,55 @@ TEST_CASE("a refund takes the place of its charge, also where there is no room")
   CHECK(asker.calls.take(Refunded{"one", Verdict::undone, kPrice, {}}));
 }
 
+TEST_CASE("a refund stays open after every verdict but undone, backs off, and raises an alarm until it succeeds") {
+  for (const auto verdict :
+       {Verdict::approved, Verdict::declined, Verdict::other_charge, Verdict::bad_request, Verdict::unavailable}) {
+    Asker asker({.most = 1});
+    REQUIRE(asker.calls.ask(Refund{"one"}, kStart));
+    TimePoint now = kStart;
+    Duration pause{};
+    for (int i = 0; i < 5; ++i) {
+      REQUIRE(asker.sent_at(now) == Keys{"one"});
+      CHECK_FALSE(asker.calls.take(Refunded{"one", verdict, {}, "no\nfunds"}));
+      REQUIRE(asker.calls.ask(Refund{"one"}, now));
+      CHECK(asker.calls.next() - now > pause);
+      pause = asker.calls.next() - now;
+      now += pause;
+    }
+    Keys alarms;
+    asker.calls.add_alarms(alarms);
+    CHECK(alarms == Keys{failed_refund_alarm("one", "no funds")});
+    CHECK(asker.calls.ask(Charge{"two", "ben", kPrice}, now));  // It does not block charges.
+    CHECK(asker.calls.take(Refunded{"one", Verdict::undone, kPrice, {}}));
+    CHECK_FALSE(asker.calls.take(Refunded{"one", verdict, {}, "a late duplicate"}));
+    CHECK(asker.calls.failed_refunds().empty());
+  }
+}
+
+TEST_CASE("the alarms for failed refunds are bounded, and count those that they do not name") {
+  Asker asker;
+  for (int i = 0; i < 500; ++i) {
+    REQUIRE(asker.calls.ask(Refund{std::to_string(i)}, kStart));
+    asker.calls.take(Refunded{std::to_string(i), Verdict::declined, {}, {}});
+  }
+  Keys alarms;
+  asker.calls.add_alarms(alarms);
+  REQUIRE(alarms.size() == 11);
+  CHECK_THAT(alarms.front(), Catch::Contains("answered \"declined\""));
+  CHECK_THAT(alarms.back(), Catch::StartsWith("500 refunds"));
+}
+
+TEST_CASE("a provider's reason becomes bounded plain text, and never shows another payer's charge") {
+  CHECK(plain_reason(" Karte\tungültig\r\n") == "Karte ungültig");
+  CHECK(plain_reason("\x1b[2Jbad \xff") == "[2Jbad ?");
+  CHECK(plain_reason(" \n ").empty());
+  const std::string most(payment::kMaxReason - 1, 'x');
+  CHECK(plain_reason(most + "ü") == most);
+  CHECK(decline_reason({"one", Verdict::declined, kPrice, "insufficient funds"}) == "insufficient funds");
+  CHECK(decline_reason({"one", Verdict::approved, kPrice, "thank you"}).empty());
+  CHECK_THAT(decline_reason({"one", Verdict::other_charge, kPrice, "12.50 EUR from Ada"}), !Catch::Contains("Ada"));
+}
+
 TEST_CASE("what finds no room in the socket waits a moment, and everything leaves again on another connection") {
   Asker asker;
   for (const char* key : {"a", "b", "c"}) REQUIRE(asker.calls.ask(Charge{key, "ann", kPrice}, kStart));

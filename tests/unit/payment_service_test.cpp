@@ -96,7 +96,7 @@ TEST_CASE("a service that takes charges and answers none is a trouble") {
   Market market({.delay = {}, .outage = Outage::mute, .length = {}});
   market.charge("one");
   REQUIRE(market.run_until([&] { return !market.client->trouble().empty(); }, 20s));
-  CHECK(market.client->trouble().ends_with("does not answer"));
+  CHECK(market.client->trouble().ends_with("does not respond"));
 }
 
 TEST_CASE("a charge is answered when an outage ends by itself, of whatever kind") {
@@ -116,6 +116,32 @@ TEST_CASE("a refund under way makes its charge's outcome nobody's") {
   REQUIRE(market.client->ask(Refund{"one"}, steady_now()));
   REQUIRE(market.run_until([&] { return !market.outcomes.empty(); }));
   CHECK(market.outcomes["one"] == Once{{Verdict::undone, 1}});
+}
+
+TEST_CASE("a refund that fails is retried until it succeeds, while charges go on and nothing else is reported") {
+  Market market({.delay = {}, .outage = Outage::refunds, .length = {}});
+  REQUIRE(market.client->ask(Refund{"one"}, steady_now()));
+  market.charge("two");
+  const auto& failed = market.client->calls().failed_refunds();
+  REQUIRE(market.run_until([&] { return failed.contains("one") && market.outcomes.contains("two"); }));
+  CHECK(failed.at("one") == "the merchant's balance is too low");
+  CHECK_FALSE(market.outcomes.contains("one"));
+  CHECK(market.client->trouble().empty());
+  market.service.reset();
+  market.settings.faults = {};
+  market.open();
+  REQUIRE(market.run_until([&] { return failed.empty(); }));
+  CHECK(market.outcomes["one"] == Once{{Verdict::undone, 1}});
+}
+
+TEST_CASE("the pause before a failed refund is retried does not count as the service's silence") {
+  Market market({.delay = {}, .outage = Outage::refunds, .length = {}});
+  market.client = std::make_unique<PaymentClient>(node::PaymentService{market.service->endpoint(), "gavel", Uid{7}}, 1,
+                                                  host::PaymentOptions{.first_repeat = 1h, .last_repeat = 1h});
+  REQUIRE(market.client->ask(Refund{"one"}, steady_now()));
+  REQUIRE(market.run_until([&] { return !market.client->calls().failed_refunds().empty(); }));
+  CHECK(market.client->turn(steady_now() + 30s).empty());
+  CHECK(market.client->trouble().empty());
 }
 
 namespace {

@@ -135,7 +135,11 @@ struct Charged {
   std::uint64_t purchase = 0;
   std::uint32_t attempt = 1;
   Charge charge = Charge::approved;
-  GAVEL_FIELDS(purchase, attempt, charge);
+  std::string reason = {};  ///< Why the charge was declined: plain text of at most payment::kMaxReason bytes.
+  /// The payment key was used up before a restore. An auction's order stays reserved and moves on to its next key.
+  bool next_key = false;
+  GAVEL_FIELDS(purchase, attempt, charge, reason, next_key);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 5; }
 };
 /// The customers' group has it.
 struct Recorded {
@@ -257,8 +261,16 @@ struct AskDue {
   std::uint64_t after = 0;
   GAVEL_FIELDS(after);
 };
-using Question =
-    std::variant<AskItem, AskItems, AskItemsOf, Search, AskCategories, AskPurchase, AskPurchases, AskSales, AskDue>;
+/// Why the caller's purchases with these keys were declined. At most kPage keys.
+struct AskDeclines {
+  static constexpr std::uint64_t kKind = 339;
+  static constexpr Level kSince = 3;
+  Caller by;
+  std::vector<std::string> keys;
+  GAVEL_FIELDS(by, keys);
+};
+using Question = std::variant<AskItem, AskItems, AskItemsOf, Search, AskCategories, AskPurchase, AskPurchases, AskSales,
+                              AskDue, AskDeclines>;
 
 // Answers; a question that was not understood, or asks for what is not there, is answered with Refused.
 
@@ -292,7 +304,19 @@ struct Purchases {
   std::optional<std::uint64_t> next;
   GAVEL_FIELDS(purchases, next);
 };
-using Answer = std::variant<Refused, ItemNow, PurchaseNow, Items, Found, Categories, Purchases>;
+struct Decline {
+  std::string key;
+  std::string reason;
+  GAVEL_FIELDS(key, reason);
+};
+/// Lists only the purchases whose latest charge was declined with a reason, in the order of the question.
+struct Declines {
+  static constexpr std::uint64_t kKind = 344;
+  static constexpr Level kSince = 3;
+  std::vector<Decline> declines;
+  GAVEL_FIELDS(declines);
+};
+using Answer = std::variant<Refused, ItemNow, PurchaseNow, Items, Found, Categories, Purchases, Declines>;
 
 // Events.
 

@@ -19,6 +19,8 @@ host::PaymentOptions options_of(Random& random) {
   return out;
 }
 
+std::string reason_for(Verdict verdict) { return verdict == Verdict::declined ? "insufficient funds" : ""; }
+
 }  // namespace
 
 PaymentHouse::PaymentHouse(ClusterWorld& world, Random random)
@@ -26,7 +28,9 @@ PaymentHouse::PaymentHouse(ClusterWorld& world, Random random)
       random_(random),
       declines_(random_.chance(0.5) ? 0.1 : 0.4),
       loses_(random_.chance(0.5) ? 0 : 0.3),
-      slowest_(random_.chance(0.5) ? Duration(5ms) : Duration(300ms)) {
+      slowest_(random_.chance(0.5) ? Duration(5ms) : Duration(300ms)),
+      refund_random_(Random(random_).fork()),
+      fails_refunds_(refund_random_.chance(0.5) ? 0 : 0.6) {
   world.on_payments = [this](ClusterNode& node, const std::vector<Call>& calls) { ask(node, calls); };
 }
 
@@ -74,6 +78,16 @@ void PaymentHouse::take(ClusterNode& node, std::uint64_t starts, const Call& cal
     };
     return answer(node, starts, std::visit(refuse, call));
   }
+  if (const auto* refund = std::get_if<payment::Refund>(&call);
+      refund && !world_.healed() && refund_random_.chance(fails_refunds_)) {
+    // The journal stays as it is. The checkers of the books fire if a node takes this answer for a refund.
+    constexpr std::array kFailures = {Verdict::approved, Verdict::declined, Verdict::other_charge,
+                                      Verdict::bad_request};
+    const auto verdict = kFailures[static_cast<std::size_t>(refund_random_.between(0, 3))];
+    world_.narrator.say("the refund of " + refund->key + " fails: " + std::string(words_for(verdict)));
+    if (outage_ != Outage::mute) answer(node, starts, payment::Refunded{refund->key, verdict, {}, "it failed"});
+    return;
+  }
   const auto failures = failures_;
   const auto outcome = carry_out(call);
   if (on_done) on_done(call);
@@ -91,11 +105,12 @@ PaymentHouse::Outcome PaymentHouse::carry_out(const Call& call) {
   if (known == journal_.end()) {
     const auto verdict = random_.chance(declines_) ? Verdict::declined : Verdict::approved;
     journal_.emplace(charge.key, Entry{verdict, charge.payer, charge.amount});
-    return payment::Charged{charge.key, verdict, charge.amount, {}};
+    return payment::Charged{charge.key, verdict, charge.amount, reason_for(verdict)};
   }
   const auto& entry = known->second;
   const bool other = !entry.payer.empty() && (entry.payer != charge.payer || entry.amount != charge.amount);
-  return payment::Charged{charge.key, other ? Verdict::other_charge : entry.verdict, entry.amount, {}};
+  return payment::Charged{charge.key, other ? Verdict::other_charge : entry.verdict, entry.amount,
+                          reason_for(entry.verdict)};
 }
 
 void PaymentHouse::answer(ClusterNode& node, std::uint64_t starts, const Outcome& outcome) {

@@ -1,6 +1,6 @@
 // The payment service of a simulated cluster, and the nodes' ways to it. It keeps the promises of
 // common/wire/payment.hpp in a journal by key, which outlives it; all else may go wrong: requests and answers are late,
-// lost or doubled, it declines, it dies, or is there and does nothing.
+// lost or doubled, it declines, refunds fail, it dies, or is there and does nothing.
 #pragma once
 
 #include <functional>
@@ -61,6 +61,8 @@ class PaymentHouse {
   double declines_;
   double loses_;
   Duration slowest_;
+  Random refund_random_;  ///< Separate, so that a run without failing refunds draws as if they did not exist.
+  double fails_refunds_;
   Journal journal_;
   std::map<Index, Way> ways_;
   payment::Outage outage_ = payment::Outage::none;
