@@ -71,26 +71,45 @@ Place place_of(SQLite::Statement& row, int column) {
           Digest{static_cast<std::uint64_t>(row.getColumn(column + 1).getInt64())}};
 }
 
-/// As much of the write-ahead log as nobody reads.
+// Invariant: no commit resets the write-ahead log (WAL) while a checkpoint is running.
+//
+// SQLite before 3.51.3 does not notice such a reset (sqlite.org/wal.html, "The WAL-Reset Bug"). The checkpoint then
+// marks frames of the new WAL as copied, and those pages are lost. Each checkpoint therefore runs in one of two ways:
+//  - On the writer's own connection, between two of its transactions. No commit can overlap it.
+//  - On another thread, while a third connection holds a read transaction (move_beside_writer). If that reader uses
+//    the WAL, its lock prevents the reset. If it does not, the WAL was fully checkpointed, and the reader holds read
+//    lock 0, without which a checkpoint cannot copy or mark any frame. The writer waits in neither case.
+// Automatic checkpoints are off, copies only read, and SQLite checkpoints on close only under an exclusive file lock.
+
+/// Checkpoints as much of the WAL as readers allow. The caller upholds the invariant above.
 bool move_into_database(sqlite3* database) {
   const int result = sqlite3_wal_checkpoint_v2(database, nullptr, SQLITE_CHECKPOINT_PASSIVE, nullptr, nullptr);
   return result == SQLITE_OK || result == SQLITE_BUSY || result == SQLITE_LOCKED;
 }
 
-/// The same, and then what was written meanwhile, which is little. How long that took; nothing: it failed.
+/// Checkpoints what was committed before this call, while the writer continues on another thread.
+bool move_beside_writer(SQLite::Database& checkpointer, SQLite::Database& reader) {
+  reader.exec("BEGIN; SELECT count(*) FROM sqlite_schema");
+  const bool moved = move_into_database(checkpointer.getHandle());
+  reader.exec("COMMIT");
+  return moved;
+}
+
+/// Checkpoints twice: the second pass copies the little that was written during the first. Returns the duration of the
+/// second pass, or nothing on failure.
 std::optional<std::chrono::nanoseconds> move_into_database(const std::string& path) {
-  sqlite3* database = nullptr;
-  int result = sqlite3_open_v2(path.c_str(), &database, SQLITE_OPEN_READWRITE, nullptr);
-  // A connection that has read nothing yet knows of no write-ahead log, and would move nothing.
-  if (result == SQLITE_OK)
-    result = sqlite3_exec(database, "SELECT count(*) FROM sqlite_schema", nullptr, nullptr, nullptr);
-  bool moved = result == SQLITE_OK && move_into_database(database);
-  const auto begun = std::chrono::steady_clock::now();
-  moved = moved && move_into_database(database);
-  const auto took = std::chrono::steady_clock::now() - begun;
-  sqlite3_close_v2(database);
-  if (!moved) return std::nullopt;
-  return took;
+  try {
+    SQLite::Database checkpointer(path, SQLite::OPEN_READWRITE, kWaitForOthers);
+    SQLite::Database reader(path, SQLite::OPEN_READONLY, kWaitForOthers);
+    // A connection that has read nothing yet knows of no write-ahead log, and would move nothing.
+    checkpointer.exec("SELECT count(*) FROM sqlite_schema");
+    if (!move_beside_writer(checkpointer, reader)) return std::nullopt;
+    const auto begun = std::chrono::steady_clock::now();
+    if (!move_beside_writer(checkpointer, reader)) return std::nullopt;
+    return std::chrono::steady_clock::now() - begun;
+  } catch (const SQLite::Exception&) {
+    return std::nullopt;
+  }
 }
 
 }  // namespace
@@ -170,7 +189,8 @@ Result<void> StateDatabase::open(const Place& place) {
     if (!ignored && !open(next, place)) close();
   }
   if (!database_ && place != Place{})
-    return gavel::fail("no file " + path(std::max<std::uint64_t>(newest(), 1)) + " holds the state of slot " +
+    return gavel::fail("database " + path(std::max<std::uint64_t>(newest(), 1)) +
+                       " is missing, corrupt or does not contain the state at log index " +
                        std::to_string(place.slot.value));
   if (!database_) create(newest() + 1);
   fs::remove(backup_path(directory_, name_), ignored);
@@ -258,7 +278,7 @@ std::optional<Outcome> StateDatabase::repeat(Slot slot) {
   find_->bind(1, number_of(slot));
   find_->bind(2, static_cast<std::int64_t>(in_slot_));
   if (!find_->executeStep())
-    throw SQLite::Exception(path(number_) + " lacks an answer of slot " + std::to_string(slot.value));
+    throw SQLite::Exception(path(number_) + " has no stored response for log index " + std::to_string(slot.value));
   const auto bytes = [&](int column) {
     const auto value = find_->getColumn(column);
     return Bytes(static_cast<const char*>(value.getBlob()), static_cast<std::size_t>(value.getBytes()));
@@ -274,7 +294,7 @@ void StateDatabase::begin() {
 }
 
 void StateDatabase::note(Slot slot, const Outcome& outcome) {
-  GAVEL_CHECK(writing_ && slot == place_.slot, "what came of a command is noted where it was applied");
+  GAVEL_CHECK(writing_ && slot == place_.slot, "a command's result is recorded in the transaction that applied it");
   place_.digest = outcome.digest;
   insert_->reset();
   insert_->bind(1, number_of(slot));

@@ -101,7 +101,7 @@ TEST_CASE("a log that begins where the file never was is refused, with both name
   const auto opened = numbers.open({Slot{2}, Digest{77}});
   REQUIRE_FALSE(opened);
   CHECK(opened.error().message.find("numbers-7.1.db") != std::string::npos);
-  CHECK(opened.error().message.find("slot 2") != std::string::npos);
+  CHECK(opened.error().message.find("log index 2") != std::string::npos);
 }
 
 TEST_CASE("answers are kept as long as the log may repeat their commands") {
