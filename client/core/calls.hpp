@@ -10,9 +10,11 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "client/core/effects.hpp"
+#include "client/core/round_trip.hpp"
 #include "common/base/time.hpp"
 
 namespace gavel::client {
@@ -28,13 +30,15 @@ struct Call {
   std::shared_ptr<const wire::Visitor> visitor;
   GroupId group;
   Bytes body;
-  TimePoint deadline = kNever;
+  TimePoint deadline = kNever;  ///< without the time on the network, which Calls::deadline() adds
+  int connections = 0;          ///< new connections that it had to wait for
 
   SessionId session;
   RequestNumber number;
 
   bool in_flight = false;               ///< sent through the present gateway and not answered
   TimePoint attempt_deadline = kNever;  ///< while in flight
+  TimePoint sent_at = kLongAgo;         ///< of the latest attempt
   TimePoint not_before = kLongAgo;      ///< while not in flight
   std::uint32_t sends = 0;
   std::uint32_t uncertain = 0;
@@ -55,7 +59,7 @@ class Calls {
   Call& add(Call call) {
     call.id = CallId{++last_};
     to_send_.push_back(call.id);
-    lapses(call.deadline);
+    lapses(deadline(call));
     return open_.emplace_hint(open_.end(), call.id, std::move(call))->second;
   }
   /// It is not under way any more, and is to be sent again.
@@ -82,7 +86,7 @@ class Calls {
         continue;
       }
       ++in_flight_;
-      lapses(call.attempt_deadline);
+      lapses(attempt_deadline(call));
     }
     to_send_.resize(kept);
   }
@@ -96,14 +100,27 @@ class Calls {
     return at;
   }
 
+  /// A call's timeout is the time that the cluster gets. The time on the network is added to it.
+  TimePoint deadline(const Call& call) const {
+    const int exchange = call.sends == 0 ? kRoundTripsToRequest : kRoundTripsToRespond;
+    return call.deadline + (call.connections * kRoundTripsToConnect + exchange) * round_trip_;
+  }
+  TimePoint attempt_deadline(const Call& call) const {
+    return call.attempt_deadline + kRoundTripsToRespond * round_trip_;
+  }
+  /// Moves the deadlines of all calls, including those that are open.
+  void set_round_trip(Duration round_trip) {
+    if (std::exchange(round_trip_, round_trip) != round_trip) find_next_lapse();
+  }
+
   /// No call lapses, nor an attempt of one, before this.
   TimePoint next_lapse() const { return open_.empty() ? kNever : next_lapse_; }
   /// What is due was dealt with.
   void find_next_lapse() {
     next_lapse_ = kNever;
     for (const auto& [id, call] : open_) {
-      lapses(call.deadline);
-      if (call.in_flight) lapses(call.attempt_deadline);
+      lapses(deadline(call));
+      if (call.in_flight) lapses(attempt_deadline(call));
     }
   }
   void lapses(TimePoint at) { next_lapse_ = std::min(next_lapse_, at); }
@@ -138,6 +155,7 @@ class Calls {
   std::vector<CallId> to_send_;  ///< those of the open ones that are not in flight, ascending
   std::size_t in_flight_ = 0;
   TimePoint next_lapse_ = kNever;
+  Duration round_trip_{};
   std::uint64_t last_ = 0;
 };
 

@@ -18,6 +18,11 @@ bool has_password(BytesView body) {
   return kind && *kind >= kFirst && *kind <= kLast;
 }
 
+std::string address_of(const std::string& endpoint) {
+  constexpr std::string_view kScheme = "tcp://";
+  return endpoint.starts_with(kScheme) ? endpoint.substr(kScheme.size()) : endpoint;
+}
+
 }  // namespace
 
 Client::Client(Options options, Random random)
@@ -25,7 +30,9 @@ Client::Client(Options options, Random random)
       envelope_{options_.cluster, {}, Uid{options_.id.value}, Incarnation{kLevel}},
       credential_{options_.secret},
       gateways_(options_.avoid, options_.avoid_max, options_.max_gateways, random),
-      sessions_(options_.window) {
+      sessions_(options_.window),
+      round_trip_(options_.round_trip, options_.round_trip_max) {
+  calls_.set_round_trip(round_trip());
   for (const std::string& endpoint : options_.gateways) gateways_.add(endpoint, true);
 }
 
@@ -97,13 +104,15 @@ CallId Client::add(TimePoint now, Call call) {
     call.id = calls_.draw_id();
     if (too_large)
       fail_with(call, OutcomeKind::too_large,
-                "a request of " + std::to_string(call.body.size()) + " bytes: at most " +
-                    std::to_string(wire::kMaxRequestBytes) + " are allowed");
+                "the request is too large: it has " + std::to_string(call.body.size()) + " bytes, and the limit is " +
+                    std::to_string(wire::kMaxRequestBytes));
     else
-      fail_with(call, OutcomeKind::busy, std::to_string(options_.max_calls) + " calls of this client are open already");
+      fail_with(call, OutcomeKind::busy,
+                "this client already has " + std::to_string(options_.max_calls) + " pending requests");
     return call.id;
   }
   now_ = now;
+  if (link_ == Link::connecting) count_connection(call);
   const CallId id = calls_.add(std::move(call)).id;
   connect_if_wanted(now);
   pump(now);
@@ -162,14 +171,17 @@ TimePoint Client::next_deadline() const {
   TimePoint at = calls_.next_lapse();
   if (welcomed()) at = std::min(at, calls_.resend_at());
   if (!gathered_.calls.empty()) at = std::min(at, frame_left_ + options_.gather);
-  if (link_ == Link::connecting) at = std::min(at, linked_since_ + options_.connect_timeout);
+  if (link_ == Link::connecting) {
+    at = std::min(at, waits_longer_ ? linked_since_ + options_.connect_timeout_max : connect_deadline());
+    if (waits_longer_ && !options_.only_given) at = std::min(at, probed_ + options_.probe_interval);
+  }
   if (link_ == Link::none && anything_wanted()) {
     at = std::min(at, sent_on_to_.empty() ? gateways_.next_choice() : kLongAgo);
     if (!options_.only_given) at = std::min(at, probed_ + options_.probe_interval);
   }
   if (welcomed()) {
     at = std::min({at, watches_.next_refresh(options_.watch_refresh), std::max(pinged_, heard_) + ping_interval()});
-    if (unanswered_since_ != kNever) at = std::min(at, unanswered_since_ + options_.silence_timeout);
+    at = std::min(at, silence_deadline());
   }
   return at;
 }
@@ -179,18 +191,22 @@ TimePoint Client::next_deadline() const {
 void Client::connect_if_wanted(TimePoint now) {
   if (link_ != Link::none || !anything_wanted()) return;
   const auto endpoint = next_gateway(now);
-  if (!endpoint) {
-    if (options_.only_given || now - probed_ < options_.probe_interval) return;
-    probed_ = now;
-    effects_.emplace_back(Probe{wire::seal(envelope_, wire::Probe{})});
-    return;
-  }
+  if (!endpoint) return probe_if_due(now);
   link_ = Link::connecting;
   endpoint_ = *endpoint;
   linked_since_ = now;
+  reached_ = waits_longer_ = false;
+  if (patient_from_ == kNever) patient_from_ = now + options_.connect_timeout_max;
+  for (auto& [id, call] : calls_) count_connection(call);
   effects_.emplace_back(Connect{endpoint_});
   note(NoteKind::connecting, endpoint_);
   send(wire::Hello{options_.id, options_.name, options_.stays, redirected_, options_.for_visitors});
+}
+
+void Client::probe_if_due(TimePoint now) {
+  if (options_.only_given || now - probed_ < options_.probe_interval) return;
+  probed_ = now;
+  effects_.emplace_back(Probe{wire::seal(envelope_, wire::Probe{})});
 }
 
 std::optional<std::string> Client::next_gateway(TimePoint now) {
@@ -215,32 +231,97 @@ void Client::end_link() {
   forget_gathered();
   link_ = Link::none;
   unanswered_since_ = kNever;
+  timed_ping_ = 0;
   calls_.send_all_again();
   watches_.forget_link();
+}
+
+void Client::on_gateway_reached(TimePoint now) {
+  now_ = now;
+  if (link_ != Link::connecting) return;
+  reached_ = true;
+  round_trip_.at_least(now - linked_since_);
+  calls_.set_round_trip(round_trip());
 }
 
 void Client::on_gateway_lost(TimePoint now) {
   now_ = now;
   if (link_ == Link::none) return;
+  if (link_ == Link::connecting && reached_ && patient_from_ == kLongAgo) {
+    // A gateway hangs up on a wrong key after three round trips. Whoever asks it for the right one needs the distance.
+    round_trip_.at_least((now - linked_since_) / 3);
+    calls_.set_round_trip(round_trip());
+  }
+  last_failure_ = address_of(endpoint_) + (welcomed() ? ": connection lost"
+                                           : reached_ ? ": connection closed during the handshake"
+                                                      : ": connection refused or host unreachable");
   gateways_.failed(endpoint_, now);
-  leave(now, NoteKind::gateway_lost, endpoint_ + (link_ == Link::connecting ? " cannot be reached" : " is gone"));
+  leave(now, NoteKind::gateway_lost, last_failure_);
+}
+
+/// Behind a tunnel, the handshake without a key is the shortest: more than two round trips. The estimate is therefore
+/// too high at first, and the next response corrects it.
+void Client::on_first_frame(TimePoint now) {
+  round_trip_.reset((now - linked_since_) / 2);
+  patient_from_ = kNever;
+  silent_attempts_ = 0;
+  last_failure_.clear();
+}
+
+TimePoint Client::connect_deadline() const {
+  return linked_since_ + options_.connect_timeout + kRoundTripsToConnect * round_trip();
+}
+
+TimePoint Client::silence_deadline() const {
+  if (unanswered_since_ == kNever) return kNever;
+  return unanswered_since_ + options_.silence_timeout + kRoundTripsToRespond * round_trip();
+}
+
+/// A silent gateway may be dead or distant. A client that knows its distance assumes the first and fails over at once.
+/// One that has never had a response, or none for a long time, tries a few gateways briefly and then waits.
+bool Client::may_wait_longer(TimePoint now) const {
+  constexpr std::uint32_t kMostBriefAttempts = 3;
+  if (linked_since_ < patient_from_ || now >= linked_since_ + options_.connect_timeout_max) return false;
+  return silent_attempts_ >= kMostBriefAttempts || !gateways_.has_untried(endpoint_, now);
+}
+
+void Client::check_connecting(TimePoint now) {
+  const bool waited_longer = std::exchange(waits_longer_, false);
+  if (now < connect_deadline()) return;
+  waits_longer_ = may_wait_longer(now);
+  if (waits_longer_) return probe_if_due(now);
+  // Brief attempts alternate with long ones, so that a cluster which returns from an outage is found quickly.
+  if (waited_longer && patient_from_ != kLongAgo) patient_from_ = now + options_.connect_timeout_max;
+  ++silent_attempts_;
+  last_failure_ = address_of(endpoint_) + ": no response";
+  gateways_.failed(endpoint_, now);
+  leave(now, NoteKind::gateway_silent, last_failure_);
+}
+
+std::string Client::why_unreachable(TimePoint now) const {
+  const std::size_t known = gateways_.endpoints().size();
+  if (known == 0) return "no node was found";
+  const bool waiting =
+      link_ == Link::connecting && (last_failure_.empty() || now - linked_since_ >= options_.connect_timeout);
+  const std::string cause = waiting ? address_of(endpoint_) + ": no response before the timeout" : last_failure_;
+  if (known == 1 && !cause.empty()) return "cannot connect to " + cause;
+  return "cannot connect to " + (known == 1 ? "the node" : "any of " + std::to_string(known) + " known nodes") +
+         (cause.empty() ? "" : " (" + cause + ")");
 }
 
 void Client::check_link(TimePoint now) {
-  if (link_ == Link::connecting && now - linked_since_ >= options_.connect_timeout) {
-    gateways_.failed(endpoint_, now);
-    leave(now, NoteKind::gateway_silent, endpoint_ + " does not answer");
-  }
+  if (link_ == Link::connecting) check_connecting(now);
   if (!welcomed()) return;
-  if (unanswered_since_ != kNever && now - unanswered_since_ >= options_.silence_timeout) {
+  if (now >= silence_deadline()) {
+    last_failure_ = address_of(endpoint_) + ": stopped responding";
     gateways_.failed(endpoint_, now);
-    leave(now, NoteKind::gateway_silent, endpoint_ + " fell silent");
+    leave(now, NoteKind::gateway_silent, last_failure_);
     return;
   }
   if (calls_.next_lapse() > now) return;
   bool slow = false;
   for (auto& [id, call] : calls_) {
-    if (!call.in_flight || call.attempt_deadline > now) continue;
+    if (!call.in_flight || calls_.attempt_deadline(call) > now) continue;
     calls_.send_again(call);
     call.not_before = now;
     // Its own state is all that a local read is about: another gateway's would be another answer.
@@ -248,7 +329,7 @@ void Client::check_link(TimePoint now) {
   }
   if (!slow || options_.only_given || !gateways_.has_other(endpoint_, now)) return;
   gateways_.failed(endpoint_, now);
-  leave(now, NoteKind::gateway_slow, endpoint_ + " does not get it answered");
+  leave(now, NoteKind::gateway_slow, address_of(endpoint_) + ": request timed out, trying another node");
 }
 
 Duration Client::ping_interval() const {
@@ -261,6 +342,9 @@ void Client::ping_if_due(TimePoint now) {
   pinged_ = now;
   if (unanswered_since_ == kNever) unanswered_since_ = now;
   send(wire::Ping{++ping_id_});
+  if (timed_ping_ != 0) return;
+  timed_ping_ = ping_id_;
+  timed_ping_at_ = now;
 }
 
 // ---- calls ----------------------------------------------------------------------------------------------------------
@@ -268,29 +352,34 @@ void Client::ping_if_due(TimePoint now) {
 void Client::expire_calls(TimePoint now) {
   std::vector<CallId> due;
   for (const auto& [id, call] : calls_)
-    if (call.deadline <= now) due.push_back(id);
+    if (calls_.deadline(call) <= now) due.push_back(id);
   for (const CallId id : due) {
     const Call& call = *calls_.find(id);
     const Call* opening = calls_.find(sessions_.opening(call.group));
     const Call& last_word = call.sends == 0 && opening != nullptr ? *opening : call;
     if (call.once() && call.uncertain > 0)
       fail_with(call, OutcomeKind::unknown,
-                "it was sent, and no answer came in time; it may or may not have been executed");
+                "the request was sent but timed out, so it may or may not have been executed");
     else if (!welcomed() && !all_full_.empty())
       fail_with(call, OutcomeKind::busy, all_full_);
     else if (last_word.was_busy)
       fail_with(call, OutcomeKind::busy, "the cluster is busy: " + last_word.last_message);
-    else if (last_word.sends == 0)
-      fail_with(call, OutcomeKind::unreachable,
-                gateways_.endpoints().empty() ? "no node was found"
-                : gateways_.endpoints().size() == 1
-                    ? "the only known node could not be reached"
-                    : "none of the " + std::to_string(gateways_.endpoints().size()) + " known nodes could be reached");
+    else if (!welcomed())
+      fail_with(call, last_word.sends == 0 ? OutcomeKind::unreachable : OutcomeKind::no_answer, why_unreachable(now));
+    else if (call.kind == wire::CallKind::local || last_word.sends == 0)
+      fail_with(call, OutcomeKind::no_answer, "the node did not respond before the timeout");
     else
-      fail_with(call, OutcomeKind::no_answer,
-                call.kind == wire::CallKind::local ? "the node did not answer in time"
-                                                   : "no leader or no majority answered in time");
+      fail_with(call, OutcomeKind::no_answer, "the request timed out: the group may have no leader or no quorum");
   }
+}
+
+/// The allowance is bounded: it covers the first connection, and one redirect or failover.
+void Client::count_connection(Call& call) const {
+  call.connections = std::min(call.connections + 1, options_.only_given ? 1 : 2);
+}
+
+void Client::time_response(TimePoint now, const Call& call, std::uint64_t wire_id) {
+  if (call.in_flight && call.is_latest(wire_id)) round_trip_.on_response(now - call.sent_at);
 }
 
 void Client::pump(TimePoint now) {
@@ -319,6 +408,7 @@ bool Client::number(Call& call) {
 void Client::ensure_session(const Call& waiting) {
   if (Call* opening = calls_.find(sessions_.opening(waiting.group))) {
     opening->deadline = std::max(opening->deadline, waiting.deadline);
+    opening->connections = std::max(opening->connections, waiting.connections);
     return;
   }
   Call open;
@@ -326,6 +416,7 @@ void Client::ensure_session(const Call& waiting) {
   open.is_own = true;
   open.group = waiting.group;
   open.deadline = waiting.deadline;
+  open.connections = waiting.connections;
   sessions_.open_with(waiting.group, calls_.add(std::move(open)).id);
 }
 
@@ -335,6 +426,7 @@ void Client::transmit(TimePoint now, Call& call) {
   ++call.sends;
   ++call.uncertain;
   call.not_before = kLongAgo;
+  call.sent_at = now;
   patience = std::min(patience, options_.attempt_timeout_max);
   call.attempt_deadline = now + (has_password(call.body) ? std::max(patience, options_.password_timeout) : patience);
   if (call.operation)
@@ -432,7 +524,9 @@ void Client::on_frame(TimePoint now, BytesView frame) {
   }
   heard_ = now;
   unanswered_since_ = kNever;
+  if (link_ == Link::connecting) on_first_frame(now);
   std::visit([&](auto& m) { on(now, m); }, *message);
+  calls_.set_round_trip(round_trip());
   pump(now);
 }
 
@@ -444,12 +538,13 @@ void Client::on_datagram(TimePoint now, BytesView datagram) {
   const auto* beacon = message ? std::get_if<wire::Beacon>(&*message) : nullptr;
   if (beacon == nullptr || !beacon->member) return;
   gateways_.add(beacon->client, false);
+  if (link_ == Link::connecting && waits_longer_) check_connecting(now);
   connect_if_wanted(now);
 }
 
 void Client::on(TimePoint now, const wire::Welcome& welcome) {
   if (former_clusters_.contains(welcome.cluster))
-    return on_refusal(now, welcome.name + " belongs to the cluster as it was before it was restored from a backup");
+    return on_refusal(now, welcome.name + " belongs to the old cluster, which was replaced by a restore from a backup");
   learn_cluster(welcome.cluster);
   if (link_ != Link::connecting) return;
   link_ = Link::welcomed;
@@ -533,6 +628,7 @@ static bool needs_log_in(const wire::Answer& answer, Level gateway) {
 void Client::on(TimePoint now, wire::Answer& answer) {
   Call* call = calls_.find_wire(answer.id);
   if (call == nullptr) return;
+  time_response(now, *call, answer.id);
   // What is asked of the gateway itself has an answer of its own, unless it is not taken.
   if (call->operation && answer.status != wire::AnswerStatus::busy && answer.status != wire::AnswerStatus::forbidden)
     return;
@@ -551,12 +647,12 @@ void Client::on(TimePoint now, wire::Answer& answer) {
       return;
     case wire::AnswerStatus::expired:
       --call->uncertain;
-      return on_session_over(*call, "its session expired");
+      return on_session_over(*call, "the client session expired");
     case wire::AnswerStatus::stale:
       // Its number is far below the highest of the session. That is never so of a client's own making
       // (Options::window).
       --call->uncertain;
-      return on_session_over(*call, "its session was used up by higher numbers");
+      return on_session_over(*call, "the client session has already used higher request numbers");
     case wire::AnswerStatus::busy:
       --call->uncertain;
       return again_after(answer.retry_after);
@@ -620,7 +716,7 @@ void Client::on_unknown_group(TimePoint now, Call& call) {
   call.not_before = now + options_.retry_pause;
   if (call.unknown_since == kNever) call.unknown_since = now;
   if (now - call.unknown_since < options_.unknown_group_patience) return;
-  const std::string message = "no node knows of group " + std::to_string(call.group.value);
+  const std::string message = "group " + std::to_string(call.group.value) + " was not found on any node";
   if (call.is_own) fail_waiting(call.group, OutcomeKind::unknown_group, message);
   fail_with(call, call.once() && call.uncertain > 0 ? OutcomeKind::unknown : OutcomeKind::unknown_group, message);
 }
@@ -647,12 +743,17 @@ void Client::on(TimePoint now, const wire::PushedGap& gap) {
   watches_.refresh(now, options_.watch_refresh, [this](const wire::Watch& watch) { send(watch); });
 }
 
-void Client::on(TimePoint /*now*/, const wire::Pong& /*pong*/) {}
+void Client::on(TimePoint now, const wire::Pong& pong) {
+  if (timed_ping_ == 0 || pong.id < timed_ping_) return;
+  if (pong.id == timed_ping_) round_trip_.on_pong(now - timed_ping_at_);
+  timed_ping_ = 0;
+}
 
 template <class... Operation, class Message>
 void Client::on_operated(const Message& message) {
   const Call* call = calls_.find_wire(message.id);
   if (call == nullptr || !call->operation || !(std::holds_alternative<Operation>(*call->operation) || ...)) return;
+  time_response(now_, *call, message.id);
   Outcome outcome;
   outcome.kind = OutcomeKind::ok;
   outcome.sends = call->sends;

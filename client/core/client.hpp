@@ -4,7 +4,8 @@
 // services: calls and replies are bytes. What it wants done stands in effects() after each call; calls that were made
 // since effects() was last asked for leave in one frame, and so do those that are made while others are under way. Time
 // and randomness are handed in. It delegates: gateways.hpp chooses, calls.hpp tracks calls, sessions.hpp numbers,
-// watches.hpp keeps events in order.
+// watches.hpp keeps events in order, round_trip.hpp measures the distance. Every timeout, including a call's, is
+// extended by the round trips that the network needs.
 #pragma once
 
 #include <optional>
@@ -16,6 +17,7 @@
 #include "client/core/effects.hpp"
 #include "client/core/gateways.hpp"
 #include "client/core/options.hpp"
+#include "client/core/round_trip.hpp"
 #include "client/core/sessions.hpp"
 #include "client/core/watches.hpp"
 #include "common/base/random.hpp"
@@ -76,6 +78,9 @@ class Client {
 
   /// A frame from the gateway last connected to. Frames that are not understood are counted and dropped.
   void on_frame(TimePoint now, BytesView frame);
+  /// Optional: the TCP connection to that gateway is established, which took one round trip. A host that reports this
+  /// lets a distant client connect sooner.
+  void on_gateway_reached(TimePoint now);
   /// The connection to the gateway last connected to broke or was refused.
   void on_gateway_lost(TimePoint now);
   /// A datagram from the beacon's address; anything but a beacon of this cluster is ignored.
@@ -101,6 +106,8 @@ class Client {
   /// Client endpoints of all gateways that are known, given ones first.
   std::vector<std::string> known_gateways() const { return gateways_.endpoints(); }
   std::vector<Sessions::Open> sessions() const { return sessions_.open(); }
+  /// The measured round trip to the gateway. Zero on a LAN.
+  Duration round_trip() const { return round_trip_.value(); }
   std::size_t open_calls() const { return calls_.size(); }
   std::uint64_t malformed_frames() const { return malformed_frames_; }
 
@@ -146,12 +153,21 @@ class Client {
   void end_link();
   void send_credential();
   std::optional<std::string> next_gateway(TimePoint now);
+  void probe_if_due(TimePoint now);
   void check_link(TimePoint now);
+  void check_connecting(TimePoint now);
+  bool may_wait_longer(TimePoint now) const;
+  void on_first_frame(TimePoint now);
+  TimePoint connect_deadline() const;
+  TimePoint silence_deadline() const;
+  std::string why_unreachable(TimePoint now) const;
   void ping_if_due(TimePoint now);
   Duration ping_interval() const;
 
   // Calls.
   void expire_calls(TimePoint now);
+  void count_connection(Call& call) const;
+  void time_response(TimePoint now, const Call& call, std::uint64_t wire_id);
   void pump(TimePoint now);
   bool number(Call& call);
   void ensure_session(const Call& waiting);
@@ -178,6 +194,7 @@ class Client {
   Calls calls_;
   Sessions sessions_;
   Watches watches_;
+  RoundTrip round_trip_;
   Effects effects_;
   wire::Calls gathered_;  ///< leave with the next effects
   std::size_t gathered_bytes_ = 0;
@@ -197,11 +214,20 @@ class Client {
   /// Why no gateway takes this client, since one said that all are full; empty once one does.
   std::string all_full_;
   TimePoint linked_since_ = kLongAgo;
+  bool reached_ = false;       ///< TCP has connected in the current attempt
+  bool waits_longer_ = false;  ///< the current attempt continues beyond connect_deadline()
+  /// Attempts that begin from then on may wait longer. kNever: a gateway has responded since the last attempt began.
+  TimePoint patient_from_ = kLongAgo;
+  std::uint32_t silent_attempts_ = 0;  ///< since a gateway last responded
+  std::string last_failure_;           ///< the endpoint and the cause, for people
   TimePoint heard_ = kLongAgo;
   /// Since when a ping is unanswered by any frame; kNever if none is.
   TimePoint unanswered_since_ = kNever;
   TimePoint pinged_ = kLongAgo;
   std::uint64_t ping_id_ = 0;
+  /// One ping at a time is timed. Zero: none is.
+  std::uint64_t timed_ping_ = 0;
+  TimePoint timed_ping_at_ = kLongAgo;
   TimePoint probed_ = kLongAgo;
   std::uint64_t malformed_frames_ = 0;
 };

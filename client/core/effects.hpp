@@ -128,17 +128,17 @@ constexpr std::string_view print(NoteKind kind) {
     case NoteKind::connecting:
       return "connecting:";
     case NoteKind::welcomed:
-      return "welcomed:";
+      return "connected:";
     case NoteKind::gateway_lost:
-      return "gateway lost:";
+      return "disconnected:";
     case NoteKind::gateway_silent:
-      return "gateway silent:";
+      return "node unresponsive:";
     case NoteKind::gateway_slow:
-      return "gateway slow:";
+      return "node slow:";
     case NoteKind::refused:
       return "refused:";
     case NoteKind::sent_on:
-      return "sent on:";
+      return "redirected:";
     case NoteKind::session:
       return "opened:";
   }

@@ -51,6 +51,12 @@ bool Gateways::has_other(const std::string& endpoint, TimePoint now) const {
                      [&](const Candidate& c) { return c.endpoint != endpoint && c.avoid_until <= now; });
 }
 
+bool Gateways::has_untried(const std::string& endpoint, TimePoint now) const {
+  return std::any_of(known_.begin(), known_.end(), [&](const Candidate& c) {
+    return c.endpoint != endpoint && c.failures == 0 && c.avoid_until <= now;
+  });
+}
+
 void Gateways::worked(const std::string& endpoint) {
   Candidate* c = find(endpoint);
   if (c == nullptr) return;

@@ -28,6 +28,8 @@ class Gateways {
   TimePoint next_choice() const;
   /// Whether choose() would have one besides `endpoint`.
   bool has_other(const std::string& endpoint, TimePoint now) const;
+  /// The same, counting only gateways that have not failed.
+  bool has_untried(const std::string& endpoint, TimePoint now) const;
 
   void worked(const std::string& endpoint);
   void failed(const std::string& endpoint, TimePoint now);

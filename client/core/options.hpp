@@ -1,5 +1,6 @@
 // What a client is told at its start: whom it looks for, and how patient it is. The defaults suit a cluster with the
-// default heartbeat and suspicion times (50 ms and 300 ms); simulations scale them.
+// default heartbeat and suspicion times (50 ms and 300 ms); simulations scale them. The timeouts are those of a LAN:
+// the client adds the round trips that it measures (round_trip.hpp).
 #pragma once
 
 #include <cstddef>
@@ -66,6 +67,13 @@ struct Options {
   std::size_t max_calls = 1024;
   /// Gateways remembered.
   std::size_t max_gateways = 256;
+
+  /// The round trip to assume until one is measured, for example that of another connection to the same cluster.
+  Duration round_trip{};
+  /// The longest round trip that timeouts allow for. Zero keeps them fixed.
+  Duration round_trip_max = 1s;
+  /// Replaces `connect_timeout` while the distance is unknown and no other gateway is worth trying.
+  Duration connect_timeout_max = 4s;
 };
 
 }  // namespace gavel::client

@@ -81,8 +81,10 @@ bool stands_still(const Sight& sight, const GroupView& view) {
 
 std::string deafness_of(const Sight& sight, const GroupView& view, const MemberView& member, const Names& names) {
   if (member.own == nullptr || !member.is_voter || member.is_leader || view.stands_still) return {};
-  if (view.leader && member.own->leader != view.leader) return "does not hear the leader, " + names.of(view.leader);
-  return probe_through(sight, view.id, member.uid) == false ? "gets nothing ordered, though other members do" : "";
+  if (view.leader && member.own->leader != view.leader)
+    return "receives no heartbeats from the leader, " + names.of(view.leader);
+  return probe_through(sight, view.id, member.uid) == false ? "cannot commit requests, although other replicas can"
+                                                            : "";
 }
 
 std::uint64_t missing(Slot of, Slot has) { return of > has ? of.value - has.value : 0; }

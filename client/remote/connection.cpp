@@ -1,5 +1,6 @@
 #include "client/remote/connection.hpp"
 
+#include <atomic>
 #include <csignal>
 #include <iostream>
 
@@ -11,6 +12,8 @@
 namespace gavel::cli {
 namespace {
 
+std::atomic<Duration> last_round_trip{};
+
 client::Options options_without_gateways(const Settings& settings) {
   client::Options options;
   options.cluster = settings.cluster;
@@ -18,6 +21,7 @@ client::Options options_without_gateways(const Settings& settings) {
   options.secret = bus::random_bytes(wire::kLeastSecret);
   options.name = settings.as;
   options.stays = settings.stays;
+  options.round_trip = measured_round_trip();
   options.for_visitors = settings.for_visitors;
   if (settings.for_visitors) options.max_calls *= 4;
   return options;
@@ -50,6 +54,8 @@ bool is_certainly_undone(client::OutcomeKind kind) {
 
 }  // namespace
 
+Duration measured_round_trip() { return last_round_trip.load(); }
+
 ClusterResult<std::unique_ptr<Connection>> Connection::to_any(const Settings& settings) {
   return options_for(settings).map([&](client::Options options) {
     return std::unique_ptr<Connection>(new Connection(settings, std::move(options)));
@@ -60,7 +66,10 @@ Connection::Connection(const Settings& settings, const std::string& only_endpoin
     : Connection(settings, options_for(settings, only_endpoint)) {}
 
 Connection::Connection(const Settings& settings, client::Options options)
-    : settings_(settings), id_(options.id), client_(std::move(options), Random(bus::random_seed())) {
+    : settings_(settings),
+      id_(options.id),
+      to_one_node_(options.only_given),
+      client_(std::move(options), Random(bus::random_seed())) {
   socket_.set_pass(pass_for(settings));
   client_.set_log_in(settings.account, settings.log_in);
 }
@@ -182,7 +191,7 @@ client::Outcome Connection::wait(client::CallId call) {
       carry_out();
       client::Outcome given_up;
       given_up.kind = client::OutcomeKind::cancelled;
-      given_up.message = "interrupted; a command that was under way may still be executed";
+      given_up.message = "interrupted; a request that was already sent may still be executed";
       return given_up;
     }
     turn(kNever);
@@ -217,6 +226,8 @@ bool Connection::turn_without_waiting() {
   turn(kLongAgo);
   return busy_;
 }
+
+void Connection::on_reached() { client_.on_gateway_reached(bus::steady_now()); }
 
 void Connection::on_message(BytesView payload) {
   busy_ = true;
@@ -270,6 +281,7 @@ void Connection::carry_out(client::Effect& effect) {
 }
 
 void Connection::complete(client::Completed& completed) {
+  if (!to_one_node_) last_round_trip = client_.round_trip();
   if (auto begun = begun_.extract(completed.call))
     begun.mapped()(completed.outcome);
   else if (completed.call == awaited_)
@@ -287,7 +299,8 @@ void Connection::probe(const Bytes& datagram) {
       socket_.watch_fd(beacon_->fd());
     } else {
       beacon_failed_ = true;
-      std::cerr << "gavel: cannot listen for beacons: " << opened.error().message << "; name a node with --node\n";
+      std::cerr << "gavel: cannot listen for beacons: " << opened.error().message
+                << "; specify a node with --node HOST:PORT\n";
     }
   }
   if (beacon_) static_cast<void>(beacon_->send(datagram));

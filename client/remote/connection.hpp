@@ -17,6 +17,10 @@
 
 namespace gavel::cli {
 
+/// The round trip that this program last measured to its cluster. Zero on a LAN, and before the first response. Further
+/// connections start from it, so that short timeouts to single nodes also hold behind a tunnel.
+Duration measured_round_trip();
+
 class Connection final : private bus::ClientSink {
  public:
   /// To whichever node answers first. Error: a given node's name cannot be understood.
@@ -87,6 +91,7 @@ class Connection final : private bus::ClientSink {
   ClientId id() const { return id_; }
 
  private:
+  void on_reached() override;
   void on_message(BytesView payload) override;
   void on_lost() override;
   void on_fd(int fd) override;
@@ -101,6 +106,7 @@ class Connection final : private bus::ClientSink {
 
   Settings settings_;
   ClientId id_;
+  bool to_one_node_;
   client::Client client_;
   bus::ClientSocket socket_;
   std::optional<bus::Beacon> beacon_;

@@ -35,16 +35,19 @@ std::map<GroupId, bool> ask_through(const Settings& settings, const std::string&
   std::size_t under_way = 0;
   for (auto next = groups.begin(); !interrupted();) {
     const TimePoint now = bus::steady_now();
-    for (; next != groups.end() && under_way < kAtOnce && now < last_question; ++next, ++under_way)
+    const Duration network =
+        (client::kRoundTripsToConnect + client::kRoundTripsToRequest) * connection.client().round_trip();
+    const Duration timeout = std::max(until - now, patience / 2);
+    for (; next != groups.end() && under_way < kAtOnce && now < last_question + network; ++next, ++under_way)
       // No service knows an empty question, and each refuses it only when its turn has come.
-      connection.begin_query(*next, {}, until - now, [&, group = *next](const client::Outcome& outcome) {
+      connection.begin_query(*next, {}, timeout, [&, group = *next](const client::Outcome& outcome) {
         --under_way;
         // Its auction was closed and cleared away a moment ago.
         if (outcome.kind != client::OutcomeKind::unknown_group)
           answered[group] = outcome.kind == client::OutcomeKind::ok;
       });
     if (under_way == 0) break;
-    connection.turn(until);
+    connection.turn(kNever);  // each query has a deadline
   }
   return answered;
 }

@@ -7,7 +7,7 @@
 namespace gavel::cli {
 
 /// All are asked at the same time. An answer that takes longer than two seconds, or than the settings' timeout, is
-/// none.
+/// none. The time on the network is not counted.
 GroupProbes probe_groups(const Settings& settings, const Sight& sight);
 
 }  // namespace gavel::cli

@@ -54,7 +54,7 @@ std::vector<NodeAnswer> ask_nodes(Cluster& cluster, std::vector<directory::NodeR
     Connection connection(settings, all[i].node.endpoints.client);
     auto report = report_of(connection);
     if (report && all[i].node.uid && report->node != all[i].node.uid)
-      report = fail(ErrorKind::unavailable, "another node is at its address now");
+      report = fail(ErrorKind::unavailable, "a different node now uses its address");
     if (report)
       all[i].report = *std::move(report);
     else

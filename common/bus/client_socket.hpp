@@ -16,6 +16,8 @@ namespace gavel::bus {
 
 struct ClientSink {
   virtual ~ClientSink() = default;
+  /// TCP has connected. The handshake is still to come.
+  virtual void on_reached() {}
   virtual void on_connected() {}
   virtual void on_message(BytesView /*payload*/) {}
   /// The connection broke or was refused; what was queued is gone. Once; the socket is then unconnected.

@@ -34,8 +34,14 @@ struct Reception final : bus::ClientSink {
 }  // namespace
 
 Inquiry ask_for_key(const std::string& cluster, const std::vector<std::string>& gateways) {
+  return ask_distant_nodes_for_key(cluster, gateways, {});
+}
+
+Inquiry ask_distant_nodes_for_key(const std::string& cluster, const std::vector<std::string>& gateways,
+                                  Duration round_trip) {
   constexpr Duration kPatience = 400ms;
-  const TimePoint end = bus::steady_now() + kPatience;
+  constexpr int kRoundTrips = 6;  // an inquiry needs three or four, and a dead node refuses in one
+  const TimePoint end = bus::steady_now() + kPatience + kRoundTrips * round_trip;
   for (const std::string& gateway : gateways) {
     Reception reception(cluster);
     bus::ClientSocket socket;

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/time.hpp"
 #include "common/keys/key.hpp"
 
 namespace gavel::keys {
@@ -16,5 +17,8 @@ struct Inquiry {
 
 /// Of the first of these client endpoints that answers. Takes 400 ms at most.
 Inquiry ask_for_key(const std::string& cluster, const std::vector<std::string>& gateways);
+/// The same for nodes at a measured distance. Takes six round trips longer at most.
+Inquiry ask_distant_nodes_for_key(const std::string& cluster, const std::vector<std::string>& gateways,
+                                  Duration round_trip);
 
 }  // namespace gavel::keys

@@ -84,7 +84,7 @@ class Full(StayingClients):
         for i in range(6):
             watcher = self.watcher()
             wait_until(f"{i + 1} are in", lambda: "welcomed" in self.messages(watcher), 10, 0.05)
-        gateways = [re.findall(r"welcomed: (\w+)", self.messages(watcher))[-1] for watcher in self.watchers]
+        gateways = [re.findall(r"\bconnected: (\w+)", self.messages(watcher))[-1] for watcher in self.watchers]
         self.say(f"served by {' '.join(sorted(gateways))}")
         self.assertEqual(sorted(gateways), ["n1"] * 3 + ["n2"] * 3)
         start = time.monotonic()

@@ -150,7 +150,7 @@ void check_key_of_nodes(const cli::Settings& settings, const std::vector<std::st
   for (const auto& endpoint : publishers)
     if (const auto at = bus::parse_endpoint(endpoint))
       gateways.push_back(bus::to_endpoint({at->host, static_cast<std::uint16_t>(at->port - kPortsBefore)}));
-  const auto theirs = keys::ask_for_key(settings.cluster, gateways).key;
+  const auto theirs = keys::ask_distant_nodes_for_key(settings.cluster, gateways, cli::measured_round_trip()).key;
   const auto ours = cli::need(cli::key_for(settings));
   if (theirs && !(ours && ours->open == theirs->open))
     cli::fail_with(cli::Exit::not_authorised, "cluster '" + settings.cluster + "' has the key " +

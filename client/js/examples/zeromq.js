@@ -25,6 +25,8 @@ class Client {
   id = randomBytes(8).readBigUInt64BE() | 1n;
   secret = randomBytes(16);
   lastCall = 0;
+  /** The round trip to the gateway in milliseconds, measured while connecting. */
+  roundTrip = 0;
   /** Who waits for which answer; under 0, for the Welcome. @type {Map<number, (fields: any[]) => void>} */
   waiting = new Map();
   /** @type {Map<bigint, {id: bigint, last: number}>} */
@@ -45,11 +47,14 @@ class Client {
     await this.socket?.send(pack([1, this.cluster, 0, this.id, 2, kind, fields]));
   }
 
-  /** Nothing after a second. @param {number} id @param {number} kind @param {unknown[]} fields @returns {Promise<any[] | void>} */
-  async ask(id, kind, fields) {
+  /**
+   * Returns nothing after the timeout.
+   * @param {number} id @param {number} kind @param {unknown[]} fields @returns {Promise<any[] | void>}
+   */
+  async ask(id, kind, fields, timeout = 1000 + 2 * this.roundTrip) {
     const answer = new Promise(resolve => this.waiting.set(id, resolve));
     await this.send(kind, fields);
-    return Promise.race([answer, sleep(1000)]).finally(() => this.waiting.delete(id));
+    return Promise.race([answer, sleep(timeout, undefined, { ref: false })]).finally(() => this.waiting.delete(id));
   }
 
   /** 2. A new socket each time, to the next gateway. */
@@ -60,14 +65,18 @@ class Client {
       this.socket = new Dealer({ linger: 50 });
       this.socket.connect(this.gateways[0]);
       void this.listen(this.socket);
-      const welcome = await this.ask(0, Kind.Hello, [this.id, '', false, 0]);
+      // Connecting takes three round trips. If no gateway responded in time, they may be distant: wait longer.
+      const began = Date.now();
+      const timeout = tries < this.gateways.length ? 1000 + 3 * this.roundTrip : 4000;
+      const welcome = await this.ask(0, Kind.Hello, [this.id, '', false, 0], timeout);
       if (!welcome) continue;
+      this.roundTrip = (Date.now() - began) / 3;
       this.gateways = welcome[2].map(text);
       if (welcome[3] >= 2) await this.send(Kind.Credential, [this.secret]);
       if (this.watched) await this.send(Kind.Watch, [...this.watched.place, '']);
       return;
     }
-    throw new Error('no gateway takes this client');
+    throw new Error('cannot connect to any node');
   }
 
   /** @param {Dealer} socket */
@@ -142,6 +151,6 @@ for (let made = 0; made < Number(count); ++made) {
   enough = reply[1][1];
   await sleep(20);
 }
-await sleep(200);
+await sleep(200 + client.roundTrip);
 await client.send(Kind.Bye, []);
 client.socket?.close();

@@ -19,6 +19,7 @@ client::Options options_for(const CrowdOptions& crowd, std::size_t index) {
   options.name = crowd.name + "-" + std::to_string(index + 1);
   options.gateways = {crowd.gateways[index % crowd.gateways.size()]};
   options.window = crowd.window;
+  options.round_trip = cli::measured_round_trip();
   if (crowd.patience > 0s)
     options.attempt_timeout = options.attempt_timeout_max = options.silence_timeout = crowd.patience;
   options.max_calls = std::max<std::size_t>(options.max_calls, crowd.window * 2);

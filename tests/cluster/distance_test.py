@@ -1,0 +1,171 @@
+"""Clients and tools far from a cluster with a key. A proxy on loopback adds the delay."""
+
+import concurrent.futures
+import contextlib
+import json
+import random
+import re
+import socket
+import subprocess
+import urllib.request
+
+import keys_test
+from client import EXIT_NO_QUORUM, Client
+from delay_proxy import DelayProxy
+from local_cluster import LocalCluster, free_beacon_port
+from payment_test import Service
+from processes import Failure, Process, plain_environment, wait_until
+
+FAR = 0.6  # seconds, the longest supported round trip
+PORTS = 6  # of a node: for clients, peers and subscribers, without and with the key
+CLIENT_PORTS = (0, 3)
+NEAR, ADVERTISED, DISTANT = "127.0.0.1", "127.0.0.2", "127.0.0.3"
+
+
+def free_ports(count: int) -> int:
+    """The first of that many consecutive free TCP ports."""
+    for first in random.sample(range(10000, 20000 - count), 200):
+        with contextlib.suppress(OSError), contextlib.ExitStack() as probes:
+            for port in range(first, first + count):
+                for host in (NEAR, ADVERTISED, DISTANT):
+                    probes.enter_context(socket.socket()).bind((host, port))
+            return first
+    raise Failure(f"there are no {count} consecutive free ports between 10000 and 20000")
+
+
+class DistantTest(keys_test.KeyedClusterTest):
+    """Each node listens at NEAR and advertises the proxy. Through DISTANT, all of its ports are FAR away."""
+
+    LANE = "patient"
+    RECORDS = False
+
+    def round_trip(self, number: int, port: int) -> float:
+        """To that port of that node, at its advertised address."""
+        return FAR if port in CLIENT_PORTS else 0
+
+    def make_cluster(self) -> LocalCluster:
+        cluster = super().make_cluster()
+        self.proxy = DelayProxy()
+        self.addCleanup(self.proxy.close)
+        self.first_port = free_ports(self.NODES * PORTS + 1)
+        for number in range(1, self.NODES + 1):
+            for offset in range(PORTS):
+                port = self.port(number) + offset
+                self.proxy.forward((ADVERTISED, port), (NEAR, port), self.round_trip(number, offset))
+                self.proxy.forward((DISTANT, port), (NEAR, port), FAR)
+        setattr(cluster, "listen_address", lambda node: f"{NEAR}:{self.port(node.number)}")
+        setattr(cluster, "wait_joined", self.wait_healthy)
+        return cluster
+
+    def wait_healthy(self) -> None:
+        self.at(ADVERTISED, "ops.key", 1).ask("health", "--wait", "60s", "--expect", self.NODES, timeout=90)
+
+    def options_of(self, number: int) -> list[object]:
+        return [*super().options_of(number), "--advertise", f"{ADVERTISED}:{self.port(number)}"]
+
+    def port(self, number: int) -> int:
+        return self.first_port + (number - 1) * PORTS
+
+    def at(self, host: str, key: str | None, *numbers: int) -> Client:
+        """A client that is given these nodes (by default all) at that address, and receives no beacons."""
+        addresses = [f"{host}:{self.port(number)}" for number in numbers or range(1, self.NODES + 1)]
+        client = Client(self.cluster.programs / "gavel", self.cluster.name, addresses, free_beacon_port())
+        client.options += ["--key", str(self.path(key))] if key else []
+        return client
+
+    def start_auction(self) -> str:
+        near = self.at(NEAR, "ops.key", 1)
+        return str(near.start_auction(near.add_item("a lamp"), 300)["id"])
+
+    def tool(self, name: str, key: str, *arguments: str) -> list[str]:
+        return [str(self.cluster.programs / name), *arguments, *self.at(DISTANT, key, 1).options]
+
+
+class DistantClients(DistantTest):
+    def test_commands(self) -> None:
+        """at a round trip of 600 ms, bidders and operators use a cluster with a key and default flags"""
+        auction = self.start_auction()
+        self.assertEqual(self.at(DISTANT, "house.pub").run("bid", auction, "20.00", "--as", "ann")[0], 0)
+        operator = self.at(DISTANT, "ops.key")
+        commands = [["health"], ["status"], ["clients"], ["auctions"], ["history", auction], ["verify", auction],
+                    ["replicas", auction], ["backup", "--to", str(self.path("far.gavel"))], ["log-level", "all", "info"]]
+        with concurrent.futures.ThreadPoolExecutor(len(commands)) as pool:
+            results = list(pool.map(lambda command: operator.run(*command, timeout=120), commands))
+        for command, (code, output, errors) in zip(commands, results):
+            self.assertEqual(code, 0, f"{command}: {output}{errors}")
+
+    def test_dead_node(self) -> None:
+        """at a round trip of 600 ms, a bid succeeds after a node's death, and an unreachable cluster is named as such"""
+        auction = self.start_auction()
+        self.kill(self.cluster.node(3))
+        code, _, errors = self.at(DISTANT, "house.pub").run("bid", auction, "20.00", "--as", "ann", timeout=60)
+        self.assertEqual(code, 0, errors)
+        code, _, errors = self.at(NEAR, "house.pub", 3).run("--timeout", 1, "auctions")
+        self.assertEqual(code, EXIT_NO_QUORUM)
+        self.assertIn(f"cannot connect to {NEAR}:{self.port(3)}: connection refused", errors)
+
+    def test_first_contact(self) -> None:
+        """at a round trip of 600 ms, a client without the key or with a wrong one learns which key is required"""
+        for key, words in ((None, "--key"), ("other.pub", "wrong")):
+            code, _, errors = self.at(DISTANT, key, 1).run("auctions", timeout=60)
+            self.assertEqual(code, keys_test.EXIT_NOT_AUTHORISED, errors)
+            self.assertIn(words, errors)
+
+    def test_tools(self) -> None:
+        """at a round trip of 600 ms, the web server, the sniffer and the benchmark work with default timeouts"""
+        self.keygen("--from", self.path("house.key"), "--web", self.path("web.key"))
+        self.at(NEAR, "ops.key", 1).ask("sale", "add", "winter", "Winter sale")
+        log = self.path("web.log")
+        web = Process.start(self.tool("gavel-web", "web.key", "--listen", "127.0.0.1:0"), log, tied=True)
+        self.addCleanup(web.kill)
+        address = wait_until("gavel-web listens", lambda: re.search(r"http://\S+", log.read_text()), 10)[0]
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"{address}/api/sales/winter", timeout=30) as page:
+            self.assertIn("winter", json.dumps(json.load(page)))
+        for command in (self.tool("gavel-sniff", "ops.key", "--for", "1s"),
+                        self.tool("gavel-bench", "ops.key", "bids", "--rate", "20", "--for", "2s", "--clients", "2")):
+            done = subprocess.run(command, capture_output=True, text=True, timeout=120, check=False, env=plain_environment())
+            self.assertEqual(done.returncode, 0, done.stderr)
+            self.assertTrue(done.stdout)
+
+
+class TwoSites(DistantTest):
+    def round_trip(self, number: int, port: int) -> float:
+        return 0 if number == 1 else 0.07
+
+    def test_health(self) -> None:
+        """health reports a cluster with 70 ms between its sites as healthy"""
+        code, output, errors = self.at(NEAR, "ops.key", 1).run("health")
+        self.assertEqual(code, 0, output + errors)
+
+
+class DistantPayments(DistantTest):
+    NODES = 1
+
+    def round_trip(self, number: int, port: int) -> float:
+        return 0
+
+    def make_cluster(self) -> LocalCluster:
+        cluster = super().make_cluster()
+        self.keygen("--from", self.path("house.key"), "--payment", self.path("pay.key"))
+        port = self.port(self.NODES + 1)
+        payment = Service(self.directory)
+        payment.start("--cluster", cluster.name, "--approve", "100", "--key", str(self.path("pay.key")), listen=f"{NEAR}:{port}")
+        self.addCleanup(payment.kill)
+        self.proxy.forward((DISTANT, port), (NEAR, port), FAR)
+        cluster.options += ["--payment", f"{DISTANT}:{port}"]
+        return cluster
+
+    def typed(self, who: str, *arguments: str) -> str:
+        environment = {**plain_environment(), "XDG_STATE_HOME": str(self.path(who))}
+        done = subprocess.run(self.at(DISTANT, "house.pub").command(*arguments), input="correct horse\n",
+                              capture_output=True, text=True, timeout=90, check=False, env=environment)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return done.stdout
+
+    def test_purchase(self) -> None:
+        """a buyer 600 ms from the node pays through a payment service that is 600 ms from the node"""
+        for who, role in (("sue", "seller"), ("ann", "buyer")):
+            self.typed(who, role, "create-account", who)
+            self.typed(who, role, "login", who)
+        self.typed("sue", "seller", "register", "A lamp", "--category", "Lamps", "--price", "25", "--units", "3")
+        self.assertIn("done", self.typed("ann", "-o", "json", "buyer", "purchase", "1"))
