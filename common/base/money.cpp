@@ -8,37 +8,52 @@
 namespace gavel {
 namespace {
 
-struct Known {
-  std::string_view code;
-  int exponent;
+/// The currencies of ISO 4217 (list one, 2025), by their number of decimals. Codes without a minor unit, such as gold
+/// (XAU), are left out. Replicas must agree on this list: adding a code needs a new feature level, and stored amounts
+/// forbid removing one.
+constexpr std::array<std::string_view, 5> kCodesByExponent{
+    "BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF", "",
+    "AED AFN ALL AMD AOA ARS AUD AWG AZN BAM BBD BDT BGN BMD BND BOB BOV BRL BSD BTN BWP BYN BZD CAD CDF CHE CHF "
+    "CHW CNY COP COU CRC CUP CVE CZK DKK DOP DZD EGP ERN ETB EUR FJD FKP GBP GEL GHS GIP GMD GTQ GYD HKD HNL HTG "
+    "HUF IDR ILS INR IRR JMD KES KGS KHR KPW KYD KZT LAK LBP LKR LRD LSL MAD MDL MGA MKD MMK MNT MOP MRU MUR MVR "
+    "MWK MXN MXV MYR MZN NAD NGN NIO NOK NPR NZD PAB PEN PGK PHP PKR PLN QAR RON RSD RUB SAR SBD SCR SDG SEK SGD "
+    "SHP SLE SOS SRD SSP STN SVC SYP SZL THB TJS TMT TOP TRY TTD TWD TZS UAH USD USN UYU UZS VED VES WST XAD XCD "
+    "XCG YER ZAR ZMW ZWG",
+    "BHD IQD JOD KWD LYD OMR TND", "CLF UYW"};
+/// The currencies of feature levels 1 and 2, as their error message lists them.
+constexpr std::string_view kFirstCodes =
+    "AUD, BHD, CAD, CHF, CNY, CZK, DKK, EUR, GBP, JPY, KRW, KWD, NOK, PLN, SEK, USD";
+constexpr Level kAllCodesSince = 3;
+
+struct CurrencyFacts {
+  std::uint8_t exponent : 4 = 0;
+  std::uint8_t since : 4 = 0;  ///< The feature level, or 0 if the code is not a currency.
 };
 
-constexpr std::array<Known, 16> kCurrencies{{{"AUD", 2},
-                                             {"BHD", 3},
-                                             {"CAD", 2},
-                                             {"CHF", 2},
-                                             {"CNY", 2},
-                                             {"CZK", 2},
-                                             {"DKK", 2},
-                                             {"EUR", 2},
-                                             {"GBP", 2},
-                                             {"JPY", 0},
-                                             {"KRW", 0},
-                                             {"KWD", 3},
-                                             {"NOK", 2},
-                                             {"PLN", 2},
-                                             {"SEK", 2},
-                                             {"USD", 2}}};
+constexpr std::size_t kAlphabet = 26;
 
-const Known* known(std::string_view code) {
-  const auto at = std::find_if(kCurrencies.begin(), kCurrencies.end(), [&](const Known& k) { return k.code == code; });
-  return at == kCurrencies.end() ? nullptr : &*at;
+/// The code must begin with three capital letters.
+constexpr std::size_t index_of_code(std::string_view code) {
+  const auto letter = [code](std::size_t i) { return static_cast<std::size_t>(code[i] - 'A'); };
+  return (letter(0) * kAlphabet + letter(1)) * kAlphabet + letter(2);
 }
 
-std::string known_codes() {
-  std::string all;
-  for (const Known& k : kCurrencies) all += (all.empty() ? "" : ", ") + std::string(k.code);
+/// Every bid looks its currency up, so the table has one byte for each possible code and needs no search.
+constexpr auto kCurrencyFacts = [] {
+  std::array<CurrencyFacts, kAlphabet * kAlphabet * kAlphabet> all{};
+  for (std::size_t exponent = 0; exponent < kCodesByExponent.size(); ++exponent)
+    for (std::size_t at = 0; at < kCodesByExponent[exponent].size(); at += 4)
+      all[index_of_code(kCodesByExponent[exponent].substr(at))] = {static_cast<std::uint8_t>(exponent & 7U),
+                                                                   kAllCodesSince};
+  for (std::size_t at = 0; at < kFirstCodes.size(); at += 5)
+    all[index_of_code(kFirstCodes.substr(at))].since = kFirstLevel;
   return all;
+}();
+
+CurrencyFacts facts_of_code(std::string_view code) {
+  const auto is_capital = [](char c) { return c >= 'A' && c <= 'Z'; };
+  if (code.size() != 3 || !is_capital(code[0]) || !is_capital(code[1]) || !is_capital(code[2])) return {};
+  return kCurrencyFacts[index_of_code(code)];
 }
 
 /// What came from outside goes into a message shortened, and without anything that could upset a terminal.
@@ -49,7 +64,12 @@ std::string quoted(std::string_view text) {
   return "'" + shown + (text.size() > kShown ? "…'" : "'");
 }
 
-/// An amount to show as an example of what is right.
+/// Both texts reach the replies of state machines, which are hashed into replica digests. Never reword them.
+tl::unexpected<Error> unknown_currency(std::string_view code, Level level) {
+  if (level < kAllCodesSince) return fail(quoted(code) + ": not a known currency; one of " + std::string(kFirstCodes));
+  return fail(quoted(code) + ": not a known currency; use an ISO 4217 code in capitals, such as EUR or USD");
+}
+
 // ---- amounts as people type them --------------------------------------------------------------------------------
 
 bool is_letter(char c) { return c == '$' || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c & '\x80') != 0; }
@@ -91,40 +111,67 @@ tl::unexpected<Error> no_amount(std::string_view text, Currency currency) {
 
 // ---- the currency -----------------------------------------------------------------------------------------------
 
-/// A sign, and the codes that it may stand for.
 struct Sign {
   std::string_view sign;
-  std::vector<std::string_view> codes;
+  std::string_view codes;  ///< The currencies that use it. Errors suggest the first.
 };
 
-const std::vector<Sign>& signs() {
-  static const std::vector<Sign> kSigns{{"€", {"EUR"}},
-                                        {"£", {"GBP"}},
-                                        {"₩", {"KRW"}},
-                                        {"zł", {"PLN"}},
-                                        {"Kč", {"CZK"}},
-                                        {"Fr.", {"CHF"}},
-                                        {"$", {"AUD", "CAD", "USD"}},
-                                        {"¥", {"CNY", "JPY"}},
-                                        {"kr", {"DKK", "NOK", "SEK"}}};
-  return kSigns;
+constexpr auto kSigns = std::to_array<Sign>({{"€", "EUR"},
+                                             {"£", "GBP"},
+                                             {"₩", "KRW"},
+                                             {"zł", "PLN"},
+                                             {"Kč", "CZK"},
+                                             {"Fr.", "CHF"},
+                                             {"₹", "INR"},
+                                             {"₪", "ILS"},
+                                             {"₺", "TRY"},
+                                             {"₽", "RUB"},
+                                             {"฿", "THB"},
+                                             {"₫", "VND"},
+                                             {"₱", "PHP"},
+                                             {"₴", "UAH"},
+                                             {"₦", "NGN"},
+                                             {"Ft", "HUF"},
+                                             {"R", "ZAR"},
+                                             {"RM", "MYR"},
+                                             {"Rp", "IDR"},
+                                             {"US$", "USD"},
+                                             {"A$", "AUD"},
+                                             {"AU$", "AUD"},
+                                             {"CA$", "CAD"},
+                                             {"HK$", "HKD"},
+                                             {"NZ$", "NZD"},
+                                             {"S$", "SGD"},
+                                             {"NT$", "TWD"},
+                                             {"R$", "BRL"},
+                                             {"MX$", "MXN"},
+                                             {"C$", "CAD NIO"},
+                                             {"$",
+                                              "USD ARS AUD BBD BMD BND BSD BZD CAD CLP COP CUP DOP FJD GYD HKD JMD KYD "
+                                              "LRD MXN NAD NZD SBD SGD SRD TTD TWD UYU XCD"},
+                                             {"¥", "JPY CNY"},
+                                             {"kr", "SEK DKK ISK NOK"},
+                                             {"Rs", "INR LKR MUR NPR PKR"},
+                                             {"Rs.", "INR LKR MUR NPR PKR"}});
+
+const Sign* find_sign(std::string_view word) {
+  const auto* sign = std::find_if(kSigns.begin(), kSigns.end(), [&](const Sign& one) { return one.sign == word; });
+  return sign == kSigns.end() ? nullptr : sign;
 }
 
 /// What somebody wrote before or after an amount. `otherwise` decides between those that share a sign.
 Result<Currency> currency_of(std::string_view word, Currency otherwise) {
-  const auto sign = std::find_if(signs().begin(), signs().end(), [&](const Sign& one) { return one.sign == word; });
-  if (sign == signs().end()) {
-    std::string code(word);
-    for (char& c : code) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-    return Currency::parse(code);
+  if (const Sign* sign = find_sign(word)) {
+    if (sign->codes.size() == 3) return Currency::parse(sign->codes);
+    if (sign->codes.find(otherwise.code()) != std::string_view::npos) return otherwise;
+    return fail("'" + std::string(word) + "' is used by several currencies; write the code, such as " +
+                std::string(sign->codes.substr(0, 3)));
   }
-  if (sign->codes.size() == 1) return Currency::parse(sign->codes.front());
-  std::string all;
-  for (const std::string_view code : sign->codes) {
-    if (code == otherwise.code()) return otherwise;
-    all += (all.empty() ? "" : code == sign->codes.back() ? " or " : ", ") + std::string(code);
-  }
-  return fail("'" + std::string(word) + "' may be " + all + ": write which");
+  // Many codes are also words ("all", "top", "try"), so only the expected currency and the first 16 may be lower case.
+  std::string code(word);
+  for (char& c : code) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+  const bool any_case = code == otherwise.code() || facts_of_code(code).since == kFirstLevel;
+  return Currency::parse(any_case ? code : word);
 }
 
 // ---- the number -------------------------------------------------------------------------------------------------
@@ -136,12 +183,13 @@ struct Parts {
 };
 
 /// "1,234,567" without what stands between its thousands; nothing if it stands elsewhere.
-std::optional<std::string> without_groups(std::string_view text, char separator) {
-  constexpr std::size_t kGroup = 3;
+/// The last group has three digits, and the others have `group_size`.
+std::optional<std::string> without_groups(std::string_view text, char separator, std::size_t group_size) {
   std::string digits;
   for (bool first = true; !text.empty(); first = false) {
     const auto group = text.substr(0, text.find(separator));
-    const bool fits = first ? group.size() <= kGroup : group.size() == kGroup;
+    const bool fits =
+        first ? group.size() <= group_size : group.size() == (group.size() == text.size() ? 3 : group_size);
     if (!all_digits(group) || (!fits && group.size() != text.size()) || (!first && !fits)) return {};
     if (first && group.size() < text.size() && group.front() == '0') return {};
     digits += group;
@@ -151,9 +199,12 @@ std::optional<std::string> without_groups(std::string_view text, char separator)
   return {};
 }
 
-std::optional<Parts> split(std::string_view text, char point, char separator) {
+std::optional<Parts> split(std::string_view text, char point, char separator, Currency currency) {
   const auto at = point == '\0' ? std::string_view::npos : text.rfind(point);
-  auto whole = without_groups(text.substr(0, at), separator);
+  auto whole = without_groups(text.substr(0, at), separator, 3);
+  // South Asia groups by lakh and crore: 12,34,567.
+  if (!whole && separator == ',' && std::string_view("BDT INR NPR PKR").find(currency.code()) != std::string_view::npos)
+    whole = without_groups(text.substr(0, at), separator, 2);
   const std::string_view decimals = at == std::string_view::npos ? std::string_view() : text.substr(at + 1);
   if (!whole || (at != std::string_view::npos && !all_digits(decimals))) return {};
   return Parts{*std::move(whole), decimals};
@@ -164,7 +215,7 @@ std::optional<Parts> split(std::string_view text, char point, char separator) {
 std::vector<Parts> readings(std::string_view text, Currency currency, bool even) {
   std::vector<Parts> all;
   const auto consider = [&](char point, char separator) {
-    if (auto parts = split(text, point, separator)) all.push_back(*std::move(parts));
+    if (auto parts = split(text, point, separator, currency)) all.push_back(*std::move(parts));
   };
   const auto has = [&](char c) { return text.find(c) != std::string_view::npos; };
   if (even) consider('\0', has('.') ? '.' : ',');
@@ -203,15 +254,16 @@ tl::unexpected<Error> too_precise(std::string_view text, const Parts& parts, Cur
 }
 
 Result<Money> parse_number(std::string_view text, Currency currency, bool even = false) {
-  if (text.empty()) return fail("an empty amount: write it like " + example(currency));
-  if (text.front() == '-') return fail(quoted(text) + ": an amount is not negative, e.g. " + example(currency));
+  if (text.empty()) return fail("the amount is empty; write it like " + example(currency));
+  if (text.front() == '-')
+    return fail(quoted(text) + ": an amount cannot be negative; write it like " + example(currency));
   const auto all = readings(text, currency, even);
   if (all.empty()) return no_amount(text, currency);
   const auto places = static_cast<std::size_t>(currency.exponent());
   const Parts& parts = all.front();
   if (all.size() > 1)
-    return fail(quoted(text) + ": write " + all.back().whole + ", or " + parts.whole + "." +
-                std::string(parts.decimals.substr(0, places)) + ", whichever is meant");
+    return fail(quoted(text) + " is ambiguous; write " + all.back().whole + " or " + parts.whole + "." +
+                (std::string(parts.decimals) + "0").substr(0, places));
   if (parts.decimals.size() > places) return too_precise(text, parts, currency);
   auto minor = append_digits(0, parts.whole);
   if (minor)
@@ -223,20 +275,21 @@ Result<Money> parse_number(std::string_view text, Currency currency, bool even =
 
 }  // namespace
 
-Result<Currency> Currency::parse(std::string_view code) {
-  if (known(code) == nullptr) return fail(quoted(code) + ": not a known currency; one of " + known_codes());
+Result<Currency> Currency::parse(std::string_view code) { return parse(code, kLevel); }
+
+Result<Currency> Currency::parse(std::string_view code, Level level) {
+  const Level first = facts_of_code(code).since;
+  if (first == 0 || first > std::max(level, kFirstLevel)) return unknown_currency(code, level);
   return Currency({code[0], code[1], code[2]});
 }
 
-Result<Currency> Currency::parse(std::string_view code, Level /*level*/) { return parse(code); }
+Level Currency::since() const { return kCurrencyFacts[index_of_code(code())].since; }
 
-Level Currency::since() const { return kFirstLevel; }
-
-int Currency::exponent() const { return known(code())->exponent; }
+int Currency::exponent() const { return kCurrencyFacts[index_of_code(code())].exponent; }
 
 std::int64_t Currency::scale() const {
   std::int64_t scale = 1;
-  for (int i = 0; i < exponent(); ++i) scale *= 10;
+  for (int i = exponent(); i > 0; --i) scale *= 10;
   return scale;
 }
 
@@ -258,6 +311,8 @@ Result<Money> parse_money(std::string_view typed, Currency otherwise) {
     after = {};
   }
   std::size_t begin = text.find_first_of("0123456789-+.,");
+  if (text[begin] == '.' && find_sign(text.substr(0, begin + 1)) != nullptr)  // "Rs. 500"
+    begin = text.find_first_of("0123456789-+.,", begin + 1);
   if (begin == first || text[begin] == '-' || text[begin] == '+')
     words.push_back(trimmed(text.substr(0, begin)));
   else
@@ -271,7 +326,7 @@ Result<Money> parse_money(std::string_view typed, Currency otherwise) {
     if (!written && !std::all_of(word.begin(), word.end(), is_letter)) return no_amount(text, otherwise);
     if (!written) return tl::unexpected(written.error());
     if (named && *written != currency)
-      return fail("an amount in two currencies, " + std::string(currency.code()) + " and " +
+      return fail("the amount names two currencies, " + std::string(currency.code()) + " and " +
                   std::string(written->code()));
     currency = *written;
     named = true;

@@ -34,12 +34,9 @@ TEST_CASE("a currency written after the amount is the one that counts") {
 TEST_CASE("a refused amount says what was wrong and what would be right") {
   CHECK(refusal("120.123456789") == "'120.123456789': at most 2 decimals for EUR, e.g. 120.12");
   CHECK(refusal("120.5", currency("JPY")) == "'120.5': no decimals for JPY, e.g. 120");
-  CHECK(refusal("-5") == "'-5': an amount is not negative, e.g. 120.00");
-  CHECK(refusal("") == "an empty amount: write it like 120.00");
-  CHECK(
-      refusal("12 XXX") ==
-      "'XXX': not a known currency; one of AUD, BHD, CAD, CHF, CNY, CZK, DKK, EUR, GBP, JPY, KRW, KWD, NOK, PLN, SEK, "
-      "USD");
+  CHECK(refusal("-5") == "'-5': an amount cannot be negative; write it like 120.00");
+  CHECK(refusal("") == "the amount is empty; write it like 120.00");
+  CHECK(refusal("12 XXX") == "'XXX': not a known currency; use an ISO 4217 code in capitals, such as EUR or USD");
   for (const char* text : {"abc", ".", ".5", "5.", "1.2.3", "+5", "1e5", "0x10", "5 5", "NaN", "٣"}) {
     INFO(text);
     CHECK_FALSE(parse_money(text).has_value());
@@ -75,11 +72,11 @@ TEST_CASE("an amount is taken as people write it, where it can mean one thing on
 }
 
 TEST_CASE("an amount that may mean two things is refused with both") {
-  CHECK(refusal("1,234") == "'1,234': write 1234, or 1.23, whichever is meant");
-  CHECK(refusal("1.234") == "'1.234': write 1234, or 1.23, whichever is meant");
-  CHECK(refusal("1,234", currency("KWD")) == "'1,234': write 1234, or 1.234, whichever is meant");
-  CHECK(refusal("$25") == "'$' may be AUD, CAD or USD: write which");
-  CHECK(refusal("€25 USD") == "an amount in two currencies, EUR and USD");
+  CHECK(refusal("1,234") == "'1,234' is ambiguous; write 1234 or 1.23");
+  CHECK(refusal("1.234") == "'1.234' is ambiguous; write 1234 or 1.23");
+  CHECK(refusal("1,234", currency("KWD")) == "'1,234' is ambiguous; write 1234 or 1.234");
+  CHECK(refusal("$25") == "'$' is used by several currencies; write the code, such as USD");
+  CHECK(refusal("€25 USD") == "the amount names two currencies, EUR and USD");
   for (const char* text : {"1,23,456", "12,34.56.7", "1.234.56", "0,123,456", "1 23", "12 345 6", "5,", "5 - 3"}) {
     CAPTURE(text, refusal(text));
     CHECK_FALSE(parse_money(text).has_value());
@@ -105,7 +102,7 @@ TEST_CASE("money is written with all the decimals of its currency, and reads bac
   CHECK(format({120, currency("KRW")}) == "120 KRW");
   CHECK(format_amount({std::numeric_limits<std::int64_t>::min(), {}}) == "-92233720368547758.08");
   for (const std::int64_t minor : {0L, 1L, 99L, 100L, 12345L, std::numeric_limits<std::int64_t>::max()})
-    for (const char* code : {"EUR", "JPY", "KWD"}) {
+    for (const char* code : {"EUR", "JPY", "KWD", "CLF"}) {
       const Money money{minor, currency(code)};
       CHECK(parse_money(format(money)).value() == money);
     }
@@ -124,6 +121,53 @@ TEST_CASE("currencies know their decimals") {
   CHECK(currency("KWD").exponent() == 3);
   CHECK(currency("KWD").scale() == 1000);
   for (const char* code : {"", "eur", "EURO", "EU", "ZZZ"}) CHECK_FALSE(Currency::parse(code).has_value());
+}
+
+TEST_CASE("every ISO 4217 currency has the exponent of the standard, also where locales round differently") {
+  const std::map<std::string, int> kExponents{{"HKD", 2}, {"NZD", 2}, {"INR", 2}, {"SGD", 2}, {"ISK", 0}, {"CLP", 0},
+                                              {"IQD", 3}, {"TND", 3}, {"CLF", 4}, {"UYW", 4}, {"IDR", 2}, {"HUF", 2},
+                                              {"MGA", 2}, {"AED", 2}, {"ZWG", 2}, {"XCG", 2}};
+  for (const auto& [code, exponent] : kExponents) CHECK(currency(code).exponent() == exponent);
+  CHECK(currency("CLF").scale() == 10'000);
+  CHECK(refusal("1.234", currency("CLF")) == "'1.234' is ambiguous; write 1234 or 1.2340");
+  for (const char* code : {"XAU", "XTS", "DEM", "HRK", "@AA", "ZZ[", "E\xffR"})
+    CHECK_FALSE(Currency::parse(code).has_value());
+}
+
+TEST_CASE("below level 3 exactly the first 16 currencies exist, and others are refused in the released words") {
+  const std::string first = "AUD, BHD, CAD, CHF, CNY, CZK, DKK, EUR, GBP, JPY, KRW, KWD, NOK, PLN, SEK, USD";
+  int known = 0;
+  for (int i = 0; i < 26 * 26 * 26; ++i) {
+    const std::string code{static_cast<char>('A' + i / 676), static_cast<char>('A' + i / 26 % 26),
+                           static_cast<char>('A' + i % 26)};
+    const bool is_first = first.find(code) != std::string::npos;
+    for (const Level level : {1U, 2U}) {
+      const auto old = Currency::parse(code, level);
+      REQUIRE(old.has_value() == is_first);
+      if (!old)
+        REQUIRE(old.error().message ==
+                std::string("'").append(code).append("': not a known currency; one of ").append(first));
+    }
+    if (const auto now = Currency::parse(code, 3)) {
+      ++known;
+      CHECK(now->since() == (is_first ? 1 : 3));
+    }
+  }
+  CHECK(known == 166);
+}
+
+TEST_CASE("an ordinary word beside an amount is not taken for a currency") {
+  for (const char* text : {"5 all", "top 5", "100 try", "5 Pen", "1 cup"}) CHECK_FALSE(parse_money(text).has_value());
+  CHECK(refusal("100 TRY") == "accepted as 100.00 TRY");
+  CHECK(refusal("100 try", currency("TRY")) == "accepted as 100.00 TRY");
+}
+
+TEST_CASE("local signs and digit groups are read in their currency") {
+  CHECK(refusal("$25", currency("NZD")) == "accepted as 25.00 NZD");
+  CHECK(refusal("HK$25", currency("USD")) == "accepted as 25.00 HKD");
+  CHECK(refusal("₹12,34,567") == "accepted as 1234567.00 INR");
+  CHECK(refusal("Rs. 500", currency("PKR")) == "accepted as 500.00 PKR");
+  CHECK_FALSE(parse_money("€.50").has_value());
 }
 
 }  // namespace
