@@ -1,9 +1,11 @@
 #include "client/sheet/catalogue.hpp"
 
 #include <algorithm>
-#include <set>
+#include <array>
+#include <charconv>
 #include <utility>
 
+#include "client/sheet/lot_label.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/sale/terms.hpp"
@@ -13,251 +15,342 @@ namespace gavel::sheet {
 namespace {
 
 constexpr const char* kDigits = "0123456789";
-
-bool is_among(const std::string& word, std::string_view words) {
-  return (" " + std::string(words) + " ").find(" " + word + " ") != std::string::npos;
-}
+using QuestionKind = OpenQuestion::Kind;
 
 void add_to_list(std::string& list, std::string_view word, const char* between = ", ") {
   list.append(list.empty() ? "" : between).append(word);
 }
 
-// ---- the header -------------------------------------------------------------------------------------------------
+std::string text_at(const Line& line, const ImportColumn* column) {
+  return column && column->index < line.cells.size() ? tidied(line.cells[column->index].text, ' ') : "";
+}
 
-struct Heading {
-  std::string text;
-  const LotField* field = nullptr;
-  std::string unit = {};  ///< "Start (USD)"
-};
+bool is_word_for_sum(const std::string& text) {
+  return is_among(bare_word(text), "total totals subtotal grandtotal sum summe gesamt zwischensumme");
+}
 
-Heading heading_of(const Cell& cell) {
-  Heading heading{tidied(cell.text, ' ')};
-  std::string word = bare_word(heading.text);
-  for (const char* sign : {"€", "£", "$", "¥"})
-    if (heading.text.find(sign) != std::string::npos) heading.unit = sign;
-  if (word.ends_with("euro")) word.pop_back();
-  if (word.size() > 3 && word.find_first_of(kDigits) == std::string::npos &&
-      parse_money("1 " + word.substr(word.size() - 3))) {
-    heading.unit = word.substr(word.size() - 3);
-    word.resize(word.size() - 3);
+/// What a template's formula shows in a row that nobody filled in: nothing, a zero or an error.
+bool is_placeholder(const std::string& text) {
+  return text.starts_with('#') || (text.size() < 12 && bare_word(text).find_first_not_of('0') == std::string::npos &&
+                                   (text.size() < 2 || text.find_first_of("0-") != std::string::npos));
+}
+
+tl::unexpected<Error> too_many_lots() {
+  return fail(ErrorCode::too_large,
+              "a sale can have at most " + std::to_string(sale::kMaxLots) + " lots; split the file");
+}
+
+/// The amounts that a row of totals adds up.
+struct Totals {
+  Totals() = default;
+  explicit Totals(const sale::LotTerms& lot)
+      : amounts{lot.start_price.minor, lot.reserve, lot.estimate_low, lot.estimate_high, lot.fair_value} {}
+
+  void add(const sale::LotTerms& lot) {
+    const Totals more(lot);
+    for (std::size_t i = 0; i < amounts.size(); ++i) amounts[i] += std::min(more.amounts[i], sale::kMaxAmount);
+    ++lots;
   }
-  const std::string without_in = !heading.unit.empty() && word.ends_with("in") ? word.substr(0, word.size() - 2) : word;
-  for (const LotField& field : lot_fields())
-    if (is_among(word, field.names) || (!heading.field && is_among(without_in, field.names))) heading.field = &field;
-  return heading;
-}
-
-struct Header {
-  std::size_t line = 0;  ///< its place among the table's lines
-  std::vector<Heading> headings = {};
-  std::size_t lot = 0;    ///< the column of the numbers
-  std::size_t known = 0;  ///< columns; 0: the table has no header
-};
-
-Header find_header(const Table& table) {
-  constexpr std::size_t kMostTitleLines = 50;
-  for (std::size_t i = 0; i < std::min(table.lines.size(), kMostTitleLines); ++i) {
-    Header header{i};
-    for (const Cell& cell : table.lines[i].cells) header.headings.push_back(heading_of(cell));
-    const auto lot = std::ranges::find(header.headings, &lot_fields().front(), &Heading::field);
-    header.lot = static_cast<std::size_t>(lot - header.headings.begin());
-    for (const Heading& heading : header.headings) header.known += heading.field ? 1 : 0;
-    if (lot != header.headings.end() && header.known > 1) return header;
+  bool shares_an_amount_with(const Totals& other) const {
+    for (std::size_t i = 0; i < amounts.size(); ++i)
+      if (amounts[i] != 0 && amounts[i] == other.amounts[i]) return true;
+    return false;
   }
-  return {};
-}
 
-Result<Table> choose_sheet(const CatalogueFile& file) {
-  auto sheets = read_xlsx(file.bytes);
-  if (!sheets) return fail(sheets.error().message);
-  std::string names;
-  for (const Table& one : *sheets) add_to_list(names, gavel::quoted(one.name));
-  const auto others = std::erase_if(*sheets, [&](const Table& one) {
-    return file.sheet.empty() ? find_header(one).known == 0 : one.name != file.sheet;
-  });
-  if (sheets->size() > 1 || (sheets->empty() && !file.sheet.empty()))
-    return fail("it has the sheets " + names + ": choose one with --sheet");
-  if (sheets->empty()) return Table{};
-  if (others > 0)
-    sheets->front().remarks.push_back("of the sheets " + names + " only " + gavel::quoted(sheets->front().name) +
-                                      " is read");
-  return std::move(sheets->front());
-}
-
-/// Of text, with the separator that makes most sense of its header.
-Result<Table> table_in(const CatalogueFile& file) {
-  if (file.bytes.starts_with("PK\x03\x04")) return choose_sheet(file);
-  if (file.bytes.starts_with("\xd0\xcf\x11\xe0"))
-    return fail("it is an old xls workbook, or has a password: save it as xlsx or CSV");
-  if (!file.sheet.empty()) return fail("it is no workbook, and has no sheets");
-  const auto text = decode_text(file.bytes, file.encoding);
-  if (!text) return fail(text.error().message);
-  Table best;
-  for (const char separator : {',', ';', '\t', '|'})
-    if (Table table = read_csv(text->utf8, separator); find_header(table).known > find_header(best).known)
-      best = std::move(table);
-  if (text->guessed)
-    best.remarks.emplace_back(
-        "the file is not UTF-8, and is read as Windows-1252; if letters look wrong, name another with --encoding");
-  if (text->utf8.find("Ã¤") != std::string::npos || text->utf8.find("Ã¼") != std::string::npos ||
-      text->utf8.find("Ã©") != std::string::npos || text->utf8.find("\ufffd") != std::string::npos)
-    best.remarks.emplace_back("some letters were garbled before the file was saved: look at the titles");
-  return best;
-}
-
-// ---- the lines --------------------------------------------------------------------------------------------------
-
-/// "7-Jan" and "07.01.2026" are what spreadsheets make of 7.1.
-bool looks_like_date(const std::string& number) {
-  std::string letters = bare_word(number);
-  const auto digits = std::erase_if(letters, [](char c) { return c <= '9'; });
-  if (letters.empty()) return digits >= 6 && number.size() == digits + 2;
-  return digits > 0 && is_among(letters, "jan feb mar mrz apr may mai jun jul aug sep oct okt nov dec dez");
-}
+  std::array<sale::Amount, 5> amounts{};
+  std::size_t lots = 0;
+};
 
 class CatalogueReader {
  public:
-  CatalogueReader(const CatalogueFile& file, const Table& table, const sale::Terms& sale,
-                  const std::vector<sale::LotEntry>& present)
-      : table_(table),
-        header_(find_header(table)),
+  CatalogueReader(const CatalogueFile& file, const Table& table, const HeaderRow& header, ColumnPlan plan,
+                  const sale::Terms& sale, const std::vector<sale::LotEntry>& present)
+      : file_(file),
+        table_(table),
+        header_(table.lines[header.line]),
+        body_(std::span(table.lines).subspan(header.line + 1)),
         sale_(sale),
-        reading_{sale.limit.currency, file.decimal_mark, file.folder} {
-    for (const auto& entry : present) present_[sale::lot_key(entry.terms.number)] = &entry;
-    out_.remarks = table.remarks;
+        reading_{sale.limit.currency, file.decimal_mark, file.folder},
+        out_{std::move(plan), {}, table.remarks, {}} {
+    for (const auto& entry : present) {
+      const std::string& number = entry.terms.number;
+      present_[sale::lot_key(number)] = &entry;
+      std::uint64_t leading = 0;
+      std::from_chars(number.data(), number.data() + number.size(), leading);
+      out_.next_free_number = std::max(out_.next_free_number, leading + 1);
+    }
+    reading_.converts_html = true;
+    for (ImportColumn& column : out_.columns)
+      if (file.number_from && column.field && column.field->key.starts_with("lot")) column.field = nullptr;
+    lot_ = out_.column_for("lot");
+    title_ = out_.column_for("title");
   }
 
   Result<Comparison> read() {
-    if (auto sound = check_header(); !sound) return fail(sound.error().message);
-    if (reading_.decimal_mark == 0) reading_.decimal_mark = evident_decimal_mark();
-    have_decimals_ = std::ranges::all_of(body(), [this](const Line& line) {
-      const std::string number = text_at(line, header_.lot);
+    if (auto sound = check_columns(); !sound) return tl::unexpected(sound.error());
+    if (reading_.decimal_mark == 0) reading_.decimal_mark = evident_decimal_mark(amount_texts(), reading_.currency);
+    have_decimals_ = std::ranges::all_of(body_, [this](const Line& line) {
+      const std::string number = text_at(line, lot_);
       return number.empty() || number.find_first_not_of(".0123456789") != std::string::npos ||
              has_needless_decimals(number);
     });
-    for (const Line& line : body()) {
-      if (line.fault.empty() && is_no_lot(line))
-        out_.remarks.push_back("line " + std::to_string(line.number) + " is no lot, and is left out");
+    std::size_t unfilled = 0;
+    for (; !body_.empty() && is_unfilled(body_.back(), true); body_ = body_.first(body_.size() - 1)) ++unfilled;
+    for (const Line& line : body_) {
+      if (is_unfilled(line, false))
+        ++unfilled;
       else
-        out_.lines.push_back(read_line(line));
+        take(line);
       std::size_t pictures = 0;
       for (const auto& [hash, bytes] : reading_.pictures) pictures += bytes.size();
       if (pictures > sale::kMaxPictures)
-        return fail("a sale keeps " + std::to_string(sale::kMaxPictures >> 20U) +
-                    " MiB of pictures: make them smaller, or give their addresses");
+        return fail(ErrorCode::too_large, "a sale can store at most " + std::to_string(sale::kMaxPictures >> 20U) +
+                                              " MiB of pictures; make them smaller, or use URLs");
     }
-    if (out_.lines.empty()) return fail("there is no lot below its header");
+    if (out_.lines.empty()) return fail("there are no lots below the header row");
+    if (unfilled > 0)
+      out_.remarks.push_back("skipped " + std::to_string(unfilled) + (unfilled == 1 ? " line" : " lines") +
+                             " without lot data");
     if (present_.size() +
             static_cast<std::size_t>(std::ranges::count(out_.lines, Finding::added, &CatalogueLine::finding)) >
         sale::kMaxLots)
-      return fail("a sale has " + std::to_string(sale::kMaxLots) + " lots at most");
+      return too_many_lots();
+    add_questions();
     out_.pictures = std::move(reading_.pictures);
     for (const auto& [key, entry] : present_) out_.pictures.erase(entry->terms.picture_hash);
     return std::move(out_);
   }
 
  private:
-  std::span<const Line> body() const { return std::span(table_.lines).subspan(header_.line + 1); }
-  static std::string text_at(const Line& line, std::size_t column) {
-    return column < line.cells.size() ? tidied(line.cells[column].text, ' ') : "";
-  }
+  // ---- the columns ------------------------------------------------------------------------------------------------
 
-  Result<void> check_header() {
-    if (header_.known == 0)
-      return fail("it has no header: a line is needed that names the columns, like lot, title, start");
-    if (table_.lines.size() > kMostLines) return fail("a sale has " + std::to_string(sale::kMaxLots) + " lots at most");
+  Result<void> check_columns() {
     std::string unread;
-    for (std::size_t i = 0; i < kMostColumns; ++i) {
-      const Heading heading = i < header_.headings.size() ? header_.headings[i] : Heading{};
-      if (!heading.field) {
-        if (std::ranges::any_of(body(), [i](const Line& line) { return !text_at(line, i).empty(); }))
-          add_to_list(unread, heading.text.empty() ? "column " + std::to_string(i + 1) : gavel::quoted(heading.text));
-        continue;
-      }
-      const Heading& first = *std::ranges::find(header_.headings, heading.field, &Heading::field);
-      if (&first != &header_.headings[i])
-        return fail("the columns " + gavel::quoted(first.text) + " and " + gavel::quoted(heading.text) +
-                    " both stand for " + std::string(heading.field->key) + ": rename one");
-      const auto one = parse_money("1 " + heading.unit, reading_.currency);
+    for (const ImportColumn& column : out_.columns) {
+      if (!column.field && !column.ignored && !column.samples.empty()) add_to_list(unread, column.label());
+      if (!column.field) continue;
+      const auto one = parse_money("1 " + column.unit, reading_.currency);
       if (!one || one->currency != reading_.currency)
-        return fail("the sale is in " + std::string(reading_.currency.code()) + ", and the column " +
-                    gavel::quoted(heading.text) + " is not");
+        return fail("the sale is in " + std::string(reading_.currency.code()) + ", but " + column.label() +
+                    " is in another currency; convert the amounts, or use " +
+                    option_for_column(out_.columns, column.index));
     }
-    if (!unread.empty()) out_.remarks.push_back("columns that are not read: " + unread);
+    if (!unread.empty()) out_.remarks.push_back("columns that are not imported: " + unread);
     return {};
   }
 
-  /// The one that all amounts agree on which can mean only one thing; 0 if there is none.
-  char evident_decimal_mark() const {
-    std::set<char> marks;
-    for (const Line& line : body()) {
-      for (std::size_t i = 0; i < std::min(line.cells.size(), header_.headings.size()); ++i) {
-        const LotField* field = header_.headings[i].field;
-        if (!field || !(field->amount || field->key == "start" || field->key == "estimate") || line.cells[i].is_number)
-          continue;
-        const std::string text = line.cells[i].text + " ";
-        const auto mark = text.find_last_of(".,");
-        if (mark == std::string::npos) continue;
-        const auto decimals = text.find_first_not_of(kDigits, mark + 1) - mark - 1;
-        if (decimals == 1 || decimals == 2 || text[mark + 1] == '-') marks.insert(text[mark]);
-      }
+  std::vector<std::string> amount_texts() const {
+    std::vector<std::string> texts;
+    for (const Line& line : body_)
+      for (const ImportColumn& column : out_.columns)
+        if (column.field && column.field->is_money && column.field->key != "steps" &&
+            column.index < line.cells.size() && !line.cells[column.index].is_number)
+          texts.push_back(line.cells[column.index].text);
+    return texts;
+  }
+
+  bool has_numbers() const { return lot_ || file_.number_from; }
+  bool has_titles() const { return title_ || out_.column_for("description"); }
+
+  void add_questions() {
+    if (!has_titles() && (lacks_title_ || !has_numbers()))
+      out_.questions.push_back(
+          {QuestionKind::no_title, "no column has the titles", "name it with --map \"HEADER=title\""});
+    if (!has_numbers())
+      out_.questions.push_back({QuestionKind::no_lot_numbers, "no column has the lot numbers",
+                                "name it with --map \"HEADER=lot\", or number the lots in order with --number-from " +
+                                    std::to_string(out_.next_free_number)});
+    if (reading_.needs_decimal_mark)
+      out_.questions.push_back({QuestionKind::decimal_mark,
+                                "the file does not show whether its decimal mark is a point or a comma",
+                                "use --decimal point or --decimal comma"});
+    if (without_start_ > 0)
+      out_.questions.push_back({QuestionKind::no_start_price,
+                                std::to_string(without_start_) + (without_start_ == 1 ? " lot has" : " lots have") +
+                                    " no start price and no estimate",
+                                "set one with --default-start AMOUNT"});
+  }
+
+  // ---- lines that are not lots ------------------------------------------------------------------------------------
+
+  /// A row of a template. Below the last lot, it can also have a lot number that was filled in ahead.
+  bool is_unfilled(const Line& line, bool is_last) const {
+    if (!line.fault.empty() || !has_titles()) return false;
+    const std::string number = text_at(line, lot_);
+    const bool is_whole = !table_.name.empty() || line.cells.size() == header_.cells.size();
+    if (!number.empty() && (!is_last || !is_whole || number.find_first_not_of(kDigits) != std::string::npos ||
+                            present_.contains(sale::lot_key(number))))
+      return false;
+    return std::ranges::all_of(out_.columns, [&](const ImportColumn& column) {
+      if (!column.field || &column == lot_ || is_among(std::string(column.field->key), "quantity currency no_buy_now"))
+        return true;
+      const std::string text = text_at(line, &column);
+      return &column == title_ ? text.empty() : is_placeholder(text);
+    });
+  }
+
+  /// A row titled "Total" can be a lot, such as an enamel sign of that brand. It is a sum only if nothing else
+  /// describes it and its number or its amounts give it away.
+  bool is_sum(const Line& line, const std::string& number) const {
+    sale::LotTerms lot;
+    Reading scratch{reading_.currency, reading_.decimal_mark};
+    for (const ImportColumn& column : out_.columns) {
+      if (!column.field || &column == lot_ || &column == title_ || text_at(line, &column).empty()) continue;
+      if (column.field->is_money)
+        static_cast<void>(read_field(*column.field, line.cells[column.index], lot, scratch));
+      else if (!is_among(std::string(column.field->key), "quantity currency"))
+        return false;
     }
-    return marks.size() == 1 ? *marks.begin() : '\0';
+    const Totals shown(lot);
+    const bool is_last = &line == &body_.back();
+    const auto adds_up = [&](const Totals& above) {
+      return (above.lots > 1 || is_last) && shown.shares_an_amount_with(above);
+    };
+    return seen_.contains(sale::lot_key(number)) || adds_up(all_) || adds_up(section_) ||
+           (is_last && shown.amounts == Totals().amounts);
+  }
+
+  /// A heading between the lots, a sum or a note below them, or the header once more.
+  bool is_no_lot(const Line& line) const {
+    const std::string number = text_at(line, lot_);
+    if (present_.contains(sale::lot_key(number))) return false;
+    std::size_t filled = 0;
+    bool is_header = true;
+    for (const ImportColumn& column : out_.columns) {
+      if (column.index >= line.cells.size()) break;
+      const std::string text = text_at(line, &column);
+      if (is_word_for_sum(text)) {
+        if (&column == lot_ || (lot_ && number.empty())) return true;
+        if (&column == title_ ? is_sum(line, number) : !lot_ && text_at(line, title_).empty()) return true;
+      }
+      filled += text.empty() ? 0 : 1;
+      is_header = is_header && text == column.header;
+    }
+    if (is_header) return true;
+    if (!lot_)
+      return filled < 2 && has_titles() && text_at(line, title_ ? title_ : out_.column_for("description")).empty();
+    // A number at the beginning of a single cell: a lot, with another separator.
+    const auto digit = number.find_first_of(kDigits);
+    return filled < 2 && digit != 0 && !(sale::is_lot_number(number) && digit != std::string::npos);
+  }
+
+  // ---- lots -------------------------------------------------------------------------------------------------------
+
+  void take(const Line& line) {
+    const std::string where = "line " + std::to_string(line.number);
+    if (line.fault.empty() && is_no_lot(line)) {
+      out_.remarks.push_back(where + " is a heading, a total or a note, and is skipped");
+      section_ = {};
+      return;
+    }
+    CatalogueLine& read = out_.lines.emplace_back(read_line(line));
+    for (const ImportColumn& column : out_.columns) read.cells.push_back(text_at(line, &column));
+    all_.add(read.lot);
+    section_.add(read.lot);
+    for (const std::string& warning : std::exchange(reading_.warnings, {}))
+      out_.remarks.push_back(where + ": " += warning);
   }
 
   bool has_needless_decimals(const std::string& number) const {
     return (number.ends_with(".0") || number.ends_with(".00")) && !present_.contains(sale::lot_key(number));
   }
 
-  /// A heading between the lots, a sum or a note below them, or the header once more.
-  bool is_no_lot(const Line& line) const {
-    const std::string number = text_at(line, header_.lot);
-    if (present_.contains(sale::lot_key(number))) return false;
-    std::size_t filled = 0;
-    bool is_header = true;
-    for (std::size_t i = 0; i < line.cells.size(); ++i) {
-      const std::string text = text_at(line, i);
-      const Heading heading = i < header_.headings.size() ? header_.headings[i] : Heading{};
-      const bool is_label = number.empty() || i == header_.lot || (heading.field && heading.field->key == "title");
-      if (is_label && is_among(bare_word(text), "total totals subtotal sum summe gesamt zwischensumme")) return true;
-      filled += text.empty() ? 0 : 1;
-      is_header = is_header && text == heading.text;
+  LotLabel label_of(const Line& line) {
+    if (file_.number_from) return {std::to_string(*file_.number_from + out_.lines.size())};
+    std::string text = text_at(line, lot_);
+    if (text.empty()) return {};
+    if (const std::string shown = tidied(line.cells[lot_->index].shown, ' '); !shown.empty()) {
+      if (sale::is_lot_number(read_lot_label(shown).number))
+        text = shown;
+      else
+        reading_.warnings.push_back("the lot number is displayed as " + gavel::quoted(shown) + " but imported as " +
+                                    text);
     }
-    // A number at the beginning of a single cell: a lot, with another separator.
-    const auto digit = number.find_first_of(kDigits);
-    return is_header || (filled < 2 && digit != 0 && !(sale::is_lot_number(number) && digit != std::string::npos));
+    LotLabel label = read_lot_label(text);
+    const std::string suffix = text_at(line, out_.column_for("lot_suffix"));
+    if (suffix.empty() || suffix == "-" || suffix == "0") return label;
+    // Lot 1 with the suffix 2 must not become lot 12.
+    const LotLabel whole = read_lot_label(label.number + (suffix.find_first_of(kDigits) == 0 ? "." : "") + suffix);
+    return {whole.number, label.marks + whole.marks};
   }
 
   /// Whether its cells stand under their headings.
   std::string check_shape(const Line& line) {
-    const std::size_t wanted = header_.headings.size();
+    const std::size_t wanted = header_.cells.size();
     if (!line.fault.empty() || !table_.name.empty() || line.cells.size() == wanted) return line.fault;
-    const std::string cells = std::to_string(line.cells.size()) + " cells, and the header " + std::to_string(wanted);
+    const std::string cells =
+        std::to_string(line.cells.size()) + " cells, but the header has " + std::to_string(wanted);
     const auto ends_with_separator = [&](const Line& one) {
       return one.cells.size() == 1 || (one.cells.size() == wanted + 1 && one.cells.back().text.empty());
     };
-    if (line.has_stray_quote || (line.cells.size() > wanted && !std::ranges::all_of(body(), ends_with_separator)))
-      return "it has " + cells + ": a cell with the separator in it needs quotes around it";
+    if (line.has_stray_quote || (line.cells.size() > wanted && !std::ranges::all_of(body_, ends_with_separator)))
+      return "the line has " + cells + "; put quotes around any cell that contains the separator";
     out_.remarks.push_back("line " + std::to_string(line.number) + " has " + cells);
     return {};
   }
 
   std::string check_number(const Line& line, const std::string& number) {
-    if (number.empty()) return "it has no lot number";
-    if (number == header_.headings[header_.lot].text)
-      return "it is a second header, with other columns: import each part by itself";
-    if (!line.cells[header_.lot].fault.empty()) return "its number: " + line.cells[header_.lot].fault;
-    if (table_.name.empty() && looks_like_date(number))
-      return "a spreadsheet has made a date of its number: format the column as text, and type it again";
-    if (have_decimals_ && has_needless_decimals(number))
-      return "the lot numbers end in .0, as if a program had added that: format the column as text, and save it again";
+    if (number.empty()) return "the lot number is missing";
+    if (lot_) {
+      if (number == lot_->header) return "this is a second header with different columns; import each part separately";
+      if (!line.cells[lot_->index].fault.empty()) return "lot number: " + line.cells[lot_->index].fault;
+      if (table_.name.empty() && looks_like_date(number))
+        return "a spreadsheet turned the lot number into a date; format the column as text and retype it";
+      if (have_decimals_ && has_needless_decimals(number))
+        return "the lot numbers end in .0, which a program probably added; format the column as text and save again";
+    }
     const auto [first, is_first] = seen_.try_emplace(sale::lot_key(number), line.number);
-    return is_first ? "" : "line " + std::to_string(first->second) + " has the same lot";
+    return is_first ? "" : "line " + std::to_string(first->second) + " has the same lot number";
+  }
+
+  Result<void> read_cell(const Line& line, const ImportColumn& column, sale::LotTerms& lot) {
+    const Cell& cell = line.cells[column.index];
+    reading_.pieces = 1;
+    if (column.per_piece && column.field->is_money) {
+      sale::LotTerms counted = lot;  // The quantity can be in a later column, which reports its own errors.
+      if (const ImportColumn* quantity = out_.column_for("quantity"); !text_at(line, quantity).empty())
+        static_cast<void>(read_field(*quantity->field, line.cells[quantity->index], counted, reading_));
+      reading_.pieces = counted.quantity;
+    }
+    auto read = read_field(*column.field, cell, lot, reading_);
+    // Platforms export the names of pictures that they keep themselves, so a recognized column is no promise of files.
+    if (!read && read.error().code == ErrorCode::not_found && column.match == Match::words) {
+      reading_.warnings.push_back(read.error().message + "; the picture is skipped");
+      return {};
+    }
+    return read;
+  }
+
+  /// Reads the cells into `out.lot` and their errors into `out.words`. Returns the names of the fields that changed.
+  std::string read_cells(const Line& line, CatalogueLine& out) {
+    const bool no_buy_now = parse_yes_no(text_at(line, out_.column_for("no_buy_now"))).value_or(false);
+    std::string changed;
+    for (const ImportColumn& column : out_.columns) {
+      if (!column.field || column.field->key.starts_with("lot") || text_at(line, &column).empty()) continue;
+      if (no_buy_now && column.field->key == "buy_now") continue;
+      const sale::LotTerms so_far = out.lot;
+      if (auto read = read_cell(line, column, out.lot); !read)
+        add_to_list(out.words, (column.header.empty() ? column.label() : column.header) + ": " + read.error().message,
+                    "; ");
+      if (out.lot != so_far) add_to_list(changed, column.field->key);
+    }
+    return changed;
+  }
+
+  Result<void> complete(const Line& line, sale::LotTerms& lot) {
+    const bool has_start = !text_at(line, out_.column_for("start")).empty();
+    const bool needs_default = !has_start && lot.estimate_low == 0;
+    if (needs_default && file_.default_start) lot.start_price.minor = *file_.default_start;
+    auto completed = complete_new(lot, has_start || (needs_default && file_.default_start));
+    lacks_title_ = lacks_title_ || lot.title.empty();
+    if (needs_default && !file_.default_start && !lot.title.empty()) ++without_start_;
+    return completed;
   }
 
   CatalogueLine read_line(const Line& line) {
     CatalogueLine out{line.number};
-    out.lot.number = text_at(line, header_.lot);
+    const LotLabel label = label_of(line);
+    out.lot.number = label.number;
     out.lot.start_price.currency = reading_.currency;
     out.words = check_shape(line);
     if (out.words.empty()) out.words = check_number(line, out.lot.number);
@@ -265,43 +358,61 @@ class CatalogueReader {
     const auto known = present_.find(sale::lot_key(out.lot.number));
     const sale::LotEntry* before = known == present_.end() ? nullptr : known->second;
     if (before) out.lot = before->terms;
-    std::string changed;
-    bool start_given = false;
-    for (std::size_t i = 0; i < header_.headings.size(); ++i) {
-      const Heading& heading = header_.headings[i];
-      if (!heading.field || i == header_.lot || text_at(line, i).empty()) continue;
-      const sale::LotTerms so_far = out.lot;
-      if (auto read = read_field(*heading.field, line.cells[i], out.lot, reading_); !read)
-        add_to_list(out.words, heading.text + ": " + read.error().message, "; ");
-      if (before && out.lot != so_far) add_to_list(changed, heading.field->key);
-      start_given = start_given || heading.field->key == "start";
-    }
+    std::string changed = read_cells(line, out);
     if (!out.words.empty()) return out;
+    if (!label.marks.empty() && out.lot.marks != label.marks && text_at(line, out_.column_for("marks")).empty()) {
+      out.lot.marks = label.marks;
+      add_to_list(changed, "marks");
+    }
+    if (before && file_.number_from && out.lot.title != before->terms.title)
+      reading_.warnings.push_back("numbering in order overwrites lot " + label.number + ", " +
+                                  gavel::quoted(before->terms.title) + "; to add lots instead, use --number-from " +
+                                  std::to_string(out_.next_free_number));
     auto sound = before ? sale::check_imported(before->terms, before->view.state, before->has_bids, out.lot)
-                        : complete_new(out.lot, start_given);
+                        : complete(line, out.lot);
     if (sound) sound = sale::check_lot(out.lot, sale_);
-    out.words = sound ? changed : sound.error().message;
+    out.words = !sound ? sound.error().message : before ? changed : "";
     if (sound) out.finding = !before ? Finding::added : out.lot == before->terms ? Finding::same : Finding::changed;
     return out;
   }
 
+  const CatalogueFile& file_;
   const Table& table_;
-  const Header header_;
+  const Line& header_;
+  std::span<const Line> body_;
   const sale::Terms& sale_;
   Reading reading_;
+  Comparison out_;
+  const ImportColumn* lot_ = nullptr;
+  const ImportColumn* title_ = nullptr;
   std::map<std::string, const sale::LotEntry*> present_;
   std::map<std::string, std::size_t> seen_;
+  Totals all_;
+  Totals section_;  ///< Of the lots since the last heading or subtotal.
+  std::size_t without_start_ = 0;
+  bool lacks_title_ = false;
   bool have_decimals_ = false;
-  Comparison out_;
 };
 
 }  // namespace
 
+bool Comparison::can_be_imported() const {
+  return std::ranges::count(lines, Finding::bad, &CatalogueLine::finding) == 0 &&
+         std::ranges::all_of(questions,
+                             [](const OpenQuestion& one) { return one.kind == QuestionKind::guessed_column; });
+}
+
 Result<Comparison> compare_catalogue(const CatalogueFile& file, const sale::Terms& sale,
                                      const std::vector<sale::LotEntry>& present) {
   const auto table = table_in(file);
-  if (!table) return fail(table.error().message);
-  return CatalogueReader(file, *table, sale, present).read();
+  if (!table) return tl::unexpected(table.error());
+  const HeaderRow header = find_header(*table, file.choices);
+  if (header.evidence == HeaderRow::Evidence::none)
+    return fail("no header row was found; add a first row that names the columns, such as lot, title, start");
+  if (table->lines.size() > kMostLines) return too_many_lots();
+  auto plan = plan_columns(*table, header, file.choices);
+  if (!plan) return tl::unexpected(plan.error());
+  return CatalogueReader(file, *table, header, *std::move(plan), sale, present).read();
 }
 
 }  // namespace gavel::sheet

@@ -1,24 +1,15 @@
-// The catalogue in a spreadsheet, beside the one that a sale has: what an import would add and change, and what is
-// wrong. Whatever is left out or guessed is said in a remark.
+// Plans an import: compares a spreadsheet with a sale's catalogue and reports what would be added or changed, and what
+// is wrong. Everything that is left out or guessed appears in a remark or a question.
 #pragma once
 
 #include <cstdint>
 #include <string>
 #include <vector>
 
-#include "client/sheet/lot_fields.hpp"
+#include "client/sheet/catalogue_file.hpp"
 #include "common/wire/sale/records.hpp"
 
 namespace gavel::sheet {
-
-struct CatalogueFile {
-  Bytes bytes;
-  std::filesystem::path folder = {};
-  // What the file cannot tell by itself; each may be empty.
-  std::string sheet = {};
-  std::string encoding = {};
-  char decimal_mark = 0;
-};
 
 enum class Finding : std::uint8_t { added, changed, same, bad };
 
@@ -26,13 +17,18 @@ struct CatalogueLine {
   std::size_t number = 0;
   Finding finding = Finding::bad;
   sale::LotTerms lot = {};
-  std::string words = {};  ///< what has changed, or what is wrong
+  std::string words = {};               ///< what has changed, or what is wrong
+  std::vector<std::string> cells = {};  ///< The text of the row, by column.
 };
 
-struct Comparison {
+struct Comparison : ColumnPlan {
   std::vector<CatalogueLine> lines;
   std::vector<std::string> remarks;
-  std::map<Bytes, Bytes> pictures;  ///< that the sale does not have yet, by hash
+  std::map<Bytes, Bytes> pictures;     ///< that the sale does not have yet, by hash
+  std::uint64_t next_free_number = 1;  ///< One above the highest lot number that the sale has.
+
+  /// False if a line is bad or a question must be answered first.
+  bool can_be_imported() const;
 };
 
 /// An empty cell leaves what a lot has. Error: the file as a whole cannot be read.

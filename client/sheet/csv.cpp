@@ -72,7 +72,7 @@ Table read_csv(const std::string& text, char separator) {
       line.has_stray_quote = line.has_stray_quote || !strict.feed(next);
     }
     if (!lenient.ended || (line.has_stray_quote && number > line.number))
-      line.fault = "a quote is not closed; within a quoted cell, write \"\" for one";
+      line.fault = "a quote is not closed; inside a quoted cell, write a quote as \"\"";
     line.cells = std::move(lenient.cells);
     if (!line.fault.empty() || std::ranges::any_of(line.cells, [](const Cell& cell) { return !cell.text.empty(); }))
       table.lines.push_back(std::move(line));

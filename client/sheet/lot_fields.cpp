@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <set>
 #include <sstream>
 #include <utility>
 
 #include "client/print/times.hpp"
+#include "client/sheet/markup.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/sale/picture_type.hpp"
 #include "common/sale/proof.hpp"
@@ -32,32 +34,76 @@ std::string without_last_zeros(std::string number) {
   return number;
 }
 
-Result<sale::Amount> amount_in(const Cell& cell, const Reading& reading) {
+std::size_t digits_after(const std::string& text, std::size_t mark) {
+  return std::min(text.find_first_not_of("0123456789", mark + 1), text.size()) - mark - 1;
+}
+
+/// The digits of a numeric cell. A formula's result that is finer than the currency counts as it is displayed.
+std::string digits_of_amount(const Cell& cell, Reading& reading) {
+  const auto fits = [&](const std::string& number) {
+    const auto point = number.find('.');
+    return point == std::string::npos ||
+           digits_after(number, point) <= static_cast<std::size_t>(reading.currency.exponent());
+  };
+  std::string exact = without_last_zeros(cell.text);
+  std::string rounded = without_last_zeros(cell.rounded);
+  if (fits(exact) || rounded.empty() || !fits(rounded)) return exact;
+  reading.warnings.push_back(exact + " is rounded to " + rounded + ", as the spreadsheet displays it");
+  return rounded;
+}
+
+Result<sale::Amount> amount_in(const Cell& cell, Reading& reading) {
   if (cell.text.empty() || bare_word(cell.text) == "ol") return 0;  // ohne Limit
-  std::string text = cell.is_number ? without_last_zeros(cell.text) : cell.text;
+  std::string text = cell.is_number ? digits_of_amount(cell, reading) : cell.text;
   if (text.find("E+") != std::string::npos || text.find("e+") != std::string::npos)
-    return fail(gavel::quoted(text) + " has an exponent, and may be rounded: format the column as a number");
-  const auto mark = text.find_first_of(".,");
+    return fail(gavel::quoted(text) + " has an exponent and may be rounded; format the column as a number");
+  const auto places = static_cast<std::size_t>(reading.currency.exponent());
+  const auto mark = text.find_first_of(".,", text.find_first_of("0123456789"));
+  bool is_ambiguous = false;
   if (mark != std::string::npos && mark == text.find_last_of(".,")) {
-    const auto digits = std::min(text.find_first_not_of("0123456789", mark + 1), text.size()) - mark - 1;
+    const auto digits = digits_after(text, mark);
     const char decimal_mark = cell.is_number ? '.' : reading.decimal_mark;
-    if (text[mark] == decimal_mark && digits > static_cast<std::size_t>(reading.currency.exponent()))
-      return fail(gavel::quoted(text) + " has more decimals than " + std::string(reading.currency.code()));
-    if (text[mark] == decimal_mark)
+    if (text[mark] == decimal_mark && digits > places)
+      return fail(gavel::quoted(text) + " has more decimals than " + std::string(reading.currency.code()) + " allows");
+    if (text[mark] == decimal_mark) {
       text[mark] = '.';
-    else if (decimal_mark != 0 && digits == 3)
+      if (digits == 3) text.insert(mark + 1 + digits, places - digits, '0');  // 1.2340 cannot be taken for thousands
+    } else if (decimal_mark != 0 && digits == 3) {
       text[mark] = ' ';
+    } else {
+      is_ambiguous = digits == 3 && parse_money(std::string(text).replace(mark, 1, " "), reading.currency);
+    }
   }
   const auto money = parse_money(text + " " + cell.unit, reading.currency);
+  reading.needs_decimal_mark = reading.needs_decimal_mark || (!money && is_ambiguous);
   if (!money) return fail(money.error().message);
   if (money->currency != reading.currency)
     return fail("the sale is in " + std::string(reading.currency.code()) + ", not in " +
                 std::string(money->currency.code()));
-  return money->minor;
+  sale::Amount whole = 0;
+  if (__builtin_mul_overflow(money->minor, reading.pieces, &whole))
+    return fail(gavel::quoted(text) + " times the quantity is too large");
+  return whole;
+}
+
+Result<sale::Amount> typed_amount(const std::string& text, Currency currency) {
+  Reading reading{currency};
+  return amount_in({text}, reading);
+}
+
+/// Whether the text says that the lot has no such amount. "On request" hides an estimate, but a reserve must be known.
+bool says_none(const LotField& field, const std::string& text) {
+  if (!field.is_money || field.key == "start" || text.starts_with('#')) return false;  // #N/A is a formula's error
+  const std::string word = bare_word(text);
+  if (is_among(word, "none na nil no keine kein")) return true;
+  if (field.key == "reserve") return is_among(word, "nr noreserve withoutreserve unreserved ohnelimit");
+  if (field.key == "fair_value") return word == "priceless";
+  return field.key.starts_with("estimate") && (word.ends_with("onrequest") || word.ends_with("aufanfrage") ||
+                                               is_among(word, "noestimate eor poa referdepartment referdept"));
 }
 
 Result<void> read_start(const Cell& cell, LotTerms& lot, Reading& reading) {
-  if (cell.text.empty()) return fail("every lot has a start price: write 0 for the least, or leave it out");
+  if (cell.text.empty()) return fail("a start price cannot be removed; write 0 for the lowest, or leave it out");
   return assign(lot.start_price.minor, amount_in(cell, reading));
 }
 
@@ -70,13 +116,38 @@ Result<void> read_estimate(const Cell& cell, LotTerms& lot, Reading& reading) {
   if (dash == std::string::npos || dash == 0) return assign(lot.estimate_low, amount_in(cell, reading));
   if (auto low = assign(lot.estimate_low, amount_in({text.substr(0, dash)}, reading)); !low) return low;
   if (auto high = assign(lot.estimate_high, amount_in({text.substr(dash + 1)}, reading)); !high) return high;
-  if (lot.estimate_high / 10 > lot.estimate_low)
-    return fail(gavel::quoted(cell.text) + " looks shortened: write both amounts in full");
+  if (lot.estimate_high / 10 <= lot.estimate_low) return {};
+  // The trade writes 800-1200 as "8-1200" or "8/1200". In "5-100" no hundreds can be missing.
+  if (lot.estimate_high / 100 > lot.estimate_low || cell.text.find('/') != std::string::npos)
+    return fail(gavel::quoted(cell.text) + " looks shortened; write both amounts in full");
+  reading.warnings.push_back("the estimate " + gavel::quoted(cell.text) +
+                             " is unusually wide; check that it is not shortened");
   return {};
 }
 
-Result<void> read_description(const Cell& cell, LotTerms& lot, Reading& /*reading*/) {
-  lot.description = cell.text;
+/// Text that the lot already has stays as it is, so that an export is imported without changes.
+Result<void> read_paragraphs(const Cell& cell, std::string& field, const Reading& reading) {
+  if (cell.text != field) field = reading.converts_html ? tidied(html_to_text(cell.text), '\n') : cell.text;
+  return {};
+}
+
+Result<void> read_description(const Cell& cell, LotTerms& lot, Reading& reading) {
+  return read_paragraphs(cell, lot.description, reading);
+}
+
+Result<void> read_condition(const Cell& cell, LotTerms& lot, Reading& reading) {
+  return read_paragraphs(cell, lot.condition, reading);
+}
+
+Result<void> read_no_buy_now(const Cell& cell, LotTerms& lot, Reading& /*reading*/) {
+  const auto excluded = parse_yes_no(cell.text);
+  if (!excluded) return fail(excluded.error().message);
+  if (*excluded) lot.buy_now = 0;
+  return {};
+}
+
+Result<void> read_lot_suffix(const Cell& cell, LotTerms& lot, Reading& /*reading*/) {
+  lot.number += cell.text;
   return {};
 }
 
@@ -86,7 +157,7 @@ Result<void> read_quantity(const Cell& cell, LotTerms& lot, Reading& /*reading*/
   const std::string_view rest = read.ptr;
   if (read.ec == std::errc() && (rest.empty() || rest == ".0" || rest == ".00" || rest == ",0" || rest == ",00"))
     return {};
-  return fail(gavel::quoted(text) + " is no whole number; write it like 12");
+  return fail(gavel::quoted(text) + " is not a whole number; write it like 12");
 }
 
 Result<void> read_kind(const Cell& cell, LotTerms& lot, Reading& /*reading*/) {
@@ -94,7 +165,7 @@ Result<void> read_kind(const Cell& cell, LotTerms& lot, Reading& /*reading*/) {
   const std::string word = cell.text.empty() ? "english" : bare_word(cell.text);
   for (std::uint8_t i = 0; is_known(sale::Kind{i}); ++i)
     if (word == sale::kKindNames[i] || word == kGerman[i]) return assign<sale::Kind>(lot.kind, sale::Kind{i});
-  return fail(gavel::quoted(cell.text) + " is none of english, dutch, sealed and vickrey");
+  return fail(gavel::quoted(cell.text) + " is not a kind of auction; use english, dutch, sealed or vickrey");
 }
 
 Result<void> read_taxed(const Cell& cell, LotTerms& lot, Reading& /*reading*/) {
@@ -104,11 +175,20 @@ Result<void> read_taxed(const Cell& cell, LotTerms& lot, Reading& /*reading*/) {
   else if (word == "both" || word == "beides" || word.starts_with("regel"))
     lot.taxed = sale::Taxed::both;
   else
-    return fail(gavel::quoted(cell.text) + " is neither premium nor both");
+    return fail(gavel::quoted(cell.text) + " is not a tax basis; use premium or both");
   return {};
 }
 
 Result<void> read_steps(const Cell& cell, LotTerms& lot, Reading& reading) {
+  // A single increment is an ordinary amount, such as "$1,000" or "10 €". Platforms export 0 for the sale's table.
+  if (std::ranges::count_if(split_at(cell.text, " :;"), [](const std::string& word) {
+        return word.find_first_of("0123456789") != std::string::npos;
+      }) == 1) {
+    const auto step = amount_in(cell, reading);
+    if (!step) return fail(step.error().message);
+    lot.steps = *step == 0 ? sale::Steps() : sale::Steps{{0, *step}};
+    return {};
+  }
   return assign(lot.steps, parse_steps(cell.text, reading.currency));
 }
 
@@ -133,28 +213,28 @@ Result<void> read_picture(const Cell& cell, LotTerms& lot, Reading& reading) {
   const auto path = reading.folder / name;
   if (std::error_code unknown; !std::filesystem::is_regular_file(path, unknown)) {
     if (path.filename() == lot.picture) return {};  // the sale has it already
-    return fail("there is no file " + path.string());
+    return fail(ErrorCode::not_found, "cannot find the picture " + path.string());
   }
   auto file = read_file(path, sale::kMaxPicture);
-  if (!file) return fail(file.error().message + "; an address can stand instead");
-  if (sale::picture_type(*file).empty()) return fail(path.string() + " is no JPEG, PNG, GIF or WebP");
+  if (!file) return fail(file.error().message + "; you can use a URL instead");
+  if (sale::picture_type(*file).empty()) return fail(path.string() + " is not a JPEG, PNG, GIF or WebP file");
   lot.picture = path.filename();
   lot.picture_hash = sale::hash_of(*file);
   reading.pictures[lot.picture_hash] = *std::move(file);
   return {};
 }
 
-constexpr std::array<LotField, 19> kLotFields{{
+constexpr std::array<LotField, 26> kLotFields{{
     {"lot",
      "lot lotno lotnr lotnum lotnumber lotnummer no nr number nummer los losnr losnummer katnr katalognr katalognummer "
      "pos position",
      "", nullptr, &LotTerms::number},
     {"title", "title lottitle name item object titel bezeichnung objekt gegenstand artikel kurzbeschreibung",
-     "Its title", nullptr, &LotTerms::title},
-    {"description", "description lotdescription desc details text beschreibung katalogtext langtext", "Its description",
-     nullptr, nullptr, read_description},
+     "Set the title", nullptr, &LotTerms::title},
+    {"description", "description lotdescription desc details text beschreibung katalogtext langtext",
+     "Set the description", nullptr, nullptr, read_description},
     {"estimate", "estimate est estimates schaetzpreis schaetzung schaetzwert taxe",
-     "What the house expects, e.g. 800-1200", nullptr, nullptr, read_estimate},
+     "Set the estimate, such as 800-1200", nullptr, nullptr, read_estimate, true},
     {"estimate_low",
      "estimatelow lowestimate lowest estlow low estimatefrom estimatemin minestimate schaetzpreisvon schaetzpreisunten "
      "schaetzpreismin schaetzungvon schaetzungunten schaetzungmin untererschaetzpreis untereschaetzung taxevon "
@@ -168,27 +248,36 @@ constexpr std::array<LotField, 19> kLotFields{{
     {"start",
      "start startprice startingprice startbid startingbid openingbid opening startpreis startgebot ausruf ausrufpreis "
      "aufruf aufrufpreis rufpreis mindestgebot",
-     "Its start price (default: the low estimate)", nullptr, nullptr, read_start},
-    {"reserve", "reserve reserveprice limit limitpreis mindestpreis", "The secret price below which it is not sold",
+     "Set the start price (default: the low estimate)", nullptr, nullptr, read_start, true},
+    {"reserve", "reserve reserveprice limit limitpreis mindestpreis", "Set the secret minimum price for a sale",
      &LotTerms::reserve},
-    {"buy_now", "buynow buyitnow buynowprice sofortkauf sofortkaufpreis", "A bid of so much ends it",
+    {"buy_now", "buynow buyitnow buynowprice sofortkauf sofortkaufpreis", "Sell immediately to a bid of this amount",
      &LotTerms::buy_now},
-    {"seller", "seller consignor consigner vendor einlieferer verkaeufer", "Who sells it; only the house sees the name",
+    {"seller", "seller consignor consigner vendor einlieferer verkaeufer", "Set the consignor, whom only admins see",
      nullptr, &LotTerms::seller},
-    {"quantity", "quantity qty pieces menge anzahl stueck stueckzahl stk", "Pieces that are sold together", nullptr,
-     nullptr, read_quantity},
+    {"quantity", "quantity qty pieces menge anzahl stueck stueckzahl stk",
+     "Set the number of pieces that are sold together", nullptr, nullptr, read_quantity},
     {"picture", "picture pictureurl image imageurl imagefile photo bild bildurl bilddatei foto abbildung",
-     "A file or an address", nullptr, nullptr, read_picture},
-    {"kind", "kind auctiontype auktionsart verfahren", "english (default), dutch, sealed or vickrey", nullptr, nullptr,
+     "Set the picture from a file or a URL", nullptr, nullptr, read_picture},
+    {"kind", "kind auctiontype auktionsart verfahren", "Set the kind of auction (default: english)", nullptr, nullptr,
      read_kind},
-    {"tax_on", "taxon taxed steuerauf besteuerung", "premium (default), or both: the hammer price too", nullptr,
-     nullptr, read_taxed},
+    {"tax_on", "taxon taxed steuerauf besteuerung", "Tax the premium (default), or both premium and hammer price",
+     nullptr, nullptr, read_taxed},
     {"steps", "steps step increment increments schritt schritte gebotsschritt steigerung",
-     "An increment table of its own, e.g. \"5 100:10\"", nullptr, nullptr, read_steps},
-    {"floor", "floor floorprice untergrenze", "Dutch: the price at which it stops falling", &LotTerms::floor},
-    {"fall", "fall decrement abschlag", "Dutch: by how much it falls", &LotTerms::fall},
-    {"every", "every interval takt intervall", "Dutch: how often, e.g. 10s", nullptr, nullptr, read_every},
+     "Set this lot's bid increments, such as \"5 100:10\"", nullptr, nullptr, read_steps, true},
+    {"floor", "floor floorprice untergrenze", "Set the lowest price of a Dutch auction", &LotTerms::floor},
+    {"fall", "fall decrement abschlag", "Set the amount by which a Dutch price falls", &LotTerms::fall},
+    {"every", "every interval takt intervall", "Set how often a Dutch price falls, such as 10s", nullptr, nullptr,
+     read_every},
     {"currency", "currency waehrung", "", nullptr, nullptr, read_currency},
+    // These have no listed names: column_names.cpp recognizes them by their words.
+    {"maker", "", "Set the artist, maker or brand", nullptr, &LotTerms::maker},
+    {"category", "", "Set the category", nullptr, &LotTerms::category},
+    {"condition", "", "Set the condition report", nullptr, nullptr, read_condition},
+    {"fair_value", "", "Set the fair market value", &LotTerms::fair_value},
+    {"marks", "", "Set the symbols beside the lot number, such as \"*\"", nullptr, &LotTerms::marks},
+    {"lot_suffix", "", "", nullptr, nullptr, read_lot_suffix},
+    {"no_buy_now", "", "", nullptr, nullptr, read_no_buy_now},
 }};
 
 /// "a 100:b" as prices with what counts from each on.
@@ -201,8 +290,8 @@ Result<std::vector<Entry>> parse_by_price(std::string text, Currency currency, P
   for (std::string word; words >> word;) {
     const auto colon = word.find(':');
     if (colon != word.rfind(':') || word.find(',') < (colon == std::string::npos ? 0 : colon))
-      return fail("rows have spaces between them, like \"5 100:10 1000:50\"");
-    const auto from = amount_in({colon == std::string::npos ? "" : word.substr(0, colon)}, {currency});
+      return fail("separate the rows with spaces, such as \"5 100:10 1000:50\"");
+    const auto from = typed_amount(colon == std::string::npos ? "" : word.substr(0, colon), currency);
     const auto value = parse(word.substr(colon + 1));
     if (!from || !value) return fail(from ? value.error().message : from.error().message);
     all.push_back({*from, *value});
@@ -214,10 +303,15 @@ Result<std::vector<Entry>> parse_by_price(std::string text, Currency currency, P
 
 std::span<const LotField> lot_fields() { return kLotFields; }
 
+const LotField* find_field(std::string_view key) {
+  const auto* field = std::ranges::find(kLotFields, key, &LotField::key);
+  return field == kLotFields.end() ? nullptr : field;
+}
+
 Result<void> read_field(const LotField& field, Cell cell, LotTerms& lot, Reading& reading) {
   if (!cell.fault.empty()) return fail(cell.fault);
-  cell.text = tidied(cell.text, field.read == read_description ? '\n' : ' ');
-  if (cell.text == "-" || cell.text == "–") cell.text.clear();
+  cell.text = tidied(cell.text, field.read == read_description || field.read == read_condition ? '\n' : ' ');
+  if (cell.text == "-" || cell.text == "–" || says_none(field, cell.text)) cell.text.clear();
   if (field.amount) return assign(lot.*field.amount, amount_in(cell, reading));
   if (field.text) return assign<std::string>(lot.*field.text, cell.text);
   return field.read(cell, lot, reading);
@@ -233,6 +327,39 @@ Result<void> complete_new(LotTerms& lot, bool start_given) {
   if (!start_given && lot.estimate_low == 0) return fail("a new lot needs a start price or an estimate");
   if (!start_given) lot.start_price.minor = lot.estimate_low;
   return {};
+}
+
+char evident_decimal_mark(const std::vector<std::string>& amounts, Currency currency) {
+  const bool writes_point = is_among(std::string(currency.code()), "GBP USD AUD NZD HKD SGD INR CNY");
+  std::set<char> by_decimals;
+  std::set<char> by_thousands;
+  for (const std::string& text : amounts) {
+    const auto mark = text.find_last_of(".,");
+    if (mark == std::string::npos || text.find_first_of("0123456789") > mark) continue;
+    const auto digits = digits_after(text, mark);
+    if (digits == 1 || digits == 2 || text[mark + 1] == '-') by_decimals.insert(text[mark]);
+    // Three digits are thousands where the currency has no third decimal and custom or a currency sign confirms it.
+    // A bare 66.667 can be an unrounded result.
+    const bool has_sign = std::ranges::any_of(split_at(text, " -.,0123456789"), names_currency);
+    if (digits == 3 && currency.exponent() < 3 && (writes_point ? text[mark] == ',' : has_sign))
+      by_thousands.insert(text[mark] == ',' ? '.' : ',');
+  }
+  const std::set<char>& marks = by_decimals.empty() ? by_thousands : by_decimals;
+  return marks.size() == 1 ? *marks.begin() : '\0';
+}
+
+bool names_currency(const std::string& word) {
+  constexpr std::size_t kLongestSign = 4;
+  if (word.empty() || word.size() > kLongestSign || word.find_first_of("0123456789, -") != std::string::npos)
+    return false;
+  return is_among(word, "$ C$ ¥ kr Rs Rs.") || parse_money("1 " + word).has_value();
+}
+
+Result<bool> parse_yes_no(const std::string& text) {
+  const std::string word = bare_word(text);
+  if (is_among(word, "1 x y yes true ja wahr") || is_among(text, "✓ ✔")) return true;
+  if (text.empty() || is_among(word, "0 n no false nein falsch")) return false;
+  return fail(gavel::quoted(text) + " is not yes or no");
 }
 
 std::string bare_word(std::string text) {
@@ -255,7 +382,7 @@ std::string bare_word(std::string text) {
 
 Result<sale::Steps> parse_steps(const std::string& text, Currency currency) {
   return parse_by_price<sale::Row>(text, currency,
-                                   [currency](const std::string& step) { return amount_in({step}, {currency}); });
+                                   [currency](const std::string& step) { return typed_amount(step, currency); });
 }
 
 Result<sale::Bands> parse_bands(const std::string& text, Currency currency) {
@@ -271,7 +398,7 @@ Result<sale::Rate> parse_rate(std::string text) {
   sale::Rate rate = 0;
   const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), rate);
   if (!fits || read.ec != std::errc() || *read.ptr != '\0' || rate > sale::kWhole)
-    return fail(gavel::quoted(text) + " is no rate: 0 to 100 percent, like 19 or 7.7");
+    return fail(gavel::quoted(text) + " is not a valid rate; use a percentage from 0 to 100, such as 19 or 7.7");
   return rate;
 }
 

@@ -6,6 +6,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "client/sheet/table.hpp"
 #include "common/wire/sale/terms.hpp"
@@ -18,6 +19,10 @@ struct Reading {
   char decimal_mark = 0;                 ///< 0: not known, and 1.200 is refused
   std::filesystem::path folder = {};     ///< from which the files of pictures are found
   std::map<Bytes, Bytes> pictures = {};  ///< that were read, by hash
+  bool converts_html = false;            ///< Descriptions in files can contain HTML. Typed ones are taken literally.
+  std::uint32_t pieces = 1;              ///< Multiplies amounts that are given per piece.
+  bool needs_decimal_mark = false;       ///< Set when an amount is refused because `decimal_mark` is not known.
+  std::vector<std::string> warnings = {};
 };
 
 struct LotField {
@@ -28,12 +33,22 @@ struct LotField {
   sale::Amount sale::LotTerms::*amount = nullptr;
   std::string sale::LotTerms::*text = nullptr;
   Result<void> (*read)(const Cell& cell, sale::LotTerms& lot, Reading& reading) = nullptr;
+  bool is_money = amount != nullptr;
 };
 std::span<const LotField> lot_fields();
+/// Returns null for an unknown key.
+const LotField* find_field(std::string_view key);
 /// "-" stands for none.
 Result<void> read_field(const LotField& field, Cell cell, sale::LotTerms& lot, Reading& reading);
 /// What a new lot lacks comes from what it has: the title from the description, the start price from the estimate.
 Result<void> complete_new(sale::LotTerms& lot, bool start_given);
+
+/// Returns the decimal mark that these amounts agree on, or 0 if they do not show it.
+char evident_decimal_mark(const std::vector<std::string>& amounts, Currency currency);
+/// Whether the word is a currency's code or sign.
+bool names_currency(const std::string& word);
+/// Reads a tick column. An empty cell means no.
+Result<bool> parse_yes_no(const std::string& text);
 
 /// Letters and digits in lower case, with ae for ä.
 std::string bare_word(std::string text);

@@ -20,6 +20,10 @@ struct Cell {
   bool is_number = false;
   std::string unit = {};   ///< the currency that a number is shown with
   std::string fault = {};  ///< why the text is not what people see there
+  /// The number as its format rounds it. Empty if the format does not change it.
+  std::string rounded = {};
+  /// The number with the literal text of its format, such as "12A". Empty if the format has none.
+  std::string shown = {};
 };
 
 struct Line {

@@ -17,7 +17,7 @@ namespace {
 Result<std::string> converted(Bytes bytes, const std::string& encoding) {
   iconv_t converter = ::iconv_open("UTF-8", encoding.c_str());
   if (reinterpret_cast<std::intptr_t>(converter) == -1)
-    return fail("unknown encoding " + encoding + "; iconv --list names those that there are");
+    return fail("unknown encoding " + encoding + "; run iconv --list to see the valid names");
   std::string text(4 * bytes.size(), '\0');
   char* from = bytes.data();
   char* to = text.data();
@@ -28,7 +28,7 @@ Result<std::string> converted(Bytes bytes, const std::string& encoding) {
   text.resize(text.size() - room);
   if (left == 0) return text;
   return fail("line " + std::to_string(std::ranges::count(text, '\n') + 1) + " is not " + encoding +
-              ": save the file as UTF-8");
+              "; save the file as UTF-8");
 }
 
 /// By its byte order mark, or by where it has zeros; empty if neither tells.
@@ -56,8 +56,13 @@ Result<Bytes> read_file(const std::string& file, std::size_t most) {
   std::array<char, 65'536> piece{};
   while (in && bytes.size() <= most && std::feof(in.get()) == 0 && std::ferror(in.get()) == 0)
     bytes.append(piece.data(), std::fread(piece.data(), 1, piece.size(), in.get()));
-  if (!in || std::ferror(in.get()) != 0) return fail(file + " cannot be read: " + std::strerror(errno));
-  if (bytes.size() > most) return fail(file + " is too large: " + std::to_string(most >> 20U) + " MiB at most");
+  if (!in || std::ferror(in.get()) != 0) {
+    const int error = errno;
+    return fail(error == ENOENT ? ErrorCode::not_found : ErrorCode::io,
+                "cannot read " + file + ": " + std::strerror(error));
+  }
+  if (bytes.size() > most)
+    return fail(ErrorCode::too_large, file + " is too large; the limit is " + std::to_string(most >> 20U) + " MiB");
   return bytes;
 }
 
@@ -67,7 +72,7 @@ Result<Text> decode_text(BytesView bytes, std::string encoding) {
   const bool guessed = !text && encoding.empty();
   if (guessed) text = converted(Bytes(bytes), "Windows-1252");
   if (!text) return fail(text.error().message);
-  if (text->find('\0') != std::string::npos) return fail("it is not text");
+  if (text->find('\0') != std::string::npos) return fail("the file is not a text file");
   if (text->ends_with('\x1a')) text->pop_back();  // the end of a file, under DOS
   replace_all(*text, "\ufeff", "");
   replace_all(*text, "\r\r\n", "\n");
@@ -84,6 +89,20 @@ void replace_all(std::string& text, std::string_view what, std::string_view with
     done = at + what.size();
   }
   if (done > 0) text = out.append(text, done);
+}
+
+std::vector<std::string> split_at(std::string_view text, std::string_view separators) {
+  std::vector<std::string> pieces;
+  while (!text.empty()) {
+    const std::string_view piece = text.substr(0, text.find_first_of(separators));
+    if (!piece.empty()) pieces.emplace_back(piece);
+    text.remove_prefix(std::min(piece.size() + 1, text.size()));
+  }
+  return pieces;
+}
+
+bool is_among(const std::string& word, std::string_view words) {
+  return !word.empty() && (" " + std::string(words) + " ").find(" " + word + " ") != std::string::npos;
 }
 
 std::string tidied(std::string text, char line_break) {

@@ -3,13 +3,14 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "common/base/bytes.hpp"
 #include "common/base/result.hpp"
 
 namespace gavel::sheet {
 
-/// Error: it cannot be read, or has more than `most` bytes.
+/// Fails with ErrorCode::not_found, io, or too_large if the file has more than `most` bytes.
 Result<Bytes> read_file(const std::string& file, std::size_t most);
 
 struct Text {
@@ -22,5 +23,9 @@ Result<Text> decode_text(BytesView bytes, std::string encoding = {});
 /// Without what nobody sees, and without spaces around its lines; those are joined with `line_break`.
 std::string tidied(std::string text, char line_break);
 void replace_all(std::string& text, std::string_view what, std::string_view with);
+/// Splits at any of the separators, and leaves out empty pieces.
+std::vector<std::string> split_at(std::string_view text, std::string_view separators);
+/// `words` are separated by spaces.
+bool is_among(const std::string& word, std::string_view words);
 
 }  // namespace gavel::sheet

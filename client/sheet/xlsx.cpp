@@ -6,14 +6,15 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <cmath>
-#include <cstdio>
 #include <cstdlib>
 #include <map>
 #include <memory>
 #include <pugixml.hpp>
 #include <string_view>
 
+#include "client/sheet/empty_rows.hpp"
+#include "client/sheet/markup.hpp"
+#include "client/sheet/number_format.hpp"
 #include "client/sheet/table.hpp"
 #include "client/sheet/text_file.hpp"
 
@@ -22,7 +23,9 @@ namespace {
 
 /// Of a part when it is unpacked, and of all the text in a workbook's cells.
 constexpr std::size_t kMostUnpacked = std::size_t{128} << 20U;
-constexpr const char* kNoWorkbook = "it is no xlsx workbook, is damaged, or is too large: save it as xlsx or CSV";
+/// Bounds the time spent on one workbook, including the empty rows that are not kept.
+constexpr std::size_t kMostScanned = std::size_t{2} << 30U;
+constexpr const char* kNoWorkbook = "the file is corrupt or is not an xlsx workbook; save it again as xlsx or CSV";
 
 /// Some writers put a prefix before every name.
 struct WithoutPrefixes final : pugi::xml_tree_walker {
@@ -37,64 +40,26 @@ struct WithoutPrefixes final : pugi::xml_tree_walker {
   }
 };
 
-std::string rich_text(pugi::xml_node node) {
-  std::string text = node.child_value("t");
-  for (const auto& run : node.children("r")) text += run.child_value("t");
-  replace_all(text, "_x000D_", "");
-  replace_all(text, "_x000B_", "\n");
-  replace_all(text, "_x005F_", "_");
-  return text;
+bool is_struck(pugi::xml_node font) {
+  return font.child("strike") && font.child("strike").attribute("val").as_bool(true);
 }
 
-struct NumberFormat {
-  NumberFormat() = default;
-  explicit NumberFormat(std::string code) {
-    code = code.substr(0, code.find(';'));
-    if (const auto at = code.find("[$"); at != std::string::npos)
-      unit = code.substr(at + 2, code.find_first_of("-]", at) - at - 2);
-    replace_all(code, "[$", "[");
-    for (const char* sign : {"$", "€", "£", "¥", "kr", "zł", "Kč", "CHF", "EUR", "GBP", "USD"})
-      if (const auto at = code.find(sign); at != std::string::npos && (at == 0 || code[at - 1] != '_')) unit = sign;
-    bool after_point = false;
-    for (std::size_t i = 0; i < code.size(); ++i) {
-      const char c = code[i];
-      if (c == '"' || c == '[') i = std::min(code.find(c == '[' ? ']' : '"', i + 1), code.size());
-      if (c == '\\' || c == '_' || c == '*') ++i;
-      if (c == '0') ++(after_point ? decimals : digits);
-      after_point = after_point || c == '.';
-      is_date = is_date || std::string_view("dmyhDMY").find(c) != std::string_view::npos;
-      is_share = is_share || c == '%';
+struct RichText {
+  explicit RichText(pugi::xml_node node) : text(node.child_value("t")) {
+    for (const auto& run : node.children("r")) {
+      text += run.child_value("t");
+      struck = struck || is_struck(run.child("rPr"));
     }
+    text = decode_xstring(text);
   }
-  std::size_t digits = 0;
-  std::size_t decimals = 0;
-  bool is_date = false;
-  bool is_share = false;
-  std::string unit;
+  std::string text;
+  bool struck = false;
 };
 
-/// Of those that a workbook need not spell out.
-std::string built_in_format(unsigned id) {
-  if ((id >= 14 && id <= 22) || (id >= 27 && id <= 36) || (id >= 45 && id <= 47) || (id >= 50 && id <= 58)) return "d";
-  return id == 2 || id == 4 ? "0.00" : id == 9 || id == 10 ? "0%" : "";
-}
-
-Cell number_cell(std::string_view stored, const NumberFormat& format) {
-  Cell cell{std::string(stored), true, format.unit};
-  double value = 0;
-  if (std::from_chars(stored.begin(), stored.end(), value).ptr != stored.end()) return {cell.text};
-  if (format.is_date)
-    cell.fault = "the spreadsheet has made a date of it: format the column as text, and type it again";
-  if (format.is_share) cell.fault = "it is a percentage";
-  std::array<char, 32> digits{};
-  std::snprintf(digits.data(), digits.size(), "%.15g", value);  // as many as a spreadsheet keeps
-  cell.text = digits.data();
-  const std::size_t point = std::min(cell.text.find('.'), cell.text.size());
-  if (format.decimals > 0 && point == cell.text.size()) cell.text += '.';
-  if (format.decimals > 0) cell.text.resize(std::max(cell.text.size(), point + 1 + format.decimals), '0');
-  if (point < format.digits) cell.text.insert(0, format.digits - point, '0');
-  return cell;
-}
+struct CellStyle {
+  NumberFormat format;
+  bool struck = false;
+};
 
 struct Place {
   /// "B12"
@@ -116,7 +81,7 @@ class Workbook {
   }
 
   Result<std::vector<Table>> tables() {
-    if (!zip_) return fail(kNoWorkbook);
+    if (!zip_) return fail(ErrorCode::corrupt, kNoWorkbook);
     const auto book = part("workbook.xml");
     const auto links = part("_rels/workbook.xml.rels");
     for (const auto& link : links.document_element()) {
@@ -124,7 +89,7 @@ class Workbook {
       if (type.ends_with("/styles")) read_formats(part(link.attribute("Target").value()).document_element());
       if (!type.ends_with("/sharedStrings")) continue;
       const auto strings = part(link.attribute("Target").value());
-      for (const auto& one : strings.document_element().children("si")) strings_.push_back(rich_text(one));
+      for (const auto& one : strings.document_element().children("si")) strings_.emplace_back(one);
     }
     std::vector<Table> all;
     for (const auto& sheet : book.document_element().child("sheets")) {
@@ -133,7 +98,9 @@ class Workbook {
       all.push_back(read_sheet(part(link.attribute("Target").value()).document_element()));
       all.back().name = sheet.attribute("name").as_string("sheet");
     }
-    if (damaged_) return fail(kNoWorkbook);
+    if (too_large_)
+      return fail(ErrorCode::too_large, "the workbook is too large; copy the lots to a new one, or save them as CSV");
+    if (damaged_) return fail(ErrorCode::corrupt, kNoWorkbook);
     return all;
   }
 
@@ -142,12 +109,15 @@ class Workbook {
     const std::string path = name.starts_with('/') ? name.substr(1) : "xl/" + name;
     const std::unique_ptr<zip_file_t, int (*)(zip_file_t*)> in(zip_fopen(zip_.get(), path.c_str(), ZIP_FL_NOCASE),
                                                                zip_fclose);
-    Bytes bytes;
+    EmptyRowFilter filter;
     std::array<char, 65'536> piece{};
     zip_int64_t count = -1;
-    while (in && !damaged_ && bytes.size() < kMostUnpacked &&
-           (count = zip_fread(in.get(), piece.data(), piece.size())) > 0)
-      bytes.append(piece.data(), static_cast<std::size_t>(count));
+    while (in && !damaged_ && !too_large_ && (count = zip_fread(in.get(), piece.data(), piece.size())) > 0) {
+      filter.feed({piece.data(), static_cast<std::size_t>(count)});
+      scanned_ += static_cast<std::size_t>(count);
+      too_large_ = filter.size() >= kMostUnpacked || scanned_ > kMostScanned;
+    }
+    const Bytes bytes = std::move(filter).finish();
     pugi::xml_document document;
     damaged_ = count != 0 ||
                !document.load_buffer(bytes.data(), bytes.size(), pugi::parse_default | pugi::parse_ws_pcdata_single);
@@ -157,36 +127,48 @@ class Workbook {
   }
 
   void read_formats(pugi::xml_node styles) {
+    std::vector<bool> struck_fonts;
+    for (const auto& font : styles.child("fonts").children("font")) struck_fonts.push_back(is_struck(font));
     for (const auto& style : styles.child("cellXfs")) {
+      const std::size_t font = style.attribute("fontId").as_uint();
       const auto id = style.attribute("numFmtId");
       const auto own = styles.child("numFmts").find_child_by_attribute("numFmtId", id.value());
-      formats_.emplace_back(own ? own.attribute("formatCode").value() : built_in_format(id.as_uint()));
+      styles_.push_back({NumberFormat(own ? own.attribute("formatCode").value() : built_in_format(id.as_uint())),
+                         font < struck_fonts.size() && struck_fonts[font]});
     }
   }
 
-  Cell read_cell(pugi::xml_node cell) {
+  /// Sets `struck` if any of the cell's text is struck through.
+  Cell read_cell(pugi::xml_node cell, bool& struck) {
+    static const CellStyle kPlain;
+    const std::size_t style_index = cell.attribute("s").as_uint();
+    const CellStyle& style = style_index < styles_.size() ? styles_[style_index] : kPlain;
+    struck = struck || (style.struck && cell.first_child());
+    const auto text_cell = [&struck](const RichText& rich) {
+      struck = struck || rich.struck;
+      return Cell{rich.text};
+    };
     const std::string_view type = cell.attribute("t").as_string("n");
     const std::string value = cell.child_value("v");
-    if (type == "inlineStr") return {rich_text(cell.child("is"))};
-    if (type == "str" && cell.child("v")) return {value};
+    if (type == "inlineStr") return text_cell(RichText(cell.child("is")));
+    if (type == "str" && cell.child("v")) return {decode_xstring(value)};
     if (value.empty() && cell.child("f"))
-      return {"=", false, {}, "its formula was never computed: open the file and save it"};
+      return {"=", false, {}, "the formula has no stored result; open the file in a spreadsheet and save it"};
     if (value.empty()) return {};
     if (type == "s") {
       const std::size_t index = cell.child("v").text().as_uint();
       damaged_ = damaged_ || index >= strings_.size();
-      return {damaged_ ? "" : strings_[index]};
+      return damaged_ ? Cell() : text_cell(strings_[index]);
     }
     if (type == "b") return {value == "0" ? "FALSE" : "TRUE"};
-    if (type != "n") return {value, false, {}, "it shows " + value};
-    const std::size_t style = cell.attribute("s").as_uint();
-    return number_cell(value, style < formats_.size() ? formats_[style] : NumberFormat());
+    if (type != "n") return {value, false, {}, "the cell shows " + value};
+    return number_cell(value, style.format);
   }
 
   void put(Line& line, std::size_t column, const Cell& cell) {
-    taken_ += cell.text.size();
-    damaged_ = damaged_ || taken_ > kMostUnpacked;
-    if (cell.text.empty() || column == 0 || column > kMostColumns || damaged_) return;
+    taken_ += cell.text.size() + cell.shown.size();
+    too_large_ = too_large_ || taken_ > kMostUnpacked;
+    if (cell.text.empty() || column == 0 || column > kMostColumns || damaged_ || too_large_) return;
     line.cells.resize(std::max(line.cells.size(), column));
     line.cells[column - 1] = cell;
   }
@@ -198,18 +180,24 @@ class Workbook {
       number = std::max<std::size_t>(row.attribute("r").as_uint(), number + 1);
       Line line{number};
       std::size_t column = 0;
+      bool struck = false;
       for (const auto& cell : row.children("c")) {
         column = std::max(Place(cell.attribute("r").value()).column, column + 1);
-        put(line, column, read_cell(cell));
+        put(line, column, read_cell(cell, struck));
       }
       if (line.cells.empty() || table.lines.size() > kMostLines) continue;
       if (row.attribute("hidden").as_bool())
-        table.remarks.push_back("line " + std::to_string(number) + " is hidden, and is read like the others");
+        table.remarks.push_back("line " + std::to_string(number) +
+                                " is hidden but is still imported; delete it to leave it out");
+      if (struck)
+        table.remarks.push_back("line " + std::to_string(number) +
+                                " has struck-through text that is still imported; delete it to leave it out");
       table.lines.push_back(std::move(line));
     }
     for (const auto& merged : sheet.child("mergeCells")) fill_down(table, merged.attribute("ref").value());
     if (sheet.child("drawing"))
-      table.remarks.emplace_back("pictures within the workbook are not read: name their files in a column");
+      table.remarks.emplace_back(
+          "pictures embedded in the workbook are not imported; list their file names in a column");
     return table;
   }
 
@@ -225,10 +213,12 @@ class Workbook {
   }
 
   std::unique_ptr<zip_t, void (*)(zip_t*)> zip_{nullptr, zip_discard};
-  std::vector<std::string> strings_;
-  std::vector<NumberFormat> formats_;
+  std::vector<RichText> strings_;
+  std::vector<CellStyle> styles_;
+  std::size_t scanned_ = 0;
   std::size_t taken_ = 0;
   bool damaged_ = false;
+  bool too_large_ = false;
 };
 
 }  // namespace
@@ -236,7 +226,7 @@ class Workbook {
 Result<std::vector<Table>> read_xlsx(BytesView file) { return Workbook(file).tables(); }
 
 Result<void> write_xlsx(const Table& table, const std::string& file) {
-  if (table.lines.size() > LXW_ROW_MAX) return fail("a workbook has no room for so many rows: take CSV");
+  if (table.lines.size() > LXW_ROW_MAX) return fail("there are too many rows for a workbook; export to CSV instead");
   lxw_workbook* book = workbook_new(file.c_str());
   lxw_worksheet* sheet = workbook_add_worksheet(book, table.name.c_str());
   const auto format_of = [book](const char* code) {
@@ -244,7 +234,8 @@ Result<void> write_xlsx(const Table& table, const std::string& file) {
     format_set_num_format(format, code);
     return format;
   };
-  const std::array by_decimals{format_of("0"), format_of("#,##0.0"), format_of("#,##0.00"), format_of("#,##0.000")};
+  const std::array by_decimals{format_of("0"), format_of("#,##0.0"), format_of("#,##0.00"), format_of("#,##0.000"),
+                               format_of("#,##0.0000")};
   lxw_format* text = format_of("@");
   lxw_format* heading = format_of("@");
   format_set_bold(heading);
@@ -259,7 +250,7 @@ Result<void> write_xlsx(const Table& table, const std::string& file) {
         worksheet_write_number(sheet, row, column, std::strtod(cell.text.c_str(), nullptr),
                                by_decimals.at(point == std::string::npos ? 0 : cell.text.size() - point - 1));
       else
-        worksheet_write_string(sheet, row, column, cell.text.c_str(), row == 0 ? heading : text);
+        worksheet_write_string(sheet, row, column, encode_xstring(cell.text).c_str(), row == 0 ? heading : text);
       widths[column] = std::max(widths[column], std::min<std::size_t>(cell.text.size() + 4, 50));
       ++column;
     }

@@ -43,6 +43,8 @@ endforeach()
 target_link_libraries(reader_fuzz PRIVATE sodium icui18n icuuc)
 if(GAVEL_FUZZ)
   foreach(part IN ITEMS client/sheet/catalogue client/sheet/csv client/sheet/lot_fields client/sheet/text_file client/sheet/xlsx
+          client/sheet/catalogue_file client/sheet/column_names client/sheet/columns client/sheet/empty_rows
+          client/sheet/lot_label client/sheet/markup client/sheet/number_format
           client/print/output client/print/paint client/print/times client/print/zones node/services/text
           tools/web/api/operations tools/web/api/shape tools/web/http/exchange)
     target_sources(text_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)

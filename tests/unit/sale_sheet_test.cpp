@@ -23,6 +23,8 @@ std::string read_as(const Bytes& file, char decimal_mark = 0) {
     else
       out << line.lot.number << '|' << line.lot.title << '|' << line.lot.start_price.minor << '\n';
   }
+  if (!read->can_be_imported())
+    for (const auto& question : read->questions) out << question.problem << '\n';
   return out.str();
 }
 
@@ -72,7 +74,7 @@ TEST_CASE("a catalogue reads the same however it was saved") {
 
 TEST_CASE("an amount that may mean two things is read only if the file or its user says which") {
   const Bytes file = "lot;title;start\n1;a;1.200\n";
-  CHECK_THAT(read_as(file), Contains("2: start") && Contains("whichever is meant"));
+  CHECK_THAT(read_as(file), Contains("2: start") && Contains("is ambiguous"));
   CHECK(read_as(file, ',') == "1|a|120000\n");
   CHECK(read_as(file + "2;b;3,50\n") == "1|a|120000\n2|b|350\n");
   CHECK_THAT(read_as(file + "2;b;3.50\n"), Contains("more decimals"));
@@ -80,32 +82,32 @@ TEST_CASE("an amount that may mean two things is read only if the file or its us
 
 TEST_CASE("each bad line of a catalogue is named, with why") {
   for (const auto& [line, why] : {std::pair("01,b,5", "line 2 has the same lot"),
-                                  {"2,b,5,50", "it has 4 cells"},
-                                  {",b,5", "it has no lot number"},
-                                  {"7-Jan,b,5", "a spreadsheet has made a date"},
+                                  {"2,b,5,50", "the line has 4 cells"},
+                                  {",b,5", "the lot number is missing"},
+                                  {"7-Jan,b,5", "a spreadsheet turned the lot number into a date"},
                                   {"2,\"Mona\" print,5\n3,\"c\",5", "a quote is not closed"},
                                   {"2,b,5 USD", "start: the sale is in EUR"},
                                   {"2,b,", "a new lot needs a start price"},
                                   {"2,b,9999999999999999", "lot 2: an amount is"}})
     CHECK_THAT(read_as(Bytes("lot,title,start\n1,\"a\nb\",5\n") + line), Contains(Bytes("4: ") + why));
   CHECK_THAT(read_as("lot,title,start,reserve\n1,a,5,9\nlot,title,reserve,start\n2,b,9,5"),
-             Contains("3: it is a second header"));
+             Contains("3: this is a second header"));
   CHECK_THAT(read_as("lot,title,start\n1.0,a,5\n2.0,b,5\n6A,c,5"), Contains("2: the lot numbers end in .0"));
   CHECK(read_as("lot,title,start\n1.0,a,5\n1.1,b,5") == "1.0|a|500\n1.1|b|500\n");
   CHECK_THAT(read_as("lot,title,start\n1,a,6.505E+02"), Contains("has an exponent"));
   CHECK_THAT(read_as("lot,title,estimate\n1,a,8/1200"), Contains("looks shortened"));
   CHECK(read_as("lot,title,start\n7,a,5\nlot,title,start\n1,Summe,5") == "7|a|500\n");
   CHECK_THAT(read_as("lot,title,start (USD)\n1,a,5"), Contains("the sale is in EUR"));
-  CHECK_THAT(read_as("lot,title,start,ausruf\n1,a,5,6"), Contains("both stand for start"));
+  CHECK_THAT(read_as("lot,title,start,ausruf\n1,a,5,6"), Contains("both match the field start"));
   CHECK_THAT(read_as("lot,title,start\n1,ä,5\n2,\xe4,5"), Contains("line 3 is not UTF-8"));
-  CHECK_THAT(read_as("lot,title,start,picture\n1,a,5," __FILE__), Contains("is no JPEG"));
+  CHECK_THAT(read_as("lot,title,start,picture\n1,a,5," __FILE__), Contains("is not a JPEG"));
 }
 
 TEST_CASE("a workbook's cells are read as they show") {
   CHECK(read_as(workbook_with(7.1, "General", "#,##0.00\\ [$€-407]")) == "7.1|Vase & lid|121000\n");
   CHECK(read_as(workbook_with(7.1, "0.00", "0.000")) == "7.10|Vase & lid|121000\n");
   CHECK(read_as(workbook_with(7, "000", "0")) == "007|Vase & lid|121000\n");
-  CHECK_THAT(read_as(workbook_with(46'029, "d-mmm", "0")), Contains("5: its number") && Contains("date"));
+  CHECK_THAT(read_as(workbook_with(46'029, "d-mmm", "0")), Contains("5: lot number") && Contains("date"));
   CHECK_THAT(read_as(workbook_with(7, "0", "\"£\"0")), Contains("not in GBP"));
 }
 

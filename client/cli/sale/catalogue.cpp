@@ -1,11 +1,15 @@
 // sale import; lot add, correct, picture.
 #include "client/sheet/catalogue.hpp"
 
+#include <unistd.h>
+
 #include <array>
+#include <set>
 
 #include "client/cli/question.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/rows.hpp"
+#include "client/sheet/questions.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/sale/terms.hpp"
 
@@ -15,7 +19,55 @@ namespace {
 constexpr std::size_t kMostOfCatalogue = std::size_t{64} << 20U;
 constexpr std::array<const char*, 4> kFindingNames{"new", "changed", "same", "bad"};
 
-Section findings_of(const sheet::Comparison& comparison, Currency currency) {
+using QuestionKind = sheet::OpenQuestion::Kind;
+
+std::string sample_of(const std::string& value) {
+  constexpr std::size_t kSampleWidth = 24;
+  const std::string text = harmless(value);
+  return width_of(text) > kSampleWidth ? fitted(text, kSampleWidth) : text;
+}
+
+const char* status_of(const sheet::ImportColumn& column) {
+  return column.field ? "mapped" : column.ignored ? "ignored" : column.samples.empty() ? "empty" : "unmapped";
+}
+
+Section mapping_of(const sheet::Comparison& comparison) {
+  Section section = sale_section("columns", "column header field samples");
+  for (const auto& column : comparison.columns) {
+    if (column.header.empty() && column.samples.empty()) continue;
+    std::vector<std::string> samples;
+    for (const std::string& sample : column.samples) samples.push_back(sample_of(sample));
+    std::string field = column.field ? std::string(column.field->key) : "(" + std::string(status_of(column)) + ")";
+    if (column.field && column.field->is_money && column.per_piece) field += " (per piece)";
+    section.rows.push_back(SaleRow()
+                               .count("column", column.index + 1)
+                               .text("header", harmless(column.header))
+                               .text("field", field)
+                               .text("samples", joined(samples, " | "))
+                               .row);
+  }
+  section.ink = [](const Row& one, const std::string& /*key*/) {
+    return cell(one["field"]).starts_with('(') ? Ink::faint : Ink::plain;
+  };
+  return section;
+}
+
+/// JSON output is an array of lines, so each line carries the mapping, with its own values as the samples.
+Row mapping_in(const sheet::CatalogueLine& line, const sheet::Comparison& comparison) {
+  Row all = Row::array();
+  for (const auto& column : comparison.columns)
+    if (!column.header.empty() || !column.samples.empty())
+      all.push_back(SaleRow()
+                        .count("column", column.index + 1)
+                        .text("header", column.header)
+                        .text("field", column.field ? column.field->key : "")
+                        .text("status", status_of(column))
+                        .text("sample", sample_of(line.cells.at(column.index)))
+                        .row);
+  return all;
+}
+
+Section findings_of(const sheet::Comparison& comparison, Currency currency, bool with_mapping) {
   Section section = sale_section("lines", "line lot finding title start reserve what");
   for (const auto& line : comparison.lines) {
     const bool bad = line.finding == sheet::Finding::bad;
@@ -29,6 +81,7 @@ Section findings_of(const sheet::Comparison& comparison, Currency currency) {
                                .text("what", line.words)
                                .row);
     if (!bad && line.lot.start_price.minor == 0) section.rows.back().update(SaleRow(currency).money("start", 0).row);
+    if (with_mapping) section.rows.back()["columns"] = mapping_in(line, comparison);
   }
   // What is wrong stands last, where it is seen.
   std::stable_partition(section.rows.begin(), section.rows.end(),
@@ -39,54 +92,157 @@ Section findings_of(const sheet::Comparison& comparison, Currency currency) {
   return section;
 }
 
-void import_catalogue(Context& context, const TypedWords& typed) {
+sheet::CatalogueFile catalogue_file_of(const TypedWords& typed) {
   const std::string& name = typed["FILE"];
-  auto bytes = sheet::read_file(name, kMostOfCatalogue);
-  if (!bytes) fail_with(Exit::not_found, bytes.error().message);
-  sheet::CatalogueFile file{*std::move(bytes), std::filesystem::path(name).parent_path(), typed["--sheet"],
-                            typed["--encoding"]};
+  sheet::CatalogueFile file{{}, std::filesystem::path(name).parent_path(), typed["--sheet"], typed["--encoding"]};
   if (typed.has("--pictures")) file.folder = typed["--pictures"];
   if (typed.has("--decimal")) file.decimal_mark = typed["--decimal"] == "comma" ? ',' : '.';
+  if (typed.has("--number-from")) file.number_from = static_cast<std::uint32_t>(typed.number("--number-from"));
+  // Mappings come last, so that they can make exceptions to an ignored pattern.
+  for (std::string& header : sheet::split_at(typed["--ignore"], "\n")) file.choices.push_back({std::move(header)});
+  for (const std::string& mapping : sheet::split_at(typed["--map"], "\n"))
+    file.choices.push_back(typed_right("--map", sheet::parse_column_choice(mapping)));
+  auto bytes = sheet::read_file(name, kMostOfCatalogue);
+  if (!bytes)
+    fail_with(bytes.error().code == ErrorCode::too_large ? Exit::rejected : Exit::not_found, bytes.error().message);
+  file.bytes = *std::move(bytes);
+  return file;
+}
+
+/// Reads one line from the terminal while the connection stays alive. The end of input counts as an empty line.
+std::string line_typed_after(Context& context, const std::string& prompt) {
+  std::cerr << harmless(prompt) << ' ' << std::flush;
+  std::string answer;
+  for (char letter = 0; letter != '\n';) {
+    if (interrupted()) fail_with(Exit::interrupted, "");
+    if (!context.cluster().connection().turn(kNever, STDIN_FILENO)) continue;
+    if (::read(STDIN_FILENO, &letter, 1) != 1) break;
+    answer += letter;
+  }
+  return sheet::tidied(answer, ' ');
+}
+
+/// Returns the option that the answer stands for, or nothing if the user left the question open.
+std::string settle_question(Context& context, const sheet::OpenQuestion& question, const sheet::Comparison& plan,
+                            Currency currency, sheet::CatalogueFile& file) {
+  constexpr int kAttempts = 5;
+  std::cerr << harmless(question.problem) << '\n';
+  for (int attempt = 0; attempt < kAttempts; ++attempt) {
+    const auto option = sheet::apply_answer(question, line_typed_after(context, sheet::prompt_for(question, plan)),
+                                            plan, currency, file);
+    if (option) return *option;
+    std::cerr << harmless(option.error().message) << '\n';
+  }
+  fail_with(Exit::rejected, "no valid answer; nothing was imported");
+}
+
+/// At a terminal, asks each open question once, and plans again after every answer.
+sheet::Comparison plan_import(Context& context, const TypedWords& typed, OpenedSale& opened,
+                              sheet::CatalogueFile file) {
+  const auto present = need(opened.calls.catalogue());
+  const auto compare = [&] {
+    auto plan = sheet::compare_catalogue(file, opened.view.terms, present);
+    if (!plan)
+      fail_with(plan.error().code == ErrorCode::not_found ? Exit::usage : Exit::rejected,
+                harmless("cannot import " + typed["FILE"] + ": " + plan.error().message));
+    return *std::move(plan);
+  };
+  sheet::Comparison plan = compare();
+  if (plan.questions.empty() || typed.has("--yes") || !somebody_is_there(context)) return plan;
+  context.output().list(mapping_of(plan));
+  std::set<std::pair<QuestionKind, std::size_t>> asked;
+  const auto is_new = [&](const sheet::OpenQuestion& one) { return asked.emplace(one.kind, one.column).second; };
+  std::vector<std::string> options;
+  for (auto next = std::ranges::find_if(plan.questions, is_new); next != plan.questions.end();
+       next = std::ranges::find_if(plan.questions, is_new)) {
+    std::string option = settle_question(context, *next, plan, opened.currency(), file);
+    if (option.empty() && next->kind != QuestionKind::guessed_column) break;
+    if (option.empty()) continue;
+    options.push_back(std::move(option));
+    plan = compare();
+  }
+  std::erase_if(plan.questions, [&](const sheet::OpenQuestion& one) {
+    return one.kind == QuestionKind::guessed_column && !is_new(one);
+  });
+  if (!options.empty())
+    std::cerr << "To skip these questions next time, add: " << harmless(joined(options, " ")) << '\n';
+  std::cerr << '\n';
+  return plan;
+}
+
+void show_preview(Context& context, const sheet::Comparison& plan, Currency currency) {
+  Output output = context.output();
+  if (output.for_people()) output.list(mapping_of(plan));
+  // Without lot numbers every line is bad for the same reason.
+  if (!output.for_people() ||
+      std::ranges::count(plan.questions, QuestionKind::no_lot_numbers, &sheet::OpenQuestion::kind) == 0) {
+    if (output.for_people()) std::cerr << '\n';
+    output.list(findings_of(plan, currency, !output.for_people()));
+  }
+  for (const auto& remark : plan.remarks) std::cerr << "gavel: " << harmless(remark) << '\n';
+  for (const auto& question : plan.questions)
+    std::cerr << "gavel: " << harmless(question.problem + "; " + question.remedy) << '\n';
+}
+
+std::string why_not_imported(const sheet::Comparison& plan, const std::string& name) {
+  const auto bad =
+      static_cast<std::uint64_t>(std::ranges::count(plan.lines, sheet::Finding::bad, &sheet::CatalogueLine::finding));
+  std::vector<std::string> ignoring;
+  for (const auto& question : plan.questions)
+    if (question.kind == QuestionKind::money_column)
+      ignoring.push_back(sheet::option_for_column(plan.columns, question.column));
+  std::vector<std::string> causes;
+  if (bad > 0) causes.push_back(plural(bad, "bad line"));
+  if (!ignoring.empty()) causes.push_back(plural(ignoring.size(), "unmapped money column"));
+  if (causes.empty()) causes.emplace_back("unclear columns");
+  return name + " has " + joined(causes, " and ") + "; nothing was imported" +
+         (ignoring.size() < 2 ? "" : ". To import without these columns, add: " + joined(ignoring, " "));
+}
+
+void import_catalogue(Context& context, const TypedWords& typed) {
+  sheet::CatalogueFile file = catalogue_file_of(typed);
   auto opened = open_sale(context, typed["SALE"]);
-  const auto comparison = sheet::compare_catalogue(file, opened.view.terms, need(opened.calls.catalogue()));
-  if (!comparison) fail_with(Exit::rejected, harmless(name + ": " + comparison.error().message));
-  context.output().list(findings_of(*comparison, opened.currency()));
-  for (const auto& remark : comparison->remarks) std::cerr << "gavel: " << harmless(remark) << '\n';
+  if (typed.has("--default-start"))
+    file.default_start = typed_right(
+        "--default-start", sheet::parse_default_start(typed["--default-start"], opened.currency(), file.decimal_mark));
+  const sheet::Comparison plan = plan_import(context, typed, opened, std::move(file));
+  show_preview(context, plan, opened.currency());
+  if (!plan.can_be_imported()) fail_with(Exit::rejected, harmless(why_not_imported(plan, typed["FILE"])));
 
   const auto count = [&](sheet::Finding finding) {
-    return static_cast<std::uint64_t>(std::ranges::count(comparison->lines, finding, &sheet::CatalogueLine::finding));
+    return std::ranges::count(plan.lines, finding, &sheet::CatalogueLine::finding);
   };
-  if (const auto bad = count(sheet::Finding::bad); bad > 0) {
-    const bool in_doubt = std::ranges::any_of(
-        comparison->lines, [](const auto& line) { return line.words.find("whichever is meant") != std::string::npos; });
-    fail_with(Exit::rejected, plural(bad, "bad line") + " in " + name + "; nothing was imported" +
-                                  (in_doubt ? "; --decimal says how amounts are written" : ""));
-  }
   const std::string sum = std::to_string(count(sheet::Finding::added)) + " new, " +
                           std::to_string(count(sheet::Finding::changed)) + " changed, " +
                           std::to_string(count(sheet::Finding::same)) + " the same";
   sale::Import whole;
   whole.edition = opened.view.edition;
   whole.reason = typed.has("--reason") ? typed["--reason"] : "the catalogue was imported again";
-  for (const auto& line : comparison->lines)
+  for (const auto& line : plan.lines)
     if (line.finding != sheet::Finding::same) whole.lots.push_back(line.lot);
   if (whole.lots.empty() || typed.has("--dry-run")) return context.output().text(sum + "; nothing was imported");
   if (!typed.has("--yes") && somebody_is_there(context) && !agrees(context, sum + "; import?"))
     fail_with(Exit::rejected, "nothing was imported");
   {
     ProgressLine progress("importing");
-    need(opened.calls.import(whole, comparison->pictures,
+    need(opened.calls.import(whole, plan.pictures,
                              [&](std::size_t done, std::size_t all) { progress.show(done, all); }));
   }
   context.output().text(
       "imported: " + sum +
-      (count(sheet::Finding::added) > 0 ? "\nnew lots wait for: gavel sale start " + opened.id() : ""));
+      (count(sheet::Finding::added) > 0 ? "\nTo schedule the new lots, run: gavel sale start " + opened.id() : ""));
 }
 
 std::string option_for(const sheet::LotField& field) {
   std::string name = "--" + std::string(field.key);
   std::ranges::replace(name, '_', '-');
   return name;
+}
+
+std::string field_keys() {
+  std::vector<std::string> keys;
+  for (const auto& field : sheet::lot_fields()) keys.emplace_back(field.key);
+  return joined(keys);
 }
 
 void takes_fields(SaleCommand& command) {
@@ -102,7 +258,7 @@ void put_lot(Context& context, const TypedWords& typed, bool adds) {
   auto opened = open_sale(context, address.sale);
   const auto known = opened.calls.ask<sale::Catalogue>(sale::AskCatalogue{address.lot, true});
   if (adds && known)
-    fail_with(Exit::rejected, "there is a lot " + typed["LOT"] + " already; gavel lot correct changes it");
+    fail_with(Exit::rejected, "lot " + typed["LOT"] + " already exists; to change it, use gavel lot correct");
   sale::LotTerms lot;
   lot.number = address.lot;
   lot.start_price.currency = opened.currency();
@@ -115,10 +271,11 @@ void put_lot(Context& context, const TypedWords& typed, bool adds) {
     typed_right(option, sheet::read_field(field, {typed[option] == "none" ? "" : typed[option]}, lot, reading));
     any = true;
   }
+  for (const auto& warning : reading.warnings) std::cerr << "gavel: " << harmless(warning) << '\n';
   if (adds) typed_right({}, sheet::complete_new(lot, typed.has("--start")));
-  if (!any) fail_with(Exit::usage, "say what is to change; see gavel lot correct --help");
+  if (!any) fail_with(Exit::usage, "no change was given; for the options, see gavel lot correct --help");
   if (!adds && !typed.has("--reason") && (known->lots[0].has_bids || known->lots[0].view.state != sale::State::planned))
-    fail_with(Exit::usage, "the lot has opened or has bids: --reason is needed, which everybody sees");
+    fail_with(Exit::usage, "the lot has opened or has bids, so a change requires --reason; the reason is public");
   typed_right({}, sale::check_lot(lot, opened.view.terms));
   for (const auto& [hash, picture] : reading.pictures) need(opened.calls.put_picture(hash, picture));
   const auto now = need(opened.calls.tell(sale::PutLot{lot, adds ? "" : typed["--reason"],
@@ -133,8 +290,9 @@ void save_picture(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, address.sale, typed["--file"]);
   const auto lot = need(opened.calls.ask<sale::Story>(sale::AskStory{address.lot})).lot.terms;
   if (lot.picture_hash.empty())
-    fail_with(Exit::not_found,
-              lot.picture.empty() ? "the lot has no picture" : "its picture is at " + harmless(lot.picture));
+    fail_with(Exit::not_found, lot.picture.empty()
+                                   ? "the lot has no picture"
+                                   : "the sale does not store this picture; download it from " + harmless(lot.picture));
   const Bytes picture = need(opened.calls.ask<sale::Picture>(sale::AskPicture{lot.picture_hash})).bytes;
   save_file(typed["TO"], picture);
   context.output().record(SaleRow().text("file", typed["TO"]).count("bytes", picture.size()).row,
@@ -144,34 +302,41 @@ void save_picture(Context& context, const TypedWords& typed) {
 }  // namespace
 
 void add_sale_catalogue(const SaleGroups& under, Context& context) {
-  SaleCommand(under.sale, context, import_catalogue, "import",
-              "For the house: take the catalogue from a spreadsheet, all of it or nothing",
-              "sale import winter lots.xlsx\nsale import winter lots.csv --dry-run")
+  SaleCommand(under.sale, context, import_catalogue, "import", "Import lots from a spreadsheet, all or none (admin)",
+              "sale import winter lots.xlsx\nsale import winter lots.csv --dry-run\n"
+              "sale import winter lots.csv --map \"Name=seller\" --ignore \"Sales Tax\"\n"
+              "sale import winter items.csv --number-from 1 --default-start 10")
       .of_sale()
-      .needs("FILE", "xlsx, CSV or TSV, with columns like lot, title, estimate, reserve, start, seller")
-      .flag("--dry-run", "Only show what it would change")
-      .flag("--yes", "Do not ask at a terminal")
-      .takes("--sheet NAME", "Of a workbook that has several with lots")
-      .takes("--decimal MARK", "What stands before decimals, if the amounts do not tell")
+      .needs("FILE", "An xlsx, CSV or TSV file with a header row")
+      .flag("--dry-run", "Show the preview and change nothing")
+      .flag("--yes", "Skip the questions and the confirmation")
+      .takes("--map HEADER=FIELD", "Read a column as one of these fields (repeatable): " + field_keys())
+      .takes("--ignore HEADER", "Leave out a column, by header, position or a pattern with * (repeatable)")
+      .takes("--number-from N", "Number the lots in the order of the file, starting at N")
+      .takes("--default-start AMOUNT", "Set the start price of new lots that have no start price or estimate")
+      .takes("--sheet NAME", "Read this sheet of the workbook")
+      .takes("--decimal MARK", "Set the decimal mark if the amounts do not show it")
       .one_of({"comma", "point"})
-      .takes("--encoding NAME", "If it is neither Unicode nor Windows-1252, e.g. MACINTOSH")
-      .takes("--pictures DIRECTORY", "Where their files are (default: beside FILE)")
-      .takes("--reason TEXT", "For lots that are open or have bids; everybody sees it");
+      .takes("--encoding NAME", "Read the file in this encoding, such as MACINTOSH (default: Unicode or Windows-1252)")
+      .takes("--pictures DIRECTORY", "Look for picture files here (default: the directory of FILE)")
+      .takes("--reason TEXT", "Give a public reason for changing lots that are open or have bids");
+  for (const char* repeatable : {"--map", "--ignore"})
+    under.sale.get_subcommand("import")->get_option(repeatable)->join('\n');
   takes_fields(SaleCommand(
                    under.lot, context, [](Context& in, const TypedWords& typed) { put_lot(in, typed, true); }, "add",
-                   "For the house: add a lot by hand",
+                   "Add one lot to a sale (admin)",
                    "lot add winter/12A --title \"A lamp\" --start 100 --reserve 250\nlot add winter/13 --title Tulips "
                    "--kind dutch --start 90 --floor 40 --fall 5 --every 10s")
                    .of_lot());
   takes_fields(SaleCommand(
                    under.lot, context, [](Context& in, const TypedWords& typed) { put_lot(in, typed, false); },
-                   "correct", "For the house: change a lot; 'none' takes something away",
+                   "correct", "Change a lot; the value 'none' clears a field (admin)",
                    "lot correct winter/12A --reserve 200 --reason \"the seller agrees\"")
                    .of_lot()
-                   .takes("--reason TEXT", "Needed once it is open or has bids; everybody sees it"));
+                   .takes("--reason TEXT", "Give a public reason; required once the lot is open or has bids"));
   SaleCommand(under.lot, context, save_picture, "picture", "Save a lot's picture", "lot picture winter/12A lamp.jpg")
       .of_lot()
-      .needs("TO", "The file")
+      .needs("TO", "The file to write")
       .or_of_file();
 }
 

@@ -1,0 +1,83 @@
+#include "client/sheet/catalogue_file.hpp"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "client/sheet/text_file.hpp"
+#include "node/services/text.hpp"
+
+namespace gavel::sheet {
+namespace {
+
+/// The sheets that may hold the lots: those with the most certain header, and any with lot numbers and more fields.
+std::vector<Table*> likely_sheets(std::vector<Table>& sheets, const std::vector<ColumnChoice>& choices) {
+  std::vector<HeaderRow> headers;
+  HeaderRow best;
+  for (const Table& sheet : sheets) {
+    headers.push_back(find_header(sheet, choices));
+    if (headers.back().evidence > best.evidence) best = headers.back();
+  }
+  std::vector<Table*> likely;
+  for (std::size_t i = 0; i < sheets.size() && best.evidence != HeaderRow::Evidence::none; ++i)
+    if (headers[i].evidence == best.evidence ||
+        (headers[i].evidence == HeaderRow::Evidence::lot_column && headers[i].fields > best.fields))
+      likely.push_back(&sheets[i]);
+  return likely;
+}
+
+Result<Table> choose_sheet(const CatalogueFile& file) {
+  auto sheets = read_xlsx(file.bytes);
+  if (!sheets) return tl::unexpected(sheets.error());
+  std::string names;
+  std::vector<Table*> chosen;
+  for (Table& one : *sheets) {
+    names += (names.empty() ? "" : ", ") + gavel::quoted(one.name);
+    if (one.name == file.sheet) chosen.push_back(&one);
+  }
+  if (file.sheet.empty()) chosen = likely_sheets(*sheets, file.choices);
+  if (chosen.size() > 1 || (chosen.empty() && !file.sheet.empty()))
+    return fail("the workbook has the sheets " + names + "; choose one with --sheet");
+  if (chosen.empty()) return Table{};
+  Table& table = *chosen.front();
+  if (sheets->size() > 1) table.remarks.push_back("reading only sheet " + gavel::quoted(table.name) + " of " + names);
+  return std::move(table);
+}
+
+/// Uses the separator that yields the best header.
+Table split_text(const std::string& text, const std::vector<ColumnChoice>& choices) {
+  const auto quality = [](const HeaderRow& row) {
+    return std::tuple(row.evidence > HeaderRow::Evidence::only_text ? row.fields : 0, row.evidence, row.cells);
+  };
+  Table best;
+  HeaderRow best_header;
+  for (const char separator : {',', ';', '\t', '|'}) {
+    Table table = read_csv(text, separator);
+    const HeaderRow header = find_header(table, choices);
+    if (quality(header) <= quality(best_header)) continue;
+    best = std::move(table);
+    best_header = header;
+  }
+  return best;
+}
+
+}  // namespace
+
+Result<Table> table_in(const CatalogueFile& file) {
+  if (file.bytes.starts_with("PK\x03\x04")) return choose_sheet(file);
+  if (file.bytes.starts_with("\xd0\xcf\x11\xe0"))
+    return fail("the file is an old xls workbook or has a password; save it as xlsx or CSV without a password");
+  if (!file.sheet.empty()) return fail("--sheet applies only to xlsx workbooks, and this file is not one");
+  const auto text = decode_text(file.bytes, file.encoding);
+  if (!text) return tl::unexpected(text.error());
+  Table table = split_text(text->utf8, file.choices);
+  if (text->guessed)
+    table.remarks.emplace_back(
+        "the file is not UTF-8, so it is read as Windows-1252; if letters look wrong, use --encoding");
+  if (text->utf8.find("Ã¤") != std::string::npos || text->utf8.find("Ã¼") != std::string::npos ||
+      text->utf8.find("Ã©") != std::string::npos || text->utf8.find("\ufffd") != std::string::npos)
+    table.remarks.emplace_back("some letters were already garbled when the file was saved; check the titles");
+  return table;
+}
+
+}  // namespace gavel::sheet

@@ -1,0 +1,27 @@
+// Turns a catalogue file into a table: picks the workbook's sheet, or the text's encoding and separator.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client/sheet/columns.hpp"
+
+namespace gavel::sheet {
+
+/// A file, and what the user said about it. Every member but `bytes` may be empty.
+struct CatalogueFile {
+  Bytes bytes;
+  std::filesystem::path folder = {};
+  std::string sheet = {};
+  std::string encoding = {};
+  char decimal_mark = 0;
+  std::vector<ColumnChoice> choices = {};
+  std::optional<std::uint32_t> number_from = {};   ///< Numbers the lots in the order of the file.
+  std::optional<sale::Amount> default_start = {};  ///< For new lots that have neither a start price nor an estimate.
+};
+
+Result<Table> table_in(const CatalogueFile& file);
+
+}  // namespace gavel::sheet

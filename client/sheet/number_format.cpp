@@ -1,0 +1,108 @@
+#include "client/sheet/number_format.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cmath>
+#include <cstdio>
+
+#include "client/sheet/lot_fields.hpp"
+#include "client/sheet/text_file.hpp"
+
+namespace gavel::sheet {
+namespace {
+
+/// A format names its currency in brackets ([$€-407]) or as literal text ("SEK").
+std::string currency_in_format(std::string code, const std::string& literals) {
+  std::string unit;
+  if (const auto at = code.find("[$"); at != std::string::npos)
+    unit = code.substr(at + 2, code.find_first_of("-]", at) - at - 2);
+  if (names_currency(unit)) return unit;
+  for (const std::string& word : split_at(literals, " ()-,"))
+    if (names_currency(word)) return word;
+  replace_all(code, "[$", "[");
+  for (const char* sign : {"$", "€", "£", "¥", "kr", "zł", "Kč", "CHF", "EUR", "GBP", "USD"})
+    if (const auto at = code.find(sign); at != std::string::npos && (at == 0 || code[at - 1] != '_')) unit = sign;
+  return unit;
+}
+
+/// With the 15 significant digits that a spreadsheet keeps.
+std::string spreadsheet_digits(double value) {
+  std::array<char, 32> digits{};
+  std::snprintf(digits.data(), digits.size(), "%.15g", value);
+  return digits.data();
+}
+
+std::string padded_as(std::string number, const NumberFormat& format) {
+  const std::size_t point = std::min(number.find('.'), number.size());
+  if (format.decimals > 0 && point == number.size()) number += '.';
+  if (format.decimals > 0) number.resize(std::max(number.size(), point + 1 + format.decimals), '0');
+  if (point < format.digits) number.insert(0, format.digits - point, '0');
+  return number;
+}
+
+}  // namespace
+
+NumberFormat::NumberFormat(std::string code) {
+  code = code.substr(0, code.find(';'));
+  replace_all(code, "General", "@");
+  bool after_point = false;
+  bool after_number = false;
+  for (std::size_t i = 0; i < code.size(); ++i) {
+    const char c = code[i];
+    std::string& literal = after_number ? suffix : prefix;
+    if (c == '"' || c == '[') {
+      const auto end = std::min(code.find(c == '[' ? ']' : '"', i + 1), code.size());
+      if (c == '"') literal += code.substr(i + 1, end - i - 1);
+      i = end;
+    } else if (c == '\\' || c == '_' || c == '*') {
+      // The next character is literal, or only reserves space. It can have several bytes.
+      do {
+        if (++i < code.size() && c == '\\') literal += code[i];
+      } while (i + 1 < code.size() && (static_cast<unsigned char>(code[i + 1]) & 0xc0U) == 0x80U);
+    } else if (c == '0' || c == '#' || c == '?') {
+      if (c == '0') ++(after_point ? decimals : digits);
+      rounds_to = rounds_to.value_or(0) + (after_point ? 1 : 0);
+      after_number = true;
+    } else if (c == '.' || c == ',' || c == '@') {
+      after_point = after_point || c == '.';
+      after_number = after_number || c == '@';
+    } else {
+      is_date = is_date || std::string_view("dmyhDMY").find(c) != std::string_view::npos;
+      is_share = is_share || c == '%';
+      literal += c;
+    }
+  }
+  unit = currency_in_format(code, tidied(prefix + " " + suffix, ' '));
+}
+
+std::string built_in_format(unsigned id) {
+  if ((id >= 14 && id <= 22) || (id >= 27 && id <= 36) || (id >= 45 && id <= 47) || (id >= 50 && id <= 58)) return "d";
+  const std::string name = std::to_string(id);
+  if (is_among(name, "1 3 5 6 37 38 41 42")) return "#";
+  if (is_among(name, "7 8 39 40 43 44")) return "#.##";
+  return id == 2 || id == 4 ? "0.00" : id == 9 || id == 10 ? "0%" : "";
+}
+
+Cell number_cell(std::string_view stored, const NumberFormat& format) {
+  Cell cell{std::string(stored), true, format.unit};
+  double value = 0;
+  if (std::from_chars(stored.begin(), stored.end(), value).ptr != stored.end()) return {cell.text};
+  if (format.is_date)
+    cell.fault = "the spreadsheet turned the value into a date; format the column as text and retype it";
+  if (format.is_share) cell.fault = "the value is a percentage";
+  cell.text = padded_as(spreadsheet_digits(value), format);
+  if (const auto point = cell.text.find('.');
+      format.rounds_to && point != std::string::npos && cell.text.size() - point - 1 > *format.rounds_to) {
+    // Scaling can land just below a half (1.005 gives 100.4999...), which the 15 digits put right.
+    const double scale = std::pow(10.0, static_cast<double>(*format.rounds_to));
+    const std::string scaled = spreadsheet_digits(value * scale);
+    std::from_chars(scaled.data(), scaled.data() + scaled.size(), value);
+    cell.rounded = padded_as(spreadsheet_digits(std::round(value) / scale), format);
+  }
+  if (cell.fault.empty() && !(format.prefix + format.suffix).empty())
+    cell.shown = format.prefix + (cell.rounded.empty() ? cell.text : cell.rounded) + format.suffix;
+  return cell;
+}
+
+}  // namespace gavel::sheet

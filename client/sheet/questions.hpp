@@ -1,0 +1,19 @@
+// Words an import's open questions for a terminal, and turns the answers into the options that they stand for.
+#pragma once
+
+#include <string>
+
+#include "client/sheet/catalogue.hpp"
+
+namespace gavel::sheet {
+
+std::string prompt_for(const OpenQuestion& question, const Comparison& plan);
+
+/// Records the answer in `file` and returns the equivalent command-line option. An empty answer changes nothing.
+Result<std::string> apply_answer(const OpenQuestion& question, const std::string& answer, const Comparison& plan,
+                                 Currency currency, CatalogueFile& file);
+
+/// Reads the value of --default-start.
+Result<sale::Amount> parse_default_start(const std::string& text, Currency currency, char decimal_mark);
+
+}  // namespace gavel::sheet

@@ -1,0 +1,137 @@
+"""Catalogue imports on real processes: every sample file runs as a sale, and a terminal settles what is unclear."""
+
+import json
+from decimal import Decimal
+
+import sales_test
+from harness import ROOT
+from sales_test import NOT_FOUND, REJECTED, USAGE
+
+SAMPLES = ROOT / "tests" / "unit" / "catalogues"
+# For each file: the options that it needs, its lots, and the hammer price of the first lot after a maximum bid of 1,100.
+SALES = {
+    "auctionflex.csv": ("", "1 2", 180),
+    "charity.csv": ("", "101", 50),
+    "easylive.csv": ("--default-start 10", "1 2", 200),
+    "formats.xlsx": ("", "1.10 007 12A 13 14", 10),
+    "formulas.xlsx": ("", "1 2 3", 90),
+    "hidden.xlsx": ("", "1 2 3 4", 150),
+    "invaluable-ext.csv": ("", "1 1A", 100),
+    "item-is-stock.csv": ("--map Description=title", "1 2", 100),
+    "liveauctioneers.csv": ("--ignore ImageFile.2", "1 2A", 120),
+    "name.csv": ("--map Name=seller", "1", 200),
+    "pounds.csv": ("", "1 2", 1000),
+    "proxibid-min.csv": ("--default-start 10", "1", 10),
+    "saleroom.csv": ("--ignore ExtraImages --ignore 'Sales Tax/VAT' --ignore 'BuyersPremium*' --ignore 'InternetSurcharge*' "
+                     "--ignore \"Artist's Resale Right Applies\"", "1 2", 180),
+    "template-filler.csv": ("", "1", 100),
+    "total.csv": ("", "1 2 3", 100),
+    "words.csv": ("", "1 2 3 4 5 6 7 8 9 10A 11 12", 1000),
+    "yes-no.csv": ("", "1 2", 100),
+}
+
+
+class Samples(sales_test.SaleTest):
+    def path_of(self, name: str) -> str:
+        if name != "words.csv":
+            return str(SAMPLES / name)
+        # Two of its cells are rightly refused, so the user corrects them first.
+        self.assertIn("2 bad lines", self.typed(f"sale import words {SAMPLES / name}", REJECTED))
+        (self.directory / name).write_text((SAMPLES / name).read_text().replace("Disc.", "£900").replace(" (plus 24% BP)", ""))
+        return name
+
+    def test_sales(self) -> None:
+        """a sale runs from each sample catalogue through bids and the death of its leader to invoices"""
+        self.assertEqual(set(SALES), {path.name for path in SAMPLES.iterdir() if path.suffix in (".csv", ".xlsx")})
+        sales = {name.split(".")[0]: name for name in SALES}
+        for sale, name in sales.items():
+            options, lots, _ = SALES[name]
+            self.typed(f"sale add {sale} Sale --premium 25 --currency {'USD' if sale == 'charity' else 'GBP'}")
+            lines = self.data(f"sale import {sale} {self.path_of(name)} {options}")
+            self.assertEqual([(line["lot"], line["finding"]) for line in lines], [(lot, "new") for lot in lots.split()])
+            self.typed(f"sale start {sale} --for 1h")
+            self.typed(f"sale register {sale} --accept --as ann")
+            self.typed(f"bid {sale}/{lots.split()[0]} --max 1100 --yes --as ann")
+
+        # Sales share leaders, so each death serves several of them.
+        led: dict[str, list[str]] = {}
+        for sale in sales:
+            led.setdefault(self.leader(sale).name, []).append(sale)
+        for leader, its_sales in led.items():
+            node = self.cluster.node(leader)
+            self.kill(node)
+            for sale in its_sales:
+                self.client.wait_for_leader(sale, 30, other_than=(leader,))
+                self.finish(sale, *SALES[sales[sale]][1:])
+            self.restart(node)
+
+    def finish(self, sale: str, lots: str, hammer: int) -> None:
+        hammers = {lots.split()[0]: Decimal(hammer)}
+        if " " in lots:
+            last = lots.split()[-1]
+            hammers[last] = Decimal(self.data(f"bid {sale}/{last} --max 1000 --yes --as ann")["price"].split()[0])
+        self.typed(f"sale end {sale} --reason 'it is late'")
+        [invoice] = self.data(f"sale bill {sale}")
+        self.assertEqual(Decimal(invoice["total"].split()[0]), sum(hammers.values()) * Decimal("1.25"))
+
+
+class Commands(sales_test.SaleTest):
+    def test_preview(self) -> None:
+        """an import shows its mapping, stops at an unmapped money column, and gives each failure its exit code"""
+        self.typed("sale add winter Winter --currency GBP")
+        self.assertRegex(self.typed(f"sale import winter {SAMPLES}/name.csv --dry-run"), r"2 +Name +title +Mrs A\. Example")
+        [line] = self.data(f"sale import winter {SAMPLES}/name.csv --dry-run --map Name=seller")
+        self.assertEqual(line["columns"][1],
+                         {"column": 2, "header": "Name", "field": "seller", "status": "mapped", "sample": "Mrs A. Example"})
+        stopped = self.run_line(f"-o json sale import winter {SAMPLES}/saleroom.csv --yes", REJECTED)
+        self.assertIn("unmapped", [column["status"] for column in json.loads(stopped.stdout)[0]["columns"]])
+        self.assertEqual(self.data("sale show winter")["lots"], 0)
+        self.typed(f"sale import winter {SAMPLES}/saleroom.csv " + stopped.stderr.split("columns, add: ")[1])
+
+        self.typed(f"sale import winter {SAMPLES}/name.csv --map Name=colour", USAGE)
+        self.typed(f"sale import winter {SAMPLES}/name.csv --ignore Colour", USAGE)
+        self.typed("sale import winter absent.csv", NOT_FOUND)
+        with open(self.directory / "huge.csv", "wb") as huge:
+            huge.truncate(65 << 20)
+        self.assertIn("64 MiB", self.typed("sale import winter huge.csv", REJECTED))
+
+    def test_round_trip(self) -> None:
+        """maker, category, condition, fair value and marks survive an export, in a currency with four decimals"""
+        self.typed("sale add winter Winter --currency CLF")
+        self.typed("lot add winter/8 --title Jug --start 1.2340 --maker Meissen --category Ceramics --condition 'Chipped.\nGlued.' "
+                   "--fair-value 2.5 --marks '*†'")
+        self.typed("lot correct winter/8 --category none --maker Sèvres")
+        [lot] = self.exported("catalogue")
+        self.assertEqual([lot[key] for key in ("start", "maker", "category", "condition", "fair_value", "marks")],
+                         ["1.2340", "Sèvres", "", "Chipped.\nGlued.", "2.5000", "*†"])
+        for sale, file in (("workbook", "out.xlsx"), ("commas", "out.csv --decimal comma")):
+            self.typed(f"sale export winter catalogue {file}")
+            self.assertIn("0 new, 0 changed, 1 the same", self.typed(f"sale import winter {file}"))
+            self.typed(f"sale add {sale} Copy --currency CLF")
+            self.typed(f"sale import {sale} {file}")
+            self.assertEqual(self.data(f"sale export {sale} catalogue"), self.data("sale export winter catalogue"))
+
+    def test_questions(self) -> None:
+        """a terminal asks about unclear columns, lot numbers and start prices, and names the options for next time"""
+        file = self.directory / "lots.csv"
+        file.write_text("Name,Description,Lowest price,VAT\nMrs Example,Oak chest,180,20\n")
+        self.typed("sale add winter Winter")
+        unanswered = self.terminal(f"sale import winter {file}")
+        for question, answer in (("Press Enter to accept", ""), ("field for 'Lowest price'", "")):
+            unanswered.wait_for(question)
+            unanswered.type(answer + "\n")
+        self.assertEqual(unanswered.wait_for_end(), REJECTED)
+        self.assertEqual(self.terminal(f"sale import winter {file} --yes").wait_for_end(), REJECTED)
+
+        terminal = self.terminal(f"sale import winter {file}")
+        for question, answer in (("Press Enter to accept", "seller"), ("field for 'Lowest price'", "colour"),
+                                 ("unknown field", "reserve"), ("field for 'VAT'", "ignore"), ("to number the lots in order", "from 7"),
+                                 ("default start price", "25"), ("import? [y/N]", "y")):
+            terminal.wait_for(question)
+            terminal.type(answer + "\n")
+        self.assertEqual(terminal.wait_for_end(), 0)
+        [lot] = self.exported("catalogue")
+        self.assertEqual([lot[key] for key in ("lot", "title", "seller", "reserve", "start")],
+                         ["7", "Oak chest", "Mrs Example", "180.00", "25.00"])
+        [options] = [line.split("add: ")[1] for line in terminal.lines() if "next time" in line]
+        self.assertIn("0 new, 0 changed, 1 the same", self.typed(f"sale import winter {file} {options}"))
