@@ -133,7 +133,7 @@ class Keys(KeyedClusterTest):
         self.assertIn("Beat", sniff("ops.key").stdout)
         bidder = sniff("house.pub")
         self.assertEqual(bidder.returncode, EXIT_NOT_AUTHORISED, bidder.stderr)
-        self.assertIn("operators alone", bidder.stderr)
+        self.assertIn("sniffing requires", bidder.stderr)
         stranger = subprocess.run(command[:-1], capture_output=True, text=True, timeout=30, check=False, env=plain_environment())
         self.assertEqual(stranger.returncode, EXIT_NOT_AUTHORISED, stranger.stderr)
 

@@ -46,6 +46,9 @@ class Usage(unittest.TestCase):
     def test_a_word_that_is_no_filter(self):
         self.refused("order", words=["'order'", "KEY=VALUE", "gavel-sniff --help"])
 
+    def test_a_diagram_format_without_its_equals_sign_suggests_the_option(self):
+        self.refused("--ladder", "svg", words=["invalid filter 'svg'", "--ladder=svg"])
+
     def test_an_unknown_key(self):
         self.refused("nod=n1", words=["'nod'", "did you mean node?"])
 
@@ -77,6 +80,7 @@ class Usage(unittest.TestCase):
         self.refused("-n", "many", words=["many"])
         self.refused("--for", "soon", words=["--for", "soon"])
         self.refused("--for", "0s", words=["--for"])
+        self.refused("--duration", "soon", words=["--duration", "soon"])
         self.refused("--timeout", "-1", words=["--timeout", "0.001 to 86400"])
 
     def test_a_request_that_is_none(self):
@@ -86,8 +90,8 @@ class Usage(unittest.TestCase):
         self.refused("--top", "--ladder", words=["choose one"])
         self.refused("--top", "--hex", words=["--hex"])
         self.refused("--story", "bid", words=["--ladder"])
-        self.refused("--follow", "next", "-n", "3", words=["-n", "--for"])
-        self.refused("--record", "a", "--read", "b", words=["do not go together"])
+        self.refused("--follow", "next", "-n", "3", words=["-n", "--duration"])
+        self.refused("--record", "a", "--read", "b", words=["cannot be combined"])
         self.refused("--record", "-", "--lines", words=["standard output"])
 
         self.refused("--nth", "2", words=["--ladder"])
@@ -171,7 +175,7 @@ class Files(unittest.TestCase):
         other.write_text("just some text")
         run = sniff("--read", other)
         self.assertEqual(run.returncode, 2)
-        self.assertIn("no recording", run.stderr)
+        self.assertIn("not a recording", run.stderr)
         self.assertEqual(sniff("--read", self.directory).returncode, 2)
 
     def test_a_recording_never_takes_the_place_of_another_file(self):
@@ -201,7 +205,7 @@ class Files(unittest.TestCase):
         whole.write_bytes(whole.read_bytes()[:-3] + bytes(20))
         run = sniff("--read", whole)
         self.assertEqual(run.returncode, 1, run.stderr)
-        self.assertIn("damaged", run.stderr)
+        self.assertIn("corrupt", run.stderr)
 
     def test_a_recording_that_was_compressed_is_read_whatever_its_name(self):
         whole = self.an_empty_recording()
@@ -220,7 +224,7 @@ class Files(unittest.TestCase):
             packed.write_bytes(pack(b"just some text"))
             run = sniff("--read", packed)
             self.assertEqual(run.returncode, 2, run.stderr)
-            self.assertIn("no recording", run.stderr)
+            self.assertIn("not a recording", run.stderr)
 
     def an_empty_recording(self):
         name = self.directory / "empty.gsniff"

@@ -195,7 +195,7 @@ TEST_CASE("two recorders never write to the same file") {
   const auto file = directory.file("bus.gsniff");
   auto first = Recorder::open(file, {kCluster, WallTime{42}});
   REQUIRE(first);
-  CHECK_THAT(Recorder::open(file, {}).error().message, Catch::Contains("somebody else records"));
+  CHECK_THAT(Recorder::open(file, {}).error().message, Catch::Contains("another process is recording"));
   REQUIRE(first->write(ack(1)));
   REQUIRE(first->flush());
   auto reader = RecordingReader::open(file);

@@ -199,13 +199,13 @@ TEST_CASE("a name with a space or with parentheses in it is one name") {
 TEST_CASE("what is wrong between terms is named") {
   CHECK_THAT(refusal_of("lane=ack or"), Catch::Contains("missing after 'or'"));
   CHECK_THAT(refusal_of("or lane=ack"), Catch::Contains("missing at the beginning"));
-  CHECK_THAT(refusal_of("(lane=ack"), Catch::Contains("')' to a '(' is missing"));
-  CHECK_THAT(refusal_of("lane=ack )"), Catch::Contains("')' without a '('"));
+  CHECK_THAT(refusal_of("(lane=ack"), Catch::Contains("missing ')'"));
+  CHECK_THAT(refusal_of("lane=ack )"), Catch::Contains("unmatched ')'"));
   CHECK_THAT(refusal_of("( )"), Catch::Contains("missing after '('"));
-  CHECK_THAT(refusal_of("lane=ack or ordr"), Catch::Contains("'ordr' is no filter"));
+  CHECK_THAT(refusal_of("lane=ack or ordr"), Catch::Contains("invalid filter 'ordr'"));
   std::string nested(500, '(');
   nested += "lane=ack";
-  CHECK_THAT(refusal_of(nested), Catch::Contains("within each other"));
+  CHECK_THAT(refusal_of(nested), Catch::Contains("levels deep"));
 }
 
 TEST_CASE("a client is named by the first digits of its id") {

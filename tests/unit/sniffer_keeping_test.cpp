@@ -147,7 +147,7 @@ TEST_CASE("of a piece that was damaged the rest is not read, and of the next one
   file.close();
   const Replay read(directory.path() + "/bus.gsniff");
   REQUIRE(read.problems.size() == 1);
-  CHECK_THAT(read.problems.front(), Catch::Contains("000002") && Catch::Contains("damaged"));
+  CHECK_THAT(read.problems.front(), Catch::Contains("000002") && Catch::Contains("corrupt"));
   REQUIRE(read.lines().size() == 2);
   CHECK_THAT(read.lines().back(), Catch::Contains("durable 3"));
 }

@@ -17,37 +17,44 @@ namespace gavel::sniffer {
 namespace {
 
 constexpr const char* kAbout =
-    "Shows every message of a Gavel cluster: between nodes, and between nodes and clients.\n\n"
+    "Capture, decode and check the traffic of a Gavel cluster.\n\n"
     "Examples:\n"
-    "  gavel-sniff                                 everything, one line a message\n"
-    "  gavel-sniff -q group=directory              the directory's, without the beats\n"
+    "  gavel-sniff                                 print one line per message\n"
+    "  gavel-sniff -q group=directory              show one group, without heartbeats\n"
     "  gavel-sniff lane=order,ack node!=n3 auction=lot-7 slot=10..20\n"
     "  gavel-sniff 'lane=order or (type=Token and to=n3)' time=16:20..16:25\n"
-    "  gavel-sniff type=Token,TokenAck --for 10s   elections, for ten seconds\n"
-    "  gavel-sniff --top                           messages and bytes a second, by lane, node and type\n"
-    "  gavel-sniff --follow next                   the way of the next command (a bid, a join, ...), hop by hop\n"
+    "  gavel-sniff type=Token,TokenAck --duration 10s\n"
+    "  gavel-sniff --top                           show message and byte rates\n"
+    "  gavel-sniff --follow next                   trace the next request, hop by hop\n"
     "  gavel-sniff --ladder=svg --story election --out election.svg\n"
-    "  gavel-sniff --record bus.gsniff             all of it into a file, until Ctrl-C\n"
-    "  gavel-sniff --record bus.gsniff --no-beats --rotate-size 100M --rotate-every 1h --keep 24\n"
+    "  gavel-sniff --record bus.gsniff             record to a file until Ctrl-C\n"
+    "  gavel-sniff --record bus.gsniff --no-beats --rotate-size 100M --keep 24\n"
     "  gavel-sniff --read bus.gsniff lane=unicast -o jsonl\n"
-    "  gavel-sniff --read bus.gsniff.xz --list     its elections; --ladder --nth 3 draws the third\n"
-    "  gavel-sniff --check --for 60s               exit code 1 if an invariant was seen broken";
+    "  gavel-sniff --read bus.gsniff.xz --list     list the recorded elections\n"
+    "  gavel-sniff --check --duration 60s          check the protocol's invariants";
 
 constexpr const char* kFooter =
-    "\nFilters are KEY=VALUE[,VALUE...] or KEY!=VALUE[,VALUE...]; a message is shown if all of them hold. `or`, "
-    "`and`,\n"
-    "`not` and parentheses (quoted for the shell) join them otherwise; `and` binds more closely than `or`.\n"
-    "  node, from, to     a node, by name or uid; node: at either end\n"
-    "  group, auction     an auction's id, `directory`, or a group's number\n"
-    "  lane               batch, order, ack, beat, unicast, client, beacon, tap\n"
-    "  type               the message's name, or its number: Order, Token, Answer, ...\n"
-    "  slot               17, 10..20, 10.. or ..20\n"
-    "  number             the message's own, as lines and violations name it: 4711, or a range as of slots\n"
-    "  time               when it came, in UTC: 16:20, 16:20:05.25..16:21, 2026-11-21T16:20:00Z..\n"
-    "  client             the first digits of its id\n\n"
-    "Exit codes: 0 ok, also after Ctrl-C, 1 a violation was seen with --check, or the file is damaged, 2 usage,\n"
-    "4 no such file, or what --follow or --ladder look for was not seen, 5 no node was heard, or nothing that --check\n"
-    "could check, 7 not the operators' key, 130 interrupted before --follow or --ladder had seen anything.";
+    "\nA filter is KEY=VALUE[,VALUE...] or KEY!=VALUE[,VALUE...]. A message is shown if\n"
+    "it matches every filter. You can also combine filters with `or`, `and`, `not`\n"
+    "and parentheses (quote them in the shell). `and` takes precedence over `or`.\n"
+    "  node, from, to     a node's name or uid (node matches sender or receiver)\n"
+    "  group, auction     an auction ID, `directory`, or a group number\n"
+    "  lane               the channel: batch, order, ack, beat, unicast, client,\n"
+    "                     beacon, tap\n"
+    "  type               a message type's name or number: Order, Token, Answer, ...\n"
+    "  slot               a log index or a range: 17, 10..20, 10.. or ..20\n"
+    "  number             a message number or a range, as printed in the output\n"
+    "  time               the arrival time in UTC: 16:20, 16:20:05.25..16:21,\n"
+    "                     2026-11-21T16:20:00Z..\n"
+    "  client             the first digits of a client ID\n\n"
+    "Exit codes:\n"
+    "  0    success, also after Ctrl-C\n"
+    "  1    --check found a violation, or the recording is corrupt\n"
+    "  2    usage error\n"
+    "  4    the file does not exist, or --follow or --ladder found no match\n"
+    "  5    no node was found, or --check had nothing to check\n"
+    "  7    the operator key is missing or wrong\n"
+    "  130  interrupted before --follow or --ladder found a match";
 
 /// Says what is wrong and where to read what would be right; the exit code.
 int refuse(const std::string& what) {
@@ -73,7 +80,7 @@ struct Typed {
 
 void declare(CLI::App& app, SniffOptions& options, Typed& typed) {
   app.footer(kFooter);
-  app.add_option("FILTER", typed.terms, "What is shown; without any: everything");
+  app.add_option("FILTER", typed.terms, "Show only matching messages (default: all)");
 
   const auto flag = [&app](const char* group, const char* name, bool& value, const char* about) {
     return app.add_flag(name, value, about)->group(group);
@@ -82,66 +89,66 @@ void declare(CLI::App& app, SniffOptions& options, Typed& typed) {
     return app.add_option(name, value, about)->type_name(type)->group(group);
   };
 
-  const char* what = "What is shown";
-  option(what, "-o,--output", typed.format, "table (lines), json or jsonl (one object a line)", "FORMAT");
-  flag(what, "--hex", options.hex, "Each frame below its line, in hexadecimal");
-  flag(what, "--raw", options.raw, "Each frame at the end of its line, in hexadecimal");
-  flag(what, "-q,--quiet", options.quiet, "Without beats and beacons");
-  option(what, "--color", typed.colour, "always, never or auto (default: at a terminal, unless NO_COLOR is set)",
+  const char* what = "Display";
+  option(what, "-o,--output", typed.format, "Print a table, or JSON lines with json or jsonl", "FORMAT");
+  flag(what, "--hex", options.hex, "Print a hex dump below each message");
+  flag(what, "--raw", options.raw, "Append each frame to its line, in hexadecimal");
+  flag(what, "-q,--quiet", options.quiet, "Hide heartbeats and beacons");
+  option(what, "--color", typed.colour, "Use color: always, never or auto (default: auto, which respects NO_COLOR)",
          "WHEN");
-  flag(what, "--top", options.top, "Rates by lane, node and type, every second");
-  option(what, "--follow", typed.follow, "The way of one request: SESSION/NUMBER, or `next`", "REQUEST");
-  app.add_flag("--ladder{text}", typed.ladder, "A ladder diagram: --ladder (text), --ladder=mermaid or --ladder=svg")
+  flag(what, "--top", options.top, "Show rates by lane, node and type, every second");
+  option(what, "--follow", typed.follow, "Trace one request: SESSION/NUMBER, or `next`", "REQUEST");
+  app.add_flag("--ladder{text}", typed.ladder,
+               "Draw a sequence diagram: --ladder (text), --ladder=mermaid or --ladder=svg")
       ->type_name("[=FORM]")
       ->group(what);
-  option(what, "--story", typed.story, "Of what: election, recovery, bid or all (default: election)", "STORY");
-  option(what, "--nth", options.nth, "Which of them, in the order in which they ended (default: 1)", "N")
+  option(what, "--story", typed.story, "Choose what to draw: election (default), recovery, bid or all", "STORY");
+  option(what, "--nth", options.nth, "Draw the Nth match, in order of completion (default: 1)", "N")
       ->check(cli::at_least_one);
-  flag(what, "--list", options.list, "A line for each of them instead of a ladder of one");
-  option(what, "--out", options.out, "Where the ladder goes (default: standard output)", "FILE");
-  flag(what, "--check", options.check, "Exit code 1 if an invariant was seen broken");
+  flag(what, "--list", options.list, "List the matches of --story instead of drawing one");
+  option(what, "--out", options.out, "Write the diagram to this file (default: standard output)", "FILE");
+  flag(what, "--check", options.check, "Exit with code 1 if an invariant is violated");
 
-  const char* when = "Until when";
-  option(when, "-n,--count", options.most, "So many messages shown", "COUNT")->check(cli::at_least_one);
-  option(when, "--for", typed.time_limit, "So long since a node of the cluster was first heard, e.g. 10s, 1m30s",
+  const char* when = "Limits";
+  option(when, "-n,--count", options.most, "Stop after this many messages", "COUNT")->check(cli::at_least_one);
+  option(when, "--duration,--for", typed.time_limit, "Stop this long after the first message from a node, e.g. 10s",
          "DURATION");
 
   const char* files = "Files";
-  option(
-      files, "--record", options.record.file,
-      "Record everything that comes, whatever the filters;\nprints nothing unless asked for something above or --lines",
-      "FILE");
-  flag(files, "--lines", options.lines, "Print lines, though it records");
-  flag(files, "--no-beats", typed.no_beats, "Record no beats and beacons: half of what an idle cluster says");
+  option(files, "--record", options.record.file,
+         "Record all traffic, ignoring filters.\nAdd --lines or a display option to print it too", "FILE");
+  flag(files, "--lines", options.lines, "Print messages while recording");
+  flag(files, "--no-beats", typed.no_beats, "Omit heartbeats and beacons (half of idle traffic)");
   option(files, "--rotate-size", typed.piece_size,
-         "Go on in a new file after so much, e.g. 100M:\nbus.000001.gsniff, ... for bus.gsniff", "SIZE");
-  option(files, "--rotate-every", typed.piece_lasts, "Go on in a new file after so long, e.g. 1h", "DURATION");
-  option(files, "--keep", options.record.most_pieces, "Remove all but the newest of these files", "COUNT")
+         "Start a new file at this size, e.g. 100M.\nbus.gsniff becomes bus.000001.gsniff, and so on", "SIZE");
+  option(files, "--rotate-every", typed.piece_lasts, "Start a new file at this interval, e.g. 1h", "DURATION");
+  option(files, "--keep", options.record.most_pieces, "Keep only this many rotated files", "COUNT")
       ->check(cli::at_least_one);
-  option(
-      files, "--read", options.read,
-      "Read a recording instead of a cluster; it may be compressed (gzip, bzip2, xz, zstd),\nor lie in several files",
-      "FILE");
+  option(files, "--read", options.read,
+         "Read a recording instead of live traffic. It may be\nrotated or compressed (gzip, bzip2, xz, zstd)", "FILE");
 
-  const char* where = "Which cluster";
+  const char* where = "Connection";
   auto& settings = options.settings;
-  option(where, "--cluster", settings.cluster, "Its name", "NAME")->envname("GAVEL_CLUSTER")->capture_default_str();
-  option(where, "--node", settings.nodes, "One of its nodes, where beacons do not reach; may be repeated", "HOST:PORT")
+  option(where, "--cluster", settings.cluster, "Connect to the cluster with this name", "NAME")
+      ->envname("GAVEL_CLUSTER")
+      ->capture_default_str();
+  option(where, "--node", settings.nodes, "Connect to this node without discovery (repeatable)", "HOST:PORT")
       ->envname("GAVEL_NODE")
       ->delimiter(',')
       ->allow_extra_args(false);
-  option(where, "--key", settings.key, "The operators' key, if the cluster has one (gavel keygen --operator)", "FILE")
+  option(where, "--key", settings.key, "Use this operator key (see gavel cluster keygen)", "FILE")
       ->envname("GAVEL_KEY")
       ->check(cli::given);
-  option(where, "--timeout", typed.timeout, "Seconds until it must be found (default: 5)", "S")
+  option(where, "--timeout", typed.timeout, "Wait this long for the first node (default: 5s)", "S")
       ->check(cli::timeout_given);
-  option(where, "--beacon-port", settings.beacon_port, "UDP port of the beacons", "PORT")
+  option(where, "--beacon-port", settings.beacon_port, "Discover nodes on this UDP port", "PORT")
       ->envname("GAVEL_BEACON_PORT")
       ->check(CLI::Range(1, 65535).description(""))
       ->capture_default_str();
-  option(where, "--beacon-address", settings.beacon_address, "Broadcast or multicast address of the beacons", "ADDRESS")
+  option(where, "--beacon-address", settings.beacon_address, "Discover nodes at this broadcast or multicast address",
+         "ADDRESS")
       ->envname("GAVEL_BEACON_ADDRESS");
-  option(where, "--beacon-interface", settings.beacon_interface, "Own address to hear beacons at", "ADDRESS")
+  option(where, "--beacon-interface", settings.beacon_interface, "Listen for beacons on this local address", "ADDRESS")
       ->envname("GAVEL_BEACON_INTERFACE")
       ->capture_default_str();
 
@@ -168,8 +175,8 @@ Result<std::uint64_t> parse_size(const std::string& text) {
                               : unit == "G"              ? 1'000'000'000
                                                          : 0;
   if (error != std::errc() || times == 0 || number > kMost / times)
-    return fail("'" + cli::harmless(text.substr(0, 40)) + "' is no size; write 500k, 100M or 2G");
-  if (number * times < kLeast) return fail("'" + text + "' is less than a file needs; 100k is the least");
+    return fail("'" + cli::harmless(text.substr(0, 40)) + "' is not a valid size; use a size such as 500k, 100M or 2G");
+  if (number * times < kLeast) return fail("'" + text + "' is too small; use at least 100k");
   return number * times;
 }
 
@@ -183,7 +190,7 @@ Result<void> understand_recording(const Typed& typed, KeepingOptions& record) {
   if (typed.piece_lasts.empty()) return {};
   const auto lasts = cli::parse_duration(typed.piece_lasts);
   if (!lasts) return fail("--rotate-every: " + lasts.error().message);
-  if (*lasts < 1s) return fail("--rotate-every: a second is the least, e.g. --rotate-every 1h");
+  if (*lasts < 1s) return fail("--rotate-every must be at least 1s, e.g. --rotate-every 1h");
   record.piece_lasts = *lasts;
   return {};
 }
@@ -217,8 +224,8 @@ Result<void> understand(const Typed& typed, SniffOptions& options) {
   options.story = *story;
   if (!typed.time_limit.empty()) {
     const auto limit = cli::parse_duration(typed.time_limit);
-    if (!limit) return fail("--for: " + limit.error().message);
-    if (*limit <= 0s) return fail("--for: more than nothing is needed, e.g. --for 10s");
+    if (!limit) return fail("--duration (--for): " + limit.error().message);
+    if (*limit <= 0s) return fail("--duration (--for) must be greater than zero, e.g. --duration 10s");
     options.time_limit = *limit;
   }
   if (auto recording = understand_recording(typed, options.record); !recording) return recording;
@@ -231,32 +238,33 @@ Result<void> understand(const Typed& typed, SniffOptions& options) {
 Result<void> check_together(const SniffOptions& options, const CLI::App& app) {
   const auto given = [&app](const char* name) { return app.count(name) > 0; };
   if (options.list && (given("--ladder") || given("--nth")))
-    return fail("--list names all stories, --ladder draws one of them, the first or --nth N; choose one");
+    return fail("--list prints every match, while --ladder and --nth draw a single one; choose one");
   const bool tells_stories = options.ladder || options.list;
   if ((options.top ? 1 : 0) + (options.follow ? 1 : 0) + (tells_stories ? 1 : 0) > 1)
     return fail("--top, --follow, --ladder and --list are different views: choose one");
   const bool lines = !options.top && !options.follow && !tells_stories;
   if ((options.hex || options.raw) && !lines)
-    return fail("--hex and --raw go with lines, not with --top, --follow, --ladder or --list");
-  if (options.hex && options.jsonl) return fail("--hex is for people; with -o jsonl, --raw adds the frame");
+    return fail("--hex and --raw cannot be combined with --top, --follow, --ladder or --list");
+  if (options.hex && options.jsonl)
+    return fail("--hex cannot be combined with JSON output; use --raw to include the frame");
   if (options.ladder && options.jsonl)
-    return fail("a ladder is no JSON; without --ladder, -o jsonl gives the messages");
+    return fail("--ladder cannot be combined with JSON output; omit --ladder to get the messages as JSON");
   if ((given("--story") || given("--nth") || given("--out")) && !tells_stories)
-    return fail("--story, --nth and --out go with --ladder");
+    return fail("--story, --nth and --out require --ladder");
   if (options.story == StoryKind::all && (options.list || given("--nth")))
-    return fail("--story all is one story, of everything that passes the filters; --list and --nth are for the others");
+    return fail(
+        "--story all draws every matching message in one diagram, so it cannot be combined with --list or --nth");
   if (options.most > 0 && (options.follow || tells_stories))
-    return fail("-n counts messages; --follow, --ladder and --list end by themselves, or after --for");
+    return fail("-n cannot be combined with --follow, --ladder or --list; limit them with --duration");
   const auto& record = options.record;
-  if (!record.file.empty() && !options.read.empty()) return fail("--record and --read do not go together");
+  if (!record.file.empty() && !options.read.empty()) return fail("--record and --read cannot be combined");
   for (const char* name : {"--no-beats", "--rotate-size", "--rotate-every", "--keep"})
-    if (given(name) && record.file.empty()) return fail(std::string(name) + " goes with --record FILE");
-  if (record.most_pieces > 0 && !record.in_pieces())
-    return fail("--keep goes with --rotate-size or --rotate-every: otherwise there is one file");
+    if (given(name) && record.file.empty()) return fail(std::string(name) + " requires --record FILE");
+  if (record.most_pieces > 0 && !record.in_pieces()) return fail("--keep requires --rotate-size or --rotate-every");
   if (record.file == "-" && record.in_pieces())
-    return fail("what goes to the standard output cannot go on in a new file; name a file to --record");
+    return fail("cannot rotate a recording on standard output; use --record FILE");
   if (record.file == "-" && options.shows() && options.out.empty())
-    return fail("a recording and a view cannot both go to the standard output");
+    return fail("cannot write both the recording and the display to standard output; use --record FILE");
   return {};
 }
 

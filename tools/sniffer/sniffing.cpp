@@ -27,7 +27,7 @@ bool is_foreign(BytesView frame, const std::string& cluster) {
 
 void not_for_us(Seen& seen, const std::exception& error) {
   seen.body = {};
-  seen.fault = "an error of gavel-sniff itself: " + std::string(error.what());
+  seen.fault = "internal error in gavel-sniff: " + std::string(error.what());
 }
 
 }  // namespace
@@ -206,7 +206,7 @@ void Sniffing::say_missed() {
   messages_ << kMe << "missed";
   for (const auto& [node, count] : std::exchange(unsaid_, {}))
     messages_ << ' ' << count << " of " << names_.node(node) << (losses_.missed().at(node) > count ? " more" : "");
-  messages_ << ": they came faster than they were read, or the connection broke" << std::endl;
+  messages_ << ": messages arrived faster than the sniffer could read them, or the connection dropped" << std::endl;
 }
 
 void Sniffing::say_summary() {
@@ -229,7 +229,7 @@ void Sniffing::say_summary() {
   messages_ << std::endl;
   if (!view_ || (shown_ > 0 && view_->told_anything())) return;
   for (const std::string& text : filter_.unknown(names_))
-    messages_ << kMe << "nothing called '" << cli::harmless(text) << "' was heard of" << std::endl;
+    messages_ << kMe << "saw no node or group named '" << cli::harmless(text) << "'; check the filter" << std::endl;
 }
 
 }  // namespace gavel::sniffer

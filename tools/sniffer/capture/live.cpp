@@ -51,9 +51,9 @@ Live::Live(const cli::Settings& settings) : settings_(settings), subscriber_(lis
     subscriber_.watch_fd(beacon_->fd());
   } else if (given_.empty()) {
     cli::fail_with(cli::Exit::no_quorum,
-                   "cannot listen for beacons: " + beacon.error().message + "; name a node with --node HOST:PORT");
+                   "cannot listen for beacons: " + beacon.error().message + "; specify a node with --node HOST:PORT");
   } else {
-    std::cerr << "gavel-sniff: no beacons are heard: " << beacon.error().message << '\n';
+    std::cerr << "gavel-sniff: cannot listen for beacons: " << beacon.error().message << '\n';
   }
   // Everything first, so that nothing is missed that the node says between the two. A node copies its unicast traffic
   // only for those who ask for exactly this topic.

@@ -50,7 +50,7 @@ bool Recorded::open_next() {
     if (!next) {
       damaged(next.error().message);
     } else if (next->head().cluster != head_.cluster) {
-      damaged(files_[at_] + " is of the cluster '" + next->head().cluster + "', and was left out");
+      damaged(files_[at_] + " was skipped because it belongs to cluster '" + next->head().cluster + "'");
     } else {
       reader_ = *std::move(next);
       return true;

@@ -65,7 +65,7 @@ Result<Recorder> Recorder::open(const std::string& name, const RecordingHead& he
   const auto cannot = [&name] { return fail("cannot record to " + name + ": " + std::strerror(errno)); };
   const auto taken = [&name](int opened) {
     ::close(opened);
-    return fail("somebody else records to " + name + " at this moment; choose another name");
+    return fail("another process is recording to " + name + "; choose another name");
   };
   int fd = -1;
   if (name == "-") {
@@ -79,7 +79,7 @@ Result<Recorder> Recorder::open(const std::string& name, const RecordingHead& he
       if (::flock(fd, LOCK_EX | LOCK_NB) != 0) return taken(fd);
       if (!is_recording_or_empty(fd)) {
         ::close(fd);
-        return fail(name + " is there and is no recording: it is not overwritten; choose another name");
+        return fail("refusing to overwrite " + name + ", which is not a recording; choose another name");
       }
       if (::ftruncate(fd, 0) != 0 || ::lseek(fd, 0, SEEK_SET) != 0) return cannot();
     } else {
@@ -130,7 +130,8 @@ Result<void> Recorder::flush() {
     if (!is_ready(fd_, POLLOUT)) {
       if (!cli::interrupted() || ++waited < kGrace) continue;
       buffer_.clear();
-      return fail("interrupted while nobody read the recording " + name_ + "; what was written so far can be read");
+      return fail("interrupted while waiting for a reader of the recording " + name_ +
+                  "; what was written so far can be read");
     }
     const auto wrote = ::write(fd_, buffer_.data() + done, std::min(most, buffer_.size() - done));
     if (wrote > 0) {
@@ -156,17 +157,18 @@ tl::expected<RecordingReader, UnreadableFile> RecordingReader::open(const std::s
   RecordingReader reader(name, fd);
   struct stat found {};
   if (::fstat(fd, &found) == 0 && S_ISDIR(found.st_mode))
-    return refuse(Unreadable::other_file, name + " is a directory, and no recording of gavel-sniff");
+    return refuse(Unreadable::other_file, name + " is a directory, not a recording");
   const auto magic = reader.take(kRecordingMagic.size());
   if (!reader.damage_.empty()) return refuse(Unreadable::other_file, reader.damage_);
   if (magic != kRecordingMagic)
     return refuse(Unreadable::other_file,
-                  name + " is no recording of gavel-sniff: these begin with " + std::string(kRecordingMagic));
+                  name + " is not a recording of gavel-sniff: it does not begin with " + std::string(kRecordingMagic));
   reader.offset_ = kRecordingMagic.size();
   const auto record = reader.record();
   const auto head = record ? wire::decode<RecordingHead>(*record) : Result<RecordingHead>(fail("cut short"));
   if (!head)
-    return refuse(Unreadable::other_file, name + " has no head that this program understands: " + head.error().message);
+    return refuse(Unreadable::other_file,
+                  name + " has a header that this version cannot read: " + head.error().message);
   reader.head_ = *head;
   return reader;
 }
@@ -180,7 +182,8 @@ Bytes RecordingReader::take(std::size_t bytes) {
     const auto got = source_->read(buffer_.data() + had, kBuffered);
     buffer_.resize(had + got.value_or(0));
     interrupted_ = source_->interrupted();
-    if (!got && !interrupted_ && damage_.empty()) damage_ = name_ + " cannot be read on: " + source_->problem();
+    if (!got && !interrupted_ && damage_.empty())
+      damage_ = "cannot read the rest of " + name_ + ": " + source_->problem();
     if (!got || *got == 0) break;
   }
   Bytes taken = buffer_.substr(at_, bytes);
@@ -196,23 +199,23 @@ std::optional<Bytes> RecordingReader::record() {
     const auto length = from_little_endian(BytesView(prefix).substr(0, 4));
     const bool whole = length == (from_little_endian(BytesView(prefix).substr(4, 4)) ^ kTurned);
     if (!whole || length > kLongestRecord) {
-      damage_ = at() + "damaged: " +
-                (whole ? "a record of " + std::to_string(length) + " bytes cannot be"
-                       : "a record's length is not as it was written; nothing behind it was read");
+      damage_ = at() + "corrupt: " +
+                (whole ? "a record of " + std::to_string(length) + " bytes exceeds the size limit"
+                       : "a record's length fails its check; the rest of the file was skipped");
       return std::nullopt;
     }
     Bytes record = take(length);
     if (interrupted_ || !damage_.empty()) return std::nullopt;
     if (record.size() == length) {
       if (digest_of(record).value != from_little_endian(BytesView(prefix).substr(8))) {
-        damage_ = at() + "damaged: the record is not as it was written; nothing behind it was read";
+        damage_ = at() + "corrupt: the record fails its checksum; the rest of the file was skipped";
         return std::nullopt;
       }
       offset_ += kRecordHead + length;
       return record;
     }
   }
-  torn_ = at() + "the last record was cut short (the recorder was killed, perhaps); everything before it was read";
+  torn_ = at() + "the last record was cut short (the recorder may have been killed); all earlier records were read";
   return std::nullopt;
 }
 
@@ -224,7 +227,7 @@ std::optional<Capture> RecordingReader::next() {
     capture->at = std::clamp(capture->at, WallTime{}, kLatest);
     return *std::move(capture);
   }
-  damage_ = name_ + ", byte " + std::to_string(offset_) + ": not understood: " + capture.error().message;
+  damage_ = name_ + ", byte " + std::to_string(offset_) + ": cannot decode the record: " + capture.error().message;
   return std::nullopt;
 }
 

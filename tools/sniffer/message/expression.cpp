@@ -59,7 +59,7 @@ class Expression::Parser {
 
   Result<Node> whole() {
     auto all = any(0);
-    if (all && at_ < words_.size()) return fail("there is a ')' without a '(' before it");
+    if (all && at_ < words_.size()) return fail("unmatched ')' in the filter");
     return all;
   }
 
@@ -88,10 +88,10 @@ class Expression::Parser {
     return node.parts.size() == 1 ? std::move(node.parts.front()) : std::move(node);
   }
   Result<Node> one(std::size_t depth) {
-    if (depth > kDeepest) return fail("more than " + std::to_string(kDeepest) + " filters are within each other");
+    if (depth > kDeepest) return fail("filters are nested more than " + std::to_string(kDeepest) + " levels deep");
     if (ends() || next_is("and") || next_is("or")) {
       const std::string before = at_ == 0 ? "at the beginning" : "after '" + cli::harmless(words_[at_ - 1]) + "'";
-      return fail("a filter is missing " + before + "; lane=order or (type=Token and node=n3) would be right");
+      return fail("a filter is missing " + before + "; a valid example is: lane=order or (type=Token and node=n3)");
     }
     if (next_is("not")) {
       ++at_;
@@ -103,7 +103,7 @@ class Expression::Parser {
       ++at_;
       auto inner = any(depth + 1);
       if (!inner) return inner;
-      if (!next_is(")")) return fail("the ')' to a '(' is missing");
+      if (!next_is(")")) return fail("missing ')' in the filter");
       ++at_;
       return inner;
     }

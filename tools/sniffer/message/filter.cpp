@@ -82,7 +82,9 @@ Result<Filter> Filter::parse(const std::vector<std::string>& terms) {
 Result<Filter::Term> Filter::parse_term(const std::string& text) {
   const auto equals = text.find('=');
   if (equals == std::string::npos || equals == 0)
-    return fail(quoted(text) + " is no filter: KEY=VALUE[,VALUE...] or KEY!=VALUE is, e.g. lane=order,ack or node!=n3");
+    return fail("invalid filter " + quoted(text) + ": expected KEY=VALUE or KEY!=VALUE" +
+                (text == "svg" || text == "mermaid" || text == "text" ? "; did you mean --ladder=" + text + "?"
+                                                                      : ", e.g. lane=order,ack or node!=n3"));
   Term term;
   term.negated = text[equals - 1] == '!';
   const std::string key = text.substr(0, equals - (term.negated ? 1 : 0));
@@ -131,7 +133,7 @@ Result<void> Filter::take_value(Term& term, const std::string& value) {
     case Key::client: {
       const bool hexadecimal = value.find_first_not_of("0123456789abcdef") == std::string::npos;
       if (!hexadecimal || value.size() < kFewestDigits || value.size() > kIdDigits)
-        return fail(quoted(value) + " is no client's id: 4 to 16 hexadecimal digits are, the first ones being enough");
+        return fail(quoted(value) + " is not a valid client ID; use its first 4 to 16 hexadecimal digits");
       term.texts.push_back(value);
       return {};
     }
@@ -149,8 +151,8 @@ Result<Filter::Range> Filter::parse_range(const std::string& value, const std::s
   const auto to =
       last.empty() ? std::optional<std::uint64_t>(std::numeric_limits<std::uint64_t>::max()) : number_of(last);
   if (!from || !to || value == "..")
-    return fail(quoted(value) + " is no " + what + " and no range of " + what + "s: 17, 10..20, 10.. and ..20 are");
-  if (*from > *to) return fail(quoted(value) + " ends before it begins; " + last + ".." + first + " would not");
+    return fail(quoted(value) + " is not a valid " + what + " or range; use a form such as 17, 10..20, 10.. or ..20");
+  if (*from > *to) return fail(quoted(value) + " ends before it begins; did you mean " + last + ".." + first + "?");
   return Range{*from, *to};
 }
 

@@ -98,8 +98,8 @@ Result<Moments> parse_moments(std::string_view text) {
   if ((!from.empty() && !first) || (!to.empty() && !last) || (from.empty() && to.empty()) ||
       (!open && first->with_day != last->with_day))
     return fail("'" + cli::harmless(std::string(text.substr(0, 60))) +
-                "' is no time and no range of times (UTC): 22:48, 22:48:05.195852, 22:48:05..22:49 and " +
-                "2026-11-21T16:20:00Z.. are");
+                "' is not a valid time or range; use UTC in a form such as 22:48, 22:48:05.195852, 22:48:05..22:49 or "
+                "2026-11-21T16:20:00Z..");
   const bool any_day = !(first ? first : last)->with_day;
   constexpr auto kEver = std::numeric_limits<std::int64_t>::max();
   const Moments moments{first ? first->first : 0, last ? last->last : any_day ? kDay - 1 : kEver, any_day};

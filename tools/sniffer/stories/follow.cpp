@@ -177,8 +177,8 @@ Result<FollowRequest> parse_follow(std::string_view text) {
     const auto number = number_in(text.substr(slash + 1));
     if (session && number) return FollowRequest{false, SessionId{*session}, RequestNumber{*number}};
   }
-  return fail("'" + std::string(text) + "' names no request: write 'next', or SESSION/NUMBER as 'gavel bid -o json' " +
-              "prints them, such as 21/1");
+  return fail("'" + std::string(text) +
+              "' is not a valid request; use 'next', or SESSION/NUMBER from 'gavel bid -o json', e.g. 21/1");
 }
 
 std::unique_ptr<View> make_follow(std::ostream& out, const Names& names, FollowRequest request, FollowOptions options) {
