@@ -22,7 +22,7 @@ std::string words_for(toml::node_type type) {
     case toml::node_type::array:
       return "a list";
     case toml::node_type::string:
-      return "a text";
+      return "a string";
     case toml::node_type::integer:
       return "a whole number";
     case toml::node_type::floating_point:
@@ -57,7 +57,7 @@ FileValue value_of(std::string key, const toml::node& node) {
     out.words = {truth->get() ? "true" : "false"};
   } else if (const auto* list = node.as_array(); list != nullptr) {
     if (!list->empty() && !list->is_homogeneous(toml::node_type::string)) {
-      out.found = "a list of other things than texts";
+      out.found = "a list with values that are not strings";
       return out;
     }
     out.type = Type::texts;
@@ -79,7 +79,7 @@ Result<std::string> as_utf8(Bytes text) {
   try {
     return boost::locale::conv::utf_to_utf<char>(units, boost::locale::conv::stop);
   } catch (const boost::locale::conv::conversion_error&) {
-    return fail("looks like UTF-16, and is not: save it as UTF-8");
+    return fail("is not valid UTF-16; save it as UTF-8");
   }
 }
 
@@ -99,7 +99,7 @@ std::string lookalike_in(const std::string& text, std::size_t line, std::string_
   for (std::size_t i = 0; i < line && std::getline(lines, found); ++i) {
   }
   for (const auto& [sign, words] : kLookalikes)
-    if (found.find(sign) != std::string::npos) return std::string("; there is ") + words;
+    if (found.find(sign) != std::string::npos) return std::string("; the line contains ") + words;
   return {};
 }
 

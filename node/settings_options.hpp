@@ -39,8 +39,9 @@ struct Declared {
   CLI::Option* option = nullptr;
   std::string key;  ///< "log-level"
   ValueKind kind = ValueKind::text;
-  std::string not_in_file;  ///< why it may not stand in a file; empty: it may
-  std::string unset;        ///< what it means not to give it, where there is no default value
+  std::string not_in_file;   ///< why it may not stand in a file; empty: it may
+  std::string unset;         ///< what it means not to give it, where there is no default value
+  bool takes_units = false;  ///< it is a duration, which a file may also give as a string: "2s"
 };
 
 /// In the order of the help. `app` and `typed` outlive what is returned.

@@ -69,7 +69,7 @@ std::string unknown_key(const std::string& key, const std::vector<Declared>& dec
   for (const auto& one : declared)
     if (one.not_in_file.empty()) known.push_back(one.key);
   const auto near = nearest_key(key, known);
-  return "there is no setting '" + key + "'" +
+  return "unknown setting '" + key + "'" +
          (near.empty() ? ": gavel-node --help lists them" : "; did you mean " + near + "?");
 }
 
@@ -77,12 +77,13 @@ std::string unknown_key(const std::string& key, const std::vector<Declared>& dec
 std::string judge(const FileValue& value, const std::vector<Declared>& scratch) {
   const auto* declared = find(scratch, value.key);
   if (declared == nullptr) {
-    if (value.key == "help" || value.key == "version") return value.key + " stands on the command line only";
+    if (value.key == "help" || value.key == "version") return value.key + " is valid on the command line only";
     return unknown_key(value.key, scratch);
   }
-  if (!declared->not_in_file.empty()) return value.key + " may not stand in a file: " + declared->not_in_file;
-  if (!fits(declared->kind, value.type))
-    return value.key + " cannot be " + value.found + "; right would be " + example(*declared);
+  if (!declared->not_in_file.empty())
+    return value.key + " is not allowed in a configuration file: " + declared->not_in_file;
+  if (!fits(declared->kind, value.type) && !(declared->takes_units && value.type == Type::text))
+    return value.key + " cannot be " + value.found + "; for example, write " + example(*declared);
   auto against = objection(declared->option, value.words);
   return against.empty() ? against : value.key + ": " + against;
 }
