@@ -133,7 +133,7 @@ void add_option_name(const std::vector<std::string>& names, const char* name) {
 void unify_options(CLI::App& command, Context& context) {
   offer_yes(command, context);
   for (const CLI::Option* option : command.get_options()) {
-    if (option->check_lname(std::string(kHiddenOptionName)))
+    if (option->get_lnames() == std::vector{std::string(kHiddenOptionName)})
       add_option_name(option->get_lnames(), option->get_type_name().starts_with("NAME") ? "bidder" : "duration");
     if (option->check_lname("accept")) add_option_name(option->get_lnames(), "yes");
     if (option->check_lname("yes")) add_option_name(option->get_snames(), "y");

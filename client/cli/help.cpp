@@ -92,7 +92,7 @@ std::string option_entry(const CLI::Option& option) {
   std::string typed = option.get_positional() ? option.get_name(true) : joined(names, ",");
   if (!option.get_positional() && option.get_items_expected_max() > 0) {
     const std::string type = option.get_type_name();
-    const std::string kind = type.substr(0, type.find(':'));
+    const std::string kind = type.starts_with("HOST:PORT") ? "HOST:PORT" : type.substr(0, type.find(':'));
     typed += " " + (option.check_lname("duration") ? "DURATION" : kind == "UINT" || kind == "FLOAT" ? "N" : kind);
   }
   std::vector<std::string> notes;

@@ -251,7 +251,7 @@ std::string what_is_wrong(CLI::App& app, const CLI::ParseError& error) {
   if (const auto missing = missing_in(command); !missing.empty())
     return enumerated(missing) + (missing.size() == 1 ? " is required" : " are required");
   if (&command != &app && !names.empty()) return command.get_name() + " needs one of " + enumerated(names);
-  return error.what();
+  return names.empty() ? error.what() : "a command is required";
 }
 
 Exit parse(CLI::App& app, std::vector<std::string> words) {

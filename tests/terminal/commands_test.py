@@ -89,7 +89,7 @@ class Commands(unittest.TestCase):
         self.gavel("start", "cup", "--for", "60s")
         told = self.gavel("result", "cup", code=4)
         self.assertIn("cup.2 has no result yet", told)
-        self.assertIn("gavel result cup.1", told)
+        self.assertIn("gavel auction result cup.1", told)
         self.assertEqual(self.data("result", "cup.1")["auction"], "cup")
         # Whatever is asked, the item's id means the newest.
         for typed, meant in (("cup", "cup.2"), ("cup.1", "cup"), ("cup.2", "cup.2")):
@@ -111,10 +111,10 @@ class Commands(unittest.TestCase):
         self.start("twice")
         self.gavel("bid", "twice", "25", "--as", "ann")
         again = subprocess.run([GAVEL, "bid", "twice", "26", "--as", "ann"], env=self.environment, capture_output=True, text=True, timeout=60)
-        self.assertEqual((again.returncode, again.stderr), (0, "gavel: ann led already, with 25.00 EUR\n"))
+        self.assertEqual((again.returncode, again.stderr), (0, "gavel: ann was already the high bidder, at 25.00 EUR\n"))
         for answer, code, price in (("n", 3, "26.00 EUR"), ("y", 0, "30.00 EUR")):
             t = Terminal([GAVEL, "bid", "twice", "30", "--as", "ann"], **self.environment)
-            t.wait_for("you lead twice already, with 26.00 EUR; bid 30.00 EUR all the same? [y/N] ")
+            t.wait_for("you are already the high bidder in twice, at 26.00 EUR; bid 30.00 EUR anyway? [y/N] ")
             t.type(answer + "\n")
             self.assertEqual(t.wait_for_end(), code)
             self.assertEqual(self.data("show", "twice")["price"], price)
@@ -125,7 +125,7 @@ class Commands(unittest.TestCase):
             run = subprocess.run([GAVEL, "bid", "unread", "25", "--as", "ann"], env=self.environment, stdout=full,
                                  stderr=subprocess.PIPE, text=True, timeout=60)
         self.assertEqual(run.returncode, 0)
-        self.assertIn("it was done", run.stderr)
+        self.assertIn("the command succeeded", run.stderr)
         self.assertEqual(self.data("show", "unread")["leader"], "ann")
 
     def test_watch_tells_how_an_auction_stands(self):

@@ -26,29 +26,33 @@ log-format = "json"
 
 WRONG = [
     # what the file says, the line of the error, what the message must hold
-    ('cluster = "a"\nhearbeat = 20', 2, "no setting 'hearbeat'; did you mean heartbeat?"),
+    ('cluster = "a"\nhearbeat = 20', 2, "unknown setting 'hearbeat'; did you mean heartbeat?"),
     ('log_level = "info"', 1, "did you mean log-level?"),
     ("colour = 3", 1, "gavel-node --help lists them"),
-    ('\n\nheartbeat = "20"', 3, "heartbeat cannot be a text; right would be heartbeat = 60"),
+    ('\n\nslots = "20"', 3, "slots cannot be a string; for example, write slots = 16"),
+    ('heartbeat = "2h"', 1, "heartbeat: Value 7200000 not in range 5 to 60000"),
+    ('heartbeat = "fast"', 1, "heartbeat: "),
+    ('heartbeat = "2xs"', 1, "'2xs': not a duration"),
+    ('retain-closed = "1500ms"', 1, "'1500ms' is not a whole number of seconds"),
     ("heartbeat = 20.5", 1, "heartbeat cannot be a number with a fraction"),
     ("heartbeat = 1", 1, "heartbeat: Value 1 not in range 5 to 60000"),
     ("slots = 123456789012", 1, "slots: "),
-    ("name = 7", 1, 'name cannot be a whole number; right would be name = "NAME"'),
+    ("name = 7", 1, 'name cannot be a whole number; for example, write name = "NAME"'),
     ('name = "two words"', 1, "1 to 64 visible ASCII characters"),
-    ("no-beacon = 1", 1, "right would be no-beacon = true"),
-    ("join = [1, 2]", 1, "join cannot be a list of other things than texts"),
+    ("no-beacon = 1", 1, "for example, write no-beacon = true"),
+    ("join = [1, 2]", 1, "join cannot be a list with values that are not strings"),
     ('join = ["10.0.0.5"]', 1, "should be HOST:PORT"),
     ('cpus = "1-"', 1, "'1-' should be processors by their numbers"),
-    ("cpus = 0", 1, 'cpus cannot be a whole number; right would be cpus = "LIST"'),
+    ("cpus = 0", 1, 'cpus cannot be a whole number; for example, write cpus = "LIST"'),
     ('log-level = "loud"', 1, "log-level: loud not in {trace,debug,info,warn,error}"),
-    ("[timing]\nheartbeat = 20", 1, "no setting 'timing'"),
-    ("timing.heartbeat = 20", 1, "no setting 'timing'"),
+    ("[timing]\nheartbeat = 20", 1, "unknown setting 'timing'"),
+    ("timing.heartbeat = 20", 1, "unknown setting 'timing'"),
     ("slots = 3\nslots = 4", 2, "cannot redefine"),
     ("slots = 3\nslots 4", 2, "expected"),
-    ("bootstrap = true", 1, "bootstrap may not stand in a file"),
-    ('restore = "house.gavel"', 1, "restore may not stand in a file"),
-    ('config = "other.toml"', 1, "config may not stand in a file"),
-    ("check-config = true", 1, "check-config may not stand in a file"),
+    ("bootstrap = true", 1, "bootstrap is not allowed in a configuration file"),
+    ('restore = "house.gavel"', 1, "restore is not allowed in a configuration file"),
+    ('config = "other.toml"', 1, "config is not allowed in a configuration file"),
+    ("check-config = true", 1, "check-config is not allowed in a configuration file"),
     ("help = true", 1, "command line only"),
 ]
 
@@ -89,6 +93,17 @@ class Configuration(unittest.TestCase):
                                    ("suspect", "300", "default"), ("console", "false", "default")):
             self.assertEqual(settings[key], (value, source), key)
         self.assertFalse((self.place / "nowhere").exists())
+
+    def test_durations_take_units_in_flags_environment_and_file(self):
+        settings = self.check('hold-down = "1m30s"\nreplace-after = "2500ms"\n', "--heartbeat", "2s", "--retain-closed=2h",
+                              "--fault-sync-delay", "0.5s", GAVEL_SUSPECT="6s")
+        for key, value in (("heartbeat", "2000"), ("suspect", "6000"), ("hold-down", "90000"), ("replace-after", "2.5"),
+                           ("retain-closed", "7200"), ("fault-sync-delay", "500")):
+            self.assertEqual(settings[key][0], value, key)
+
+    def test_a_duration_without_a_unit_keeps_its_released_meaning(self):
+        settings = self.check("retain-closed = 90\n", "--heartbeat", "010", GAVEL_REPLACE_AFTER="0.5")
+        self.assertEqual([settings[key][0] for key in ("heartbeat", "replace-after", "retain-closed")], ["10", "0.5", "90"])
 
     def test_what_is_printed_is_a_file_that_says_the_same(self):
         settings = self.check(FULL)
@@ -136,12 +151,12 @@ class Configuration(unittest.TestCase):
     def test_wrong_usage_ends_with_code_2_before_anything_is_made(self):
         for options, words in ((["--join", "foo"], "'foo' should be HOST:PORT"), (["--join", "foo:0"], "HOST:PORT"),
                                (["--join", "foo:x"], "HOST:PORT"), (["--metrics", "here"], "no IP address"),
-                               (["--payment", "10.0.0.9"], "HOST:PORT"), (["--payment", "0.0.0.0:7430"], "no address of a service"),
+                               (["--payment", "10.0.0.9"], "HOST:PORT"), (["--payment", "0.0.0.0:7430"], "not an address that a node can connect to"),
                                (["--config", "missing.toml"], "missing.toml: cannot be read"), (["--config", "."], "cannot be read"),
                                (["--cpus", "two"], "such as 0 or 0,2-3"), (["--cpus", "1023"], "may not run on processor 1023"),
                                (["--listen", "[::1:7400"], "no IPv6 address"), (["--join", "[::1]"], "HOST:PORT"),
                                (["--join", "10.0.0.5:7400,seed"], "'seed' should be HOST:PORT"),
-                               (["--advertise", "0.0.0.0"], "no address that others could reach"),
+                               (["--advertise", "0.0.0.0"], "not an address that other nodes can connect to"),
                                (["--restore", "x"], "--bootstrap")):
             with self.subTest(options):
                 done = self.run_node("--data-dir", "nowhere", *options)

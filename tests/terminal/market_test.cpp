@@ -326,7 +326,7 @@ TEST_CASE("market: a cart that was changed is success, also when its items canno
     command.insert(command.end(), words.begin(), words.end());
     command.insert(command.end(), {"-o", "json"});
     const auto said = market.typed_well(command);
-    CHECK(said.err.find("done, but") != std::string::npos);
+    CHECK(said.err.find("the cart was updated, but") != std::string::npos);
     const auto cart = Row::parse(said.out);
     REQUIRE(cart.size() == 1);
     CHECK(cart[0]["item"] == 1);

@@ -76,6 +76,10 @@ TEST_CASE("terminal: a shell's line is split at spaces, and quotes keep theirs")
         std::vector<std::string>{"items", "add", "A lamp", "--start", "20"});
   CHECK(*split_words("  a ''  b ") == std::vector<std::string>{"a", "", "b"});
   CHECK_FALSE(split_words("items add \"A lamp"));
+  CHECK(*split_words("say lobby it's Bob's") == std::vector<std::string>{"say", "lobby", "it's", "Bob's"});
+  CHECK(*split_words("room say lobby 'a  b'") == std::vector<std::string>{"room", "say", "lobby", "a  b"});
+  CHECK(*split_words("items add Bob's") == std::vector<std::string>{"items", "add", "Bob's"});
+  CHECK(*split_words("items add A' 'lamp") == std::vector<std::string>{"items", "add", "A lamp"});
 }
 
 TEST_CASE("terminal: the shell knows the words that an option takes") {

@@ -31,7 +31,7 @@ class Shell(unittest.TestCase):
     def test_a_password_is_asked_for_and_never_shown(self):
         t = Terminal([GAVEL, "--beacon-port", a_free_port(), "--timeout", "0.2", "account", "create", "ann"],
                      XDG_STATE_HOME=self.state.name)
-        for asked in ("new password for ann: ", "the same again: "):
+        for asked in ("new password for ann: ", "repeat the password: "):
             t.wait_for(asked)
             t.type("correct horse\n")
         self.assertEqual(t.wait_for_end(), 5)

@@ -76,8 +76,8 @@ class Usage(unittest.TestCase):
         self.refused("show", "lot-7", "one", "two", "three", code=2, words=["not expected: one two three"])
 
     def test_a_command_of_a_group_that_there_is_not_names_those_that_there_are(self):
-        self.refused("room", "create", "@x", code=2, words=["'room create'", "open, invite, uninvite", "gavel room --help"])
-        self.refused("room", code=2, words=["open, invite, uninvite"])
+        self.refused("room", "create", "@x", code=2, words=["'room create'", "open, add, invite, uninvite", "gavel room --help"])
+        self.refused("room", code=2, words=["open, add, invite, uninvite"])
         self.refused("bidd", "lot-7", "5", code=2, words=["did you mean bid?"])
         self.refused("--bogus", code=2, words=["not expected: --bogus"])
 
@@ -86,7 +86,7 @@ class Usage(unittest.TestCase):
             self.refused("--timeout", wrong, "items", code=2, words=["--timeout", f"'{wrong}'", "0.001 to 86400", "500ms"])
 
     def test_an_auction_that_is_too_long(self):
-        self.refused("start", "lot-7", "--for", "1000000d", code=3, words=["--for 1000000d is too long", "at most 365d"])
+        self.refused("start", "lot-7", "--for", "1000000d", code=3, words=["--duration 1000000d is too long", "at most 365d"])
 
     def test_an_unknown_format(self):
         self.refused("items", "list", "-o", "xml", code=2, words=["xml", "jsonl"])
@@ -288,8 +288,8 @@ class Usage(unittest.TestCase):
         self.assertEqual(self.completed("gavel", "members", "l"), ["lamp", "lobby", "likes"])
 
     def test_a_group_of_the_marketplace_is_no_auction(self):
-        self.refused("show", "shop/products", code=4, words=["no auction", "gavel buyer search", "gavel members shop/products"])
-        self.refused("show", "shop/customers", code=4, words=["no auction", "gavel buyer cart", "gavel members shop/customers"])
+        self.refused("show", "shop/products", code=4, words=["not an auction", "gavel shop search", "gavel cluster members shop/products"])
+        self.refused("show", "shop/customers", code=4, words=["not an auction", "gavel shop cart", "gavel cluster members shop/customers"])
 
     def test_completion_offers_for_a_start_what_can_be_started(self):
         offered = self.completed("gavel", "--as", "ann", "start", "")
