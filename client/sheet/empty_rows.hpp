@@ -4,7 +4,6 @@
 
 #include <string>
 #include <string_view>
-#include <utility>
 
 namespace gavel::sheet {
 
@@ -12,8 +11,7 @@ class EmptyRowFilter {
  public:
   /// Accepts the next piece of XML, which may end anywhere.
   void feed(std::string_view piece);
-  std::size_t size() const { return xml_.size(); }
-  std::string finish() && { return std::move(xml_); }
+  const std::string& xml() const { return xml_; }
 
  private:
   std::string xml_;

@@ -115,9 +115,9 @@ class Workbook {
     while (in && !damaged_ && !too_large_ && (count = zip_fread(in.get(), piece.data(), piece.size())) > 0) {
       filter.feed({piece.data(), static_cast<std::size_t>(count)});
       scanned_ += static_cast<std::size_t>(count);
-      too_large_ = filter.size() >= kMostUnpacked || scanned_ > kMostScanned;
+      too_large_ = filter.xml().size() >= kMostUnpacked || scanned_ > kMostScanned;
     }
-    const Bytes bytes = std::move(filter).finish();
+    const Bytes& bytes = filter.xml();
     pugi::xml_document document;
     damaged_ = count != 0 ||
                !document.load_buffer(bytes.data(), bytes.size(), pugi::parse_default | pugi::parse_ws_pcdata_single);

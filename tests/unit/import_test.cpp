@@ -275,7 +275,7 @@ TEST_CASE("the trade's words and marks are understood, and what is unclear is re
 // ---- headers --------------------------------------------------------------------------------------------------------
 
 TEST_CASE("headers are recognized by their words, in any spelling and order") {
-  const std::map<std::string, Texts> kHeaders{
+  static const std::map<std::string, Texts> kHeaders{
       {"lot", {"Item #", "lot_number", "LOT NO.", "Cat. No", "Lot №", "#", "Package Number"}},
       {"title", {"Item Title", "Auction Item Name", "product_name", "Title (max 49 characters)"}},
       {"description", {"Item Description", "LongDesc", "Full description"}},
@@ -402,8 +402,7 @@ TEST_CASE("empty rows are dropped wherever the XML is cut") {
   for (std::size_t size = 1; size <= xml.size(); ++size) {
     EmptyRowFilter filter;
     for (std::size_t at = 0; at < xml.size(); at += size) filter.feed(std::string_view(xml).substr(at, size));
-    REQUIRE(std::move(filter).finish() ==
-            "<x:d><x:row r='2'><x:c><x:v>a>b</x:v></x:c></x:row><row/><rowBreaks/></x:d>\n");
+    REQUIRE(filter.xml() == "<x:d><x:row r='2'><x:c><x:v>a>b</x:v></x:c></x:row><row/><rowBreaks/></x:d>\n");
   }
 }
 
