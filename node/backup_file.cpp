@@ -1,5 +1,7 @@
 #include "node/backup_file.hpp"
 
+#include <sqlite3.h>
+
 #include <chrono>
 #include <filesystem>
 #include <map>
@@ -20,6 +22,13 @@ namespace gavel::node {
 namespace {
 
 constexpr auto kTellAgain = std::chrono::seconds(5);
+
+/// Whether the machine is at fault, and not the contents of the database.
+bool is_local_failure(const SQLite::Exception& error) {
+  const int code = error.getErrorCode();
+  return code == SQLITE_FULL || code == SQLITE_IOERR || code == SQLITE_NOMEM || code == SQLITE_CANTOPEN ||
+         code == SQLITE_READONLY || code == SQLITE_PERM;
+}
 
 /// Databases on their way from a backup to a data directory.
 class Databases {
@@ -42,7 +51,7 @@ class Databases {
     if (upto == group.database) return file_.sync();
     if (const auto now = std::chrono::steady_clock::now(); now - told_ >= kTellAgain) {
       told_ = now;
-      tell_("the database of group " + print(group.group) + ": " + std::to_string(upto >> 20U) + " of " +
+      tell_("restoring the database of group " + print(group.group) + ": " + std::to_string(upto >> 20U) + " of " +
             std::to_string(group.database >> 20U) + " MiB");
     }
     return {};
@@ -59,7 +68,8 @@ class Databases {
       const auto named = state ? wire::decode<database::Place>(*state->machine.joined()) : fail("");
       const auto& path = paths_.at(group.group);
       if (!named || database::place_in(path) != *named)
-        return fail("is damaged: the database of group " + print(group.group) + " is not the one that its state names");
+        return fail(ErrorCode::corrupt,
+                    "is corrupt: the database of group " + print(group.group) + " does not match its snapshot");
       by_service[static_cast<ServiceKind>(snapshot->service)] = path;
     }
     if (by_service.contains(ServiceKind::products) && by_service.contains(ServiceKind::customers))
@@ -73,8 +83,7 @@ class Databases {
 
  private:
   Result<void> begin(const wire::ArchivedGroup& group) {
-    if (directory_.empty())
-      return fail("holds the shop, which a node with --durability memory cannot keep: leave that out");
+    if (directory_.empty()) return fail("contains the shop's databases, which need a disk; remove --durability memory");
     const auto path = database::StateDatabase::backup_path(directory_, host::database_name(group.group));
     paths_[group.group] = path;
     std::error_code ignored;
@@ -88,9 +97,11 @@ class Databases {
   Result<void> join(const std::string& products, const std::string& customers) {
     try {
       if (const auto again = shop::record_again(products, customers); again > 0)
-        tell_(std::to_string(again) + " purchases that were made during the backup are recorded once more");
+        tell_(std::to_string(again) + " purchases made during the backup were added to the buyers' histories");
     } catch (const SQLite::Exception& error) {
-      return fail("is damaged: the shop's databases cannot be used: " + std::string(error.what()));
+      if (is_local_failure(error))
+        return fail(ErrorCode::io, directory_ + ": cannot restore the shop's databases: " + error.what());
+      return fail(ErrorCode::corrupt, "is corrupt: the shop's databases are unusable: " + std::string(error.what()));
     }
     return {};
   }
@@ -102,6 +113,11 @@ class Databases {
   std::chrono::steady_clock::time_point told_;
   bool keeps_ = false;
 };
+
+/// An I/O error names its own file, which may be in the data directory. Any other error is about the backup.
+tl::unexpected<Error> about_backup(const std::string& path, const Error& error) {
+  return fail(error.code, error.code == ErrorCode::io ? error.message : path + ": " + error.message);
+}
 
 }  // namespace
 
@@ -120,8 +136,8 @@ Result<wire::Archive> read_backup(const std::string& path, const std::string& di
       [&databases](const auto& group, std::uint64_t offset, BytesView piece) {
         return databases.take(group, offset, piece);
       });
-  if (!archive) return fail((archive.error().message.starts_with(path) ? "" : path + ": ") + archive.error().message);
-  if (auto finished = databases.finish(*archive); !finished) return fail(path + ": " + finished.error().message);
+  if (!archive) return about_backup(path, archive.error());
+  if (auto finished = databases.finish(*archive); !finished) return about_backup(path, finished.error());
   return archive;
 }
 

@@ -65,17 +65,17 @@ std::string report(const host::Node& node, Now now) {
   const auto& setup = node.setup();
   std::string out = setup.name + ", uid " + hex(setup.self.uid.value) + ", in cluster " + setup.cluster + ", version " +
                     setup.version + ", up " + seconds(status.uptime) + (status.draining ? ", draining" : "") + "\n";
-  out += "logs " + std::string(name_of(node.log_level())) + " and what is more urgent\n";
-  out += "clients at " + setup.endpoints.client + ", serves " + counted(status.clients, "client") + " of at most " +
+  out += "log level: " + std::string(name_of(node.log_level())) + "\n";
+  out += "clients at " + setup.endpoints.client + ", serving " + counted(status.clients, "client") + " of at most " +
          std::to_string(status.room) + "\n";
   std::vector<Cells> rows{{"GROUP", "THIS NODE", "LEADER", "APPLIED"}};
   for (const auto& group : status.groups) {
     const bool leads = group.role == wire::Role::leader;
-    const char* role = group.observer                            ? "observes"
-                       : leads                                   ? "leads"
-                       : group.config.is_voter(setup.self.uid)   ? "follows"
-                       : group.config.is_learner(setup.self.uid) ? "learns"
-                                                                 : "is not listed";
+    const char* role = group.observer                            ? "observer"
+                       : leads                                   ? "leader"
+                       : group.config.is_voter(setup.self.uid)   ? "follower"
+                       : group.config.is_learner(setup.self.uid) ? "learner"
+                                                                 : "not a member";
     rows.push_back({group_name(node, group.group), role, name_of(node, group.leader), print(group.applied)});
   }
   if (rows.size() > 1) out += table(rows);
@@ -87,7 +87,7 @@ std::string servers(const host::Node& node, Now now) {
   const auto* directory = node.directory();
   const auto* replica = node.replica(kDirectoryGroup);
   if (directory == nullptr || replica == nullptr || directory->nodes().empty())
-    return "this node knows of no cluster yet\n";
+    return "this node has not joined a cluster yet\n";
   const auto status = replica->status(now.at);
   std::vector<Cells> rows{{"NODE", "UID", "STATE", "DUTY", "SLOTS", "CLIENTS", "ENDPOINT"}};
   for (const auto& [uid, record] : directory->nodes()) {
@@ -106,7 +106,7 @@ std::string servers(const host::Node& node, Now now) {
 
 std::string clients(const host::Node& node, Now now) {
   auto list = node.clients(now);
-  if (list.clients.empty()) return "this node serves no client\n";
+  if (list.clients.empty()) return "no clients are connected to this node\n";
   std::sort(list.clients.begin(), list.clients.end(),
             [](const auto& a, const auto& b) { return std::pair(a.name, a.client) < std::pair(b.name, b.client); });
   std::vector<Cells> rows{{"CLIENT", "ID", "STAYS", "IDLE", "CALLS", "WATCHES"}};
@@ -124,19 +124,20 @@ std::string set_level(const std::string& wish, host::Node& node, Now now, host::
   if (!wish.empty()) {
     const auto level = log_level_of(wish);
     if (!level)
-      return "there is no log level '" + shown(wish.substr(0, 40)) + "': " + std::string(kLogLevelList) + " are\n";
+      return "unknown log level '" + shown(wish.substr(0, 40)) + "'; the levels are " + std::string(kLogLevelList) +
+             "\n";
     node.on_log_level(now, *level, effects);
   }
-  return "logs " + std::string(name_of(node.log_level())) + " and what is more urgent\n";
+  return "log level: " + std::string(name_of(node.log_level())) + "\n";
 }
 
 constexpr const char* kHelp =
-    "report    this node: its groups, and who leads them\n"
-    "servers   the nodes of the cluster, as this one knows them\n"
-    "clients   whom this node serves\n"
-    "log LEVEL log that and what is more urgent from now on: trace, debug, info, warn or error\n"
-    "help      this\n"
-    "An end of the input (Ctrl-D) ends the console, not the node; Ctrl-C ends the node, which hands over first.\n";
+    "report    Show this node's groups and their leaders\n"
+    "servers   List the cluster's nodes as this node sees them\n"
+    "clients   List the clients that are connected to this node\n"
+    "log LEVEL Set the log level: trace, debug, info, warn or error\n"
+    "help      Show this help\n"
+    "Ctrl-D closes the console and leaves the node running. Ctrl-C transfers leadership and stops the node.\n";
 
 /// As much as can be written without waiting.
 void write_what_fits(const std::string& text) {
@@ -163,7 +164,7 @@ std::string console_answer(const std::string& line, host::Node& node, Now now, h
   if (word == "help") return kHelp;
   if (word == "log") return set_level({}, node, now, effects);
   if (word.starts_with("log ")) return set_level(word.substr(word.find_first_not_of(' ', 4)), node, now, effects);
-  return "unknown command " + shown(word.substr(0, 40)) + "; help lists them\n";
+  return "unknown command " + shown(word.substr(0, 40)) + "; type help to list the commands\n";
 }
 
 Console::Console(bool wanted) {

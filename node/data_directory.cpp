@@ -63,6 +63,11 @@ std::optional<std::vector<Uid>> parse_retired(const std::string& text) {
   return uids;
 }
 
+/// Why a small file is of no use. One that cannot be read may well be intact.
+std::string why_unusable(const std::string& path, const Result<Bytes>& bytes) {
+  return bytes ? path + " is corrupt" : bytes.error().message;
+}
+
 Result<void> read_retired(DataDirectory& directory) {
   const auto path = directory.path + kRetired;
   if (!fs::exists(path)) return {};
@@ -74,8 +79,8 @@ Result<void> read_retired(DataDirectory& directory) {
   }
   const auto aside = store::set_aside(path);
   if (!aside) return tl::unexpected<Error>(aside.error());
-  directory.notes.push_back(path + " was damaged, and was set aside as " + *aside +
-                            ": nodes that this one was before stay listed as lost until they are removed");
+  directory.notes.push_back(why_unusable(path, bytes) + "; it was moved to " + *aside +
+                            ". This node's earlier uids stay listed as lost until you run `gavel cluster remove`");
   return {};
 }
 
@@ -88,7 +93,8 @@ std::string cluster_text(ClusterId id) {
 void read_cluster(DataDirectory& directory) {
   const auto path = directory.path + kCluster;
   if (!fs::exists(path)) return;
-  std::istringstream in(read_whole_file(path).value_or(Bytes()));
+  const auto bytes = read_whole_file(path);
+  std::istringstream in(bytes.value_or(Bytes()));
   std::string title, number;
   std::getline(in, title);
   std::getline(in, number);
@@ -97,7 +103,7 @@ void read_cluster(DataDirectory& directory) {
   if (in.str() == cluster_text(id))
     directory.cluster = id;
   else
-    directory.notes.push_back(path + " is damaged, and is written anew when this node hears its cluster");
+    directory.notes.push_back(why_unusable(path, bytes) + "; the node rewrites it when it reaches its cluster");
 }
 
 /// A damaged file says nothing, nor does one beside which a program ran that knows of none: the others are asked all
@@ -105,9 +111,10 @@ void read_cluster(DataDirectory& directory) {
 void read_life(DataDirectory& directory) {
   const auto path = directory.path + kLife;
   if (!fs::exists(path)) return;
-  const auto record = hosting::parse_life(read_whole_file(path).value_or(Bytes()));
+  const auto bytes = read_whole_file(path);
+  const auto record = hosting::parse_life(bytes.value_or(Bytes()));
   if (!record)
-    directory.notes.push_back(path + " is damaged, and is written anew");
+    directory.notes.push_back(why_unusable(path, bytes) + "; the node rewrites it");
   else if (record->node == directory.identity.uid())
     directory.life = *record;
   if (directory.life.starts + 1 != directory.identity.starts()) directory.life.took_part = {};
@@ -126,14 +133,15 @@ Result<void> give_up_uid(DataDirectory& directory) {
     return written;
   const Uid former = directory.identity.uid();
   if (auto renewed = directory.identity.renew(); !renewed) return renewed;
-  directory.notes.push_back("this node is " + hex(directory.identity.uid().value) + " from now on, and no longer " +
-                            hex(former.value));
+  directory.notes.push_back("this node's new uid is " + hex(directory.identity.uid().value) + " (was " +
+                            hex(former.value) + ")");
   return {};
 }
 
 Result<void> open_volatile(DataDirectory& directory) {
   if (fs::exists(directory.identity.log_directory()))
-    return fail(directory.path + ": holds a durable log: start it with --durability fsync, or use another directory");
+    return fail(directory.path +
+                ": contains a durable log; start the node with --durability fsync, or use another directory");
   if (directory.identity.starts() > 1)
     if (auto renewed = give_up_uid(directory); !renewed) return renewed;
   if (auto marked = write_whole_file(directory.path + kVolatile, ""); !marked) return marked;
@@ -162,20 +170,21 @@ Result<void> set_log_aside(DataDirectory& directory, const std::string& why) {
   }
   const auto aside = store::set_aside(directory.identity.log_directory());
   if (!aside) return tl::unexpected<Error>(aside.error());
-  directory.notes.push_back(why + "; the log was set aside as " + *aside);
+  directory.notes.push_back(why + "; the log was moved to " + *aside);
   return {};
 }
 
 tl::unexpected<Error> not_a_founder(const std::string& damage) {
-  return fail(damage + "\nA node whose data were damaged founds no cluster: start it without --bootstrap to join one");
+  return fail(damage +
+              "\nA node with corrupt or stale data cannot bootstrap a cluster. Start it without --bootstrap to join "
+              "its cluster.");
 }
 
 Result<void> open_durable(DataDirectory& directory, const Settings& settings) {
   if (const auto& replaced = directory.identity.was_replaced(); !replaced.empty()) {
-    directory.notes.push_back(replaced + ": this node is " + hex(directory.identity.uid().value) +
-                              " from now on; the one that it was stays listed as lost until it is removed");
-    if (auto aside = set_log_aside(directory, "what that node promised is not this one's to keep"); !aside)
-      return aside;
+    directory.notes.push_back(replaced + ": this node's new uid is " + hex(directory.identity.uid().value) +
+                              ". Its old uid stays listed as lost until you run `gavel cluster remove`");
+    if (auto aside = set_log_aside(directory, "the existing log belongs to the old uid"); !aside) return aside;
     fs::remove(directory.path + kVolatile);
     return recover_into(directory, false);
   }
@@ -191,8 +200,8 @@ Result<void> open_durable(DataDirectory& directory, const Settings& settings) {
   if (settings.bootstrap) return not_a_founder(damage);
   if (!settings.rejoin_if_damaged)
     return fail(damage +
-                "\nWhat this node promised may be forgotten, so it must not go on under its uid. Start it with "
-                "--if-damaged rejoin to set the log aside and join its cluster as a new node");
+                "\nThe node cannot safely continue under its uid. Start it with --if-damaged rejoin: it then moves the "
+                "log aside, joins as a new node and fetches the data from the other nodes.");
   if (auto aside = set_log_aside(directory, damage); !aside) return aside;
   if (auto renewed = give_up_uid(directory); !renewed) return renewed;
   return recover_into(directory, false);
@@ -214,7 +223,7 @@ Result<std::string> archive_former(const std::string& directory, const std::stri
   const std::string place = directory + "/archive";
   std::error_code error;
   std::filesystem::create_directories(place, error);
-  if (error) return fail(place + ": cannot be made: " + error.message());
+  if (error) return fail(place + ": cannot be created: " + error.message());
   std::string path = place + "/former-" + hex(uid.value) + ".gavel";
   if (auto written = write_whole_file(path, wire::pack(archive)); !written)
     return tl::unexpected<Error>(written.error());
@@ -254,11 +263,11 @@ Result<Moved> keep_databases(const DataDirectory& directory, const std::string& 
 Result<void> leave_cluster(DataDirectory& directory, WallTime now) {
   const auto archive =
       archive_former(directory.path, directory.identity.cluster(), directory.identity.uid(), directory.kept, now);
-  if (!archive) return fail(directory.path + ": does not leave its cluster: " + archive.error().message);
+  if (!archive) return fail(directory.path + ": cannot leave the cluster: " + archive.error().message);
   directory.kept.clear();
   directory.store.reset();
   const auto moved = keep_databases(directory, *archive);
-  if (!moved) return fail(directory.path + ": does not leave its cluster: " + moved.error().message);
+  if (!moved) return fail(directory.path + ": cannot leave the cluster: " + moved.error().message);
   const auto aside = store::set_aside(directory.identity.log_directory());
   if (!aside) {
     move_back(*moved);
@@ -266,31 +275,33 @@ Result<void> leave_cluster(DataDirectory& directory, WallTime now) {
   }
   for (const auto& [from, to] : *moved)
     if (to.ends_with(".db"))
-      directory.notes.push_back("a database of the former cluster is not in the archive, but beside it: " + to);
+      directory.notes.push_back("a database of the previous cluster was moved next to the archive: " + to);
   if (auto renewed = give_up_uid(directory); !renewed) return renewed;
   fs::remove_all(*aside);
   fs::remove(directory.path + kCluster);
   directory.cluster = {};
-  directory.notes.push_back("this node has left its former cluster, and joins as a new one; what it held is in " +
-                            *archive + ": gavel history --file " + *archive);
+  directory.notes.push_back(
+      "this node has left its previous cluster and joins as a new node. Its data is archived in " + *archive +
+      "; read it with `gavel auction history --file " + *archive + "`");
   return recover_into(directory, false);
 }
 
 /// The directory that went on has the uid: the cluster is not told that its node is gone.
 Result<void> leave_to_the_other(DataDirectory& directory, const Settings& settings) {
-  const std::string found = directory.path + " was refused at an earlier start: " + directory.life.overtaken;
+  const std::string found = directory.path + " was rejected at an earlier start: " + directory.life.overtaken;
   if (settings.bootstrap) return not_a_founder(found);
   if (!settings.rejoin_if_damaged)
     return fail(found +
-                "\nWhat the node promised since is not in it, so it must not go on under its uid. Start it with "
-                "--if-damaged rejoin to set the log aside and join its cluster as a new node");
+                "\nThe node cannot safely continue under its uid. Start it on its latest data directory, or with "
+                "--if-damaged rejoin: it then moves the stale log aside and joins as a new node.");
   if (auto aside = set_log_aside(directory, found); !aside) return aside;
   const Uid former = directory.identity.uid();
   if (auto renewed = directory.identity.renew(); !renewed) return renewed;
   directory.life = {};
-  directory.notes.push_back("this node is " + hex(directory.identity.uid().value) + " from now on; " +
+  directory.notes.push_back("this node's new uid is " + hex(directory.identity.uid().value) + ". Uid " +
                             hex(former.value) +
-                            " is left to the newer data, and stays listed as lost without them until it is removed");
+                            " belongs to the newer data directory; if that is gone, the uid stays listed as lost until "
+                            "you run `gavel cluster remove`");
   return recover_into(directory, false);
 }
 
@@ -306,8 +317,8 @@ Result<DataDirectory> DataDirectory::open(const Settings& settings, WallTime now
   out.is_new = out.identity.starts() == 1 && out.identity.was_replaced().empty();
   if (struct stat place{}; ::geteuid() == 0 && ::stat(out.path.c_str(), &place) == 0 && place.st_uid != 0)
     out.notes.push_back(out.path +
-                        " is another user's, who cannot read what root writes into it: run the node as that "
-                        "user (runuser -u NAME), or chown -R the directory afterwards");
+                        " belongs to another user, who will be unable to read the files that root creates; run the "
+                        "node as that user (runuser -u NAME), or chown -R the directory afterwards");
   if (auto read = read_retired(out); !read) return tl::unexpected<Error>(read.error());
   read_cluster(out);
   read_life(out);

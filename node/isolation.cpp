@@ -18,9 +18,9 @@ std::string ports_for_nodes(const std::string& clients, int door) {
 }
 
 std::string sought(const Reach& reach) {
-  std::string out = reach.beacons.empty() ? "no beacons (--no-beacon, or a network without broadcast)"
-                                          : "no beacon came to UDP " + reach.beacons;
-  for (const auto& seed : reach.seeds) out += ", no answer from --join " + seed;
+  std::string out = reach.beacons.empty() ? "beacons are off (--no-beacon, or a network without broadcast)"
+                                          : "no beacon received on UDP " + reach.beacons;
+  for (const auto& seed : reach.seeds) out += ", no response from --join " + seed;
   return out;
 }
 
@@ -29,30 +29,32 @@ std::string sought(const Reach& reach) {
 std::string isolation(const host::Company& company, const Reach& reach) {
   if (company.spoken > 0 || (company.member && company.heard > 0) || (company.member && company.known == 0)) return {};
   if (company.heard > 0)
-    return "hears the beacons of " + company.unreached +
-           ", but they do not get through to each other: nodes talk over TCP, this one at its ports " +
-           ports_for_nodes(reach.clients, reach.door) + ", that one at " +
-           (reach.door == 0 ? "the two after its first" : "those as far after its first") +
-           "; does a firewall open them both ways?";
-  const std::string alone = "hears " + std::string(company.known > 0 ? "none of the other nodes" : "no other node") +
+    return "receives beacons from " + company.unreached +
+           ", but cannot connect to it. Open these TCP ports in the firewall, in both directions: " +
+           ports_for_nodes(reach.clients, reach.door) + " on this node, and " +
+           (reach.door == 0 ? "the two ports after the client port"
+                            : "the ports at the same offsets from the client port") +
+           " on the other node";
+  const std::string alone = "cannot reach " +
+                            std::string(company.known > 0 ? "any of the other nodes" : "any other node") +
                             " of cluster " + reach.cluster;
   if (only_this_machine(reach))
     return alone + ": it listens at " + reach.clients +
-           ", which no other machine reaches; --listen ADDRESS says at which address of this machine others do (" +
-           sought(reach) + ")";
+           ", which other machines cannot reach. Set a reachable address with --listen ADDRESS (" + sought(reach) + ")";
   return alone + ": " + sought(reach) +
-         "; where beacons do not reach, --join HOST:PORT names a node that runs, whose three ports in a row (TCP) must "
-         "be "
-         "open, as those of this one";
+         ". If beacons cannot cross your network, name a running node with --join HOST:PORT, and open the three "
+         "consecutive TCP ports of both nodes";
 }
 
 std::string invitation(const Reach& reach) {
-  const std::string alone = "no other node came yet: ";
+  const std::string alone = "no other node has joined yet: ";
   if (only_this_machine(reach))
-    return alone + "this one listens at " + reach.clients +
-           ", which no other machine reaches; for those, start it with --listen ADDRESS";
-  return alone + (reach.beacons.empty() ? "" : "they find this one by its beacons to UDP " + reach.beacons + ", or ") +
-         "they join it with --join " + reach.clients;
+    return alone + "this node listens at " + reach.clients +
+           ", which other machines cannot reach; to let them join, restart it with --listen ADDRESS";
+  return alone +
+         (reach.beacons.empty() ? ""
+                                : "new nodes discover this one through its beacons on UDP " + reach.beacons + ", or ") +
+         "start them with --join " + reach.clients;
 }
 
 }  // namespace gavel::node

@@ -64,7 +64,7 @@ Log::Log(const Settings& settings) : logger_(spdlog::stderr_logger_mt("gavel-nod
   logger_->flush_on(spdlog::level::trace);
   logger_->set_error_handler([](const std::string& /*a log that cannot be written stops nobody*/) {});
   set_check_witness([this](const std::string& what) {
-    std::fprintf(stderr, "gavel-node: %s\nThe last notes before it:\n", what.c_str());
+    std::fprintf(stderr, "gavel-node: %s\nLast log entries before the failure:\n", what.c_str());
     for (const auto& line : last_) std::fprintf(stderr, "  %s\n", line.c_str());
   });
 }

@@ -41,7 +41,7 @@ void Conditions::update(TimePoint now, const std::string& what, std::string text
   } else if (said != said_.end()) {
     said->second.text.clear();
     if (now < said->second.held + kOver) return;
-    log_.info("over: " + what);
+    log_.info("resolved: " + what);
     said_.erase(said);
   }
 }
@@ -70,12 +70,13 @@ void Lookout::look(Now now, const host::Node& node, const bus::Bus& bus) {
   look_at_disk(now);
   look_at_objections(now.at);
   const auto doors = bus.doors();
-  conditions_.update(now.at, "all connections are taken",
+  conditions_.update(now.at, "connection limit reached",
                      !doors.clients_wait
                          ? ""
-                         : "newcomers have to wait for a connection: " + std::to_string(doors.client_connections) +
+                         : "new clients must wait for a connection: " + std::to_string(doors.client_connections) +
                                " are open, " + std::to_string(node.overview(now).clients) +
-                               " of them by clients, and the limit of open files allows no more");
+                               " of them by clients, and the open-file limit allows no more; raise it (ulimit -n, or "
+                               "LimitNOFILE= in systemd)");
 }
 
 bool Lookout::is_alone(TimePoint now) const { return alone_since_ != kNever && now >= alone_since_ + kPatience; }
@@ -105,7 +106,7 @@ void Lookout::look_for_company(Now now, const host::Node& node, const bus::Bus& 
     alone_since_ = now.at;
   }
   const bool long_enough = is_alone(now.at);
-  conditions_.update(now.at, "this node is alone", long_enough ? std::move(why) : std::string());
+  conditions_.update(now.at, "this node is isolated", long_enough ? std::move(why) : std::string());
   if (!long_enough || !uninvited) return;
   invited_ = true;
   log_.info(invitation(reach));
@@ -124,12 +125,12 @@ void Lookout::look_at_disk(Now now) {
     } catch (const std::system_error&) {  // no more threads: the next time, perhaps
     }
   }
-  conditions_.update(now.at, "little space for data",
+  conditions_.update(now.at, "low disk space",
                      !is_little(space_) || !settings_.durable
                          ? ""
                          : settings_.data_directory + " has " + megabytes(space_.free) + " of " +
                                megabytes(space_.size) +
-                               " left: a node whose disk is full acknowledges nothing any more");
+                               " left; free some space, because a node with a full disk stops acknowledging writes");
 }
 
 }  // namespace gavel::node

@@ -76,7 +76,7 @@ class MetricsServer::Impl {
     if (!error) acceptor_.listen(asio::socket_base::max_listen_connections, error);
     if (error)
       return fail("cannot serve metrics at " + to_text(at) + ": " + error.message() +
-                  " (--metrics ADDRESS:PORT says where else)");
+                  " (choose another address with --metrics ADDRESS:PORT)");
     url_ = "http://" + bus::to_text({at.host, acceptor_.local_endpoint().port()}) + "/metrics";
     return {};
   }
@@ -152,17 +152,17 @@ class Connection : public std::enable_shared_from_this<Connection<Server>> {
   void on_read(beast::error_code error) {
     if (error == http::error::end_of_stream || error == beast::error::timeout) return close();
     if (error.category() == http::make_error_code(http::error::end_of_stream).category())
-      return write(
-          response(http::status::bad_request, 11, false, "this is no HTTP request: " + error.message() + "\n"));
+      return write(response(http::status::bad_request, 11, false, "invalid HTTP request: " + error.message() + "\n"));
     if (error) return;
     const auto& request = parser_->get();
     const bool keep = request.keep_alive() && parser_->is_done();  // a body is nothing that is read here
     const auto target = request.target().substr(0, request.target().find('?'));
     const bool health = target == "/health";
     if (!health && target != "/metrics")
-      return write(response(http::status::not_found, request.version(), keep, "there are /metrics and /health\n"));
+      return write(response(http::status::not_found, request.version(), keep, "not found: use /metrics or /health\n"));
     if (request.method() != http::verb::get && request.method() != http::verb::head) {
-      auto refusal = response(http::status::method_not_allowed, request.version(), keep, "GET is what is served\n");
+      auto refusal =
+          response(http::status::method_not_allowed, request.version(), keep, "method not allowed: use GET\n");
       refusal.set(http::field::allow, "GET, HEAD");
       return write(std::move(refusal));
     }
@@ -175,7 +175,8 @@ class Connection : public std::enable_shared_from_this<Connection<Server>> {
   void tell(const Readings* readings, bool health, bool keep) {
     const unsigned version = parser_->get().version();
     if (!readings)
-      return write(response(http::status::service_unavailable, version, keep, "the node is busy: it did not answer\n"));
+      return write(
+          response(http::status::service_unavailable, version, keep, "the node is busy and did not respond in time\n"));
     if (health) {
       const bool well = readings->ailment.empty();
       return write(response(well ? http::status::ok : http::status::service_unavailable, version, keep,

@@ -35,6 +35,8 @@ class PasswordHashing {
     const int fd;
   };
 
+  void deliver(host::Hashed result);
+
   EventDescriptor done_event_;
   std::mutex mutex_;
   std::vector<host::Hashed> done_;

@@ -90,10 +90,10 @@ Proofs::Objection Proofs::ask_seeds(std::vector<std::string> gateways) {
 }
 
 std::string Proofs::wrong_key(const std::string& theirs, const std::string& node) const {
-  return "wrong house key (theirs " + theirs + ", ours " + own() + "): " + node +
-         " and this one do not listen to each other; " +
-         (theirs == own() ? "it does not have the key that it names"
-                          : "all nodes of a cluster are started with the same --key FILE");
+  return "wrong cluster key (theirs " + theirs + ", ours " + own() + "): " + node +
+         " and this node ignore each other; " +
+         (theirs == own() ? "that node names the right key but cannot prove that it has it"
+                          : "start all nodes of a cluster with the same --key FILE");
 }
 
 Bytes Proofs::refusal(BytesView frame) const {
@@ -105,7 +105,7 @@ Bytes Proofs::refusal(BytesView frame) const {
     return wire::seal(self, wire::KeyShown{keys::text_of(keys::share_of(key, keys::Holder::everybody))});
   return wire::seal(self,
                     wire::Refused{"this cluster requires a key, " + keys::fingerprint(key.open) +
-                                  ": ask who runs it for its public key, and name that file by --key (or GAVEL_KEY)"},
+                                  ": ask its operator for the public key file, and pass it with --key or GAVEL_KEY"},
                     kFirstLevel);
 }
 

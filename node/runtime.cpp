@@ -73,9 +73,9 @@ Result<void> Runtime::open_bus(const Whereabouts& place) {
   const DescriptorShares shares = share_out(limit, settings_.room);
   room_ = shares.clients;
   if (room_ < settings_.room)
-    log_.warn("serves " + std::to_string(room_) + " clients at most, not " + std::to_string(settings_.room) + ", and " +
-              std::to_string(shares.peers) + " other nodes: it may have " + std::to_string(limit) +
-              " files open (ulimit -Hn, or LimitNOFILE= of systemd, raise that)");
+    log_.warn("the open-file limit of " + std::to_string(limit) + " restricts this node to " + std::to_string(room_) +
+              " clients (not " + std::to_string(settings_.room) + ") and " + std::to_string(shares.peers) +
+              " other nodes; raise it with ulimit -Hn, or LimitNOFILE= in systemd");
   bus::BusOptions options;
   options.self = directory_.identity.uid();
   options.incarnation = directory_.identity.incarnation();
@@ -98,8 +98,8 @@ Result<void> Runtime::open_bus(const Whereabouts& place) {
   bus_ = *std::move(opened);
   tap_.emplace(wire::Envelope{settings_.cluster, {}, options.self, options.incarnation}, *bus_);
   if (!bus_->beacon_trouble().empty())
-    log_.warn("neither sends nor hears beacons: " + bus_->beacon_trouble() +
-              " (--beacon-address), or join nodes by --join");
+    log_.warn("cannot send or receive beacons: " + bus_->beacon_trouble() +
+              " (--beacon-address), or connect nodes with --join");
   return {};
 }
 
@@ -113,8 +113,8 @@ Result<void> Runtime::start(const Whereabouts& place) {
     auto backup =
         read_backup(settings_.restore, node_setup.data_directory, [this](const auto& note) { log_.info(note); });
     if (!backup) return tl::unexpected<Error>(backup.error());
-    log_.info("founding from a backup of cluster " + backup->cluster + ", " + std::to_string(backup->groups.size()) +
-              " groups");
+    log_.info("bootstrapping from a backup of cluster " + backup->cluster + ", " +
+              std::to_string(backup->groups.size()) + " groups");
     node_setup.restore = *std::move(backup);
   }
   auto node = host::Node::start(std::move(node_setup), directory_.kept, bus::now(), effects_);
@@ -227,7 +227,7 @@ Result<void> Runtime::publish_card() const {
             settings_.cluster + (settings_.durable ? "" : ", durability memory") +
             (metrics.empty() ? "" : ", metrics at " + metrics) +
             (settings_.keys.empty() ? "" : ", key " + keys::fingerprint(settings_.keys.front().open)));
-  if (is_open_to_all()) log_.info("this node requires no key: " + std::string(wire::kOpenWords));
+  if (is_open_to_all()) log_.info("this node runs without a cluster key: " + std::string(wire::kOpenWords));
   return {};
 }
 

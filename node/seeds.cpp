@@ -63,7 +63,7 @@ void Seeds::take_news(bus::Bus& bus, Log& log) {
     const auto typed = typed_by_host_.find(news.host);
     if (typed == typed_by_host_.end()) continue;
     if (news.addresses.empty()) {
-      log.warn("--join " + typed->second.front() + ": " + news.trouble + "; it is asked for again until it is found");
+      log.warn("--join " + typed->second.front() + ": " + news.trouble + "; retrying until the name resolves");
       continue;
     }
     std::string all;

@@ -44,16 +44,17 @@ Result<std::vector<keys::Key>> keys_of(const Typed& typed) {
     if (!file) return fail(option + file.error().message);
     if (file->key.holder != keys::Holder::nodes)
       return fail(option + path + " is " + keys::what_is(file->key.holder) +
-                  "; a node needs the house's own, which gavel keygen drew");
+                  "; a node needs the cluster key that `gavel cluster keygen` generated");
     if (file->others_can_read)
-      std::cerr << "gavel-node: others can read " << path << ", and run a node of the house; chmod 600 it\n";
+      std::cerr << "gavel-node: other users can read the cluster key " << path
+                << " and run a node with it; restrict it with chmod 600\n";
     all.push_back(std::move(file->key));
   }
-  if (typed.key.empty() && !all.empty()) return fail("--former-key stands beside the key that takes its place: --key");
+  if (typed.key.empty() && !all.empty()) return fail("--former-key needs the new key as well: --key FILE");
   if (typed.key.empty() && typed.key_optional) return fail("--key-optional needs a key: --key FILE");
   if (all.size() == 2 && all[0].open.door == all[1].open.door)
     return fail("--former-key " + typed.former_key + " and --key " + typed.key +
-                " are for the same ports: draw the new one with gavel keygen FILE --after " + typed.former_key);
+                " use the same ports; generate the new key with gavel cluster keygen FILE --after " + typed.former_key);
   return all;
 }
 
@@ -81,11 +82,11 @@ Result<Settings> settled(const Typed& typed, const Sources& sources) {
   settings.keys = *std::move(keys);
   settings.key_required = !settings.keys.empty() && !typed.key_optional;
   if (settings.data_directory.empty())
-    return fail("no data directory: give --data-dir, GAVEL_DATA_DIR, or data-dir in the file that --config names");
+    return fail("no data directory: set --data-dir, GAVEL_DATA_DIR, or data-dir in the --config file");
   if (settings.suspicion < 3 * settings.heartbeat)
     return fail("--suspect " + std::to_string(typed.suspicion_ms) + from("suspect") + " is too short for --heartbeat " +
-                std::to_string(typed.heartbeat_ms) + from("heartbeat") + ": three heartbeats, " +
-                std::to_string(3 * typed.heartbeat_ms) + ", is the least that makes sense");
+                std::to_string(typed.heartbeat_ms) + from("heartbeat") + ": the minimum is three heartbeats, " +
+                std::to_string(3 * typed.heartbeat_ms) + " ms");
   if (!settings.processors.empty())
     if (const auto usable = bus::check_usable(*bus::parse_processors(settings.processors)); !usable)
       return fail("--cpus " + settings.processors + from("cpus") + ": " + usable.error().message);
@@ -114,7 +115,7 @@ std::variant<Settings, int> read_settings(int argc, char** argv) {
   if (!typed.check_config) return *std::move(settings);
   std::cout << effective(declared, sources) << std::flush;
   if (std::cout) return 0;
-  std::cerr << "gavel-node: the standard output takes nothing\n";
+  std::cerr << "gavel-node: cannot write to standard output\n";
   return 1;
 }
 

@@ -59,7 +59,7 @@ std::string joined(const std::vector<std::string>& words) {
 std::string not_here(const std::string& address, const std::vector<bus::Interface>& all) {
   const auto there = joined(outside_of(all));
   return "no network interface has the address " + address + " (" +
-         (there.empty() ? "none has any yet" : "there is " + there) + ")";
+         (there.empty() ? "no interface has an address yet" : "available: " + there) + ")";
 }
 
 /// One look at the machine: everything was found, or `missing` says what is not there yet.
@@ -109,7 +109,7 @@ std::string Search::address_of(const std::string& host, const std::vector<bus::I
     return own != addresses.end() ? *own : addresses.front();
   }
   look.asking = known == resolved_.end();
-  look.missing = look.asking ? "the resolver does not answer what '" + host + "' is" : known->second.trouble;
+  look.missing = look.asking ? "the DNS lookup of '" + host + "' has not returned yet" : known->second.trouble;
   return {};
 }
 
@@ -121,13 +121,14 @@ Result<Look> Search::look_everywhere(const std::vector<bus::Interface>& all) con
   if (bus::is_ipv6(listen_.host)) {
     if (advertise_.host.empty())
       return fail("--listen " + listen_.host +
-                  ": say with --advertise which address of this machine other nodes reach");
+                  ": use --advertise to set the address at which other nodes reach this machine");
     out.found.own = sender_of_beacons(listen_.host, all);
   } else if (outside.empty()) {
-    out.missing = "this machine has no address but loopback yet (--listen 127.0.0.1 serves this machine alone)";
+    out.missing =
+        "this machine has only a loopback address so far (use --listen 127.0.0.1 to serve local clients only)";
   } else if (outside.size() > 1 && advertise_.host.empty()) {
     return fail("--listen 0.0.0.0: this machine has several addresses (" + joined(outside) +
-                "); say with --advertise which one the other nodes reach");
+                "); use --advertise to choose the one at which other nodes reach it");
   } else {
     out.found.own = outside.front();
     out.found.advertise = outside.front();
@@ -176,7 +177,7 @@ Result<std::optional<Whereabouts>> find_whereabouts(const Settings& settings, co
     auto look = search.look();
     if (!look) return tl::make_unexpected(look.error());
     if (look->missing.empty()) {
-      if (!said.empty()) log.info("the network is there: listening at " + look->found.listen.host);
+      if (!said.empty()) log.info("the network is up: listening at " + look->found.listen.host);
       return std::optional(std::move(look->found));
     }
     if (said.empty() && (!look->asking || looks >= kLooksBeforeAnswer)) {

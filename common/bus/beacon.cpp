@@ -53,7 +53,7 @@ Result<sockaddr_in> socket_address(const std::string& host, std::uint16_t port) 
   sockaddr_in address{};
   address.sin_family = AF_INET;
   address.sin_port = htons(port);
-  if (inet_pton(AF_INET, host.c_str(), &address.sin_addr) != 1) return fail("'" + host + "' is no IPv4 address");
+  if (inet_pton(AF_INET, host.c_str(), &address.sin_addr) != 1) return fail("'" + host + "' is not an IPv4 address");
   return address;
 }
 
@@ -78,7 +78,7 @@ struct Beacon::Sockets {
 };
 
 Result<void> Beacon::Sockets::open(const sockaddr_in& own) {
-  if (in.fd() < 0 || out.fd() < 0) return system_failure("cannot make a socket for beacons");
+  if (in.fd() < 0 || out.fd() < 0) return system_failure("cannot create a UDP socket for beacons");
   const bool multicast = is_multicast(group.sin_addr);
   // REUSEADDR alone: each of the sockets gets its own copy of a broadcast or multicast datagram.
   bool ok = in.set(SOL_SOCKET, SO_REUSEADDR, 1) && in.bind_to(group);
@@ -114,7 +114,7 @@ Result<std::string> beacon_address(const BeaconOptions& options, const std::stri
   for (const auto& each : *all)
     if (each.address == listen && !each.broadcast.empty()) return each.broadcast;
   return fail("no network interface has the address " + listen +
-              " and a broadcast address; give the beacon an address");
+              " and a broadcast address; set the beacon address explicitly");
 }
 
 Beacon::Beacon(std::unique_ptr<Sockets> sockets) : sockets_(std::move(sockets)) {}

@@ -98,8 +98,8 @@ Result<void> BoundSockets::bind(const Address& listen) {
   }
   return fail("cannot listen at " + refused_ + ": " + zmq_strerror(error) +
               (error != EADDRINUSE      ? ""
-               : options_.locks.empty() ? " (a node takes three ports in a row)"
-                                        : " (a node with a key takes six ports in a row)"));
+               : options_.locks.empty() ? " (a node binds three consecutive ports)"
+                                        : " (a node with a cluster key binds six consecutive ports)"));
 }
 
 Result<void> BoundSockets::advertise(std::uint16_t port) {

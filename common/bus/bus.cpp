@@ -280,7 +280,8 @@ Result<std::unique_ptr<Bus>> Bus::open(const BusOptions& options) {
   const auto listen = parse_address(options.listen);
   if (!listen) return fail("cannot listen: " + listen.error().message);
   if (is_any(listen->host) && options.advertise.empty())
-    return fail("cannot listen at " + listen->host + ": give the address that other nodes reach");
+    return fail("cannot listen at " + listen->host +
+                ": no advertised address is set; specify the address at which other nodes can reach this one");
   auto impl = std::make_unique<Impl>(options);
   if (const auto bound = impl->sockets.bind(*listen); !bound) return tl::make_unexpected(bound.error());
   const auto& own = options.beacon_from.empty() ? listen->host : options.beacon_from;
@@ -296,7 +297,7 @@ const std::string& Bus::beacon_trouble() const { return impl_->beacon_trouble; }
 Result<void> Bus::connect(Uid peer, const Endpoints& endpoints) {
   if (!impl_->linked.contains(peer) && impl_->linked.size() >= impl_->options.most_peers)
     return fail("this node is connected to " + std::to_string(impl_->linked.size()) +
-                " others, and its file descriptors allow no more");
+                " other nodes, the most that its open-file limit allows; raise the limit (ulimit -n)");
   impl_->published.may_have_more = true;
   auto connected = impl_->peers.connect(peer, endpoints);
   if (connected) impl_->linked.insert(peer);

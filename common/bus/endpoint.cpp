@@ -23,7 +23,7 @@ Result<std::uint16_t> parse_port(std::string_view text) {
   std::uint16_t port = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
   if (error != std::errc{} || end != text.data() + text.size()) {
-    return fail("'" + std::string(text) + "' is no port: it is a number from 1 to 65535");
+    return fail("'" + std::string(text) + "' is not a valid port: expected a number from 1 to 65535");
   }
   return port;
 }
@@ -45,7 +45,7 @@ Result<HostAndPort> split_ipv6(const std::string& text) {
   const auto host = ipv6_in(text.starts_with('[') ? text.substr(1, end - 1) : text);
   const auto rest = end < text.size() ? std::string_view(text).substr(end + 1) : std::string_view();
   if (host.empty() || end == std::string::npos || !(rest.empty() || rest.front() == ':'))
-    return fail("'" + text + "' is no IPv6 address: write [2001:db8::7]:7400, without a zone");
+    return fail("'" + text + "' is not a valid IPv6 address: expected the form [2001:db8::7]:7400, without a zone");
   if (rest.empty()) return HostAndPort{host, 0};
   const auto port = parse_port(rest.substr(1));
   if (!port) return tl::make_unexpected(port.error());
@@ -68,7 +68,8 @@ bool is_numeric(const std::string& host) { return is_ipv6(host) || !ipv4_in(host
 Result<Address> parse_address(const std::string& text) {
   auto parts = split(text);
   if (!parts) return tl::make_unexpected(parts.error());
-  if (!is_numeric(parts->host)) return fail("'" + text + "' is no IP address with or without a port");
+  if (!is_numeric(parts->host))
+    return fail("'" + text + "' is not a valid IP address: expected ADDRESS or ADDRESS:PORT");
   return Address{std::move(parts->host), parts->port};
 }
 
@@ -79,13 +80,13 @@ Result<HostAndPort> parse_host(const std::string& text) {
     return std::isalnum(static_cast<unsigned char>(c)) || c == '-' || c == '.' || c == '_';
   };
   if (parts->host.empty() || !std::all_of(parts->host.begin(), parts->host.end(), may_name))
-    return fail("'" + text + "' should be an IP address or a name, with or without a port");
+    return fail("'" + text + "' is not a valid address: expected an IP address or a host name, with an optional port");
   // No name ends in a number: it was meant as an address.
   const auto last = parts->host.substr(parts->host.rfind('.') + 1);
   const bool is_number =
       !last.empty() && std::all_of(last.begin(), last.end(), [](unsigned char c) { return std::isdigit(c) != 0; });
   if (is_number && ipv4_in(parts->host).empty())
-    return fail("'" + text + "' is no IPv4 address: it has four numbers up to 255, and may be followed by :PORT");
+    return fail("'" + text + "' is not a valid IPv4 address: expected four numbers up to 255, with an optional :PORT");
   return parts;
 }
 
@@ -98,7 +99,7 @@ Result<std::vector<std::string>> addresses_of_family(const std::string& host, au
   wanted.ai_socktype = SOCK_STREAM;
   addrinfo* found = nullptr;
   const int error = getaddrinfo(host.c_str(), nullptr, &wanted, &found);
-  if (error != 0) return fail("cannot find '" + host + "': " + gai_strerror(error));
+  if (error != 0) return fail("cannot resolve '" + host + "': " + gai_strerror(error));
   const std::unique_ptr<addrinfo, void (*)(addrinfo*)> owner(found, freeaddrinfo);
   std::vector<std::string> out;
   for (const addrinfo* each = found; each != nullptr; each = each->ai_next) {
@@ -134,7 +135,7 @@ Result<Address> parse_endpoint(const std::string& endpoint) {
     const auto address = parse_address(endpoint.substr(kTcp.size()));
     if (address && address->port != 0 && !is_any(address->host)) return address;
   }
-  return fail("'" + endpoint.substr(0, 64) + "' is no endpoint: it should be tcp://ADDRESS:PORT");
+  return fail("'" + endpoint.substr(0, 64) + "' is not a valid endpoint: expected tcp://ADDRESS:PORT");
 }
 
 std::string to_text(const Address& address) {
@@ -149,15 +150,15 @@ Result<std::string> beyond(const std::string& endpoint, std::uint16_t ports) {
   if (!address) return tl::make_unexpected(address.error());
   const int port = address->port + ports;
   if (port > std::numeric_limits<std::uint16_t>::max())
-    return fail(endpoint + " has no " + std::to_string(ports) + " ports beyond it");
+    return fail("the port of " + endpoint + " is too high: adding " + std::to_string(ports) + " exceeds 65535");
   address->port = static_cast<std::uint16_t>(port);
   return to_endpoint(*address);
 }
 
 Result<Endpoints> endpoints_at(const Address& base) {
   if (base.port == 0 || base.port > kLastBasePort) {
-    return fail("a node's first port is 1 to " + std::to_string(kLastBasePort) + ", not " + std::to_string(base.port) +
-                ": it takes three in a row");
+    return fail("a node's first port must be from 1 to " + std::to_string(kLastBasePort) + ", not " +
+                std::to_string(base.port) + ": a node binds three consecutive ports");
   }
   const auto at = [&](int offset) { return to_endpoint({base.host, static_cast<std::uint16_t>(base.port + offset)}); };
   return Endpoints{.client = at(0), .peer = at(1), .pub = at(2)};

@@ -37,7 +37,7 @@ Result<Processors> parse_processors(std::string_view text) {
   for (std::string_view rest = text;;) {
     const auto comma = rest.find(',');
     if (!add_range(all, rest.substr(0, comma)))
-      return fail("'" + std::string(text) + "' should be processors by their numbers, from 0 to " +
+      return fail("'" + std::string(text) + "' is not a valid CPU list: expected CPU numbers from 0 to " +
                   std::to_string(CPU_SETSIZE - 1) + ", such as 0 or 0,2-3");
     if (comma == std::string_view::npos) break;
     rest.remove_prefix(comma + 1);
@@ -73,7 +73,7 @@ Result<void> check_usable(const Processors& processors) {
   Processors others;
   std::set_difference(processors.begin(), processors.end(), usable.begin(), usable.end(), std::back_inserter(others));
   if (others.empty()) return {};
-  return fail("this program may not run on processor " + print(others) + "; here it has " + print(usable));
+  return fail("this process is not allowed to run on CPU " + print(others) + "; available CPUs: " + print(usable));
 }
 
 cpu_set_t set_of(const Processors& processors) {
@@ -87,7 +87,7 @@ Result<void> keep_to(const Processors& processors) {
   if (auto usable = check_usable(processors); !usable) return usable;
   const cpu_set_t set = set_of(processors);
   if (::sched_setaffinity(0, sizeof set, &set) == 0) return {};
-  return fail("cannot keep to processor " + print(processors) + ": " + std::generic_category().message(errno));
+  return fail("cannot pin the process to CPU " + print(processors) + ": " + std::generic_category().message(errno));
 }
 
 Processors share_of(const Processors& all, std::size_t index, std::size_t shares) {

@@ -61,15 +61,15 @@ Result<void> Attendance::hear(const wire::Member& from, const wire::Discovery& w
 Result<void> Attendance::hear(const wire::Beacon& beacon, const order::Replica* replica) {
   const bool copied = beacon.uid == self_.uid && beacon.peer != seats_.own().at.peer;
   if (copied && replica && replica->held())
-    return fail("the data are a copy of those of the member at " + beacon.client +
-                ", which runs: start this one with an empty directory");
+    return fail("this data directory is a copy of that of the running member at " + beacon.client +
+                "; start this member with an empty directory");
   const auto other = standing_in(beacon);
   if (!group_ && other.group && !other.returning && seats_.has(beacon.peer)) join(other.group, other.forms);
   if (group_ && other.group && other.group != group_) {
     if (!seats_.has(beacon.peer) || !gives_way(other, replica)) return {};
     return fail(
-        "the data belong to another group than those of the member at " + beacon.client +
-        ", and two groups cannot become one: keep the data of one, and start the others with empty directories");
+        "this data directory belongs to a different group than the member at " + beacon.client +
+        ". Groups cannot be merged: keep the data of one group, and start the other members with empty directories");
   }
   const auto heard = seats_.hear(bus::steady_now(), beacon);
   if (heard != Seats::Heard::stranger) parting_ = parting_ || other.parts;
@@ -141,11 +141,12 @@ Result<void> Attendance::hear(const wire::Member& from, const wire::Remembered& 
   const auto now = bus::steady_now();
   const bool is_news = !admission_ || !admission_->objections(now).contains(from.uid);
   auto objection = admission_ ? admission_->hear(now, from, answer) : std::string();
-  if (founding_ && !founding_->hear(from.uid, answer)) objection = "heard it take part, and they hold nothing";
+  if (founding_ && !founding_->hear(from.uid, answer))
+    objection = "has seen it take part in the group, but its data directory is empty";
   if (objection.empty()) return {};
   overtaken_ = !admission_ || admission_->is_overtaken();
   if (overtaken_)
-    return fail("the data are an old copy of this member's: member " + print(from.uid) + " " + objection +
+    return fail("this member's data is stale: member " + print(from.uid) + " " + objection +
                 "; start it with an empty directory");
   if (is_news) log_(doubt_of_data());
   return {};
@@ -183,14 +184,15 @@ std::string Attendance::doubt_of_data() const {
   const auto name_of = [](Uid uid) { return "member " + print(uid); };
   if (auto words = order::words_of_doubt(*admission_, bus::steady_now(), name_of); !words.empty()) return words;
   if (!admission_->waits()) return {};
-  return "started again, and waits for a majority of the members to say whether its data are current";
+  return "restarted, and is waiting for a quorum of members to confirm that its data is current";
 }
 
 std::string Attendance::trouble() const {
   if (auto doubt = admission_ ? doubt_of_data() : std::string(); !doubt.empty()) return doubt;
   if (!founding_) return {};
   const std::string missing = seats_.missing();
-  return "the group begins when all members are up together: waits for " + (missing.empty() ? "answers" : missing);
+  return "the group bootstraps once all members are up at the same time; waiting for " +
+         (missing.empty() ? "responses" : missing);
 }
 
 }  // namespace gavel::group

@@ -17,11 +17,11 @@ constexpr order::SubmitId kOpening{0};
 void Calls::call(wire::RequestKind kind, Bytes body, Then then) {
   if (!then) then = [](const Result<Bytes>&) {};
   if (body.size() > wire::kMaxRequestBytes)
-    return refuse(std::move(then), "a command of " + std::to_string(body.size()) + " bytes is longer than " +
+    return refuse(std::move(then), "a command of " + std::to_string(body.size()) + " bytes exceeds the limit of " +
                                        std::to_string(wire::kMaxRequestBytes));
   if (waiting_.size() + under_way_.size() >= kMost || bytes_ + body.size() > kMostBytes)
-    return refuse(std::move(then), "busy, " + std::to_string(waiting_.size() + under_way_.size()) + " calls of " +
-                                       std::to_string(bytes_) + " bytes wait already");
+    return refuse(std::move(then), "busy: " + std::to_string(waiting_.size() + under_way_.size()) + " requests with " +
+                                       std::to_string(bytes_) + " bytes are already queued");
   bytes_ += body.size();
   waiting_.emplace(++last_, Call{kind, std::move(body), std::move(then)});
 }
@@ -88,8 +88,9 @@ void Calls::answered(order::Answered answer) {
 void Calls::expired(std::map<std::uint64_t, Call>::node_type call) {
   if (call.mapped().session == session_) session_ = {};
   if (call.mapped().covered)
-    return end(call.mapped(),
-               fail("outcome unknown: the group went on without this member for so long that it forgot its session"));
+    return end(
+        call.mapped(),
+        fail("outcome unknown: this member was disconnected from the group for so long that its session expired"));
   waiting_.insert(std::move(call));
 }
 

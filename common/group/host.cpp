@@ -117,7 +117,7 @@ Result<void> Host::Impl::start() {
   auto image = store->recover();
   if (!image && store->condition() == store::Condition::damaged)
     return fail(image.error().message +
-                "\nWhat this member promised may be forgotten: start it with an empty directory");
+                "\nThis member may have lost votes or acknowledged entries. Start it with an empty directory.");
   if (!image) return tl::unexpected<Error>(image.error());
   for (const auto& note : store->take_notes()) say(note);
   if (auto opened = open_bus(); !opened) return opened;
@@ -129,8 +129,8 @@ Result<void> Host::Impl::start() {
     auto recovered = hosting::recovered_from(kept);
     if (!recovered) return tl::unexpected<Error>(recovered.error());
     if (recovered->snapshot && !machine_->become(recovered->snapshot->service))
-      return fail(settings_.data + " holds a state machine of kind " + std::to_string(recovered->snapshot->service) +
-                  ", and this one is of kind " + std::to_string(machine_->kind()) + ": give it a directory of its own");
+      return fail(settings_.data + " contains a state machine of kind " + std::to_string(recovered->snapshot->service) +
+                  ", but this program's is of kind " + std::to_string(machine_->kind()) + "; use a separate directory");
     attendance_.join(group);
     begin(*std::move(recovered), true);
     attendance_.ask_whether_current(*replica_, settings_.options.suspicion);
@@ -171,7 +171,7 @@ void Host::Impl::found() {
   recovered.snapshot = order::genesis({{self_.uid}, {}}, *machine_, kLevel, bus::wall_now(), settings_.order);
   unwritten_.push_back(hosting::operation_for_genesis(attendance_.group(), *recovered.snapshot));
   begin(std::move(recovered), false);
-  say("founds the group");
+  say("bootstrapping the group");
 }
 
 /// Who is on the others' new list no more stays until it is taken off: of two members, the other cannot do that alone.
@@ -188,10 +188,10 @@ void Host::Impl::hand_over() {
 std::string Host::Impl::trouble() const {
   if (auto trouble = attendance_.trouble(); !trouble.empty()) return trouble;
   if (!replica_->leader(bus::steady_now()))
-    return "hears no leader: a majority of the members must be up, and at first all";
+    return "no leader: the group needs a quorum of its members, and all of them for the first start";
   const auto everybody = attendance_.seats().everybody();
-  if (!everybody) return "nobody was heard yet at " + attendance_.seats().silent();
-  return replica_->config() == *everybody ? "" : "a member catches up, and does not count yet";
+  if (!everybody) return "no response yet from " + attendance_.seats().silent();
+  return replica_->config() == *everybody ? "" : "a member is catching up and cannot vote yet";
 }
 
 // ---- events -----------------------------------------------------------------------------------------------------
@@ -243,7 +243,8 @@ void Host::Impl::on_frame(BytesView frame) {
   if (auto message = opened->body<wire::OrderMessage>()) step(order::Received{from, *std::move(message)});
   if (failure_ || !replica_ || !replica_->outlived()) return;
   const std::string why =
-      "the data are an old copy of this member's: the log has a later life of it; start it with an empty directory";
+      "this member's data is stale: the group's log has entries from a later run of it; start it with an empty "
+      "directory";
   failure_ = Error{settings_.data + ": " + why};
   if (const auto kept = life_.give_up(why); !kept) say(kept.error().message);
 }

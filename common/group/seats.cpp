@@ -27,15 +27,17 @@ Result<Seats> Seats::at(const std::vector<std::string>& members, const std::stri
     if (member == self) own = endpoints->peer;
     out.seats_.push_back({*std::move(endpoints)});
   }
-  if (own.empty()) return fail("'" + self + "' is none of the members' addresses: each is started with the same list");
+  if (own.empty())
+    return fail("'" + self + "' is not in the list of member addresses; start every member with the same list");
   if (!own_machine.empty() && !elsewhere.empty())
-    return fail(own_machine + ", which no other machine reaches, and " + elsewhere +
-                ": write addresses, or see what /etc/hosts says of this machine's own name");
+    return fail(own_machine + ", which other machines cannot reach, but " + elsewhere +
+                "; use IP addresses, or correct this machine's host name in /etc/hosts");
   auto& seats = out.seats_;
   std::sort(seats.begin(), seats.end(), [](const Seat& a, const Seat& b) { return a.at.peer < b.at.peer; });
   Digest digest;
   for (std::size_t i = 0; i < seats.size(); ++i) {
-    if (i > 0 && seats[i].at == seats[i - 1].at) return fail("two members have one address: " + seats[i].at.client);
+    if (i > 0 && seats[i].at == seats[i - 1].at)
+      return fail("two members have the same address: " + seats[i].at.client);
     if (seats[i].at.peer == own) out.own_ = i;
     digest = digest_of(digest, seats[i].at.peer);
   }

@@ -43,7 +43,7 @@ Result<order::Recovered> recovered_from(const store::Recovered& kept) {
   out.entries.reserve(kept.records.size());
   for (const auto& [slot, bytes] : kept.records) {
     auto entry = wire::decode<wire::FullEntry>(*bytes.joined());
-    if (!entry) return unreadable("entry at slot " + print(slot), entry.error());
+    if (!entry) return unreadable("entry at log index " + print(slot), entry.error());
     out.entries.push_back(*std::move(entry));
   }
   return out;

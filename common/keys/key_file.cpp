@@ -17,7 +17,7 @@ namespace {
 constexpr std::size_t kMost = 1U << 16U;
 
 tl::unexpected<Error> failed(const std::string& path, const char* what) {
-  return fail(path + what + std::strerror(errno));
+  return fail(ErrorCode::io, path + what + std::strerror(errno));
 }
 
 }  // namespace
@@ -46,9 +46,10 @@ Result<void> write_key(const std::string& path, const Key& key) {
   const mode_t mode = key.holder == Holder::everybody ? 0644 : 0600;
   const int fd = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
   if (fd < 0)
-    return errno == EEXIST ? fail(path + " is there already, and keys are never overwritten: give another name")
-                           : failed(path, " cannot be made: ");
+    return errno == EEXIST ? fail(path + " already exists, and key files are never overwritten; choose another name")
+                           : failed(path, " cannot be created: ");
   const std::string text = text_of(key);
+  errno = ENOSPC;  // A short write means a full disk, and does not set errno.
   const bool whole = ::write(fd, text.data(), text.size()) == static_cast<ssize_t>(text.size()) && ::fsync(fd) == 0;
   const int error = errno;
   ::close(fd);

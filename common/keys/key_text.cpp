@@ -27,15 +27,15 @@ struct Kind {
 
 constexpr std::array<Kind, 5> kKinds{{
     {Holder::nodes, "gavel house key", "the house's key",
-     "Whoever has this file can run a node of the house, and read all that nodes say. Keep it where only nodes read "
-     "it."},
+     "Anyone with this file can run a node and read all cluster traffic. Keep it readable by the nodes only."},
     {Holder::operators, "gavel operators key", "an operators' key",
-     "Whoever has this file is an operator of the house. Keep it readable by its owner only."},
+     "Anyone with this file can operate the cluster. Keep it readable by its owner only."},
     {Holder::payments, "gavel payments key", "a payment service's key",
-     "Whoever has this file can be the house's payment service. Keep it readable by its owner only."},
+     "Anyone with this file can act as the cluster's payment service. Keep it readable by its owner only."},
     {Holder::web, "gavel web key", "a web server's key",
-     "Whoever has this file can call the house for any number of visitors. Keep it readable by its owner only."},
-    {Holder::everybody, "gavel public key", "a house's public key", "Everybody may have this file: bidders need it."},
+     "Anyone with this file can send requests on behalf of any number of visitors. Keep it readable by its owner "
+     "only."},
+    {Holder::everybody, "gavel public key", "a house's public key", "This file is public. Bidders need it to connect."},
 }};
 
 const Kind& kind_of(Holder holder) {
@@ -109,19 +109,19 @@ std::string text_of(const Key& key) {
 
 Result<Key> parse_key(const std::string& text) {
   const auto lines = lines_of(text);
-  if (lines.empty()) return fail("is empty, and no key");
+  if (lines.empty()) return fail("is empty: expected a key file");
   const auto kind = std::find_if(kKinds.begin(), kKinds.end(),
                                  [&](const Kind& one) { return lines.front().starts_with(one.first_line); });
-  if (kind == kKinds.end()) return fail("is no key of Gavel: those begin with a line such as 'gavel house key 1'");
+  if (kind == kKinds.end()) return fail("is not a Gavel key file: expected a first line such as 'gavel house key 1'");
   if (lines.front() != std::string(kind->first_line) + std::string(kVersion))
-    return fail("is a key that this version does not know ('" + lines.front().substr(0, 40) + "')");
+    return fail("has a key format that this version does not support ('" + lines.front().substr(0, 40) + "')");
   std::map<std::string, std::string> values;
   for (const auto& line : lines) {
     const auto space = line.find(' ');
     if (space != std::string::npos) values[line.substr(0, space)] = trimmed(line.substr(space));
   }
   const std::string whole =
-      std::string(kind->name) + ", but not whole: copy it again, from 'gavel' in the first line to ";
+      std::string(kind->name) + ", but it is incomplete: copy it again, from 'gavel' in the first line to ";
   if (!values.contains("checksum")) return fail("is " + whole + "the checksum in the last");
   auto key = key_in(kind->holder, values);
   if (!key || values["fingerprint"] != fingerprint(key->open) ||

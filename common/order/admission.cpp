@@ -117,7 +117,8 @@ std::set<Uid> Admission::copies(TimePoint now) const {
 /// Empty: none. The newest log that anybody tells of says who has to be asked.
 std::string Admission::objection(const wire::Remembered& answer) {
   if (answer.another)
-    return "has seen its start number " + std::to_string(start_of(answer.another)) + ", which these data lack";
+    return "has seen a later run of it (start number " + std::to_string(start_of(answer.another)) +
+           ") that its data does not record";
   for (const auto& known : answer.groups) {
     const auto held =
         std::find_if(held_.begin(), held_.end(), [&](const Held& each) { return each.kept.group == known.group; });
@@ -133,12 +134,12 @@ std::string Admission::objection(const wire::Remembered& answer) {
 
 /// A disk keeps what it was told in its order, so who holds the promise held all that was acknowledged before it.
 std::string Admission::contradiction(const wire::KeptGroup& kept, const wire::KnownGroup& known) {
-  const std::string there = " in group " + std::to_string(kept.group.value) + ", and its data ";
+  const std::string there = " in group " + std::to_string(kept.group.value) + ", but its data ";
   if (known.promised > kept.promised)
-    return "heard it promise term " + print(known.promised) + there +
-           (kept.promised ? "hold no promise after " + print(kept.promised) : "hold no promise");
+    return "has seen its vote in term " + print(known.promised) + there +
+           (kept.promised ? "has no vote after term " + print(kept.promised) : "has no vote");
   if (known.promised == kept.promised && known.durable > kept.last)
-    return "heard it acknowledge slot " + print(known.durable) + there + "end at slot " + print(kept.last);
+    return "has seen it acknowledge log index " + print(known.durable) + there + "ends at index " + print(kept.last);
   return {};
 }
 

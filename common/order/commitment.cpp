@@ -85,10 +85,10 @@ bool Commitment::lost_file() {
   if (file == nullptr || !file->failed()) return false;
   core_.diverged = true;
   const bool alone = core_.config().voters == std::vector{core_.self()};
-  core_.say(
-      NoteKind::diverged,
-      "cannot read or write its file after slot " + print(core_.commit) + ": it stops serving" +
-          (alone ? ", and is the only voter: mend the disk, and start the node again" : " and takes the state again"));
+  core_.say(NoteKind::diverged, "cannot read or write its database file after log index " + print(core_.commit) +
+                                    " and has stopped serving" +
+                                    (alone ? ". It is the only voter: repair the disk, then restart the node"
+                                           : " until it has fetched the state from another replica"));
   return true;
 }
 
@@ -108,13 +108,13 @@ void Commitment::compare(const wire::Ack& ack) {
   if (!is_majority(against, core_.config())) {
     if (against == 0 || core_.config().voters.size() != 2 || disputed_ == ack.digest_slot) return;
     disputed_ = ack.digest_slot;  // of two, nobody can say who is wrong
-    core_.say(NoteKind::diverged, "disagrees with the only other voter about the state at slot " +
-                                      print(ack.digest_slot) + ": one of the two is damaged");
+    core_.say(NoteKind::diverged, "its state differs from the only other voter's at log index " +
+                                      print(ack.digest_slot) + ": one of the two replicas is corrupt");
     return;
   }
   core_.diverged = true;
-  core_.say(NoteKind::diverged, "differs from the majority's state at slot " + print(ack.digest_slot) +
-                                    ": it stops serving and takes the state again");
+  core_.say(NoteKind::diverged, "its state differs from the majority's at log index " + print(ack.digest_slot) +
+                                    "; it has stopped serving until it has fetched the state from another replica");
 }
 
 }  // namespace gavel::order

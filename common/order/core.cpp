@@ -45,7 +45,7 @@ Core::Core(Setup setup_, Recovered recovered, std::unique_ptr<StateMachine> mach
   GAVEL_CHECK(restored || applier.file() != nullptr, "a snapshot that the store vouches for must be readable");
   if (!restored) {
     diverged = true;  // its file is lost: others have the state
-    unsaid = "cannot go on from its file and takes the state again: " + restored.error().message;
+    unsaid = "cannot use its database file and will fetch the state from another replica: " + restored.error().message;
   }
   for (auto& entry : recovered.entries) log.append(std::move(entry));
   streams.settle(last_ordered());

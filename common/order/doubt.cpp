@@ -7,9 +7,9 @@ namespace {
 
 /// For whoever has the newer data, while the others serve.
 std::string choice_for(const std::string& newer) {
-  return "all were put back on purpose, start " + newer +
-         " on its old copy too, or with an empty data directory; if not, stop all that serve: the newer data go on if "
-         "a majority has them";
+  return "you rolled the cluster back on purpose, restart " + newer +
+         " on its old copy too, or with an empty data directory. Otherwise stop all nodes that are serving: the "
+         "cluster resumes from the newer data if a quorum of nodes has it";
 }
 
 }  // namespace
@@ -20,19 +20,20 @@ std::string words_of_doubt(const Admission& admission, TimePoint now, const std:
   if (const auto objections = admission.objections(now); !objections.empty()) {
     const auto& [uid, why] = *objections.begin();
     const std::string other = name_of(uid);
-    const std::string old = "are an old copy: " + other + " " + why + ", and hears no leader";
+    const std::string old = "are stale: " + other + " " + why + ". That node has no leader";
     if (!admission.waits()) return std::string(wire::kServesInDoubt) + old + ". If " + choice_for(other);
     if (copies.contains(uid))
       return waits + "and those of " + other +
-             " went different ways: stop those whose history is not wanted, and start the others again";
+             " have diverged. Stop the nodes whose history you want to discard, then restart the others";
     return waits + old +
-           ": start the nodes with newer data. If there are none any more, or all were put back on purpose, stop " +
-           other + " and start this one again";
+           ". Start the nodes that have the newer data. If they are gone for good, or you rolled the cluster back on "
+           "purpose, stop " +
+           other + " and restart this node";
   }
   if (!admission.waits() || copies.empty()) return {};
   std::string names;
   for (const Uid uid : copies) names += (names.empty() ? "" : " and ") + name_of(uid);
-  return waits + "are newer than those of " + names + ": if " + choice_for("this one");
+  return waits + "are newer than those of " + names + ". If " + choice_for("this node");
 }
 
 }  // namespace gavel::order

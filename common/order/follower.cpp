@@ -158,7 +158,7 @@ void Follower::on_chunk(const wire::Member& from, const wire::SnapshotChunk& chu
   if (!whole) return;
   const auto before = core_.match;
   if (!core_.install(whole->snapshot, whole->encoded)) return;
-  if (core_.diverged) core_.say(NoteKind::repaired, "has taken its state again from " + print(from.uid));
+  if (core_.diverged) core_.say(NoteKind::repaired, "has replaced its state with a copy from " + print(from.uid));
   core_.diverged = false;
   if (chunk.recovery) {
     core_.match = std::max(std::min(before, core_.log.last()), core_.commit);
@@ -307,7 +307,7 @@ void Follower::watch_for_stall() {
   core_.stalled = true;
   core_.beat_now();
   core_.candidacy.leader_gone(core_.now.at, core_.election->patience(false));
-  core_.say(NoteKind::stalled, "finds that the leader beats, and orders nothing");
+  core_.say(NoteKind::stalled, "receives heartbeats from the leader, but no new log entries");
 }
 
 }  // namespace gavel::order

@@ -47,7 +47,7 @@ void Leadership::step_down(const std::string& why) {
 void Leadership::wake(Duration stood_still) {
   if (stood_still < least_outage()) return;
   core_.woke_at = core_.now.at;
-  if (core_.leads()) step_down("its process stood still");
+  if (core_.leads()) step_down("its process was paused");
 }
 
 void Leadership::on_time() {
@@ -90,7 +90,7 @@ bool Leadership::yields_to_higher_promise(Reign& reign) {
     if (std::max(beat.promised, beat.heard_promise) <= core_.promised) continue;
     const bool lives = beat.following == beat.promised || beat.role == wire::Role::leader;
     if (beat.promised > core_.promised && lives) {
-      step_down("a leader of a higher term lives");
+      step_down("another leader has a higher term");
       return true;
     }
     higher = true;
@@ -115,8 +115,9 @@ bool Leadership::caught_up(Uid uid) const {
 // ---- handing over -----------------------------------------------------------------------------------------------
 
 const char* Leadership::unfit(Uid uid, TimePoint at) const {
-  if (!core_.config().is_voter(uid) || (!core_.goal.voters.empty() && !core_.goal.is_voter(uid))) return "is no voter";
-  if (!core_.peers.hears(uid, at)) return "is not heard";
+  if (!core_.config().is_voter(uid) || (!core_.goal.voters.empty() && !core_.goal.is_voter(uid)))
+    return "is not a voter";
+  if (!core_.peers.hears(uid, at)) return "is unreachable";
   return core_.peers.find(uid)->beat.draining ? "is draining" : nullptr;
 }
 
@@ -126,16 +127,16 @@ bool Leadership::can_succeed(Uid uid, TimePoint at) const {
 
 std::string Leadership::objection(Uid to, TimePoint at) const {
   const auto* reign = core_.reign();
-  if (reign == nullptr) return print(core_.self()) + " does not lead";
-  if (to == core_.self()) return print(to) + " leads already";
-  if (reign->hand_over) return "the lead is going over to " + print(reign->hand_over->to) + " already";
+  if (reign == nullptr) return print(core_.self()) + " is not the leader";
+  if (to == core_.self()) return print(to) + " is already the leader";
+  if (reign->hand_over) return "a leadership transfer to " + print(reign->hand_over->to) + " is already in progress";
   const auto* why = unfit(to, at);
   return why == nullptr ? "" : print(to) + " " + why;
 }
 
 void Leadership::transfer(Uid to) {
   if (const auto why = objection(to, core_.now.at); !why.empty())
-    return core_.say(NoteKind::handing_over, "does not hand over as the operator wants: " + why);
+    return core_.say(NoteKind::handing_over, "rejects the requested leadership transfer: " + why);
   auto& reign = *core_.reign();
   reign.appointee = to;
   reign.appointee_until = core_.now.at + core_.options.backoff_limit;
@@ -146,7 +147,7 @@ void Leadership::transfer_if_due(Reign& reign) {
   if (can_succeed(reign.appointee, core_.now.at)) return hand_over_to(reign.appointee, true);
   if (core_.now.at < reign.appointee_until && core_.config().is_voter(reign.appointee)) return;
   core_.say(NoteKind::handing_over,
-            "gives up the hand-over to " + print(reign.appointee) + ", which does not catch up");
+            "cancels the leadership transfer to " + print(reign.appointee) + ", which is not catching up");
   reign.appointee = {};
 }
 
@@ -195,7 +196,8 @@ void Leadership::drive_hand_over() {
 
 void Leadership::give_up_hand_over() {
   auto& reign = *core_.reign();
-  core_.say(NoteKind::handing_over, "gives up the hand-over to " + print(reign.hand_over->to) + " and goes on");
+  core_.say(NoteKind::handing_over,
+            "cancels the leadership transfer to " + print(reign.hand_over->to) + " and remains the leader");
   if (reign.hand_over->appoints) reign.appointee = {};
   reign.hand_over.reset();
 }

@@ -79,7 +79,7 @@ struct Replica::Parts {
   void on(const StorageFailed& /*event*/) {
     if (core.journal.failed()) return;
     core.journal.fail();
-    core.say(NoteKind::storage_failed, "has lost its disk: it acks, promises and leads no more");
+    core.say(NoteKind::storage_failed, "cannot write to its disk: it no longer acknowledges entries, votes or leads");
   }
   void on(Submit& submit) {
     for (auto& one : submit.requests) {

@@ -165,7 +165,7 @@ void RingElection::ask_directly(Ballot& ballot) {
 void RingElection::recover(bool first_check) {
   auto* ballot = core_.ballot();
   if (ballot == nullptr || !ballot->home) return;
-  if (!core_.is_voter()) return lost("it is no voter of its newest configuration");
+  if (!core_.is_voter()) return lost("it is not a voter in its latest configuration");
   if ((first_check || !broken(Mistake::no_recheck)) && !enough_votes()) {
     ballot->home = false;  // another copy of the token may still come home
     ballot->fetch.clear();

@@ -73,7 +73,7 @@ void VoteElection::on_trial(const wire::Voted& answer) {
 
 void VoteElection::count() {
   auto* ballot = core_.ballot();
-  if (!core_.is_voter()) return lost("it is no voter of its newest configuration");
+  if (!core_.is_voter()) return lost("it is not a voter in its latest configuration");
   if (enough_votes()) ballot->won = true;
 }
 

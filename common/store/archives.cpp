@@ -29,7 +29,7 @@ Result<void> write_archive(const std::string& directory, const std::string& name
   std::error_code error;
   if (!fs::is_directory(directory, error)) {
     fs::create_directories(directory, error);
-    if (error) return fail(directory + ": cannot be made: " + error.message());
+    if (error) return fail(directory + ": cannot be created: " + error.message());
     if (auto synced = sync_directory(fs::absolute(directory).parent_path().string()); !synced) return synced;
   }
   auto written = replace_file(directory, name, bytes);

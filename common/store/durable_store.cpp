@@ -18,7 +18,8 @@ namespace fs = std::filesystem;
 Result<std::uint64_t> random_number() {
   std::uint64_t number = 0;
   while (number == 0) {
-    if (::getrandom(&number, sizeof number, 0) != sizeof number) return fail("the kernel gives no random numbers");
+    if (::getrandom(&number, sizeof number, 0) != sizeof number)
+      return fail("cannot get random numbers from the kernel");
   }
   return number;
 }
@@ -27,7 +28,7 @@ Result<void> make_directory(const std::string& directory) {
   if (fs::is_directory(directory)) return {};
   std::error_code error;
   fs::create_directories(directory, error);
-  if (error) return fail(directory + ": cannot be made: " + error.message());
+  if (error) return fail(directory + ": cannot be created: " + error.message());
   return sync_directory(fs::absolute(directory).parent_path().string());
 }
 
@@ -80,14 +81,14 @@ Result<Image> DurableStore::load() {
 
 /// The mark of the store, or a new one if there never was a store here.
 Result<MarkFile> DurableStore::open_mark(bool without_segments) {
-  constexpr auto kMeaning = "; this node may have forgotten what it promised or acknowledged";
+  constexpr auto kMeaning = "; this node may have lost votes or acknowledged entries";
   auto mark = MarkFile::open(directory_, options_.faults);
   if (!mark) return tl::unexpected(mark.error());
   if (*mark && (*mark)->is_damaged())
-    return damaged((*mark)->path() + ": damaged at offsets 0 and " + std::to_string(kBlock) + kMeaning);
+    return damaged((*mark)->path() + ": corrupt at offsets 0 and " + std::to_string(kBlock) + kMeaning);
   if (*mark) return std::move(**mark);
-  if (!without_segments) return damaged(directory_ + ": the log's mark is gone" + kMeaning);
-  if (options_.must_exist) return damaged(directory_ + ": the log is gone" + kMeaning);
+  if (!without_segments) return damaged(directory_ + ": the log's mark file is missing" + kMeaning);
+  if (options_.must_exist) return damaged(directory_ + ": the log is missing" + kMeaning);
   const auto store = random_number();
   if (!store) return tl::unexpected(store.error());
   return MarkFile::create(directory_, *store, options_.faults);
@@ -152,7 +153,7 @@ void DurableStore::retire_all() {
       written_.push_back({Operation::Kind::remove, operation.group, {}, false, {}});
     else
       notes_.push_back("the log of " + operation.name +
-                       " stays, because its archive cannot be kept: " + kept.error().message);
+                       " is kept because its archive cannot be written: " + kept.error().message);
   }
 }
 
@@ -261,8 +262,8 @@ Result<void> DurableStore::read_live(const Segment& segment, std::span<const Ext
     if (extent.size == 0) continue;
     auto record = parse_record(BytesView(*bytes).substr(std::min<std::size_t>(extent.offset - begin, bytes->size())));
     if (!record || record->header.checksum != extent.checksum)
-      return damaged(segment.file.path() + ": damaged at offset " + std::to_string(extent.offset) +
-                     ": live records of it cannot be read any more");
+      return damaged(segment.file.path() + ": corrupt at offset " + std::to_string(extent.offset) +
+                     ": records that are still needed cannot be read");
     record->header.carried = true;
     record->header.keep_tail = true;  // what a snapshot cleared then is gone; what is there now came later
     out.push_back({record->header, {segment.header.segment, extent.offset}, Rope(Bytes(record->bytes))});
@@ -346,7 +347,7 @@ void DurableStore::collect_spares() {
     if (spare)
       log_.spare.push_back(std::move(*spare));
     else  // no failure yet: perhaps there is room again when it is needed
-      notes_.push_back("no spare segment could be made: " + spare.error().message);
+      notes_.push_back("cannot create a spare log segment: " + spare.error().message);
   }
 }
 
@@ -424,7 +425,7 @@ Result<std::string> set_aside(const std::string& directory) {
   for (int n = 1; target.empty() || fs::exists(target); ++n) target = directory + ".damaged-" + std::to_string(n);
   std::error_code error;
   fs::rename(directory, target, error);
-  if (error) return fail(directory + ": cannot be set aside as " + target + ": " + error.message());
+  if (error) return fail(directory + ": cannot be moved to " + target + ": " + error.message());
   if (auto synced = sync_directory(fs::absolute(target).parent_path().string()); !synced)
     return tl::unexpected(synced.error());
   return target;

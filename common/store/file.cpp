@@ -109,7 +109,8 @@ Result<File> File::open(std::string path, bool create, Faults* faults) {
   file.path_ = std::move(path);
   file.faults_ = faults;
   file.fd_ = open_surely(file.path_, O_RDWR | (create ? O_CREAT | O_EXCL : 0), 0600);
-  if (file.fd_ < 0) return fail(file.path_ + ": cannot be " + (create ? "created: " : "opened: ") + reason(errno));
+  if (file.fd_ < 0)
+    return fail(ErrorCode::io, file.path_ + ": cannot be " + (create ? "created: " : "opened: ") + reason(errno));
   return file;
 }
 
@@ -117,7 +118,7 @@ Result<File> File::open_to_read(std::string path) {
   File file;
   file.path_ = std::move(path);
   file.fd_ = ::open(file.path_.c_str(), O_RDONLY | O_CLOEXEC);
-  if (file.fd_ < 0) return fail(file.path_ + ": cannot be opened: " + reason(errno));
+  if (file.fd_ < 0) return fail(ErrorCode::io, file.path_ + ": cannot be opened: " + reason(errno));
   return file;
 }
 
@@ -201,15 +202,15 @@ Result<std::uint64_t> File::size() const {
 
 tl::unexpected<Error> File::failure(const char* what, std::uint64_t offset, int error) const {
   const std::string where = error == EISDIR ? "" : " at offset " + std::to_string(offset);
-  return fail(path_ + ": cannot be " + what + where + ": " + reason(error));
+  return fail(ErrorCode::io, path_ + ": cannot be " + what + where + ": " + reason(error));
 }
 
 Result<void> sync_directory(const std::string& path) {
   const int fd = open_surely(path, O_RDONLY | O_DIRECTORY);
-  if (fd < 0) return fail(path + ": cannot be opened: " + reason(errno));
+  if (fd < 0) return fail(ErrorCode::io, path + ": cannot be opened: " + reason(errno));
   const int error = ::fsync(fd) == 0 ? 0 : errno;
   ::close(fd);
-  if (error != 0) return fail(path + ": cannot be synced: " + reason(error));
+  if (error != 0) return fail(ErrorCode::io, path + ": cannot be synced: " + reason(error));
   return {};
 }
 
@@ -221,7 +222,8 @@ Result<void> replace_file(const std::string& directory, const std::string& name,
   if (!file) return tl::unexpected(file.error());
   if (auto written = file->write(0, bytes); !written) return written;
   if (auto synced = file->sync(); !synced) return synced;
-  if (::rename(fresh.c_str(), path.c_str()) != 0) return fail(path + ": cannot be put in place: " + reason(errno));
+  if (::rename(fresh.c_str(), path.c_str()) != 0)
+    return fail(ErrorCode::io, path + ": cannot be replaced: " + reason(errno));
   return sync_directory(directory);
 }
 

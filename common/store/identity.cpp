@@ -26,7 +26,7 @@ std::string reason(int error) { return std::generic_category().message(error); }
 Result<std::uint64_t> random_bits(std::uint64_t mask) {
   std::uint64_t bits = 0;
   while (bits == 0) {
-    if (::getrandom(&bits, sizeof bits, 0) != sizeof bits) return fail("the kernel gives no random numbers");
+    if (::getrandom(&bits, sizeof bits, 0) != sizeof bits) return fail("cannot get random numbers from the kernel");
     bits &= mask;
   }
   return bits;
@@ -43,10 +43,10 @@ std::string first_line_of(int fd) {
 Result<NodeIdentity> NodeIdentity::open(const std::string& directory, const std::string& cluster,
                                         std::optional<std::uint16_t> priority, IfDamaged if_damaged) {
   if (cluster.empty() || cluster.find('\n') != std::string::npos)
-    return fail("a cluster's name is one line, not empty");
+    return fail("invalid cluster name: expected one non-empty line");
   std::error_code error;
   fs::create_directories(directory, error);
-  if (error) return fail(directory + ": cannot be made: " + error.message());
+  if (error) return fail(directory + ": cannot be created: " + error.message());
   NodeIdentity node;
   node.directory_ = directory;
   if (auto locked = node.lock(); !locked) return tl::unexpected(locked.error());
@@ -61,11 +61,12 @@ Result<NodeIdentity> NodeIdentity::open(const std::string& directory, const std:
   }
   if (node.cluster_ != cluster) {
     return fail(directory + ": belongs to the cluster '" + node.cluster_ + "', not to '" + cluster +
-                "'; use another data directory, or the right cluster's name");
+                "'; correct the cluster name or use another data directory");
   }
   if (priority && priority_of(node.uid_) != *priority) {
-    return fail(directory + ": its node has priority " + std::to_string(priority_of(node.uid_)) + " for life, not " +
-                std::to_string(*priority) + "; use another data directory for a node of that priority");
+    return fail(directory + ": was created with priority " + std::to_string(priority_of(node.uid_)) +
+                ", which cannot be changed to " + std::to_string(*priority) +
+                "; use another data directory for a node of that priority");
   }
   ++node.starts_;
   if (auto saved = node.save(); !saved) return tl::unexpected(saved.error());
@@ -79,7 +80,7 @@ Result<void> NodeIdentity::lock() {
   if (::flock(lock_fd_, LOCK_EX | LOCK_NB) != 0) {
     if (errno != EWOULDBLOCK) return fail(path + ": cannot be locked: " + reason(errno));
     return fail(directory_ + ": is in use by process " + first_line_of(lock_fd_) +
-                "; a data directory serves one node");
+                "; each node needs its own data directory");
   }
   const auto pid = std::to_string(::getpid());
   if (::ftruncate(lock_fd_, 0) != 0 || ::pwrite(lock_fd_, pid.data(), pid.size(), 0) < 0) {
@@ -93,15 +94,15 @@ Result<void> NodeIdentity::load() {
   const auto damaged = [&](const std::string& how) {
     damaged_ = true;
     return fail(path + ": is " + how +
-                "; who this node was cannot be known: move the data directory away and start with a new one");
+                ", so the node's identity is unknown; move the data directory away and start with an empty one");
   };
-  if (!fs::exists(path)) return damaged("missing beside a log");
+  if (!fs::exists(path)) return damaged("missing although a log exists");
   const auto file = File::open(path, false, nullptr);
   if (!file) return tl::unexpected(file.error());
   const auto bytes = file->read(0, 4096);
   if (!bytes) return tl::unexpected(bytes.error());
   auto written = parse_node_id(*bytes);
-  if (!written) return damaged("damaged");
+  if (!written) return damaged("corrupt");
   cluster_ = std::move(written->cluster);
   uid_ = written->uid;
   starts_ = written->starts;
@@ -110,11 +111,11 @@ Result<void> NodeIdentity::load() {
 
 Result<void> NodeIdentity::replace_damaged(const std::string& cluster, std::optional<std::uint16_t> priority) {
   const auto path = directory_ + "/" + kNodeIdFile;
-  replaced_ = path + " was missing beside a log";
+  replaced_ = path + " was missing although a log exists";
   if (fs::exists(path)) {
     const auto aside = set_aside(path);
     if (!aside) return tl::unexpected(aside.error());
-    replaced_ = path + " was damaged, and was set aside as " + *aside;
+    replaced_ = path + " was corrupt and has been moved to " + *aside;
   }
   cluster_ = cluster;
   return draw_uid(priority.value_or(0));

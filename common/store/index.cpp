@@ -123,8 +123,8 @@ Result<Image> Index::take_image() {
     if (group.snapshot) out.snapshot = std::exchange(group.snapshot->bytes, nullptr);
     for (auto& [slot, item] : group.records) {
       if (slot != out.last().next()) {
-        return fail("group " + std::to_string(id.value) + ": the record after slot " +
-                    std::to_string(out.last().value) + " is missing; the next one there is at " +
+        return fail("group " + std::to_string(id.value) + ": the record after log index " +
+                    std::to_string(out.last().value) + " is missing; the next record is at index " +
                     std::to_string(slot.value));
       }
       out.records.emplace_back(slot, std::exchange(item.bytes, nullptr));

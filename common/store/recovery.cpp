@@ -7,11 +7,11 @@ namespace gavel::store {
 namespace {
 
 tl::unexpected<Error> damage(const std::string& path, std::uint64_t offset, const std::string& what) {
-  return fail(path + ": damaged at offset " + std::to_string(offset) + ": " + what +
-              "; it had been synced, so this node may have forgotten what it promised or acknowledged");
+  return fail(path + ": corrupt at offset " + std::to_string(offset) + ": " + what +
+              "; this data had been synced, so the node may have lost votes or acknowledged entries");
 }
 
-std::string round_text(std::uint64_t round) { return "round " + std::to_string(round); }
+std::string round_text(std::uint64_t round) { return "write " + std::to_string(round); }
 
 /// How far the head's frames are whole.
 struct HeadEnd {
@@ -95,15 +95,15 @@ Result<void> Reader::refuse_damage(const HeadEnd& end) {
     const bool here = !live.empty() && mark_.segment == live.rbegin()->first;
     return damage(head_path, live.empty() ? 0 : end.offset,
                   "the log ends after " + round_text(end.round) + ", but " + round_text(mark_.round) + " was synced" +
-                      (here ? "" : ", in segment " + std::to_string(mark_.segment) + ", which is not there"));
+                      (here ? "" : ", in segment " + std::to_string(mark_.segment) + ", which is missing"));
   }
   const auto check = [&](const Segment& segment, std::uint64_t offset) -> Result<void> {
     const auto highest = highest_round(segment.file, mark_.store, offset, segment.capacity);
     if (!highest) return tl::unexpected(highest.error());
     if (*highest <= end.round + 1) return {};
     return damage(head_path, end.offset,
-                  round_text(end.round + 1) + " is not whole, but " + round_text(*highest) +
-                      ", which was written after its sync, is in " + segment.file.path());
+                  round_text(end.round + 1) + " is incomplete, but " + round_text(*highest) +
+                      ", which came after its sync, is in " + segment.file.path());
   };
   for (const auto& [number, segment] : live) {
     const bool is_head = number == result_.log.head();
@@ -122,8 +122,8 @@ Result<void> Reader::note_torn(const HeadEnd& end) {
   const auto highest = highest_round(head.file, mark_.store, end.offset, std::min(end.offset + kBlock, head.capacity));
   if (!highest) return tl::unexpected(highest.error());
   if (*highest <= end.round) return {};
-  result_.notes.push_back(head.file.path() + ": cut the torn write of " + round_text(*highest) + " at offset " +
-                          std::to_string(end.offset) + "; it was never synced, so nobody relied on it");
+  result_.notes.push_back(head.file.path() + ": truncated the incomplete " + round_text(*highest) + " at offset " +
+                          std::to_string(end.offset) + "; it was never synced, so no acknowledged data is lost");
   return {};
 }
 
@@ -134,7 +134,7 @@ Result<void> Reader::replay(const HeadEnd& end) {
   const auto missing = [&](std::uint64_t number) {
     return damage(directory_, 0,
                   "segment " + std::to_string(number) + " of " + std::to_string(end.floor) + " to " +
-                      std::to_string(head) + " is missing, or its header is damaged");
+                      std::to_string(head) + " is missing, or its header is corrupt");
   };
   const auto first = live.find(end.floor);
   if (first == live.end()) return missing(end.floor);
@@ -162,7 +162,7 @@ Result<void> Reader::replay_segment(const Segment& segment, std::uint64_t stop, 
     const auto frame = read_frame(segment, offset);
     if (!frame) return tl::unexpected(frame.error());
     if (!*frame || (*frame)->header.round != round + 1)
-      return damage(path, offset, round_text(round + 1) + " is not whole");
+      return damage(path, offset, round_text(round + 1) + " is incomplete");
     for (const auto& record : records_of(**frame)) {
       result_.index.put(record.header, record.place, share(Bytes(record.bytes)));
     }

@@ -56,7 +56,7 @@ std::string set_aside_in(const std::string& directory) {
     const auto name = entry.path().filename().string();
     if (name.starts_with("log.damaged-")) names += (names.empty() ? "" : ", ") + name;
   }
-  return names.empty() ? names : "; a former log was set aside as " + names;
+  return names.empty() ? names : "; an earlier log was moved to " + names;
 }
 
 tl::expected<Image, Unreadable> image_in(const std::string& log) {
@@ -65,27 +65,33 @@ tl::expected<Image, Unreadable> image_in(const std::string& log) {
   const auto mark = MarkFile::open_to_read(log);
   if (!mark) return refuse(Why::failed, mark.error().message);
   if (!*mark || (*mark)->is_damaged())
-    return refuse(Why::damaged, log + "/mark: " + (*mark ? "is damaged" : "is gone") +
-                                    ", so nobody can tell whether the log is whole");
+    return refuse(Why::damaged,
+                  log + "/mark: " + (*mark ? "is corrupt" : "is missing") + ", so the log may be incomplete");
   auto recovery = recover_log(log, (*mark)->mark(), *std::move(segments));
-  if (!recovery) return refuse(Why::damaged, recovery.error().message);
+  if (!recovery)
+    return refuse(recovery.error().code == ErrorCode::io ? Why::failed : Why::damaged, recovery.error().message);
   return std::move(recovery->image);
 }
 
 }  // namespace
 
 tl::expected<StoppedNode, Unreadable> read_stopped_node(const std::string& directory) {
+  const auto log = directory + "/log";
+  std::error_code error;
+  if (fs::status(log, error).type() == fs::file_type::none)
+    return refuse(Why::failed, log + ": cannot be read: " + error.message());
   std::error_code ignored;
-  if (!fs::is_directory(directory, ignored)) return refuse(Why::absent, "'" + directory + "' is no directory");
+  if (!fs::is_directory(directory, ignored)) return refuse(Why::absent, "'" + directory + "' is not a directory");
   const SharedLock lock(directory + "/lock");
   if (lock.in_use())
     return refuse(Why::in_use, directory + ": is in use by process " + text_in(directory + "/lock") +
-                                   ", a node that runs: ask the node itself, or stop it first");
-  const auto log = directory + "/log";
+                                   ", a running node; query that node instead, or stop it first");
   if (!fs::is_directory(log, ignored))
-    return refuse(Why::absent,
-                  directory + ": holds no log of a node: give the directory that it was started with as --data-dir (" +
-                      "with --durability memory it kept nothing)" + set_aside_in(directory));
+    return refuse(
+        Why::absent,
+        directory +
+            ": contains no node log; specify the node's --data-dir (a node with --durability memory stores nothing)" +
+            set_aside_in(directory));
   auto image = image_in(log);
   if (!image) return tl::unexpected<Unreadable>(image.error());
   if (image->empty()) return refuse(Why::absent, directory + ": its log is empty" + set_aside_in(directory));

@@ -57,11 +57,11 @@ void write_groups(Exposition& out, const Node& node, Now now) {
     if (rows.size() >= kMostGroupsTold) break;
     rows.push_back({node.replica(group)->status(now.at), node.name_of(group), std::to_string(group.value)});
   }
-  out.gauge("gavel_groups", "Replicas that live on this node, observers included.");
+  out.gauge("gavel_groups", "Replicas on this node, including observers.");
   out.sample(static_cast<std::uint64_t>(groups.size()));
 
   const Uid self = node.setup().self.uid;
-  out.gauge("gavel_group_role", "1, labelled with what this node is in the group.");
+  out.gauge("gavel_group_role", "Always 1. The role label is this node's role in the group.");
   for (const auto& row : rows)
     out.sample(std::uint64_t{1}, {{"group", row.name}, {"group_id", row.id}, {"role", role_of(row.status, self)}});
 
@@ -70,24 +70,24 @@ void write_groups(Exposition& out, const Node& node, Now now) {
     out.gauge(name, help);
     for (const auto& row : rows) out.sample(number(row.status), {{"group", row.name}, {"group_id", row.id}});
   };
-  each("gavel_group_is_leader", "1 on the node that leads the group.",
+  each("gavel_group_is_leader", "1 if this node is the group's leader.",
        [](const auto& group) { return group.role == wire::Role::leader ? 1U : 0U; });
-  each("gavel_group_has_leader", "1 if this node hears a leader of the group.",
+  each("gavel_group_has_leader", "1 if this node receives heartbeats from the group's leader.",
        [](const auto& group) { return group.leader ? 1U : 0U; });
-  each("gavel_group_term_round", "Round of the term that this node promised.",
+  each("gavel_group_term_round", "Round number of this node's current term.",
        [](const auto& group) { return group.promised.round; });
-  each("gavel_group_last_slot", "Last slot of this node's log.", [](const auto& group) { return group.last.value; });
-  each("gavel_group_commit_slot", "Last slot that this node knows to be committed.",
+  each("gavel_group_last_slot", "Last index in this node's log.", [](const auto& group) { return group.last.value; });
+  each("gavel_group_commit_slot", "Highest log index that this node knows to be committed.",
        [](const auto& group) { return group.commit.value; });
-  each("gavel_group_applied_slot", "Last slot that this node has applied.",
+  each("gavel_group_applied_slot", "Highest log index that this node has applied.",
        [](const auto& group) { return group.applied.value; });
-  each("gavel_group_first_slot", "First slot of this node's log; what is before it is in the snapshot.",
+  each("gavel_group_first_slot", "First index in this node's log. The snapshot covers earlier entries.",
        [](const auto& group) { return group.first.value; });
-  each("gavel_group_voters", "Members whose acks and votes count.",
+  each("gavel_group_voters", "Voting members of the group.",
        [](const auto& group) { return group.config.voters.size(); });
-  each("gavel_group_learners", "Members that are brought up to date, or kept so, without a vote.",
+  each("gavel_group_learners", "Non-voting members of the group.",
        [](const auto& group) { return group.config.learners.size(); });
-  each("gavel_group_voters_heard", "Voters that this node heard within the suspicion time, itself included.",
+  each("gavel_group_voters_heard", "Voters that sent a heartbeat within the election timeout, including this node.",
        voters_heard);
 
   const auto lag = [&](const char* name, const char* help, auto wire::MemberStatus::*place) {
@@ -99,9 +99,9 @@ void write_groups(Exposition& out, const Node& node, Now now) {
       out.sample(slots_behind(leader->*place, own), {{"group", row.name}, {"group_id", row.id}});
     }
   };
-  lag("gavel_group_log_lag_slots", "Slots that the leader has on its disk and this node's log has not.",
+  lag("gavel_group_log_lag_slots", "Log entries that the leader has stored and this node has not.",
       &wire::MemberStatus::durable);
-  lag("gavel_group_applied_lag_slots", "Slots that the leader has applied and this node has not.",
+  lag("gavel_group_applied_lag_slots", "Log entries that the leader has applied and this node has not.",
       &wire::MemberStatus::applied);
 }
 
@@ -114,29 +114,33 @@ void write_order(Exposition& out, const MetricCounts& counts) {
   };
   static constexpr std::array kCounted{
       Counted{NoteKind::elected, "gavel_elections_won_total", "Elections that this node won, in all its groups."},
-      Counted{NoteKind::candidate, "gavel_candidacies_total", "Elections that this node began."},
-      Counted{NoteKind::election_failed, "gavel_elections_failed_total", "Elections that this node began and lost."},
-      Counted{NoteKind::suspected, "gavel_suspicions_total", "Leaders, and neighbours in the ring, taken for dead."},
-      Counted{NoteKind::stalled, "gavel_stalls_total", "Leaders that beat and ordered nothing."},
+      Counted{NoteKind::candidate, "gavel_candidacies_total", "Elections that this node started."},
+      Counted{NoteKind::election_failed, "gavel_elections_failed_total", "Elections that this node started and lost."},
+      Counted{NoteKind::suspected, "gavel_suspicions_total",
+              "Times that this node suspected a leader or a ring neighbour of having failed."},
+      Counted{NoteKind::stalled, "gavel_stalls_total", "Times that a leader sent heartbeats but no new log entries."},
       Counted{NoteKind::stepped_down, "gavel_step_downs_total",
-              "Leads that this node lost or gave up, other than by a hand-over."},
-      Counted{NoteKind::handing_over, "gavel_handovers_begun_total", "Times that this node began to hand over."},
-      Counted{NoteKind::handed_over, "gavel_handovers_asked_total", "Times that it was asked to take over."},
-      Counted{NoteKind::snapshot_made, "gavel_snapshots_made_total", "Snapshots that this node made of its state."},
-      Counted{NoteKind::snapshot_installed, "gavel_snapshots_installed_total", "Snapshots taken over from others."},
-      Counted{NoteKind::repaired, "gavel_states_retaken_total", "States taken anew because they differed."},
-      Counted{NoteKind::cut, "gavel_log_cuts_total", "Log tails that another leader's log replaced."},
-      Counted{NoteKind::diverged, "gavel_divergences_total", "Times that this node's state differed from others'."},
+              "Times that this node stepped down as leader, excluding leadership transfers."},
+      Counted{NoteKind::handing_over, "gavel_handovers_begun_total", "Leadership transfers that this node started."},
+      Counted{NoteKind::handed_over, "gavel_handovers_asked_total", "Leadership transfers to this node."},
+      Counted{NoteKind::snapshot_made, "gavel_snapshots_made_total", "Snapshots that this node created."},
+      Counted{NoteKind::snapshot_installed, "gavel_snapshots_installed_total", "Snapshots installed from other nodes."},
+      Counted{NoteKind::repaired, "gavel_states_retaken_total",
+              "Times that this node replaced a diverged state with another replica's."},
+      Counted{NoteKind::cut, "gavel_log_cuts_total",
+              "Times that this node truncated log entries that conflicted with a new leader's."},
+      Counted{NoteKind::diverged, "gavel_divergences_total",
+              "Times that this node's state diverged from other replicas."},
   };
   for (const auto& counted : kCounted) {
     out.counter(counted.name, counted.help);
     out.sample(counts.of(counted.kind));
   }
-  out.counter("gavel_repairs_total", "Times that this node asked others for what it missed, by what it was.");
+  out.counter("gavel_repairs_total", "Retransmission requests that this node sent, by kind of missing data.");
   out.sample(counts.missed_batches, {{"what", "batches"}});
   out.sample(counts.missed_entries, {{"what", "entries"}});
   out.sample(counts.missed_snapshots, {{"what", "snapshot"}});
-  out.histogram("gavel_commit_seconds", "From when this node, as a leader, appended a slot until it was committed.");
+  out.histogram("gavel_commit_seconds", "Time from appending a log entry to committing it, measured on the leader.");
   out.sample(counts.commit);
 }
 
@@ -149,56 +153,56 @@ std::string label_of(std::string_view words) {
 void write_clients(Exposition& out, const Node& node, const wire::StatusReport& overview, const Surroundings& around) {
   const auto& counters = node.counters();
   const auto& counts = counters.metrics;
-  out.gauge("gavel_clients", "Clients that this node serves.");
+  out.gauge("gavel_clients", "Clients connected to this node.");
   out.sample(std::uint64_t{overview.clients});
-  out.gauge("gavel_clients_room", "Clients that it serves at most.");
+  out.gauge("gavel_clients_room", "Maximum number of clients on this node.");
   out.sample(std::uint64_t{overview.room});
-  out.gauge("gavel_client_connections", "Connections at the socket for clients, whoever they are.");
+  out.gauge("gavel_client_connections", "Open connections on the client port, including unidentified ones.");
   out.sample(around.connections);
-  out.counter("gavel_clients_welcomed_total", "Clients that were welcomed.");
+  out.counter("gavel_clients_welcomed_total", "Clients that this node accepted.");
   out.sample(counters.clients_welcomed);
-  out.counter("gavel_clients_gone_total", "Clients that this node did not keep, by the reason.");
+  out.counter("gavel_clients_gone_total", "Clients that this node refused, redirected or lost, by reason.");
   out.sample(counters.clients_refused, {{"reason", "refused"}});
   out.sample(counters.clients_lost, {{"reason", "lost"}});
   out.sample(counters.clients_idle, {{"reason", "idle"}});
   out.sample(counters.clients_sent_on, {{"reason", "sent_on"}});
 
-  out.counter("gavel_calls_total", "Calls of clients: commands, reads and sessions.");
+  out.counter("gavel_calls_total", "Client requests: commands, reads and session openings.");
   out.sample(counters.calls);
-  out.counter("gavel_answers_total", "Answers to calls, refusals included.");
+  out.counter("gavel_answers_total", "Responses to client requests, including rejections.");
   out.sample(counters.answers);
-  out.counter("gavel_calls_busy_total", "Calls that were told to wait and come again.");
+  out.counter("gavel_calls_busy_total", "Requests answered with busy, which the client retries.");
   out.sample(counters.calls_busy);
-  out.counter("gavel_calls_refused_total", "Calls that a client's role forbids, or that were above its rate.");
+  out.counter("gavel_calls_refused_total", "Requests rejected by a permission check or a rate limit.");
   out.sample(counters.calls_forbidden, {{"reason", "forbidden"}});
   out.sample(counters.calls_limited, {{"reason", "rate"}});
-  out.counter("gavel_frames_unread_total", "Frames of clients that went on sending far above their rate.");
+  out.counter("gavel_frames_unread_total", "Frames discarded because a client far exceeded its rate limit.");
   out.sample(counters.frames_unread);
-  out.counter("gavel_calls_attached_total", "Commands sent again while they were under way.");
+  out.counter("gavel_calls_attached_total", "Commands that a client resent while they were in flight.");
   out.sample(counters.calls_attached);
-  out.counter("gavel_calls_lost_total", "Calls to a replica that went before it answered.");
+  out.counter("gavel_calls_lost_total", "Requests whose replica was removed before it responded.");
   out.sample(counters.calls_lost);
-  out.counter("gavel_commands_total", "Commands that went into a group through this node, by what became of them.");
+  out.counter("gavel_commands_total", "Commands submitted through this node, by outcome.");
   for (const auto status : {wire::AnswerStatus::ok, wire::AnswerStatus::expired, wire::AnswerStatus::stale,
                             wire::AnswerStatus::busy, wire::AnswerStatus::lost})
     out.sample(counts.commands.at(static_cast<std::size_t>(status)), {{"status", wire::shown(status)}});
-  out.histogram("gavel_command_seconds", "From a client's command to its answer, of those that were carried out.");
+  out.histogram("gavel_command_seconds", "Time from receiving a command to responding, for executed commands.");
   out.sample(counts.command);
   out.counter("gavel_bids_total",
-              "Bids that came in through this node, by verdict; each once in the cluster, where it was judged first.");
+              "Auction bids received through this node, by verdict. Each bid is counted on one node only.");
   for (std::size_t i = 0; i < auction::kVerdicts; ++i) {
     const auto verdict = static_cast<auction::Verdict>(i);
     if (verdict == auction::Verdict::unknown_auction || verdict == auction::Verdict::busy) continue;  // nobody's reply
     out.sample(counts.judged(static_cast<std::uint16_t>(ServiceKind::auction), static_cast<std::uint8_t>(i)),
                {{"verdict", label_of(words_for(verdict))}});
   }
-  out.counter("gavel_sale_bids_total", "Bids for lots of sales, counted as gavel_bids_total counts those in auctions.");
+  out.counter("gavel_sale_bids_total", "Bids on sale lots, counted in the same way as gavel_bids_total.");
   for (std::uint8_t i = 0; is_known(sale::Verdict{i}); ++i)
     out.sample(counts.judged(static_cast<std::uint16_t>(ServiceKind::sale), i),
                {{"verdict", label_of(words_for(sale::Verdict{i}))}});
   out.counter("gavel_pushes_total", "Events pushed to watchers.");
   out.sample(counters.pushes);
-  out.counter("gavel_push_gaps_total", "Times that a watcher was told to read the state anew.");
+  out.counter("gavel_push_gaps_total", "Times that a watcher missed events and had to reload the state.");
   out.sample(counters.push_gaps);
 }
 
@@ -207,12 +211,13 @@ void write_queues(Exposition& out, const Node::Queues& queues, const Surrounding
     out.gauge(name, help);
     out.sample(value);
   };
-  gauge("gavel_calls_waiting", "Calls of clients that are under way.", queues.calls);
-  gauge("gavel_watches", "Groups watched, counted for each client.", queues.watches);
-  gauge("gavel_disk_tickets_waiting", "Writes that a replica waits for.", queues.disk_tickets);
-  gauge("gavel_disk_writes_unsubmitted", "Writes for which the storage's queue had no room.", around.unsubmitted);
-  gauge("gavel_storage_queue_batches", "Batches with the storage.", around.storage_batches);
-  gauge("gavel_storage_queue_bytes", "Bytes of records that no sync has taken up.", around.storage_bytes);
+  gauge("gavel_calls_waiting", "Client requests in flight.", queues.calls);
+  gauge("gavel_watches", "Active watches, summed over all clients.", queues.watches);
+  gauge("gavel_disk_tickets_waiting", "Disk writes that replicas are waiting for.", queues.disk_tickets);
+  gauge("gavel_disk_writes_unsubmitted", "Disk writes held back because the storage queue is full.",
+        around.unsubmitted);
+  gauge("gavel_storage_queue_batches", "Write batches in the storage queue.", around.storage_batches);
+  gauge("gavel_storage_queue_bytes", "Bytes of records waiting for the next disk sync.", around.storage_bytes);
 }
 
 void write_traffic(Exposition& out, const Counters& counters, const Surroundings& around) {
@@ -220,16 +225,18 @@ void write_traffic(Exposition& out, const Counters& counters, const Surroundings
     out.counter(name, help);
     out.sample(value);
   };
-  counter("gavel_received_frames_total", "Frames from nodes and clients.", counters.frames_in);
-  counter("gavel_received_bytes_total", "Bytes of them.", counters.bytes_in);
-  counter("gavel_sent_frames_total", "Frames to nodes and clients; a published one counts once.", counters.frames_out);
-  counter("gavel_sent_bytes_total", "Bytes of them.", counters.bytes_out);
-  counter("gavel_published_frames_total", "Frames published, the tap's included.", around.published);
-  counter("gavel_beacons_total", "Beacons of nodes that were heard.", counters.beacons);
-  counter("gavel_peers_lost_total", "Nodes whose process the transport took for dead.", counters.peers_lost);
+  counter("gavel_received_frames_total", "Frames received from nodes and clients.", counters.frames_in);
+  counter("gavel_received_bytes_total", "Bytes received from nodes and clients.", counters.bytes_in);
+  counter("gavel_sent_frames_total", "Frames sent to nodes and clients. A published frame is counted once.",
+          counters.frames_out);
+  counter("gavel_sent_bytes_total", "Bytes sent to nodes and clients.", counters.bytes_out);
+  counter("gavel_published_frames_total", "Frames published, including copies for the sniffer.", around.published);
+  counter("gavel_beacons_total", "Beacons received from other nodes.", counters.beacons);
+  counter("gavel_peers_lost_total", "Times that the transport reported another node's process as dead.",
+          counters.peers_lost);
   out.gauge("gavel_tap_open", "1 while a sniffer listens to this node's unicast traffic.");
   out.sample(std::uint64_t{around.tapped ? 1U : 0U});
-  out.counter("gavel_dropped_frames_total", "Frames that were not sent, or not taken, by the reason.");
+  out.counter("gavel_dropped_frames_total", "Frames dropped on sending or receiving, by reason.");
   out.sample(around.unsent_peer, {{"reason", "unsent_peer"}});
   out.sample(around.unsent_client, {{"reason", "unsent_client"}});
   out.sample(around.wrong_frames, {{"reason", "wrong_frames"}});
@@ -244,16 +251,15 @@ void write_traffic(Exposition& out, const Counters& counters, const Surroundings
 }
 
 void write_disk(Exposition& out, const Counters& counters, const Surroundings& around) {
-  out.counter("gavel_disk_writes_total", "Records that replicas asked the disk to keep.");
+  out.counter("gavel_disk_writes_total", "Records that replicas submitted for writing.");
   out.sample(counters.disk_writes);
   out.counter("gavel_disk_written_bytes_total", "Bytes written to the log, in whole blocks.");
   out.sample(around.bytes_written);
-  out.histogram("gavel_disk_sync_seconds",
-                "One sync for all groups that had something to keep, until its end was seen.");
+  out.histogram("gavel_disk_sync_seconds", "Duration of a disk sync. One sync covers all groups with pending writes.");
   out.sample(around.syncs);
-  out.gauge("gavel_disk_free_bytes", "Space that is left where the data directory is.");
+  out.gauge("gavel_disk_free_bytes", "Free space on the data directory's file system.");
   out.sample(around.disk_free);
-  out.gauge("gavel_disk_size_bytes", "All the space that there is.");
+  out.gauge("gavel_disk_size_bytes", "Total size of the data directory's file system.");
   out.sample(around.disk_size);
 }
 
@@ -263,14 +269,14 @@ std::string metrics(const Node& node, Now now, const Surroundings& around) {
   Exposition out;
   const auto overview = node.overview(now);
   const auto& setup = node.setup();
-  out.gauge("gavel_build_info", "1, labelled with what runs here.");
+  out.gauge("gavel_build_info", "Always 1. The labels identify the node and its version.");
   out.sample(std::uint64_t{1}, {{"version", setup.version},
                                 {"cluster", setup.cluster},
                                 {"node", setup.name},
                                 {"uid", hex(setup.self.uid.value)}});
-  out.gauge("gavel_up", "1 while this node can serve new clients; /health says why not.");
+  out.gauge("gavel_up", "1 if this node can serve new clients. If 0, /health gives the reason.");
   out.sample(std::uint64_t{node.ailment(now).empty() ? 1U : 0U});
-  out.gauge("gavel_uptime_seconds", "Since the node was started.");
+  out.gauge("gavel_uptime_seconds", "Time since the node started.");
   out.sample(in_seconds(overview.uptime));
   out.gauge("gavel_alarms", "Alarms that gavel status shows.");
   out.sample(static_cast<std::uint64_t>(overview.alarms.size()));
@@ -285,13 +291,13 @@ std::string metrics(const Node& node, Now now, const Surroundings& around) {
 
 std::string metrics(const ProcessUsage& usage) {
   Exposition out;
-  out.gauge("gavel_process_resident_memory_bytes", "Memory of the process that is in RAM.");
+  out.gauge("gavel_process_resident_memory_bytes", "Resident memory of the process.");
   out.sample(usage.resident_bytes);
-  out.counter("gavel_process_cpu_seconds_total", "Processor time of the process, user and system.");
+  out.counter("gavel_process_cpu_seconds_total", "CPU time of the process, user and system.");
   out.sample(usage.cpu_seconds);
   out.gauge("gavel_process_open_fds", "Open file descriptors.");
   out.sample(usage.open_fds);
-  out.gauge("gavel_process_max_fds", "File descriptors that it may have open.");
+  out.gauge("gavel_process_max_fds", "Limit on open file descriptors.");
   out.sample(usage.max_fds);
   return out.take();
 }

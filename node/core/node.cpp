@@ -16,12 +16,12 @@ Result<std::unique_ptr<Node>> Node::start(NodeSetup setup, const store::Image& k
   // The directory is written last: without it, nothing was founded yet, and nothing of the rest ever counted.
   const bool cut_short = !kept.empty() && !kept.contains(kDirectoryGroup);
   if (cut_short && !(setup.bootstrap && setup.restore))
-    return fail("the data directory holds " + std::to_string(kept.size()) +
-                " groups of a cluster whose founding from a backup was cut short: start it with --bootstrap --restore "
-                "and the backup again, or use another directory");
+    return fail("the data directory contains " + std::to_string(kept.size()) +
+                " groups from an interrupted restore; run the node with --bootstrap --restore and the backup again, or "
+                "use another directory");
   if (setup.bootstrap && !kept.empty() && !cut_short)
-    return fail("the data directory already holds " + std::to_string(kept.size()) +
-                " groups: a cluster is founded from an empty one; start without --bootstrap to go on with this one");
+    return fail("cannot bootstrap: the data directory already contains " + std::to_string(kept.size()) +
+                " groups; start without --bootstrap to use this data, or bootstrap in an empty directory");
   RestoredCluster restored;
   if (setup.bootstrap && setup.restore) {
     auto planned = restored_cluster(setup.services, *setup.restore, setup.self.uid, drawn_cluster(setup), now.wall);
@@ -57,7 +57,7 @@ Result<std::unique_ptr<Node>> Node::start(NodeSetup setup, const store::Image& k
                                             : services.unknown(machine_setup);
     if (!machine)
       return fail("group " + print(group) + " runs service " + std::to_string(recovered.snapshot->service) +
-                  ", which this program does not know: is it older than the data?");
+                  ", which this version does not support; use the version that wrote the data, or a newer one");
     // What it knows of time is when it last served.
     parts->replicas.start_member({now.at, served}, group, std::move(recovered), std::move(machine), effects);
   }
@@ -127,9 +127,9 @@ void Node::on_durable(Now machine, DiskTicket upto, NodeEffects& effects) {
 
 void Node::on_storage_failed(Now machine, const std::string& why, NodeEffects& effects) {
   const Now now = parts_->clock.tell(machine);
-  effects.alarms.push_back(
-      "the disk failed: " + why +
-      ". This node acknowledges nothing, leads nothing and gives up its seats, until it is started again");
+  effects.alarms.push_back("the disk failed: " + why +
+                           ". This node no longer acknowledges writes or leads groups, and its replicas move to other "
+                           "nodes. Free space or repair the disk, then restart the node");
   parts_->replicas.on_storage_failed(now, effects);
   parts_->settle(now, effects);
 }
@@ -170,7 +170,7 @@ void Node::on_drain(Now machine, NodeEffects& effects) {
   const Now now = parts_->clock.tell(machine);
   if (parts_->drain_until != kNever) return;
   parts_->drain_until = now.at + parts_->setup.drain_limit;
-  effects.notes.push_back({{}, {}, "draining: handing over what this node leads"});
+  effects.notes.push_back({{}, {}, "draining: transferring leadership to other nodes"});
   parts_->replicas.set_draining(now, true, effects);
   parts_->gateway.leave(now, effects);
   parts_->settle(now, effects);
@@ -266,13 +266,14 @@ std::string Node::ailment(Now now) const {
   if (parts_->replicas.storage_failed()) return "the disk failed";
   if (parts_->drain_until != kNever || parts_->gateway.leaving()) return "draining";
   for (const auto& [group, hosted] : parts_->replicas.all())
-    if (hosted.replica->retakes_state()) return name_of(group) + " is not served here until its state is back";
+    if (hosted.replica->retakes_state())
+      return name_of(group) + " is unavailable on this node until its replica has been repaired";
   return leaderless(now);
 }
 
 std::string Node::leaderless(Now now) const {
   if (!parts_->member()) return "not a member of the cluster yet";
-  if (!parts_->restart_check.takes_part()) return "asks the others whether its data are current";
+  if (!parts_->restart_check.takes_part()) return "waiting for other nodes to confirm that its data is current";
   for (const auto& [group, hosted] : parts_->replicas.all())
     if (!hosted.observer && hosted.replica->config().is_voter(setup().self.uid) && !hosted.replica->leader(now.at))
       return name_of(group) + " has no leader";

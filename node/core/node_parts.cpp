@@ -12,7 +12,7 @@ namespace gavel::host {
 /// No cluster of that name was seen: this node becomes the first.
 void Node::Parts::found_cluster(Now now, NodeEffects& effects) {
   found_at = kNever;
-  effects.notes.push_back({kDirectoryGroup, {}, "founding cluster " + setup.cluster});
+  effects.notes.push_back({kDirectoryGroup, {}, "bootstrapping cluster " + setup.cluster});
   for (auto& note : restored.notes) effects.notes.push_back({{}, {}, std::move(note)});
   for (const GroupId group : leftovers) replicas.clear_away(group, effects);
   for (auto& each : restored.groups) replicas.found_from(now, each.group, std::move(each.recovered), effects);
@@ -37,10 +37,12 @@ void Node::Parts::belong_to(Now now, ClusterId cluster, NodeEffects& effects) {
 
 void Node::Parts::leave_former_life(GroupId group, NodeEffects& effects) {
   if (std::exchange(exiting, true)) return;
-  effects.exit = Exit{0,
-                      "cluster " + setup.cluster + " was restored from a backup while this node was away, and " +
-                          name_of(group) + " goes on without what this node holds of it",
-                      true};
+  effects.exit =
+      Exit{0,
+           "cluster " + setup.cluster +
+               " was restored from a backup while this node was offline, so this node's replica of " + name_of(group) +
+               " is obsolete. The node archives its data and rejoins as a new node; no action is needed",
+           true};
 }
 
 /// Another cluster on the same network is nothing to speak of; another version is, once.
@@ -49,7 +51,7 @@ void Node::Parts::on_refused(const wire::Refusal& refusal, NodeEffects& effects)
   counters.count(refusal.kind);
   if (refusal.kind != wire::RefusalKind::version || refused_versions.size() >= kMost) return;
   if (refused_versions.insert(refusal.message).second)
-    effects.notes.push_back({{}, {}, "refuses a node or a beacon: " + refusal.message});
+    effects.notes.push_back({{}, {}, "rejected a message from an incompatible node: " + refusal.message});
 }
 
 bool Node::Parts::refuses_program_of(Uid uid, NodeEffects& effects) {
@@ -63,8 +65,8 @@ bool Node::Parts::refuses_program_of(Uid uid, NodeEffects& effects) {
 
 std::string Node::Parts::words_for_program_of(Uid uid) const {
   return "node " + mesh.peers().at(uid).name + " (" + print(uid) +
-         ") runs an older program than this cluster relies on, and is not heard: start it with the program that the "
-         "others run";
+         ") is ignored because it runs an older version than this cluster requires; upgrade it to the version that the "
+         "other nodes run";
 }
 
 void Node::Parts::on_opened(Now now, const wire::Opened& opened, NodeEffects& effects) {
@@ -145,7 +147,7 @@ bool Node::Parts::on_return(Now now, const wire::Member& from, const wire::Disco
     return true;
   }
   if (const auto why = restart_check.on_answer(now, from, *answer, effects); !why.empty())
-    leave_as_copy("this node runs on an old copy of its data: " + why, effects);
+    leave_as_copy("this node's data is stale: " + why, effects);
   return true;
 }
 
@@ -166,8 +168,9 @@ void Node::Parts::on_discovery(Now now, const wire::Discovery& message, Uid unic
   if (found_at != kNever && beacon->member && beacon->uid != setup.self.uid) {
     found_at = kNever;
     exiting = true;
-    effects.exit = Exit{2, "cluster '" + setup.cluster + "' exists already (node " + beacon->name + " at " +
-                               beacon->client + "): start without --bootstrap to join it, or choose another --cluster"};
+    effects.exit =
+        Exit{2, "cluster '" + setup.cluster + "' already exists (node " + beacon->name + " at " + beacon->client +
+                    "): start without --bootstrap to join it, or choose another name with --cluster"};
   }
 }
 
@@ -248,7 +251,7 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
     hosted.machine().write_out();
     if (hosted.replica->outlived())
       leave_as_copy(
-          "this node runs on an old copy of its data: the log of " + name_of(group) + " has a later life of it",
+          "this node's data is stale: the log of " + name_of(group) + " has entries from a later run of this node",
           effects);
   }
   kept_up_until = leader_tasks.next_deadline(now, kUpkeep);
@@ -278,11 +281,13 @@ void Node::Parts::leave_as_copy(std::string why, NodeEffects& effects) {
   exiting = true;
   effects.overtaken = why;
   why +=
-      ". The copy lacks what the node promised in another life, so it must not go on under this uid. If the data with "
-      "which it served this cluster last are at hand, start it on those. If not, start it again as it is: with "
-      "--if-damaged rejoin (the default) it sets this log aside and joins as a new node";
+      ". The data directory lacks votes or entries that this node has acknowledged, so the node cannot safely continue "
+      "under its uid. If you have its latest data directory, start the node on that. Otherwise restart the node "
+      "unchanged: with --if-damaged rejoin (the default) it moves the stale log aside and joins as a new node";
   if (restart_check.takes_part())
-    why += ". It has served on the copy, so bids may be lost and replicas may differ: run gavel verify";
+    why +=
+        ". The node has already served requests from the stale data, so bids may be lost and replicas may differ: run "
+        "`gavel cluster verify`";
   effects.alarms.push_back(why);
   effects.exit = Exit{1, std::move(why)};
 }
@@ -290,14 +295,13 @@ void Node::Parts::leave_as_copy(std::string why, NodeEffects& effects) {
 /// The cluster knows it no longer, or knows a later life of it than this one.
 void Node::Parts::leave_if_unwanted(const DirectoryService& directory, NodeEffects& effects) {
   if (registration.outdated(directory))
-    return leave_as_copy(
-        "cluster " + setup.cluster +
-            " knows a later life of this node: it runs on an old copy of its data, or another process runs from one",
-        effects);
+    return leave_as_copy("this node's data is stale, or another process is running on a copy of it: cluster " +
+                             setup.cluster + " has registered a later run of this node",
+                         effects);
   std::string why;
   if (registration.removed(directory))
     why = "this node was removed from cluster " + setup.cluster +
-          " by its operator while it was away; start it again to have it join anew, or delete its data directory";
+          " by an operator while it was offline; restart it to rejoin the cluster, or delete its data directory";
   else
     why = upgrades.objection();
   if (why.empty()) return;
@@ -310,7 +314,8 @@ void Node::Parts::check_drained(Now now, NodeEffects& effects) {
   const bool done = others_lead(now.at) && gateway.calls_under_way() == 0;
   if (!done && now.at < drain_until) return;
   exiting = true;
-  effects.exit = Exit{0, done ? "drained" : "not everything could be handed over in time"};
+  effects.exit =
+      Exit{0, done ? "drained" : "the drain timed out before all leadership transfers and requests had completed"};
 }
 
 /// Every group that this node is a voter of, and not the only one, is led by another, or cannot be led by anybody,

@@ -10,7 +10,7 @@ namespace gavel::gateway {
 namespace {
 
 constexpr std::uint32_t kAny = std::numeric_limits<std::uint32_t>::max();
-constexpr std::string_view kFewerThere = "there are fewer clients there";
+constexpr std::string_view kFewerThere = "another node has fewer clients";
 
 }  // namespace
 
@@ -29,7 +29,7 @@ std::optional<wire::Redirect> Balancer::judge(TimePoint now, const Own& own, con
 
 std::optional<wire::Redirect> Balancer::send_away(TimePoint now, ClientId client,
                                                   const std::vector<Neighbour>& others) {
-  return send_to(now, better(now, client, kAny, others), "this node is about to leave");
+  return send_to(now, better(now, client, kAny, others), "this node is draining or shutting down");
 }
 
 std::uint32_t Balancer::surplus(TimePoint now, const Own& own, const std::vector<Neighbour>& others) {

@@ -36,11 +36,11 @@ wire::Answer refused(const wire::Call& call, Refusal refusal, std::string why) {
 /// Nothing of what was in it is repeated: it may be a password.
 std::string not_understood(const wire::Call& call) {
   const auto document = wire::Document::parse(call.body);
-  if (!document || document->root().elements() != 2) return "not a message: [kind, body] is expected";
+  if (!document || document->root().elements() != 2) return "malformed message: expected [kind, body]";
   const auto kind = document->root()[0].number();
   const bool command = call.kind == wire::CallKind::command;
-  return (kind ? "kind " + std::to_string(*kind) : std::string("a message without a kind")) + " is no " +
-         (command ? "command" : "question") + " to this group, or has other fields than it should";
+  return (kind ? "kind " + std::to_string(*kind) : std::string("a message without a kind")) + " is not a valid " +
+         (command ? "command" : "query") + " for this group, or has the wrong fields";
 }
 
 bool is_question(const wire::Call& call) {
@@ -60,18 +60,18 @@ const std::string& name_in(const desk::Request& request) {
   return std::visit([](const auto& one) -> const std::string& { return one.name; }, request);
 }
 
-constexpr const char* kReserved = "that name is the auctioneer's: choose another";
+constexpr const char* kReserved = "that name is reserved for the auctioneer; choose another";
 
 std::string wrong_with(const desk::Request& request) {
   const auto* enter = std::get_if<desk::Enter>(&request);
   const auto next = enter && !enter->next.bytes.empty() ? enter->next.bytes.size() : desk::kLeastPassword;
   for (const auto password : {password_in(request).size(), next})
     if (password < desk::kLeastPassword || password > desk::kMostPassword)
-      return "password: " + std::to_string(desk::kLeastPassword) + " to " + std::to_string(desk::kMostPassword) +
-             " bytes are expected, not " + std::to_string(password);
+      return "password: expected " + std::to_string(desk::kLeastPassword) + " to " +
+             std::to_string(desk::kMostPassword) + " bytes, got " + std::to_string(password);
   if (!enter && access::is_reserved(name_in(request))) return kReserved;
   if (enter && enter->session.bytes.size() != shop::kSessionKeyBytes)
-    return "session: " + std::to_string(shop::kSessionKeyBytes) + " bytes drawn at random are expected, not " +
+    return "session: expected " + std::to_string(shop::kSessionKeyBytes) + " random bytes, got " +
            std::to_string(enter->session.bytes.size());
   return {};
 }
@@ -158,9 +158,9 @@ Desk::Seen Desk::check(Now now, const wire::Call& call, shop::Caller& by, host::
   if (!doubt.empty()) return {busy(call, doubt)};
   if (!session)
     return {refused<products::Refused>(call, Refusal::no_session,
-                                       "you are not logged in: a session ends with the log-out or after " +
+                                       "you are not logged in: a session ends at logout or after " +
                                            std::to_string(customers::kIdle / std::chrono::minutes(1)) +
-                                           " minutes of silence")};
+                                           " minutes of inactivity")};
   const auto& permission = access::permission_for(wire::claimed_kind(call.body).value_or(0));
   auto objection = access::objection_to(permission, {.log_in = session}, placement_.directory()->state().rules);
   if (!objection.empty()) return {refused<products::Refused>(call, Refusal::forbidden, std::move(objection))};
@@ -185,10 +185,11 @@ Desk::Seen Desk::look_at_request(Now now, const wire::Call& call, desk::Request 
     return {refused<customers::Refused>(call, Refusal::bad_field, std::move(wrong)), {}};
   if (place == Place::at_the_client) return {{}, std::move(request)};
   const auto& hosted = *replicas_.find(call.group);
-  if (hosted.replica->blank() || !hosted.machine().has_state())
-    return {busy(call, "the customers' state has not arrived here yet"), {}};
+  if (hosted.replica->blank() || !hosted.machine().has_state()) return {busy(call, LogIns::kNoAccountsYet), {}};
   if (std::holds_alternative<desk::Enter>(request)) {
     const WallTime wait = password_of(call.group, name_in(request), address).wait;
+    // A failed read looks like an unknown account, which would count as a wrong password.
+    if (!hosted.machine().has_state()) return {busy(call, LogIns::kNoAccountsYet), {}};
     if (wait > now.wall)  // whatever the password: nothing is to be computed for it
       return {refused<customers::Refused>(call, Refusal::wait, words_for_wait(now, wait))};
   }

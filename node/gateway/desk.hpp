@@ -58,6 +58,8 @@ class Desk {
   };
   /// What is to be ordered now; nothing if the group has gone, or the password is to be compared again.
   std::optional<Ready> on_hashed(host::Hashed hashed, host::NodeEffects& effects);
+  /// Drops a request whose password could not be processed.
+  void abandon(order::SubmitId id) { waiting_.erase(id); }
   /// The group's replica went; its clients were told.
   void forget(GroupId group);
   std::size_t hashing() const { return waiting_.size(); }

@@ -7,6 +7,7 @@
 #include "common/order/sessions.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/limits.hpp"
+#include "common/wire/unavailable.hpp"
 #include "node/host/cut_off.hpp"
 #include "node/host/node_setup.hpp"
 
@@ -19,14 +20,21 @@ constexpr Duration kJoining = 50ms;
 constexpr Duration kBehind = 5ms;
 /// Who lists no node for longer than this is not just starting. Its status says what is wrong.
 constexpr Duration kLearns = 4s;
+/// How long a client waits before it asks again for a group that is unavailable.
+constexpr Duration kUnavailablePause = 100ms;
+/// How long a client waits after a failed hash. Memory rarely becomes free sooner.
+constexpr Duration kHashFailurePause = 1s;
+
+constexpr const char* kNoStateYet = "this node has not received the group's state yet";
 
 /// What is wrong with a call as such, whatever its group says of it; empty if nothing is.
 std::string objection_to(const wire::Call& call) {
   if (call.body.size() > wire::kMaxRequestBytes)
-    return "a request of " + std::to_string(call.body.size()) + " bytes: at most " +
-           std::to_string(wire::kMaxRequestBytes) + " are taken";
+    return "a request of " + std::to_string(call.body.size()) + " bytes exceeds the limit of " +
+           std::to_string(wire::kMaxRequestBytes);
   const bool named = call.session && call.number;
-  if (call.kind == wire::CallKind::command && !named) return "a command needs a session and a number, both from 1 on";
+  if (call.kind == wire::CallKind::command && !named)
+    return "a command needs a session and a request number, both at least 1";
   return {};
 }
 
@@ -80,6 +88,7 @@ Gateway::Gateway(const host::NodeSetup& setup, host::Replicas& replicas, host::P
       placement_(placement),
       mesh_(mesh),
       counters_(counters),
+      unavailability_(setup, replicas, placement, mesh),
       operations_(setup, replicas, placement, faults, backup_export, group_restore),
       report_(std::move(report)),
       calls_(setup.seed ^ 0xca115),
@@ -117,7 +126,7 @@ void Gateway::on_frame(Now now, BytesView routing_id, BytesView frame, host::Nod
   auto* client = clients_.find(routing_id);
   if (!client)
     return refuse(routing_id, wire::RefusedFor::unknown_client,
-                  "this gateway does not know the client (any more): say hello first", effects, level);
+                  "this gateway does not know the client, or has dropped it; send Hello first", effects, level);
   client->heard = now.at;
   std::visit(
       [&]<class Message>(Message& m) {
@@ -137,7 +146,8 @@ void Gateway::greet(Now now, BytesView routing_id, const wire::Hello& hello, Lev
   if (const auto* former = clients_.find(routing_id); former && former->id != hello.client) on_unreachable(routing_id);
   if (hello.for_visitors && !guard_.may_serve_visitors())
     return refuse(routing_id, wire::RefusedFor::not_understood,
-                  "a web server needs its own key: gavel keygen --from house.key --web web.key", effects, level);
+                  "a web server needs its own key: run `gavel cluster keygen --from CLUSTER_KEY --web web.key`",
+                  effects, level);
   const bool is_new = !clients_.find(routing_id);
   if (is_new) {
     if (const auto elsewhere = balancer_.judge(now.at, own(), hello, neighbours(now))) {
@@ -148,7 +158,7 @@ void Gateway::greet(Now now, BytesView routing_id, const wire::Hello& hello, Lev
   auto* client = clients_.welcome(now.at, routing_id, hello, level);
   if (!client)
     return refuse(routing_id, wire::RefusedFor::full,
-                  "this gateway serves " + std::to_string(Clients::kMost) + " clients and takes no more", effects,
+                  "this gateway has reached its limit of " + std::to_string(Clients::kMost) + " clients", effects,
                   level);
   if (is_new) guard_.identify(*client);
   ++counters_.clients_welcomed;
@@ -169,7 +179,7 @@ void Gateway::greet_again(Now now, host::NodeEffects& effects) {
 void Gateway::on(Now now, BytesView routing_id, const wire::Credential& credential, host::NodeEffects& effects) {
   if (credential.secret.size() < wire::kLeastSecret || credential.secret.size() > wire::kMostSecret)
     return refuse(routing_id, wire::RefusedFor::too_much,
-                  "a client's secret has " + std::to_string(wire::kLeastSecret) + " to " +
+                  "a client's secret must have " + std::to_string(wire::kLeastSecret) + " to " +
                       std::to_string(wire::kMostSecret) + " bytes",
                   effects);
   guard_.on_credential(now, *clients_.find(routing_id), credential, effects);
@@ -182,12 +192,12 @@ void Gateway::on(Now now, BytesView routing_id, wire::Call& call, host::NodeEffe
 void Gateway::on(Now now, BytesView routing_id, wire::VisitorCall& visit, host::NodeEffects& effects) {
   auto& client = *clients_.find(routing_id);
   if (!client.for_visitors)
-    return answer(routing_id,
-                  declined(visit.call, wire::AnswerStatus::forbidden, "only a web server calls for visitors"));
+    return answer(routing_id, declined(visit.call, wire::AnswerStatus::forbidden,
+                                       "only a web server may send requests on behalf of visitors"));
   const auto secret = visit.who.credential.secret.size();
   if (secret < wire::kLeastSecret || secret > wire::kMostSecret || visit.who.address.size() > wire::kMaxVisitorAddress)
     return answer(routing_id, declined(visit.call, wire::AnswerStatus::malformed,
-                                       "a visitor has a secret as a client has, and an address of at most " +
+                                       "a visitor needs a valid client secret and an address of at most " +
                                            std::to_string(wire::kMaxVisitorAddress) + " bytes"));
   guard_.as_visitor(client, visit.who, [&] { take(now, routing_id, client, visit.call, effects); });
 }
@@ -207,10 +217,12 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
     return answer(routing_id, declined(call, wire::AnswerStatus::malformed, std::move(objection)));
   const bool passed_here = node_named(routing_id).has_value();
   if (!passed_here)
-    if (auto refusal = guard_.check(now, client, call, effects)) return answer(routing_id, *std::move(refusal));
+    if (auto refusal = guard_.check(now, client, call, effects))
+      return decline_access(now, routing_id, client, call.group, *std::move(refusal));
   const auto reach = placement_.reach(now, call.group, effects);
   if (passed_here && (reach != host::Placement::Reach::here || ends_))
-    return answer(routing_id, declined(call, wire::AnswerStatus::unknown_group, "its state is not here"));
+    return answer(routing_id,
+                  declined(call, wire::AnswerStatus::unknown_group, "this node has no replica of the group"));
   bool elsewhere = false;
   switch (reach) {
     case host::Placement::Reach::here:
@@ -220,10 +232,12 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
       break;
     case host::Placement::Reach::unknown:
       return answer(routing_id, declined(call, wire::AnswerStatus::unknown_group,
-                                         "the directory knows no group " + print(call.group)));
+                                         "group " + print(call.group) + " does not exist"));
     case host::Placement::Reach::not_yet:
       ++counters_.calls_busy;
-      return answer(routing_id, declined(call, wire::AnswerStatus::busy, not_joined(now), kJoining));
+      return decline(now, routing_id, client, call.group,
+                     declined(call, wire::AnswerStatus::busy,
+                              placement_.settled(now.at) ? kNoStateYet : not_joined(now), kJoining));
   }
   if (!gathered_.has_room()) return answer(routing_id, busy(call));
   Desk::Seen seen;
@@ -235,11 +249,12 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
   }
   if (seen.answer) {
     if (seen.answer->status == wire::AnswerStatus::busy) ++counters_.calls_busy;
-    return answer(routing_id, *std::move(seen.answer));
+    return decline_access(now, routing_id, client, call.group, *std::move(seen.answer));
   }
   if (!elsewhere) {
-    if (call.kind == wire::CallKind::local) return answer_locally(now, routing_id, call);
-    if (auto objection = objection_to_session(now.at, client, call)) return answer(routing_id, *std::move(objection));
+    if (call.kind == wire::CallKind::local) return answer_locally(now, routing_id, client, call);
+    if (auto objection = objection_to_session(now.at, client, call))
+      return decline(now, routing_id, client, call.group, *std::move(objection));
   }
   submit(now, routing_id, client, call, seen.request ? &*seen.request : nullptr, elsewhere, effects);
 }
@@ -247,7 +262,7 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
 void Gateway::on(Now now, BytesView routing_id, wire::Calls& gathered, host::NodeEffects& effects) {
   if (gathered.calls.size() > wire::kMostGathered)
     return refuse(routing_id, wire::RefusedFor::too_much,
-                  "at most " + std::to_string(wire::kMostGathered) + " calls come in one frame", effects);
+                  "a frame may contain at most " + std::to_string(wire::kMostGathered) + " requests", effects);
   if (!gathered_.has_room()) {  // not even to say no to each of them
     ++counters_.calls_busy;
     return;
@@ -260,8 +275,8 @@ void Gateway::on(Now now, BytesView routing_id, const wire::Watch& watch, host::
   host::EventPlace after{watch.slot, watch.index};
   const bool from_now_on = after == host::EventPlace{};
   if (watch.topic.size() > kMaxTopic)
-    return refuse(routing_id, wire::RefusedFor::too_much, "a topic has at most " + std::to_string(kMaxTopic) + " bytes",
-                  effects);
+    return refuse(routing_id, wire::RefusedFor::too_much,
+                  "a topic may have at most " + std::to_string(kMaxTopic) + " bytes", effects);
   if (placement_.given_up(watch.group))
     return send(routing_id, wire::PushedGap{watch.group, wire::kNoMoreEvents, watch.topic}, effects);
   if (placement_.reach(now, watch.group, effects) == host::Placement::Reach::elsewhere)
@@ -272,7 +287,7 @@ void Gateway::on(Now now, BytesView routing_id, const wire::Watch& watch, host::
   const auto most = clients_.find(routing_id)->for_visitors ? Watches::kMostOfServer : Watches::kMostOfOne;
   if (!watches_.watch(routing_id, topic, after, most))
     return refuse(routing_id, wire::RefusedFor::too_much,
-                  "a client watches at most " + std::to_string(most) + " topics", effects);
+                  "a client may watch at most " + std::to_string(most) + " topics", effects);
   if (hosted) watches_.pump(now.at, routing_id, topic, hosted->history, pusher(effects));
 }
 
@@ -305,11 +320,11 @@ std::optional<wire::Answer> Gateway::objection_to_session(TimePoint at, const Cl
   if (owner && !owner->empty() && *owner != client.owner)
     return declined(
         call, wire::AnswerStatus::malformed,
-        "another client opened that session: open one of your own, or if it is yours, send its Credential first");
+        "that session belongs to another client; open a new session, or send the Credential that opened it");
   // Whose it is may stand in an entry that this node has not applied yet.
   const Slot opened = order::Sessions::slot_of(call.session);
   if (!owner && opened > replica.commit() && (opened <= replica.heard_of() || !replica.leader(at)))
-    return declined(call, wire::AnswerStatus::busy, "this node is still behind the group", kBehind);
+    return declined(call, wire::AnswerStatus::busy, "this node is still catching up with the group", kBehind);
   return {};
 }
 
@@ -327,12 +342,18 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
     ++client.calls;
     return;
   }
+  // An older client would stay with this gateway if it were declined, even on the minority side of a partition.
+  if (client.level >= wire::kUnavailableSince && call.kind != wire::CallKind::local &&
+      !unavailability_.cause(now, call.group).empty())
+    return decline(now, routing_id, client, call.group, busy(call));
   const auto most = node_named(routing_id) || client.for_visitors ? Calls::kMostPassed : Calls::kMostOfOne;
   const bool no_room = attached == Calls::Attached::refused || client.calls >= most || calls_.full();
-  if (no_room || !(replica ? replica->accepts_requests() : passing_.has_room())) return answer(routing_id, busy(call));
+  if (no_room || !(replica ? replica->accepts_requests() : passing_.has_room()))
+    return decline(now, routing_id, client, call.group, busy(call));
   if (const auto wait = request ? desk_.wait_for(routing_id, guard_.address_of(client)) : std::nullopt) {
     ++counters_.calls_busy;
-    return answer(routing_id, declined(call, wire::AnswerStatus::busy, "too many passwords wait here already", *wait));
+    return answer(routing_id,
+                  declined(call, wire::AnswerStatus::busy, "too many password checks are queued on this node", *wait));
   }
   ++client.calls;
   const auto id = calls_.begin(now.at, std::move(waiter), call);
@@ -412,7 +433,30 @@ Client* Gateway::find(BytesView routing_id) {
 
 wire::Answer Gateway::busy(const wire::Call& call) {
   ++counters_.calls_busy;
-  return declined(call, wire::AnswerStatus::busy, "too many requests wait here already", time_to_wait());
+  return declined(call, wire::AnswerStatus::busy, "too many requests are queued on this node", time_to_wait());
+}
+
+void Gateway::decline(Now now, BytesView routing_id, const Client& client, GroupId group, wire::Answer response) {
+  if (response.status == wire::AnswerStatus::busy) {
+    if (auto cause = unavailability_.cause(now, group); !cause.empty()) {
+      response.message = std::move(cause);
+      response.retry_after = std::max(response.retry_after, kUnavailablePause);
+      if (client.level >= wire::kUnavailableSince) response.body = wire::kUnavailable;
+    }
+  }
+  answer(routing_id, std::move(response));
+}
+
+void Gateway::decline_access(Now now, BytesView routing_id, const Client& client, GroupId group,
+                             wire::Answer response) {
+  const auto* directory = placement_.directory();
+  if (response.status == wire::AnswerStatus::busy && directory) {
+    const auto accounts = host::listed_group(*directory, "shop/customers");
+    auto cause = accounts ? unavailability_.cause(now, accounts->group) : std::string();
+    if (cause.empty()) cause = unavailability_.cause(now, kDirectoryGroup);
+    if (!cause.empty()) response.message += "; " + cause;
+  }
+  decline(now, routing_id, client, group, std::move(response));
 }
 
 /// Its cluster has nodes, and in a moment it knows them, or why it cannot: after a restart nothing is applied before
@@ -428,16 +472,17 @@ Gateway::Doubt Gateway::doubt_about_directory(Now now) const {
   auto cut_off = host::why_cut_off(now, setup_, replicas_, mesh_);
   if (cut_off.kept_out || (known && known->nodes().empty())) return {std::move(cut_off.words), {}};
   if (cut_off.words.empty()) return {};
-  const std::string age = led_ == kLongAgo ? "of before it was started"
+  const std::string age = led_ == kLongAgo ? "from before its restart"
                                            : std::to_string((now.at - led_) / std::chrono::seconds(1)) + " s old";
-  return {{}, "what this node knows of the cluster is " + age + ": " + cut_off.words};
+  return {{}, "this node's view of the cluster is " + age + ": " + cut_off.words};
 }
 
-void Gateway::answer_locally(Now now, BytesView routing_id, const wire::Call& call) {
+void Gateway::answer_locally(Now now, BytesView routing_id, const Client& client, const wire::Call& call) {
   const auto& hosted = *replicas_.find(call.group);
-  if (hosted.replica->blank() || !hosted.machine().has_state())
-    return answer(routing_id,
-                  declined(call, wire::AnswerStatus::busy, "the group's state has not arrived here yet", kJoining));
+  const auto without_state = [&] {
+    decline(now, routing_id, client, call.group, declined(call, wire::AnswerStatus::busy, kNoStateYet, kJoining));
+  };
+  if (hosted.replica->blank() || !hosted.machine().has_state()) return without_state();
   if (call.group == kDirectoryGroup && is_only_learning(now))
     return answer(routing_id, declined(call, wire::AnswerStatus::busy, not_joined(now), kJoining));
   wire::Answer message;
@@ -450,6 +495,7 @@ void Gateway::answer_locally(Now now, BytesView routing_id, const wire::Call& ca
   else
     message.body =
         wire::encode_any(directory::Answer(directory::Refused{directory::Refusal::unknown_node, std::move(objection)}));
+  if (!hosted.machine().has_state()) return without_state();  // The database failed during this read.
   answer(routing_id, std::move(message));
 }
 
@@ -462,7 +508,7 @@ void Gateway::on_answer(Now now, order::Answered answered) {
   if (answered.status == wire::AnswerStatus::busy) {
     ++counters_.calls_busy;
     message.retry_after = time_to_wait();
-    message.message = "too many requests wait here already";
+    message.message = "too many requests are queued on this node";
   }
   finish(now, answered.id, std::move(message));
 }
@@ -483,10 +529,13 @@ void Gateway::answer_waiter(const Waiter& waiter, wire::Answer&& message) {
   if (!client || client->visit != waiter.visit) return;
   if (client->calls > 0) --client->calls;
   message.id = waiter.call;
+  if (client->level < wire::kUnavailableSince && wire::is_unavailable(message)) message.body.clear();
   answer(waiter.routing_id, std::move(message));
 }
 
 void Gateway::on_hashed(Now now, host::Hashed hashed, host::NodeEffects& effects) {
+  if (!hashed.failure.empty()) return on_hash_failed(now, hashed, effects);
+  hashing_fails_ = false;
   auto ready = desk_.on_hashed(std::move(hashed), effects);
   if (!ready) return;
   auto& [id, request] = ready->submission;
@@ -495,6 +544,20 @@ void Gateway::on_hashed(Now now, host::Hashed hashed, host::NodeEffects& effects
   passing_.take(now.at, id,
                 {0, ready->group, wire::CallKind::command, request.session, request.number, std::move(request.body)},
                 std::move(ready->owner));
+}
+
+/// Nothing is ordered, so the attempt does not count as a wrong password.
+void Gateway::on_hash_failed(Now now, const host::Hashed& hashed, host::NodeEffects& effects) {
+  wire::Answer response;
+  response.status = wire::AnswerStatus::busy;
+  response.retry_after = kHashFailurePause;
+  response.body = wire::kUnavailable;
+  response.message = "node " + setup_.name + " cannot process passwords: " + hashed.failure;
+  if (!std::exchange(hashing_fails_, true)) effects.notes.push_back({{}, {}, response.message, {}, true});
+  const order::SubmitId id{hashed.id};
+  desk_.abandon(id);
+  ++counters_.calls_busy;
+  finish(now, id, std::move(response));
 }
 
 void Gateway::on_group_gone(Now now, GroupId group) {

@@ -21,6 +21,7 @@
 #include "node/host/counters.hpp"
 #include "node/host/mesh.hpp"
 #include "node/host/placement.hpp"
+#include "node/host/unavailability.hpp"
 
 namespace gavel::gateway {
 
@@ -106,6 +107,7 @@ class Gateway {
   void on(Now now, const wire::Member& from, wire::PassedAnswers& passed, host::NodeEffects& effects);
   /// What became of a call that was passed on.
   void on_passed_answer(Now now, wire::Answer answer, host::NodeEffects& effects);
+  void on_hash_failed(Now now, const host::Hashed& hashed, host::NodeEffects& effects);
   void finish(Now now, order::SubmitId id, wire::Answer&& message);
   /// To a client, or to a node that passed on what its clients asked.
   void send_answers(BytesView routing_id, const wire::ToClient& answers, host::NodeEffects& effects);
@@ -113,6 +115,10 @@ class Gateway {
   /// Why a command is not taken from this client under the session that it names; nothing if it is.
   std::optional<wire::Answer> objection_to_session(TimePoint at, const Client& client, const wire::Call& call) const;
   wire::Answer busy(const wire::Call& call);
+  /// Sends a response to a request that goes no further. A `busy` response gets the root cause, if there is one.
+  void decline(Now now, BytesView routing_id, const Client& client, GroupId group, wire::Answer response);
+  /// The same after the access checks, which also wait for the groups that hold the accounts and the settings.
+  void decline_access(Now now, BytesView routing_id, const Client& client, GroupId group, wire::Answer response);
   std::string not_joined(Now now) const;
   /// It has not applied anything of the directory yet.
   bool is_only_learning(Now now) const;
@@ -122,7 +128,7 @@ class Gateway {
     std::string caution;
   };
   Doubt doubt_about_directory(Now now) const;
-  void answer_locally(Now now, BytesView routing_id, const wire::Call& call);
+  void answer_locally(Now now, BytesView routing_id, const Client& client, const wire::Call& call);
   void answer(BytesView routing_id, wire::Answer&& answer);
   void answer_waiter(const Waiter& waiter, wire::Answer&& message);
   Watches::Push pusher(host::NodeEffects& effects);
@@ -140,6 +146,7 @@ class Gateway {
   host::Placement& placement_;
   const host::Mesh& mesh_;
   host::Counters& counters_;
+  host::Unavailability unavailability_;
   Operations operations_;
   Report report_;
   Clients clients_;
@@ -151,8 +158,9 @@ class Gateway {
   LogIns log_ins_;
   Guard guard_;
   Desk desk_;
-  bool ends_ = false;         ///< the node does
-  TimePoint led_ = kLongAgo;  ///< when it last heard the directory's leader
+  bool hashing_fails_ = false;  ///< The last password failed, and the log says so already.
+  bool ends_ = false;           ///< the node does
+  TimePoint led_ = kLongAgo;    ///< when it last heard the directory's leader
   /// A call counts as waited for as long as one who made it is here.
   Calls::IsHere is_here_ = [this](const Bytes& routing_id) { return find(routing_id) != nullptr; };
   Watches watches_;

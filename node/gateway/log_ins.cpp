@@ -35,7 +35,7 @@ shop::SessionKey digest_of_session(const shop::SessionKey& id) {
 
 LogIns::Found LogIns::find(Now now, const shop::Caller& by, host::NodeEffects& effects) {
   const auto* directory = placement_.directory();
-  constexpr Found kTooEarly{nullptr, "this node does not know yet where the customers are"};
+  constexpr Found kTooEarly{nullptr, "this node has not located the accounts yet"};
   if (!directory) return kTooEarly;
   if (by.account.size() > shop::kMaxAccountBytes) return {};
   const auto listed = directory->state().standing.find("shop/customers");
@@ -51,8 +51,7 @@ LogIns::Found LogIns::find(Now now, const shop::Caller& by, host::NodeEffects& e
   const auto reach = placement_.reach(now, group, effects);
   if (reach == host::Placement::Reach::elsewhere) return find_elsewhere(now, group, by, known);
   const auto* hosted = reach == host::Placement::Reach::here ? replicas_.find(group) : nullptr;
-  if (!hosted || hosted->replica->blank() || !hosted->machine().has_state())
-    return {nullptr, "the customers' state has not arrived here yet"};
+  if (!hosted || hosted->replica->blank() || !hosted->machine().has_state()) return {nullptr, kNoAccountsYet};
   return find_here(now, *hosted, by, known);
 }
 
@@ -60,6 +59,7 @@ LogIns::Found LogIns::find_here(Now now, const host::Hosted& hosted, const shop:
   const auto& replica = *hosted.replica;
   if (std::exchange(known.slot, replica.commit()) != replica.commit() || !known.session)
     known.session = session_in(hosted.machine().query(question_about(by)));
+  if (!hosted.machine().has_state()) return {nullptr, kNoAccountsYet};  // The database failed during this read.
   if (!known.session || known.session->until <= now.wall) {
     if (!replica.leader(now.at)) {
       known.missed = kNever;
@@ -69,7 +69,7 @@ LogIns::Found LogIns::find_here(Now now, const host::Hosted& hosted, const shop:
     } else if (now.at >= known.missed + kUnheard && replica.commit() >= std::min(known.awaited, replica.heard_of())) {
       return {};
     }
-    return {nullptr, "this node may not have heard of the log-in yet"};
+    return {nullptr, "this node cannot confirm the login yet"};
   }
   known.missed = kNever;
   const bool heard_of_lately = known.session->until + (kStay - customers::kIdle) > now.wall;
@@ -90,7 +90,7 @@ LogIns::Found LogIns::find_elsewhere(Now now, GroupId group, const shop::Caller&
     questions_[id] = {by.session, now.at};
     passing_.take(now.at, id, {0, group, wire::CallKind::query, {}, {}, question_about(by)}, {});
   }
-  if (now.at >= known.said + kBelieved) return {nullptr, "this node asks another one who is logged in"};
+  if (now.at >= known.said + kBelieved) return {nullptr, "this node is checking the login with another node"};
   return {known.session && known.session->until > now.wall ? &*known.session : nullptr};
 }
 
@@ -106,7 +106,7 @@ bool LogIns::on_answer(const wire::Answer& answer) {
   if (found == known_.end() || found->second.asked != question.mapped().at) return true;
   Known& known = found->second;
   known.asked = kNever;
-  if (answer.status != wire::AnswerStatus::ok) return true;
+  if (answer.status != wire::AnswerStatus::ok || answer.body.empty()) return true;  // Empty: the read failed there.
   known.said = question.mapped().at;
   known.session = session_in(answer.body);
   return true;

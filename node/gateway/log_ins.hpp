@@ -26,6 +26,7 @@ class LogIns {
   static constexpr Duration kBelieved = 2s;
   /// How long a client is to wait for what this node is about to hear.
   static constexpr Duration kMoment = 20ms;
+  static constexpr std::string_view kNoAccountsYet = "this node cannot read the accounts yet";
 
   LogIns(host::Replicas& replicas, host::Placement& placement, Passing& passing, Gathered& gathered)
       : replicas_(replicas), placement_(placement), passing_(passing), gathered_(gathered) {}

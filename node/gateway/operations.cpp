@@ -35,18 +35,18 @@ wire::Operated Operations::on(Now now, BytesView /*asker*/, const wire::Transfer
     return wire::Operated{transfer.id, done, std::move(message)};
   };
   const auto* hosted = replicas_.find(transfer.group);
-  if (!hosted || hosted->observer) return operated(false, "this node does not serve group " + print(transfer.group));
+  if (!hosted || hosted->observer) return operated(false, "this node has no replica of group " + print(transfer.group));
   if (!hosted->replica->leads()) {
     const Uid leader = hosted->replica->leader(now.at);
-    return operated(false, "this node does not lead the group; " +
-                               (leader ? name_of(directory, leader) + " does" : std::string("nobody does now")));
+    return operated(false, "this node is not the leader; " + (leader ? "the leader is " + name_of(directory, leader)
+                                                                     : std::string("the group has no leader now")));
   }
   const std::string name = name_of(directory, transfer.to);
-  if (transfer.to == setup_.self.uid) return operated(true, name + " leads already");
+  if (transfer.to == setup_.self.uid) return operated(true, name + " is already the leader");
   if (auto objection = hosted->replica->transfer_objection(transfer.to, now.at); !objection.empty())
     return operated(false, with_names(directory, std::move(objection)));
   replicas_.step(now, transfer.group, order::TransferTo{transfer.to}, effects);
-  return operated(true, "handing over to " + name);
+  return operated(true, "transferring leadership to " + name);
 }
 
 wire::Operated Operations::on(Now /*now*/, BytesView /*asker*/, const wire::SetFaults& faults,
@@ -72,8 +72,8 @@ wire::Operated Operations::on(Now now, BytesView /*asker*/, const wire::SetLogLe
   const auto level = log_level_of(wish.level);
   if (level) replicas_.set_log_level(now, *level, effects);
   return {wish.id, level.has_value(),
-          level ? "logs " + wish.level
-                : "there is no log level '" + wish.level + "': " + std::string(kLogLevelList) + " are"};
+          level ? "log level: " + wish.level
+                : "unknown log level '" + wish.level + "'; the levels are " + std::string(kLogLevelList)};
 }
 
 }  // namespace gavel::gateway

@@ -82,7 +82,7 @@ std::vector<wire::Answer> Passing::send(Now now, host::Counters& counters, host:
     if (const auto* directory = fresh ? placement_.directory() : nullptr)
       listed->second = host::listed_group(*directory, group);
     if (over || !listed->second) {
-      decline(at, wire::AnswerStatus::lost, "no node answered");
+      decline(at, wire::AnswerStatus::lost, "no replica responded");
       continue;
     }
     const auto& members = listed->second->members;
@@ -123,7 +123,7 @@ void Passing::on_peer_lost(Uid peer) {
 }
 
 wire::Redirect Passing::way_to(TimePoint at, GroupId group) const {
-  wire::Redirect there{{}, kUntilOneComes, "this node does not hold the group's events"};
+  wire::Redirect there{{}, kUntilOneComes, "this node has no replica of the group to watch"};
   const auto* directory = placement_.directory();
   const auto listed = directory ? host::listed_group(*directory, group) : std::nullopt;
   if (!listed) return there;
@@ -178,7 +178,7 @@ std::string Passing::words_for(const host::ListedGroup& listed) const {
     const auto node = directory->nodes().find(uid);
     if (node != directory->nodes().end()) names += (names.empty() ? "" : ", ") + node->second.name;
   }
-  return "none of the nodes that serve " + listed.title + " answers: " + names;
+  return "this node cannot reach any replica of " + listed.title + "; check " + names;
 }
 
 }  // namespace gavel::gateway

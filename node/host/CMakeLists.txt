@@ -25,6 +25,7 @@ add_library(gavel_host STATIC
   rest_watch.cpp
   restart_check.cpp
   row_count.cpp
+  unavailability.cpp
   upgrades.cpp
   ../access/attribution.cpp
   ../access/likeness.cpp

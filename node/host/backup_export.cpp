@@ -21,7 +21,7 @@ wire::BackupPiece BackupExport::piece(Now now, BytesView client, const wire::Bac
   const auto at = exports_.find(Bytes(client));
   const bool known = at != exports_.end() && at->second.group == query.group;
   if (!known || (query.offset > at->second.state.size() && !at->second.copy)) {
-    piece.message = "there is no such piece (any more): begin again with the first";
+    piece.message = "the requested part of the backup does not exist or has expired; start the backup again";
     return piece;
   }
   auto& from = at->second;
@@ -40,7 +40,8 @@ wire::BackupPiece BackupExport::piece(Now now, BytesView client, const wire::Bac
 
 void BackupExport::read_copy(const Export& from, wire::BackupPiece& piece) {
   if (from.copy->failed()) {
-    piece.message = "this node cannot copy the database of group " + print(from.group) + ": is its disk full?";
+    piece.message = "this node cannot copy the database of group " + print(from.group) +
+                    "; check its disk for free space and errors";
     return;
   }
   const auto extent = from.copy->extent();
@@ -49,18 +50,20 @@ void BackupExport::read_copy(const Export& from, wire::BackupPiece& piece) {
   piece.database_digest = extent->digest;
   const std::uint64_t at = piece.offset - piece.size;
   if (at < extent->size) piece.bytes = share(from.copy->read(at, kPieceBytes));
-  if (piece.bytes->empty()) piece.message = "there is no such piece of the database of group " + print(from.group);
+  if (piece.bytes->empty())
+    piece.message = "cannot read the requested part of the database of group " + print(from.group);
 }
 
 std::string BackupExport::begin(Now now, BytesView client, const wire::BackupQuery& query) {
   const GroupId group = query.group;
   const auto* hosted = replicas_.find(group);
-  if (!hosted) return "group " + print(group) + " does not live on this node";
+  if (!hosted) return "this node has no replica of group " + print(group);
   const auto& replica = *hosted->replica;
   if (replica.blank() || !hosted->machine().has_state())
-    return "this node has no state of group " + print(group) + " yet";
+    return "this node has no usable state of group " + print(group) + " yet";
   exports_.erase(Bytes(client));
-  if (exports_.size() >= kMost) return "this node is busy with " + std::to_string(kMost) + " other backups: try later";
+  if (exports_.size() >= kMost)
+    return "this node is busy with " + std::to_string(kMost) + " other backups; try again later";
   const bool copies = query.database && hosted->machine().keeps_file();
   const auto made = std::find_if(fresh_.begin(), fresh_.end(), [&](const auto& one) {
     return one.group == group && copies == (one.copy != nullptr);
@@ -70,7 +73,7 @@ std::string BackupExport::begin(Now now, BytesView client, const wire::BackupQue
     return {};
   }
   auto copy = copies ? hosted->replica->copy_file() : nullptr;
-  if (copies && !copy) return "this node cannot copy the database of group " + print(group) + " now: try again";
+  if (copies && !copy) return "this node cannot copy the database of group " + print(group) + " now; try again";
   auto snapshot = replica.snapshot();
   const Slot slot = snapshot.slot;
   auto state = wire::encode_shared(snapshot);

@@ -26,7 +26,7 @@ class UnknownMachine final : public ServiceMachine {
   Bytes query(BytesView question) const override { return known_ ? known_->query(question) : Bytes(); }
   Rope snapshot() const override { return known_ ? known_->snapshot() : Rope(); }
   Result<void> restore(BytesView snapshot) override {
-    return known_ ? known_->restore(snapshot) : fail("nobody has said which service this is");
+    return known_ ? known_->restore(snapshot) : fail("cannot restore a snapshot before the group's service is known");
   }
   Digest digest() const override { return known_ ? known_->digest() : digest_of({}); }
   void write_out() const override {

@@ -267,9 +267,9 @@ std::string ClusterClock::trouble() const {
   const auto error = error_of_machine();
   if (!error || (*error <= kFar && *error >= -kFar)) return {};
   const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(*error).count();
-  return "the clock of this node's machine is " + std::to_string(seconds < 0 ? -seconds : seconds) + " s " +
+  return "this node's system clock is " + std::to_string(seconds < 0 ? -seconds : seconds) + " s " +
          (seconds < 0 ? "behind" : "ahead of") +
-         " the cluster's time: set it (NTP). What the cluster decides does not go by it alone";
+         " the cluster's time; synchronize it with NTP. One wrong clock does not affect closing times";
 }
 
 }  // namespace gavel::host

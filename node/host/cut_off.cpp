@@ -4,12 +4,10 @@
 
 #include "common/wire/archive.hpp"
 #include "node/host/node_setup.hpp"
+#include "node/host/unavailability.hpp"
 
 namespace gavel::host {
 namespace {
-
-/// A node that starts, or that was just left by the others, needs a moment; and beacons come every second.
-constexpr Duration kSureAfter = 3s;
 
 bool is_heard(Now now, const Mesh& mesh, Uid uid) { return now.at <= mesh.heard(uid) + kSureAfter; }
 
@@ -20,15 +18,15 @@ CutOff why_cut_off(Now now, const NodeSetup& setup, const Replicas& replicas, co
   if (!hosted || hosted->replica->blank() || hosted->replica->leader(now.at) || now.at < hosted->since + kSureAfter)
     return {};
   const auto& voters = hosted->replica->config().voters;
-  const auto there = static_cast<std::size_t>(std::count_if(
-      voters.begin(), voters.end(), [&](Uid uid) { return uid == setup.self.uid || is_heard(now, mesh, uid); }));
-  if (2 * there > voters.size()) return {};
+  std::vector<Uid> down;
+  std::ranges::copy_if(voters, std::back_inserter(down),
+                       [&](Uid uid) { return uid != setup.self.uid && !is_heard(now, mesh, uid); });
+  if (2 * down.size() < voters.size()) return {};
   // Of a cluster that was restored itself, what is left may as well be the later one of the two.
   const bool restored = wire::went_on_from_backup({}, hosted->replica->last());
   if (auto words = restored ? std::string() : mesh.kept_out(now.at); !words.empty()) return {std::move(words), true};
-  return {"the cluster has lost its majority: of the " + std::to_string(voters.size()) +
-          " nodes that decide for it this one hears " + std::to_string(there) + ", itself among them, and " +
-          std::to_string(voters.size() / 2 + 1) + " are needed: start the others"};
+  const auto* directory = service_in<DirectoryService>(hosted->replica->machine());
+  return {no_quorum_message(kMetadataGroupLabel, voters.size(), down, directory, mesh)};
 }
 
 std::string why_not_joined(Now now, const NodeSetup& setup, const Replicas& replicas, const Mesh& mesh) {
@@ -40,8 +38,8 @@ std::string why_not_joined(Now now, const NodeSetup& setup, const Replicas& repl
   for (const auto& [uid, peer] : mesh.peers())
     if (peer.member && is_heard(now, mesh, uid)) heard += (heard.empty() ? "" : ", ") + peer.name;
   if (heard.empty()) return joining;
-  return joining + ", and is not let in: it hears " + heard +
-         ", and nobody who leads them; if most of the cluster's nodes are down, start them";
+  return joining + ": it can reach " + heard +
+         ", but they have no leader to admit it; if the cluster has lost its quorum, start the nodes that are down";
 }
 
 }  // namespace gavel::host

@@ -9,6 +9,9 @@
 
 namespace gavel::host {
 
+/// A node that starts, or that was just left by the others, needs a moment; and beacons come every second.
+inline constexpr Duration kSureAfter = 3s;
+
 struct CutOff {
   std::string words;      ///< empty: there is none, or it is too early to tell
   bool kept_out = false;  ///< what this node has of the directory is of a life of the cluster that is over

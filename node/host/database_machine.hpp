@@ -5,6 +5,7 @@
 #include <concepts>
 #include <optional>
 #include <string>
+#include <type_traits>
 #include <utility>
 
 #include "common/base/check.hpp"
@@ -62,14 +63,9 @@ class DatabaseMachineOf final : public ServiceMachine {
     }
   }
   Bytes query(BytesView question) const override {
-    if (!service_ || state_.failed()) return {};
-    try {
-      if (wire::claims_to_be<rows::Question>(question)) return count_rows(question);
-      return service_->query(question);
-    } catch (const SQLite::Exception&) {
-      state_.fail();
-      return {};
-    }
+    return read_or_fail([&] {
+      return wire::claims_to_be<rows::Question>(question) ? count_rows(question) : service_->query(question);
+    });
   }
   Rope snapshot() const override { return wire::encode(state_.place()); }
   Result<void> restore(BytesView snapshot) override {
@@ -81,7 +77,7 @@ class DatabaseMachineOf final : public ServiceMachine {
       if (auto opened = state_.open(*place); !opened) return opened;
       service_.emplace(*state_.connection());
     } catch (const SQLite::Exception& error) {
-      return fail(std::string("the group's database cannot be opened: ") + error.what());
+      return fail(std::string("cannot open the group's database: ") + error.what());
     }
     return {};
   }
@@ -91,11 +87,26 @@ class DatabaseMachineOf final : public ServiceMachine {
   order::StateFile* file() override { return &state_; }
   bool keeps_file() const override { return true; }
 
-  bool has_state() const override { return service_.has_value(); }
-  std::optional<WallTime> next_deadline() const override { return service_ ? service_->next_deadline() : std::nullopt; }
-  Bytes deadline_command() const override { return service_ ? service_->deadline_command() : Bytes(); }
+  bool has_state() const override { return service_.has_value() && !state_.failed(); }
+  std::optional<WallTime> next_deadline() const override {
+    return read_or_fail([this] { return service_->next_deadline(); });
+  }
+  Bytes deadline_command() const override {
+    return read_or_fail([this] { return service_->deadline_command(); });
+  }
 
  private:
+  /// Returns an empty value if the database has failed, or fails now. The replica then stops serving.
+  template <class Read>
+  std::invoke_result_t<Read> read_or_fail(Read read) const {
+    if (!has_state()) return {};
+    try {
+      return read();
+    } catch (const SQLite::Exception&) {
+      state_.fail();
+      return {};
+    }
+  }
   Bytes count_rows(BytesView question) const {
     const auto ask = wire::decode_any<rows::Question>(question);
     if (!ask) return {};

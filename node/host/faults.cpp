@@ -13,11 +13,12 @@ std::string milliseconds(Duration duration) { return std::to_string(duration.cou
 }  // namespace
 
 std::string Faults::apply(const wire::SetFaults& faults, NodeEffects& effects) {
-  if (!allowed_) return "this node takes no faults: it was started without --allow-faults";
-  if (faults.drop_percent > 100) return "drop " + std::to_string(faults.drop_percent) + " %: 0 to 100 is right";
+  if (!allowed_) return "fault injection is disabled on this node; start it with --allow-faults";
+  if (faults.drop_percent > 100)
+    return "invalid drop rate " + std::to_string(faults.drop_percent) + " %: expected 0 to 100";
   for (const Duration delay : {faults.delay, faults.sync_delay, faults.freeze})
     if (delay < Duration{} || delay > kMostDelay)
-      return "a delay of " + milliseconds(delay) + ": 0 to " + milliseconds(kMostDelay) + " is right";
+      return "invalid delay " + milliseconds(delay) + ": expected 0 to " + milliseconds(kMostDelay);
   if (faults.sync_delay != faults_.sync_delay) effects.sync_delay = faults.sync_delay;
   effects.freeze = std::max(effects.freeze, faults.freeze);
   effects.kill = effects.kill || faults.kill;
@@ -25,18 +26,18 @@ std::string Faults::apply(const wire::SetFaults& faults, NodeEffects& effects) {
   const auto now = summary();
   if (faults.kill || faults.freeze > Duration{})
     effects.notes.push_back(
-        {{}, {}, faults.kill ? "a fault: killed" : "a fault: frozen for " + milliseconds(faults.freeze)});
+        {{}, {}, faults.kill ? "injected fault: killed" : "injected fault: frozen for " + milliseconds(faults.freeze)});
   else
-    effects.notes.push_back({{}, {}, now.empty() ? "no faults are injected any more" : now});
+    effects.notes.push_back({{}, {}, now.empty() ? "all injected faults cleared" : now});
   return {};
 }
 
 std::string Faults::summary() const {
   std::string text;
   const auto add = [&](const std::string& what) { text += (text.empty() ? "faults injected: " : ", ") + what; };
-  for (const Uid uid : faults_.blocked) add("node " + print(uid) + " not heard");
+  for (const Uid uid : faults_.blocked) add("node " + print(uid) + " blocked");
   if (faults_.drop_percent > 0) add(std::to_string(faults_.drop_percent) + " % lost");
-  if (faults_.delay > Duration{}) add("all " + milliseconds(faults_.delay) + " late");
+  if (faults_.delay > Duration{}) add("messages delayed by " + milliseconds(faults_.delay));
   if (faults_.sync_delay > Duration{}) add("disk " + milliseconds(faults_.sync_delay) + " slower");
   return text;
 }

@@ -16,11 +16,11 @@ void GroupStandstills::look(Now now, const std::map<GroupId, TimePoint>& waiting
     auto& state = waited[group] = still ? before->second : Waited{commit, before == waited_.end() ? since : now.at};
     if (state.told || now.at - state.since < patience_) continue;
     state.told = true;
-    effects.notes.push_back({group, {}, "orders nothing, and clients wait"});
+    effects.notes.push_back({group, {}, "stalled: requests are waiting, but no entries are being committed"});
   }
   for (const auto& [group, before] : waited_)
     if (before.told && !(waited.contains(group) && waited.at(group).told))
-      effects.notes.push_back({group, {}, "orders again, or nobody waits any more"});
+      effects.notes.push_back({group, {}, "no longer stalled, or no requests are waiting"});
   waited_ = std::move(waited);
 }
 

@@ -52,13 +52,14 @@ void Mesh::keep_out(Now now, const wire::Beacon& beacon, NodeEffects& effects) {
 /// elsewhere.
 std::string Mesh::words_for(const Stranger& stranger) const {
   const bool other_comes = settled_ || !cluster_;
-  return "node " + stranger.place + " belongs to another cluster that is called '" + setup_.cluster +
-         "' too, and is kept out: " +
+  return "node " + stranger.place + " is ignored because it belongs to a different cluster that is also named '" +
+         setup_.cluster + "'. " +
          (other_comes
-              ? "to have it join this one, start it again with --leave-cluster " + hex(stranger.cluster.value)
-              : "this one has no leader; to have this node join that one, start it again with --leave-cluster " +
+              ? "To move that node into this cluster, restart it with --leave-cluster " + hex(stranger.cluster.value)
+              : "This cluster has no leader. To move this node into the other cluster, restart it with "
+                "--leave-cluster " +
                     hex(cluster_.value)) +
-         " (what it holds goes to its archive first); if both are to live, give one of them another name (--cluster)";
+         " (it archives its data first). To keep both clusters, give one of them another name (--cluster)";
 }
 
 void Mesh::tell_of_strangers(Now now, NodeEffects& effects) {
@@ -78,10 +79,10 @@ std::string Mesh::kept_out(TimePoint at) const {
   if (settled_ || !cluster_) return {};
   for (const auto& [uid, stranger] : strangers_) {
     if (!stranger.told || at > stranger.heard + kStrangerGone) continue;
-    return "this node is kept out of cluster '" + setup_.cluster + "', to which node " + stranger.place +
-           " belongs: it is of the cluster as that was before it was restored from a backup, or founded anew. To have "
-           "it join, stop it and start it again with --leave-cluster " +
-           hex(cluster_.value) + " (what it holds goes to its archive first)";
+    return "this node is excluded from cluster '" + setup_.cluster + "', which node " + stranger.place +
+           " belongs to: its data is from before the cluster was restored from a backup or bootstrapped again. To "
+           "rejoin, restart this node with --leave-cluster " +
+           hex(cluster_.value) + " (it archives its data first)";
   }
   return {};
 }
@@ -128,10 +129,9 @@ void Mesh::on_beacon(Now now, const wire::Beacon& beacon, Uid unicast_from, Node
 void Mesh::on_twin(const wire::Beacon& beacon, NodeEffects& effects) const {
   if (returning_ || wire::introduction_in(beacon).returning) return;
   if (beacon.incarnation <= setup_.self.incarnation) return;  // a late word of this node's earlier life
-  const std::string why =
-      "another process (" + beacon.name + " at " + beacon.peer +
-      ") was started under this node's uid later than this one: was the data directory copied, or an "
-      "old copy put back? What it promised since is not in it: delete it, and start a new node";
+  const std::string why = "another process (" + beacon.name + " at " + beacon.peer +
+                          ") has since started with this node's uid. This data directory is a duplicate or a stale "
+                          "copy: delete it, then start a new node with an empty directory";
   effects.alarms.push_back(why);
   effects.exit = Exit{1, why};
 }

@@ -12,8 +12,7 @@ void NodeDeaths::on_peer_lost(Now now, Uid peer, NodeEffects& effects) {
   const auto& dead = it->second;
   const auto& endpoint = dead.endpoints.peer;  // tcp://a.b.c.d:port
   say(now, peer,
-      dead.name + " is down: nobody takes connections at " + endpoint.substr(endpoint.rfind('/') + 1) + " any more",
-      effects);
+      dead.name + " is down: it no longer accepts connections at " + endpoint.substr(endpoint.rfind('/') + 1), effects);
 }
 
 void NodeDeaths::run(Now now, const std::map<Uid, directory::NodeRecord>& nodes, NodeEffects& effects) {
@@ -21,7 +20,7 @@ void NodeDeaths::run(Now now, const std::map<Uid, directory::NodeRecord>& nodes,
   static constexpr Duration kLastWords = 1s;
   for (const auto& [uid, node] : nodes) {
     if (node.life != directory::Life::up) {
-      say(now, uid, node.name + " is down: the cluster's manager does not hear it any more", effects);
+      say(now, uid, node.name + " is down: the metadata leader no longer receives its heartbeats", effects);
       continue;
     }
     const auto said = said_.find(uid);

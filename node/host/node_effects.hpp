@@ -85,6 +85,8 @@ struct Hashed {
   std::uint64_t id = 0;
   bool matched = false;
   Bytes hash;  ///< the new one
+  /// Why the work could not be done; empty if it was. After a failure, `matched` says nothing about the password.
+  std::string failure = {};
 };
 /// The node has nothing more to do: the program flushes, and ends with this code (node/README.md).
 struct Exit {

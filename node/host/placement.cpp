@@ -101,7 +101,7 @@ void Placement::take_seat(Now now, const ListedGroup& listed, NodeEffects& effec
   setup_.services.clear_away(machine_setup);
   if (!listed.is_founded_by(setup_.self.uid)) {
     replicas_.start_member(now, listed.group, {}, setup_.services.blank(listed.service, machine_setup), effects);
-    effects.notes.push_back({listed.group, {}, "taking a seat in " + listed.title + ", waiting for its state"});
+    effects.notes.push_back({listed.group, {}, "adding a replica of " + listed.title + ", waiting for its state"});
     return;
   }
   const bool wrong = broken(listed.standing ? Mistake::founds_with_voters : Mistake::founds_with_members);
@@ -110,7 +110,7 @@ void Placement::take_seat(Now now, const ListedGroup& listed, NodeEffects& effec
                   setup_.services.founded(listed.service, machine_setup, listed.terms), effects, listed.begins,
                   listed.order);
   effects.notes.push_back(
-      {listed.group, {}, "hosting " + listed.title + ", one of " + std::to_string(founders.size())});
+      {listed.group, {}, "hosting " + listed.title + " as one of " + std::to_string(founders.size()) + " replicas"});
 }
 
 void Placement::stop_what_is_old(Now now, const DirectoryService& directory, const std::function<bool(GroupId)>& in_use,
@@ -144,7 +144,7 @@ void Placement::stop_what_is_old(Now now, const DirectoryService& directory, con
       retire(now, *listed, effects);
     else
       replicas_.stop(group, effects);
-    effects.notes.push_back({group, {}, "no longer here"});
+    effects.notes.push_back({group, {}, "removed this node's replica"});
     gone.push_back(group);
   }
 }
@@ -166,8 +166,7 @@ void Placement::set_aside(Now now, GroupId group, NodeEffects& effects) {
   effects.notes.push_back({group,
                            {},
                            "group " + print(group) + " of auction " + title +
-                               " was given up, the auction goes on from a backup; what this node had of it, up to "
-                               "slot " +
+                               " was replaced by a restore from a backup; this node's data for it, up to log index " +
                                print(hosted.replica->commit()) + ", is in archive/" + name,
                            {},
                            true});

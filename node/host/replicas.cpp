@@ -62,7 +62,7 @@ void Replicas::start(Now now, GroupId group, bool observer, order::Recovered rec
   setup.self = {setup_.self.uid, {setup_.self.incarnation.value + ++lives_}};
   const auto self = setup.self;
   if ((self.incarnation.value & kReplicaCount) == kMostStarts)
-    effects.exit = Exit{1, "this process has started 16 million replicas, and can number no more: start it again"};
+    effects.exit = Exit{1, "this process has reached its limit of 16 million replica starts; restart the node"};
   setup.participation = observer ? order::Participation::observer : order::Participation::member;
   setup.served = now.wall;
   setup.options.keeps_pace = machine->keeps_pace();
@@ -289,7 +289,7 @@ void Replicas::narrate(Hosted& hosted, NodeEffects& effects) {
     if (note.kind == order::NoteKind::snapshot_installed) hosted.history.restart(hosted.replica->base());
     if (note.kind == order::NoteKind::diverged)
       effects.alarms.push_back("group " + print(hosted.group) +
-                               ": this node's state was damaged or could not be kept: " + note.text);
+                               ": this node's replica is corrupt or cannot be stored: " + note.text);
     effects.notes.push_back({hosted.group, note.kind, std::move(note.text), hosted.replica->promised()});
   }
 }

@@ -45,7 +45,9 @@ void RestartCheck::run(Now now, NodeEffects& effects) {
 }
 
 void RestartCheck::let_in(Now now, GroupId group, NodeEffects& effects) {
-  if (!takes_part_) effects.notes.push_back({{}, {}, "takes part: nobody knows later data of this node"});
+  if (!takes_part_)
+    effects.notes.push_back(
+        {{}, {}, "restart check passed: no other node has evidence that this node's data is stale"});
   takes_part_ = effects.takes_part = true;
   replicas_.step(now, group, order::LetIn{}, effects);
   if (group != kDirectoryGroup) return;
@@ -98,7 +100,11 @@ std::string RestartCheck::on_answer(Now now, const wire::Member& from, const wir
   const auto objection = admission_->hear(now.at, from, answer);
   if (objection.empty() && !was_copy && admission_->copies(now.at).contains(from.uid))
     effects.notes.push_back(
-        {{}, {}, name_of(from.uid) + " runs on an old copy of its data: its word does not count", {}, true});
+        {{},
+         {},
+         name_of(from.uid) + " has stale data, so it cannot confirm that this node's data is current",
+         {},
+         true});
   if (objection.empty()) {
     if (!follows_up) watch_for_twin(now, answer.running, effects);
     run(now, effects);
@@ -115,8 +121,8 @@ void RestartCheck::watch_for_twin(Now now, bool heard, NodeEffects& effects) {
   twin_since_ = heard ? std::min(twin_since_, now.at) : kNever;
   if (twin_since_ == kNever || now.at < twin_since_ + last_words) return;
   const std::string why =
-      "another process runs under this node's uid: was the data directory copied? That one goes on; delete this copy, "
-      "and start a new node";
+      "another process is already running with this node's uid, so this data directory is a duplicate. The other "
+      "process continues. Delete this copy, then start a new node with an empty directory";
   effects.alarms.push_back(why);
   effects.exit = Exit{1, why};
   twin_since_ = kNever;  // it is said once
@@ -126,8 +132,8 @@ std::string RestartCheck::trouble(TimePoint at) const {
   static constexpr Duration kLong = 3s;
   if (!admission_ || at < began_ + kLong) return {};
   if (auto words = doubt(at); !words.empty() || !admission_->waits_for(kDirectoryGroup)) return words;
-  return "started again, and takes no part yet: too few of the directory's voters have said whether its data are "
-         "current";
+  return "restarted, and is waiting for a quorum of the metadata group to confirm that its data is current; start the "
+         "nodes that are down";
 }
 
 std::string RestartCheck::name_of(Uid uid) const {

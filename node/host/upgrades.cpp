@@ -25,9 +25,9 @@ Level Upgrades::reached_by_all(const DirectoryService& directory) const {
 
 std::string Upgrades::objection() const {
   if (agreed_ <= setup_.level) return {};
-  return "cluster " + setup_.cluster + " relies on what a later release brought (feature level " +
-         std::to_string(agreed_) + "), and this program, " + setup_.version + ", knows level " +
-         std::to_string(setup_.level) + ": start this node with the program that the others run";
+  return "cluster " + setup_.cluster + " requires a newer release (feature level " + std::to_string(agreed_) +
+         "), but version " + setup_.version + " supports only level " + std::to_string(setup_.level) +
+         "; upgrade this node to the version that the other nodes run";
 }
 
 bool Upgrades::is_behind(Uid uid) const { return mesh_.is_behind(uid, agreed_); }

@@ -111,11 +111,11 @@ Result<std::optional<HeldGroup>> held_group(GroupId group, const store::Recovere
   auto machine = host::all_services().blank(recovered->snapshot->service, {group, databases.directory});
   if (!machine)
     return fail("it is the state of service " + std::to_string(recovered->snapshot->service) +
-                ", which this program does not know");
+                ", which this version does not support");
   Replay replay(*std::move(recovered->snapshot), std::move(machine));
   if (auto begun = replay.begin(); !begun) return tl::unexpected<Error>(begun.error());
   for (const auto& entry : recovered->entries) {
-    if (entry.payloads.size() != entry.entry.batches.size()) return fail("an entry of its log lacks what it orders");
+    if (entry.payloads.size() != entry.entry.batches.size()) return fail("an entry in its log has no payload");
     replay.apply(entry);
   }
   auto database = replay.database(databases.wait);

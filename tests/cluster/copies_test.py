@@ -33,8 +33,8 @@ class Copies(ClusterTest):
         code = wait_until(f"{node.name} ends", lambda: not node.alive() and node.process.exit_code(), 10)
         self.say(f"{node.name} ends with exit code {code}: {node.log_tail(1)}")
         self.assertEqual(code, 1)
-        self.assertIn("old copy of its", node.log_tail(2))
-        self.assertLess(node.log_tail(2).count("runs on an old copy"), 2)
+        self.assertIn("data is stale", node.log_tail(2))
+        self.assertLess(node.log_tail(2).count("data is stale"), 2)
 
     def test_rolled_back(self) -> None:
         """a node that is rolled back to an older copy of its data stays out, and no acknowledged bid is lost"""
@@ -56,7 +56,7 @@ class Copies(ClusterTest):
         self.cluster.launch(away)
         self.cluster.launch(rolled)
         wait_until(f"{rolled.name} says that its data are older than what {away.name} knows",
-                   lambda: "start the nodes with newer data" in self.client.run("health", "--timeout", "1")[1], 20)
+                   lambda: "Start the nodes that have the newer data" in self.client.run("health", "--timeout", "1")[1], 20)
         self.restart(witness)
         self.ends(rolled)
         self.bids(load, 5)
@@ -154,7 +154,7 @@ class PutBackWhole(ClusterTest):
         self.cluster.launch(stray)
         wait_until("a node ends", lambda: len(self.cluster.live()) < 3, 20)
         self.assertEqual(self.cluster.live(), others)
-        self.assertIn("which these data lack", stray.log_tail(2))
+        self.assertIn("that its data does not record", stray.log_tail(2))
         self.joins_anew(stray)
         self.bids(load, 5)
         self.assert_nothing_lost(auction, load)
@@ -172,7 +172,7 @@ class PutBackWhole(ClusterTest):
 
         def both_say_it() -> bool:
             told = self.client.run("health", "--timeout", "1")[1]
-            return "its data are newer" in told and "serves, though its data are an old copy" in told
+            return "its data are newer" in told and "serves, though its data are stale" in told
         wait_until("both sides say how it is, or a node ends", lambda: len(self.cluster.live()) < 3 or both_say_it(), 20)
         self.assertEqual(self.cluster.live(), nodes)
         self.assertNotIn("restart", self.client.run("health", "--timeout", "1")[1])

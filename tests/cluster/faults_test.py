@@ -92,7 +92,7 @@ class FaultTools(ClusterTest):
         shutil.rmtree(node.data)
         (self.directory / "copy").rename(node.data)
         try:
-            self.assertIn("runs on an old copy of its data", self.tool("restart", 2, code=1))
+            self.assertIn("this node's data is stale", self.tool("restart", 2, code=1))
         finally:
             self.adopt_nodes()
         code, _, progress = self.client.run("--timeout", 1, "health", "--wait", "4s")
@@ -102,10 +102,10 @@ class FaultTools(ClusterTest):
     def test_restart_without_a_majority(self) -> None:
         """restart says that the node takes no part yet while too few are there to let it in, and not otherwise"""
         try:
-            self.assertNotIn("takes no part", self.tool("restart", 1))
+            self.assertNotIn("is not serving", self.tool("restart", 1))
             self.adopt_nodes()
             self.kill(*self.cluster.nodes)
-            self.assertIn("takes no part yet", self.tool("restart", 1))
+            self.assertIn("is not serving yet", self.tool("restart", 1))
         finally:
             self.adopt_nodes()
 

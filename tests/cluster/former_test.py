@@ -106,11 +106,11 @@ class Former(ClusterTest):
 
         self.restart(old)
         way = wait_until("the old node says how it comes in",
-                         lambda: re.search(r"have this node join that one.*?(--leave-cluster [0-9a-f]+)", old.log.read_text()), 10)
-        told = wait_until("clients are told so too", lambda: re.search(r"kept out .*", cluster.client([old]).run("servers")[2]), 10)
+                         lambda: re.search(r"move this node into the other cluster.*?(--leave-cluster [0-9a-f]+)", old.log.read_text()), 10)
+        told = wait_until("clients are told so too", lambda: re.search(r"excluded from .*", cluster.client([old]).run("servers")[2]), 10)
         self.assertIn(way[1], told[0])
         client = cluster.client([first, second])
-        self.assertIn("belongs to another cluster", client.run("health")[1])
+        self.assertIn("belongs to a different cluster", client.run("health")[1])
         self.assertEqual(len(client.ask("servers")), 2)
         old.process.end(5)
         cluster.launch(old, way[1].split())

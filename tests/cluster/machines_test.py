@@ -66,7 +66,7 @@ class OneName(MachinesTest):
         for number in (1, 2):
             self.machines.start(number, "--listen", self.at(number))
         for number in (1, 2):
-            self.machines.wait_for_log(number, f"node n{3 - number} at {self.at(3 - number)} belongs to another cluster")
+            self.machines.wait_for_log(number, f"node n{3 - number} at {self.at(3 - number)} is ignored because it belongs to a different cluster")
             self.machines.wait_for_members(self.at(number), number)
             self.assertEqual([item["title"] for item in clients(number).ask("items", "list")], [f"of n{number}"])
 
@@ -78,7 +78,7 @@ class Boot(MachinesTest):
         self.found()
         self.machines.start(2, "--listen", self.at(2), "--no-beacon", "--join", f"a.example:{PORT},{self.at(1)}")
         self.machines.wait_for_members(self.at(1), 1, 2)
-        self.machines.wait_for_log(2, f"--join a.example:{PORT}: cannot find 'a.example'")
+        self.machines.wait_for_log(2, f"--join a.example:{PORT}: cannot resolve 'a.example'")
 
     def test_name_moves(self) -> None:
         """a --join name that comes to mean another address leads there, long after the start"""
@@ -191,7 +191,7 @@ class NoBroadcast(MachinesTest):
             ip("-n", self.machines.namespace(number), "addr", "add", self.machines.address(number), "peer",
                self.machines.address(3 - number), "dev", "eth0")
         self.found()
-        self.machines.wait_for_log(1, "neither sends nor hears beacons")
+        self.machines.wait_for_log(1, "cannot send or receive beacons")
         self.machines.start(2, "--listen", self.at(2), "--join", self.at(1))
         self.machines.wait_for_log(1, "voters", times=2)
 
@@ -201,8 +201,8 @@ class Alone(MachinesTest):
         """two machines with the defaults are told that each listens to itself, and by which flag others reach them"""
         self.found("--listen", f"127.0.0.1:{PORT}")
         self.machines.start(2)
-        self.machines.wait_for_log(1, "no other node came yet: this one listens at 127.0.0.1")
-        self.machines.wait_for_log(2, "--listen ADDRESS says at which address")
+        self.machines.wait_for_log(1, "no other node has joined yet: this node listens at 127.0.0.1")
+        self.machines.wait_for_log(2, "Set a reachable address with --listen ADDRESS")
 
     def test_comes_back(self) -> None:
         """a member that comes back to a cluster that is not there says that it hears nobody"""
@@ -212,19 +212,19 @@ class Alone(MachinesTest):
         for node in self.machines.nodes.values():
             node.kill()
         self.machines.start(2, "--listen", self.at(2))
-        self.machines.wait_for_log(2, "hears none of the other nodes")
+        self.machines.wait_for_log(2, "cannot reach any of the other nodes")
 
     def test_only_one_port_open(self) -> None:
         """behind a firewall that opens one port a node tells its log and its clients which ones it needs, and when it is over"""
         self.machines.filter(1, f"iifname eth0 tcp dport != {PORT} drop")
         self.found()
         self.machines.start(2, "--listen", self.at(2))
-        self.machines.wait_for_log(2, f"hears the beacons of n1 at {self.at(1)}")
+        self.machines.wait_for_log(2, f"receives beacons from n1 at {self.at(1)}")
         code, _, words = self.machines.client(self.at(2)).run("--timeout", "1", "items")
         self.assertEqual(code, EXIT_NO_QUORUM)
-        self.assertIn(f"its ports {PORT + 1} and {PORT + 2}", words)
+        self.assertIn(f"{PORT + 1} and {PORT + 2} on this node", words)
         self.machines.filter(1)
-        self.machines.wait_for_log(2, "over: this node is alone", 20)
+        self.machines.wait_for_log(2, "resolved: this node is isolated", 20)
         self.machines.wait_for_members(self.at(1), 1, 2)
         self.assertEqual(self.machines.client(self.at(2)).status()["nodes"][0]["alarms"], [])
 
@@ -244,4 +244,4 @@ class Space(MachinesTest):
         self.machines.wait_for_log(1, "of 200 MiB left")
         self.assertIn("of 200 MiB left", client.status()["nodes"][0]["alarms"][0])
         filler.unlink()
-        self.machines.wait_for_log(1, "over: little space for data")
+        self.machines.wait_for_log(1, "resolved: low disk space")

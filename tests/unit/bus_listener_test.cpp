@@ -106,7 +106,7 @@ TEST_CASE("a node connects to no more peers than its descriptors allow, and to o
   node.connect(second);
   const auto refused = node.bus->connect(third.uid, third.bus->endpoints());
   REQUIRE_FALSE(refused);
-  CHECK(refused.error().message.find("allow no more") != std::string::npos);
+  CHECK(refused.error().message.find("the most that its open-file limit allows") != std::string::npos);
   node.bus->disconnect(second.uid);
   node.connect(third);
   require_unicast(node, third);

@@ -22,7 +22,8 @@ TEST_CASE("what names no processors is refused, with what would") {
     const auto read = parse_processors(text);
     REQUIRE_FALSE(read);
     CHECK(read.error().message ==
-          "'" + std::string(text) + "' should be processors by their numbers, from 0 to 1023, such as 0 or 0,2-3");
+          "'" + std::string(text) +
+              "' is not a valid CPU list: expected CPU numbers from 0 to 1023, such as 0 or 0,2-3");
   }
 }
 
@@ -44,7 +45,7 @@ TEST_CASE("a processor that there is none of is named, and nothing changes") {
   const auto all = usable_processors();
   const auto kept = keep_to({all.front(), 1023});
   REQUIRE_FALSE(kept);
-  CHECK(kept.error().message == "this program may not run on processor 1023; here it has " + print(all));
+  CHECK(kept.error().message == "this process is not allowed to run on CPU 1023; available CPUs: " + print(all));
   CHECK(usable_processors() == all);
 }
 

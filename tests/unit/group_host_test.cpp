@@ -292,7 +292,7 @@ TEST_CASE("an old copy of a member's data is kept out, and says why") {
   fs::rename(members.data(copied) + "-old", members.data(copied));
   members.start(copied);
   REQUIRE(members.until([&] { return !members.failure.empty(); }));
-  CHECK(members.failure.find("old copy") != std::string::npos);
+  CHECK(members.failure.find("data is stale") != std::string::npos);
   members.kill(copied);
   CHECK(members.list(1) == (empty ? "b,c" : "a,b,c"));
 }
@@ -341,7 +341,7 @@ TEST_CASE("a member that was let in asks those again who have answered, and ends
     (*in_its_place)->poll(kLongAgo, ear);
     return !members.failure.empty();
   }));
-  CHECK_THAT(members.failure, Catch::Contains("has seen its start number"));
+  CHECK_THAT(members.failure, Catch::Contains("has seen a later run of it (start number"));
 }
 
 TEST_CASE("after a whole group was put back, a member on its abandoned data takes no part, and the others go on") {
@@ -371,12 +371,12 @@ TEST_CASE("after a whole group was put back, a member on its abandoned data take
       return members.until([&] { return members.at(i).trouble().find(words) != std::string::npos; });
     };
     CHECK(says(0, "its data are newer"));
-    CHECK(says(1, "serves, though its data are an old copy"));
+    CHECK(says(1, "serves, though its data are stale"));
     CHECK(members.failure.empty());
   } else {
     REQUIRE(members.until([&] { return !members.failure.empty(); }));
     CHECK(members.has_failed(0));
-    CHECK_THAT(members.failure, Catch::Contains("which these data lack"));
+    CHECK_THAT(members.failure, Catch::Contains("that its data does not record"));
   }
   members.kill(0);
   CHECK(members.list(1) == "a,b,c,d");
@@ -407,7 +407,7 @@ TEST_CASE("an old copy stays out, however often it and the others start") {
     restart_others();
     const auto opened = members.open(2);
     REQUIRE_FALSE(opened);
-    CHECK(opened.error().message.find("old copy") != std::string::npos);
+    CHECK(opened.error().message.find("data is stale") != std::string::npos);
   } else {
     for (const std::size_t i : {0U, 1U}) members.kill(i);
     for (int start = 0; start < 3; ++start) {  // nobody is there to refuse it
@@ -417,7 +417,7 @@ TEST_CASE("an old copy stays out, however often it and the others start") {
     restart_others();
     members.start(2);
     REQUIRE(members.until([&] { return members.has_failed(2); }));
-    CHECK(members.failure.find("old copy") != std::string::npos);
+    CHECK(members.failure.find("data is stale") != std::string::npos);
   }
 }
 
@@ -432,7 +432,7 @@ TEST_CASE("two groups that were founded apart never become one, and lose nothing
   members.tell({0, 1, 2});
   for (const std::size_t i : {0U, 1U}) members.start(i);
   REQUIRE(members.until([&] { return members.has_failed(0) && members.has_failed(1); }));
-  CHECK(members.failure.find("another group") != std::string::npos);
+  CHECK(members.failure.find("a different group") != std::string::npos);
   for (const std::size_t i : {0U, 1U}) {
     members.kill(i);
     members.tell({i});
@@ -475,7 +475,7 @@ TEST_CASE("a group does not begin before all of its members are there, and says 
   members.kill(1);
   members.kill(2);
   members.until([looks = 0]() mutable { return ++looks > 200; });
-  CHECK(members.at(0).trouble().find("waits for tcp://127.0.0.1:") != std::string::npos);
+  CHECK(members.at(0).trouble().find("waiting for tcp://127.0.0.1:") != std::string::npos);
   CHECK_FALSE(members.at(0).leads());
   for (const std::size_t i : {1U, 2U}) members.start(i);
   CHECK(members.ask(0, "a") == "1");
@@ -504,7 +504,7 @@ TEST_CASE("settings that cannot be are refused with what is wrong") {
   CHECK(open({.data = {}, .members = {"127.0.0.1:7500"}, .self = "127.0.0.1:7600"}).find("same list") !=
         std::string::npos);
   CHECK(open({.data = {}, .members = {"127.0.0.1:7500", "127.0.0.1:7500"}, .self = "127.0.0.1:7500"})
-            .find("one address") != std::string::npos);
+            .find("the same address") != std::string::npos);
   CHECK_FALSE(open({.data = {}, .members = {}, .self = "127.0.0.1"}).empty());
   // as a machine's own name often is in its /etc/hosts
   const auto seats = Seats::at({"127.0.1.1:7500", "10.0.0.2:7500"}, "127.0.1.1:7500");

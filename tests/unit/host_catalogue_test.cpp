@@ -130,7 +130,7 @@ TEST_CASE("a node refuses data of a service that its program did not give it") {
   world.run(1s);
   world.kill(1);
   CHECK_THROWS_WITH(world.start(1, false, [](NodeSetup& setup) { setup.services = Catalogue(); }),
-                    Catch::Matchers::Contains("runs service 2, which this program does not know"));
+                    Catch::Matchers::Contains("runs service 2, which this version does not support"));
 }
 
 }  // namespace

@@ -24,7 +24,7 @@ void check_all_right(SmallWorld& world) {
 bool warns_of_its_clock(SmallWorld& world, std::uint64_t uid) {
   const auto alarms = world.node(uid).overview(world.now()).alarms;
   return std::any_of(alarms.begin(), alarms.end(),
-                     [](const std::string& alarm) { return alarm.find("clock of this node's machine") != alarm.npos; });
+                     [](const std::string& alarm) { return alarm.find("this node's system clock") != alarm.npos; });
 }
 
 std::uint64_t directory_leader(SmallWorld& world) {

@@ -86,11 +86,10 @@ TEST_CASE("a password or a session's id of another length is refused by the name
     CHECK(refusal_in<customers::Refused>(reply) == shop::Refusal::bad_field);
     return std::get<customers::Refused>(reply).message;
   };
-  CHECK(words(market.enrol(1, "ann", "short")) == "password: 8 to 256 bytes are expected, not 5");
-  CHECK(words(market.enrol(1, "ann", std::string(257, 'p'))) == "password: 8 to 256 bytes are expected, not 257");
+  CHECK(words(market.enrol(1, "ann", "short")) == "password: expected 8 to 256 bytes, got 5");
+  CHECK(words(market.enrol(1, "ann", std::string(257, 'p'))) == "password: expected 8 to 256 bytes, got 257");
   const desk::Request enter = desk::Enter{"ann", {kPassword}, {"guessable"}};
-  CHECK(words(market.tell_customers(1, "ann", wire::encode_any(enter))) ==
-        "session: 32 bytes drawn at random are expected, not 9");
+  CHECK(words(market.tell_customers(1, "ann", wire::encode_any(enter))) == "session: expected 32 random bytes, got 9");
 }
 
 TEST_CASE("what only nodes may say to the marketplace is refused, and so is what nobody understands") {

@@ -22,7 +22,7 @@ TEST_CASE("a node that was not started for it takes no faults") {
   Faults faults(false, 1);
   NodeEffects effects;
   CHECK(faults.apply(faults_of({}, 100, {}, {}), effects) ==
-        "this node takes no faults: it was started without --allow-faults");
+        "fault injection is disabled on this node; start it with --allow-faults");
   CHECK(faults.hears(at(1s), {7}, "frame", false));
   CHECK(faults.summary().empty());
 }
@@ -34,7 +34,7 @@ TEST_CASE("faults that make no sense are refused, and the former ones stay") {
   CHECK_FALSE(faults.apply(faults_of({}, 101, {}, {}), effects).empty());
   CHECK_FALSE(faults.apply(faults_of({}, 0, -1s, {}), effects).empty());
   CHECK_FALSE(faults.apply(faults_of({}, 0, {}, 61s), effects).empty());
-  CHECK(faults.summary() == "faults injected: node 7 not heard");
+  CHECK(faults.summary() == "faults injected: node 7 blocked");
 }
 
 TEST_CASE("nothing is heard of a blocked node, and of the others what is left after the losses") {
@@ -42,7 +42,7 @@ TEST_CASE("nothing is heard of a blocked node, and of the others what is left af
   NodeEffects effects;
   CHECK(faults.apply(faults_of({{7}}, 25, {}, 20ms), effects).empty());
   CHECK(effects.sync_delay == Duration(20ms));
-  CHECK(faults.summary() == "faults injected: node 7 not heard, 25 % lost, disk 20 ms slower");
+  CHECK(faults.summary() == "faults injected: node 7 blocked, 25 % lost, disk 20 ms slower");
   int heard = 0;
   for (int i = 0; i < 10'000; ++i) {
     CHECK_FALSE(faults.hears(at(1s), {7}, "frame", false));
@@ -135,9 +135,10 @@ TEST_CASE("a group's state comes in pieces that make up one snapshot") {
 
 TEST_CASE("there is no piece of a group that is not here or has no state, nor after a long silence") {
   Exporter exporter;
-  CHECK(exporter.ask(at(2s), "ann", 0, 77).message == "group 4d does not live on this node");
-  CHECK(exporter.ask(at(2s), "ann", 0, 6).message == "this node has no state of group 6 yet");
-  CHECK(exporter.ask(at(2s), "ann", 100).message == "there is no such piece (any more): begin again with the first");
+  CHECK(exporter.ask(at(2s), "ann", 0, 77).message == "this node has no replica of group 4d");
+  CHECK(exporter.ask(at(2s), "ann", 0, 6).message == "this node has no usable state of group 6 yet");
+  CHECK(exporter.ask(at(2s), "ann", 100).message ==
+        "the requested part of the backup does not exist or has expired; start the backup again");
   CHECK(exporter.ask(at(2s), "ann", 0).message.empty());
   CHECK(exporter.ask(at(9s), "ann", 100).message.empty());
   CHECK_FALSE(exporter.ask(at(20s), "ann", 100).message.empty());
@@ -157,7 +158,7 @@ TEST_CASE("a group's state is made for backups once a second, however often it i
 TEST_CASE("P10 boundedness: only a few backups are made at a time") {
   Exporter exporter;
   for (const char* client : {"a", "b", "c", "d"}) CHECK(exporter.ask(at(2s), client, 0).message.empty());
-  CHECK(exporter.ask(at(2s), "e", 0).message == "this node is busy with 4 other backups: try later");
+  CHECK(exporter.ask(at(2s), "e", 0).message == "this node is busy with 4 other backups; try again later");
   CHECK(exporter.ask(at(2s), "a", 0).message.empty());
   CHECK(exporter.ask(at(13s), "e", 0).message.empty());
 }

@@ -125,7 +125,7 @@ TEST_CASE("P10 boundedness: calls that gathered are answered together, and more 
 
   gathered.calls.push_back(gathered.calls.front());
   world.client_sends(1, "ann", gathered);
-  CHECK(world.next<wire::Refused>("ann").value().reason == "at most 512 calls come in one frame");
+  CHECK(world.next<wire::Refused>("ann").value().reason == "a frame may contain at most 512 requests");
 }
 
 TEST_CASE("a client that is silent for a minute is forgotten, and told so when it comes back") {

@@ -42,7 +42,7 @@ TEST_CASE("a second founder of a cluster that exists is refused") {
   auto& second = world.start(2, true, [](NodeSetup& s) { s.found_wait = 300ms; });
   CHECK(world.run_until([&] { return second.exit.has_value(); }));
   CHECK(second.exit->code == 2);
-  CHECK(second.exit->reason.find("exists already") != std::string::npos);
+  CHECK(second.exit->reason.find("already exists") != std::string::npos);
 }
 
 TEST_CASE("founding is refused on a disk that holds groups") {
@@ -195,7 +195,7 @@ TEST_CASE("a node whose data are older than what the cluster saw of it ends, and
   auto& copy = world.start(3);
   REQUIRE(world.run_until([&] { return copy.exit.has_value(); }));
   CHECK(copy.exit->code == 1);
-  CHECK(copy.exit->reason.find("old copy") != std::string::npos);
+  CHECK(copy.exit->reason.find("stale") != std::string::npos);
   CHECK(world.run_until([&] { return world.node(1).directory()->nodes().at(Uid{3}).life == directory::Life::down; }));
 }
 
@@ -209,7 +209,7 @@ TEST_CASE("of two processes under one uid the one that was started earlier ends"
       {}};
   world.act(third, [&](Node& n, NodeEffects& e) { n.on_datagram(world.now(), wire::seal(twin, beacon), e); });
   REQUIRE(third.exit.has_value());
-  CHECK(third.exit->reason.find("copied") != std::string::npos);
+  CHECK(third.exit->reason.find("duplicate") != std::string::npos);
 }
 
 TEST_CASE("a node that lost its data joins under a new uid, and the old one is removed") {
@@ -454,7 +454,7 @@ TEST_CASE("a node ends as an old copy when a batch of a later life of it is orde
     world.act(world.at(uid),
               [&](Node& node, NodeEffects& effects) { node.on_peer_frame(world.now(), frame, effects); });
   REQUIRE(world.run_until([&] { return world.at(1).exit.has_value(); }));
-  CHECK_THAT(world.at(1).exit->reason, Catch::Contains("has a later life of it"));
+  CHECK_THAT(world.at(1).exit->reason, Catch::Contains("has entries from a later run of this node"));
   CHECK_FALSE(world.at(2).exit.has_value());
   CHECK_FALSE(world.at(3).exit.has_value());
 }
@@ -468,7 +468,7 @@ TEST_CASE("a node ends before the count of its replicas could pass for another l
   REQUIRE_FALSE(first.exit.has_value());
   const auto auction = start_auction(world, 2, 60s);
   REQUIRE(world.run_until([&] { return first.exit.has_value(); }, 5s));
-  CHECK_THAT(first.exit->reason, Catch::Contains("16 million replicas"));
+  CHECK_THAT(first.exit->reason, Catch::Contains("16 million replica starts"));
 
   if (first.node) world.kill(1);
   first.exit.reset();
@@ -494,8 +494,8 @@ TEST_CASE("a node that was let in goes on asking whether anybody knows a later l
     const Incarnation later{setup.self.incarnation.value + (std::uint64_t{1} << 24U)};
     deliver(2, wire::seal(wire::Envelope{setup.cluster, kDirectoryGroup, Uid{1}, later}, wire::Beat{}));
     REQUIRE(world.run_until([&] { return first.exit.has_value(); }, 5s));
-    CHECK_THAT(first.exit->reason, Catch::Contains("node n2 has seen its start number"));
-    CHECK_THAT(first.exit->reason, Catch::Contains("run gavel verify"));
+    CHECK_THAT(first.exit->reason, Catch::Contains("node n2 has seen a later run of it (start number"));
+    CHECK_THAT(first.exit->reason, Catch::Contains("run `gavel cluster verify`"));
   }
   SECTION("but does not give way to a process that came after it") {
     const wire::Envelope second{setup.cluster, {}, Uid{2}, world.node(2).setup().self.incarnation};

@@ -31,14 +31,14 @@ TEST_CASE("a node whose cluster has no majority says so to who asks for what it 
   world.start(2);
   world.run(5s);
   CHECK_THAT(refusal_of(nodes_told(world, 2)),
-             Contains("lost its majority") && Contains("hears 1") && Contains("2 are needed"));
+             Contains("has no quorum: 1 of ") && Contains("start at least 1 of the nodes"));
   auto question = asking({77}, wire::CallKind::query, {});
   question.id = 1;
   world.client_sends(2, "ann", question);
   const auto answer = world.next<wire::Answer>("ann");
   REQUIRE(answer);
   CHECK(answer->status == wire::AnswerStatus::busy);
-  CHECK_THAT(answer->message, Contains("lost its majority"));
+  CHECK_THAT(answer->message, Contains("has no quorum"));
 
   world.start(3);
   REQUIRE(world.run_until([&] { return world.node(2).directory()->nodes().size() == 3; }));
@@ -53,7 +53,7 @@ TEST_CASE(
   for (const Duration up : {100ms, 1500ms, 2900ms}) {
     world.start(2);
     world.run(up);
-    CHECK_THAT(refusal_of(nodes_told(world, 2)), Contains("lost its majority"));
+    CHECK_THAT(refusal_of(nodes_told(world, 2)), Contains("has no quorum"));
     world.kill(2);
   }
 }
@@ -72,7 +72,7 @@ TEST_CASE("a node that lost its majority while it ran says how old what it knows
   CHECK(caution().empty());
   for (const std::uint64_t uid : {1, 3}) world.at(uid).cut_off = true;
   world.run(40s);
-  CHECK_THAT(caution(), Contains("39 s old") && Contains("lost its majority"));
+  CHECK_THAT(caution(), Contains("39 s old") && Contains("has no quorum"));
   CHECK(std::get<directory::Nodes>(nodes_told(world, 2)).nodes.size() == 3);
   for (const std::uint64_t uid : {1, 3}) world.at(uid).cut_off = false;
   world.run(5s);
@@ -90,7 +90,7 @@ TEST_CASE("a node that its cluster left behind says that it is kept out, and how
   world.start(3, false, [&](NodeSetup& s) { s.belongs_to = former; });
   world.run(4s);
   CHECK_THAT(refusal_of(nodes_told(world, 3)),
-             Contains("kept out") && Contains("restored") && Contains("--leave-cluster " + print(former)));
+             Contains("excluded from") && Contains("restored") && Contains("--leave-cluster " + print(former)));
   CHECK(std::get<directory::Nodes>(nodes_told(world, 11)).nodes.size() == 3);
 }
 

@@ -151,7 +151,7 @@ TEST_CASE("when no node of the marketplace is heard, its clients are told at onc
   const auto answer = market.world.next<wire::Answer>("ann", 1ms);
   REQUIRE(answer);
   CHECK(answer->status == wire::AnswerStatus::busy);
-  CHECK_THAT(answer->message, Contains("none of the nodes that serve shop/products answers") && Contains("n3"));
+  CHECK_THAT(answer->message, Contains("cannot reach any replica of shop/products") && Contains("n3"));
   market.world.at(kFront).cut_off = false;
   CHECK(std::holds_alternative<products::Categories>(
       market.ask<products::Answer>(kFront, "ann", market.wares, asked(products::AskCategories{}))));

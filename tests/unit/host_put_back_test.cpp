@@ -87,7 +87,7 @@ TEST_CASE("a node on abandoned data ends, if the others know a life of it in the
   cluster.world.run(5s);
   CHECK(cluster.serves());
   REQUIRE(cluster.world.at(1).exit);
-  CHECK_THAT(cluster.world.at(1).exit->reason, Catch::Contains("which these data lack"));
+  CHECK_THAT(cluster.world.at(1).exit->reason, Catch::Contains("that its data does not record"));
 }
 
 TEST_CASE("when all start together and one is on abandoned data, both sides wait for the operator") {
@@ -97,7 +97,7 @@ TEST_CASE("when all start together and one is on abandoned data, both sides wait
   cluster.put(1, cluster.abandoned);
   for (const std::uint64_t uid : {1U, 2U, 3U}) cluster.start(uid);
   cluster.world.run(5s);
-  for (const std::uint64_t uid : {1U, 2U, 3U}) CHECK(cluster.warns(uid, "went different ways"));
+  for (const std::uint64_t uid : {1U, 2U, 3U}) CHECK(cluster.warns(uid, "have diverged"));
   cluster.stop({1});
   cluster.restart({2, 3});
 }
@@ -130,20 +130,20 @@ TEST_CASE("a node that was not put back with the others waits, and they serve an
   SECTION("they are silent once it is gone") {
     cluster.stop({1});
     cluster.world.run(5s);
-    CHECK_FALSE(cluster.warns(2, "old copy"));
+    CHECK_FALSE(cluster.warns(2, "stale"));
   }
   SECTION("it takes part once it is put back as well") {
     cluster.stop({1});
     cluster.put(1, cluster.old);
     cluster.restart({1});
     CHECK_FALSE(cluster.world.node(1).replica(kDirectoryGroup)->held());
-    CHECK_FALSE(cluster.warns(2, "old copy"));
+    CHECK_FALSE(cluster.warns(2, "stale"));
   }
   SECTION("who starts again meanwhile waits too, until the operator has chosen") {
     cluster.stop({3});
     cluster.start(3);
     cluster.world.run(5s);
-    CHECK(cluster.warns(3, "stop node n1 and start this one again"));
+    CHECK(cluster.warns(3, "stop node n1 and restart this node"));
     cluster.stop({1});
     cluster.restart({3});
   }

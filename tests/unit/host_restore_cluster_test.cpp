@@ -128,12 +128,12 @@ TEST_CASE("a founding from a backup that was cut short is done again, and is not
   REQUIRE(disk.write(loss));
   REQUIRE(disk.sync());
   world.kill(11);
-  CHECK_THROWS_WITH(world.start(11), Catch::Matchers::Contains("was cut short"));
-  CHECK_THROWS_WITH(world.start(11, true), Catch::Matchers::Contains("was cut short"));
+  CHECK_THROWS_WITH(world.start(11), Catch::Matchers::Contains("interrupted restore"));
+  CHECK_THROWS_WITH(world.start(11, true), Catch::Matchers::Contains("interrupted restore"));
   world.start(11, true, restores);
   CHECK(world.run_until(serves));
   world.kill(11);
-  CHECK_THROWS_WITH(world.start(11, true, restores), Catch::Matchers::Contains("already holds"));
+  CHECK_THROWS_WITH(world.start(11, true, restores), Catch::Matchers::Contains("already contains"));
   world.start(11);
   CHECK(world.run_until(serves));
 }

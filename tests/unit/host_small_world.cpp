@@ -158,9 +158,11 @@ void SmallWorld::carry_out(Member& m) {
     for (auto& [uid, other] : members_)
       if (reaches(m, other))
         after(1ms, uid, [frame = beacon_[m.uid], this](Node& n, NodeEffects& e) { n.on_datagram(now(), frame, e); });
-  for (const auto& work : effects.hashing)
-    after(kPretendedHashing, m.uid,
-          [this, done = pretended_hash(work)](Node& n, NodeEffects& e) { n.on_hashed(now(), done, e); });
+  for (const auto& work : effects.hashing) {
+    const auto done =
+        hash_fails && hash_fails(work) ? Hashed{work.id, false, {}, "out of memory"} : pretended_hash(work);
+    after(kPretendedHashing, m.uid, [this, done](Node& n, NodeEffects& e) { n.on_hashed(now(), done, e); });
+  }
   for (auto& client : effects.clients) to_client(m, client);
   for (const auto& note : effects.notes) m.notes.push_back(note.text);
   if (effects.exit) m.exit = effects.exit;

@@ -89,6 +89,8 @@ class SmallWorld {
   std::function<void(const Member& member, const NodeEffects& effects)> on_effects;
   /// The payment service of all nodes; none: what they ask of it is lost.
   std::function<PaymentCalls::Outcome(const PaymentCalls::Call&)> pays;
+  /// Whether a node runs out of memory for this hash; none: it never does.
+  std::function<bool(const HashPassword& work)> hash_fails;
   bool clients_read = true;
 
  private:

@@ -92,11 +92,11 @@ TEST_CASE("no part of the house's secret stands in what others get") {
 TEST_CASE("a key that is cut off, changed, of a later version or none at all is named as that") {
   const std::string text = text_of(some_key());
   for (std::size_t length = text.find('\n') + 1; length + 1 < text.size(); ++length)
-    CHECK_THAT(trouble_with(text.substr(0, length)), Contains("not whole"));
+    CHECK_THAT(trouble_with(text.substr(0, length)), Contains("incomplete"));
   CHECK_THAT(trouble_with(replaced(text, "7373", "7374")), Contains("lost or changed"));
   CHECK_THAT(trouble_with(replaced(text, "door 1", "door 9")), Contains("lost or changed"));
-  CHECK_THAT(trouble_with(replaced(text, "house key 1", "house key 2")), Contains("does not know"));
-  CHECK_THAT(trouble_with("-----BEGIN OPENSSH PRIVATE KEY-----\n"), Contains("no key of Gavel"));
+  CHECK_THAT(trouble_with(replaced(text, "house key 1", "house key 2")), Contains("does not support"));
+  CHECK_THAT(trouble_with("-----BEGIN OPENSSH PRIVATE KEY-----\n"), Contains("not a Gavel key file"));
   CHECK_THAT(trouble_with(" \n"), Contains("empty"));
 }
 

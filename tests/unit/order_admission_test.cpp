@@ -121,8 +121,8 @@ TEST_CASE("data are an old copy if somebody knows a later life, promise or ack")
   CHECK(node.hear(2, {}, {{kGroup, term(3, 2), Slot{2}, {}, {}, {}}}).empty());
   CHECK(node.hear(3, life(7, 6)).find("start number 7") != std::string::npos);
   CHECK_FALSE(node.is_in(1h));
-  CHECK(node.hear(3, {}, {{kGroup, term(3, 3), {}, {}, {}, {}}}).find("promise term 3.3") != std::string::npos);
-  CHECK(node.hear(3, {}, {{kGroup, term(3, 2), Slot{3}, {}, {}, {}}}).find("slot 3") != std::string::npos);
+  CHECK(node.hear(3, {}, {{kGroup, term(3, 3), {}, {}, {}, {}}}).find("vote in term 3.3") != std::string::npos);
+  CHECK(node.hear(3, {}, {{kGroup, term(3, 2), Slot{3}, {}, {}, {}}}).find("log index 3") != std::string::npos);
   CHECK(node.hear(3, {}, {{kGroup, term(2, 2), Slot{3}, {}, {}, {}}}).empty());  // since then its tail was cut
 }
 

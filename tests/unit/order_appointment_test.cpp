@@ -67,14 +67,14 @@ TEST_CASE("an objection says why a transfer cannot begin, and the leader goes on
   const auto objection = [&](std::uint64_t at, std::uint64_t to) {
     return pipe.at(at).transfer_objection(Uid{to}, pipe.now().at);
   };
-  CHECK(objection(3, 1) == "n1 is not heard");
+  CHECK(objection(3, 1) == "n1 is unreachable");
   CHECK(objection(3, 2) == "n2 is draining");
-  CHECK(objection(3, 3) == "n3 leads already");
-  CHECK(objection(3, 9) == "n9 is no voter");
-  CHECK(objection(2, 3) == "n2 does not lead");
+  CHECK(objection(3, 3) == "n3 is already the leader");
+  CHECK(objection(3, 9) == "n9 is not a voter");
+  CHECK(objection(2, 3) == "n2 is not the leader");
   const auto reign = pipe.at(3).promised();
   for (const std::uint64_t to : {1, 2, 3, 9}) pipe.step(3, TransferTo{Uid{to}});
-  CHECK(pipe[3].noted("does not hand over as the operator wants: n1 is not heard"));
+  CHECK(pipe[3].noted("rejects the requested leadership transfer: n1 is unreachable"));
   pipe.run(1s);
   CHECK(pipe.at(3).promised() == reign);
   REQUIRE(pipe.propose(3, "b"));

@@ -326,7 +326,7 @@ TEST_CASE("a hand-over whose successor dies is given up, and the leader goes on"
   pipe.lose([](std::uint64_t, std::uint64_t, const wire::OrderMessage& message) {
     return std::holds_alternative<wire::HandOver>(message);
   });
-  REQUIRE(pipe.until([&] { return pipe[2].noted("gives up the hand-over"); }));
+  REQUIRE(pipe.until([&] { return pipe[2].noted("cancels the leadership transfer"); }));
   CHECK(pipe.at(2).leads());
   REQUIRE(pipe.propose(1, "a"));
   pipe.heal();

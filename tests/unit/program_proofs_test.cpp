@@ -44,7 +44,7 @@ TEST_CASE("program: a beacon counts among nodes that share a key, and everybody 
   CHECK(ours.objection(both.sign(beacon())).why.empty());
   const auto name = [](char seed) { return keys::short_name(keys::fingerprint(some_key(seed).open)); };
   CHECK_THAT(ours.objection(theirs.sign(beacon())).why,
-             Contains("wrong house key (theirs " + name('b') + ", ours " + name('a') + ")"));
+             Contains("wrong cluster key (theirs " + name('b') + ", ours " + name('a') + ")"));
   CHECK_THAT(ours.objection(none.sign(beacon())).why, Contains("(theirs none, ours " + name('a') + ")"));
   CHECK_THAT(none.objection(ours.sign(beacon())).why, Contains("(theirs " + name('a') + ", ours none)"));
   CHECK(none.objection(none.sign(beacon())).why.empty());

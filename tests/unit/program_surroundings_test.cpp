@@ -154,6 +154,16 @@ TEST_CASE("a password matches its own hash, and nothing else does") {
   CHECK(hashed({5, "correct horse", {}}).hash != hash);
 }
 
+TEST_CASE("a stored hash that cannot be read is a failure of the node, not a wrong password") {
+  const auto hash = hashed({1, "correct horse", {}}).hash;
+  CHECK(hashed({2, "correct house", hash}).failure.empty());
+  for (const Bytes& corrupt : {Bytes("rubbish"), hash.substr(0, hash.size() - 4), hash + "$", hash.substr(0, 20)}) {
+    const auto result = hashed({3, "correct horse", corrupt});
+    CHECK_FALSE(result.matched);
+    CHECK(result.failure.find("corrupt") != std::string::npos);
+  }
+}
+
 TEST_CASE("passwords are hashed one after the other, and each is answered") {
   PasswordHashing hashing;
   CHECK(hashing.take().empty());

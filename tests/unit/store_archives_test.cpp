@@ -62,7 +62,7 @@ TEST_CASE("a group whose archive cannot be kept stays, and the store goes on") {
     REQUIRE(store.sync());
     const auto notes = store.take_notes();
     REQUIRE(notes.size() == 1);
-    CHECK(notes[0].starts_with("the log of lot-7.gavel stays, because its archive cannot be kept: "));
+    CHECK(notes[0].starts_with("the log of lot-7.gavel is kept because its archive cannot be written: "));
     CHECK(store.condition() == Condition::healthy);
   }
   DurableStore store(log);

@@ -176,7 +176,7 @@ TEST_CASE("a node leaves the cluster that it belongs to once, as a new node, wit
   {  // nothing has moved, and it can be tried again
     const auto stays = DataDirectory::open(settings);
     REQUIRE_FALSE(stays);
-    CHECK(stays.error().message.find("does not leave its cluster") != std::string::npos);
+    CHECK(stays.error().message.find("cannot leave the cluster") != std::string::npos);
     settings.leave_cluster = {};
     const auto as_before = DataDirectory::open(settings);
     REQUIRE(as_before);
@@ -268,7 +268,7 @@ TEST_CASE("a damaged list of former uids names nobody") {
   REQUIRE(opened);
   CHECK(opened->identity.uid() == left.uid);
   CHECK(opened->retired.empty());
-  CHECK(opened->notes.at(0).find("set aside as") != std::string::npos);
+  CHECK(opened->notes.at(0).find("moved to") != std::string::npos);
 }
 
 TEST_CASE("a node whose data were damaged founds no cluster") {

@@ -63,7 +63,7 @@ TEST_CASE("a data directory of another cluster or another priority is refused") 
   CHECK(refusal(directory.path(), "home").find("belongs to the cluster 'house'") != std::string::npos);
   CHECK(refusal(directory.path(), "house", 4).find("priority 3") != std::string::npos);
   CHECK(refusal(directory.path(), "house", 3).empty());
-  CHECK(refusal(directory.path(), "").find("not empty") != std::string::npos);
+  CHECK(refusal(directory.path(), "").find("non-empty") != std::string::npos);
 }
 
 TEST_CASE("a damaged identity is refused, whatever byte is hit or missing") {
@@ -77,7 +77,7 @@ TEST_CASE("a damaged identity is refused, whatever byte is hit or missing") {
     write_file(path, bad);
     CHECK_FALSE(refusal(directory.path(), "house").empty());
     write_file(path, good.substr(0, at));
-    CHECK(refusal(directory.path(), "house").find("damaged") != std::string::npos);
+    CHECK(refusal(directory.path(), "house").find("corrupt") != std::string::npos);
   }
   write_file(path, good);
   CHECK(refusal(directory.path(), "house").empty());
@@ -91,7 +91,7 @@ TEST_CASE("a missing identity beside a log is refused: another node must not go 
     std::filesystem::create_directory(node->log_directory());
   }
   std::filesystem::remove(directory.path() + "/node.id");
-  CHECK(refusal(directory.path(), "house").find("missing beside a log") != std::string::npos);
+  CHECK(refusal(directory.path(), "house").find("missing although a log exists") != std::string::npos);
 }
 
 TEST_CASE("after damage a node is another node of the same priority, for good") {
