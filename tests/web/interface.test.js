@@ -107,9 +107,9 @@ await inHouse({}, async (house, claim) => {
 
   await claim('pages of other sites cannot call, unless they are named', async () => {
     const origin = 'https://shop.example';
-    await refused(send(`${one.url}/api/account/stay`, {}, { ...as(ann), origin }), 403, /only pages of/);
+    await refused(send(`${one.url}/api/account/stay`, {}, { ...as(ann), origin }), 403, /cross-origin request refused/);
     await refused(send(`${one.url}/api/account/stay`, {}, { ...as(ann), 'content-type': 'text/plain' }), 415, /application/);
-    await refused(send(one.url, null, { host: 'shop.example' }), 421, /own machine/);
+    await refused(send(one.url, null, { host: 'shop.example' }), 421, /only local requests/);
     await assert.rejects(socket(one, winter, { origin }), /403/);
     const named = await send(`${other.url}/api/account/stay`, {}, { ...as(ann), origin });
     assert.deepEqual([named.status, named.headers['access-control-allow-origin']], [200, origin]);
@@ -123,10 +123,10 @@ await inHouse({}, async (house, claim) => {
     for (const minor of [1.5, '100', 2 ** 63]) await refused(bid({ amount: { minor } }), 400, /minor: a whole number/);
     await refused(bid({ amount: eur(1) }), 409, /too low/);
     await refused(bid(`{"amount":${'['.repeat(50000)}${']'.repeat(50000)}}`), 400, /at most/);
-    await refused(bid('x'.repeat(200000)), 413, /at most/);
-    await refused(send(one.url, null, { cookie: 'x'.repeat(20000) }), 431, /at most/);
+    await refused(bid('x'.repeat(200000)), 413, /body too large/);
+    await refused(send(one.url, null, { cookie: 'x'.repeat(20000) }), 431, /header too large/);
     await refused(send(`${one.url}/%zz`), 400, /hexadecimal/);
-    await refused(send(`${one.url}/api/sales/%ff`), 404, /no such sale/);
+    await refused(send(`${one.url}/api/sales/%ff`), 404, /sale not found/);
     await refused(send(`${one.url}${winter}/lots/99`), 404, /no lot/);
     await refused(send(`${one.url}/api/likes/winter/99`, {}, as(ann)), 404, /no such lot/);
     await refused(send(`${one.url}${winter}/desk`), 405, /POST/);
@@ -138,7 +138,7 @@ await inHouse({}, async (house, claim) => {
     await socket(other, winter, { headers: from('192.0.2.3') });
     await assert.rejects(socket(other, winter, { headers: from('192.0.2.3') }), /429/);
     const small = await house.web('--proxy', '127.0.0.1', '--rate', '1', '--connections', '4');
-    await until(async () => /1 calls a second/.test((await send(small.url + winter, null, from('192.0.2.3'))).body.message));
+    await until(async () => /1 requests per second/.test((await send(small.url + winter, null, from('192.0.2.3'))).body.message));
     assert.equal((await send(small.url + winter, null, from('192.0.2.4'))).status, 200);
     for (let i = 0; i < 4; ++i) await until(() => socket(small, winter));
     await refused(send(small.url), 503, /4 connections/);

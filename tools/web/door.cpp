@@ -44,15 +44,16 @@ tl::expected<Seat, Response> Door::seat_for(TimePoint now, const std::string& ad
   if (bus::is_loopback(address)) return Seat();
   const Seat& seat = place_of(now, address).seat;
   if (seat.use_count() <= options_.per_address) return seat;
-  return tl::unexpected(refusal(
-      429, "busy", "one address may have " + std::to_string(options_.per_address) + " connections here: close some"));
+  return tl::unexpected(refusal(429, "busy",
+                                "too many connections from your address (limit: " +
+                                    std::to_string(options_.per_address) + "); close some and retry"));
 }
 
 tl::expected<Seat, Response> Door::admit(TimePoint now, const std::string& peer) {
   if (all_.use_count() > options_.connections)
-    return tl::unexpected(refusal(
-        503, "busy",
-        "this server has its " + std::to_string(options_.connections) + " connections: come again in a moment"));
+    return tl::unexpected(refusal(503, "busy",
+                                  "this server has reached its limit of " + std::to_string(options_.connections) +
+                                      " connections; retry in a moment"));
   if (is_proxy(peer)) return all_;
   return seat_for(now, counted_as(peer)).map([this](const Seat& own) -> Seat {
     return std::make_shared<std::pair<Seat, Seat>>(all_, own);
@@ -63,9 +64,9 @@ std::optional<Response> Door::charge(TimePoint now, const Request& request, std:
   if (bus::is_loopback(request.address)) return {};
   Allowance& allowance = place_of(now, request.address).allowance;
   if (allowance.is_spent(now))
-    return refusal(
-        429, "busy",
-        "one address may make " + std::to_string(options_.rate) + " calls a second here: come again in a moment");
+    return refusal(429, "busy",
+                   "rate limit exceeded: your address is limited to " + std::to_string(options_.rate) +
+                       " requests per second; retry in a moment");
   allowance.spend(now, std::min<std::size_t>(weight, options_.rate), options_.rate);
   return {};
 }
@@ -100,7 +101,9 @@ std::optional<Response> Door::check_origin(Exchange& exchange) const {
   // Any site can give its own name this machine's address.
   const bool for_this_machine = bus::is_loopback(options_.listen.host) && options_.proxies.empty() && !request.secure;
   if (for_this_machine && !host.empty() && host.substr(0, host.find(':')) != "localhost" && !bus::parse_address(host))
-    return refusal(421, "forbidden", "this server is for its own machine: call it localhost, or start it with --proxy");
+    return refusal(421, "forbidden",
+                   "unexpected Host header: this server accepts only local requests; use localhost, or restart "
+                   "gavel-web with --proxy");
   const std::string origin(request.header("origin"));
   if (std::ranges::count(options_.origins, origin) > 0) {
     exchange.headers["Access-Control-Allow-Origin"] = origin;
@@ -111,11 +114,12 @@ std::optional<Response> Door::check_origin(Exchange& exchange) const {
                        {"Access-Control-Max-Age", "3600"}}};
   } else if (const std::string own = (request.secure ? "https://" : "http://") + host;
              !origin.empty() && origin != own) {
-    return refusal(403, "forbidden", "only pages of " + own + " may call, and those that --origin names");
+    return refusal(403, "forbidden",
+                   "cross-origin request refused: only " + own + " and sites listed with --origin are allowed");
   }
   // No form of another site can send that.
   if (request.method == "POST" && !request.header("content-type").starts_with(kJson))
-    return refusal(415, "malformed", "a POST has Content-Type: application/json");
+    return refusal(415, "malformed", "a POST request must have Content-Type: application/json");
   return {};
 }
 

@@ -20,7 +20,7 @@ std::size_t weight_of(const Bytes& question, const client::Outcome& outcome) {
 Response refusal_for(const client::Outcome& outcome) {
   switch (outcome.kind) {
     case client::OutcomeKind::ok:
-      return refusal(503, "unavailable", "the cluster cannot answer that now");
+      return refusal(503, "unavailable", "the cluster cannot handle this request now; retry in a moment");
     case client::OutcomeKind::unknown:
       return refusal(504, "unknown", outcome.message);
     case client::OutcomeKind::forbidden:
@@ -74,7 +74,8 @@ void Link::set_clock() {
       time_at_ = bus::steady_now();
     }
     if (std::exchange(trouble_, outcome.message) != outcome.message)
-      std::cerr << "gavel-web: " << (report ? "the cluster answers again" : "no cluster: " + trouble_) << '\n';
+      std::cerr << "gavel-web: " << (report ? "reconnected to the cluster" : "cannot reach the cluster: " + trouble_)
+                << '\n';
     upkeep_.within(knows ? 5s : 1s);
   });
 }
@@ -142,7 +143,7 @@ void Link::find_sale(const std::string& id, const Found<GroupId>& found, Duratio
         if (sale != listed->end()) return found(sale->group);
         if (age > kJustNow) return find_sale(id, found, kJustNow);
         found(tl::unexpected(
-            refusal(404, "unknown_sale", "there is no such sale, or it is archived: /api/sales lists them")));
+            refusal(404, "unknown_sale", "sale not found or archived; GET /api/sales lists the current sales")));
       },
       age);
 }
@@ -155,7 +156,8 @@ void Link::find_standing(const std::string& name, bool opens, const Found<GroupI
     const auto group = std::ranges::find(standing->groups, name, &directory::StandingGroup::name);
     if (group != standing->groups.end()) return found(group->group);
     if (!opens)
-      return found(tl::unexpected(refusal(404, "not_open", "nobody has used " + name + " in this house yet")));
+      return found(tl::unexpected(
+          refusal(404, "not_open", "group " + name + " does not exist yet; the first write creates it")));
     connection().begin_command(kDirectoryGroup, wire::encode_any(directory::Command(directory::OpenStanding{name})),
                                kTimeout, [this, found, question](const client::Outcome& opening) {
                                  forget(kDirectoryGroup, question);

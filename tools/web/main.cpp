@@ -25,7 +25,8 @@ std::uint32_t room_for(std::uint32_t connections) {
   setrlimit(RLIMIT_NOFILE, &limit);
   if (limit.rlim_max >= connections + kOwn) return connections;
   const auto room = static_cast<std::uint32_t>(std::max(limit.rlim_max, kOwn + 16) - kOwn);
-  std::cerr << "gavel-web: ulimit -n allows " << room << " connections, and not " << connections << '\n';
+  std::cerr << "gavel-web: warning: the open file limit allows only " << room << " of " << connections
+            << " connections; raise ulimit -n or lower --connections\n";
   return room;
 }
 
@@ -34,8 +35,9 @@ bool check_holder(const cli::Settings& settings, keys::Holder wanted, const std:
                   const std::string& made_by) {
   const auto key = cli::need(cli::key_for(settings));
   if (key && key->holder != wanted)
-    cli::fail_with(cli::Exit::not_authorised, option + " is to be " + keys::what_is(wanted) + ", and not " +
-                                                  keys::what_is(key->holder) + ": gavel keygen --from house.key " +
+    cli::fail_with(cli::Exit::not_authorised, option + " must be " + keys::what_is(wanted) +
+                                                  ", but the file contains " + keys::what_is(key->holder) +
+                                                  "; create the key with: gavel cluster keygen --from house.key " +
                                                   made_by + " FILE");
   return key.has_value();
 }
@@ -47,13 +49,15 @@ std::unique_ptr<cli::Connection> connect(cli::Settings settings) {
 }
 
 void warn_of_free_names(Link& link) {
-  link.look(kDirectoryGroup, wire::encode_any(directory::Question(directory::AskHouseRules{})), {},
-            [](const client::Outcome& outcome) {
-              if (const auto now = answer_in<directory::HouseRulesNow, directory::Answer>(outcome);
-                  now && !now->rules.accounts_required)
-                std::cerr << "gavel-web: names are free in this house, so who opens an account gets any paddle of that "
-                             "name: gavel house --accounts required\n";
-            });
+  link.look(
+      kDirectoryGroup, wire::encode_any(directory::Question(directory::AskHouseRules{})), {},
+      [](const client::Outcome& outcome) {
+        if (const auto now = answer_in<directory::HouseRulesNow, directory::Answer>(outcome);
+            now && !now->rules.accounts_required)
+          std::cerr
+              << "gavel-web: warning: this cluster does not require accounts, so a visitor who creates an account "
+                 "gets any paddle that has the same name; run: gavel cluster settings --accounts required\n";
+      });
 }
 
 void run(WebOptions options) {
@@ -65,7 +69,7 @@ void run(WebOptions options) {
   if (live && check_holder(options.settings, keys::Holder::web, "--key", "--web") && shows_house &&
       !check_holder(operators, keys::Holder::operators, "--operator-key", "--operator"))
     cli::fail_with(cli::Exit::not_authorised,
-                   "nodes with a key let operators alone listen: --house needs --operator-key ops.key");
+                   "--house requires an operator key because the cluster is encrypted; add --operator-key ops.key");
   Loop loop;
   const auto link = live ? std::make_unique<Link>(loop, connect(options.settings)) : nullptr;
   const auto house =
@@ -77,8 +81,8 @@ void run(WebOptions options) {
                                     [&site](const Visit& visit) { site.handle(visit); }});
   if (!address) cli::fail_with(cli::Exit::internal, address.error().message);
   if (!bus::is_loopback(address->host) && options.certificate.empty() && options.proxies.empty())
-    std::cerr
-        << "gavel-web: passwords cross the network in the clear: give it a --certificate, or put it behind a --proxy\n";
+    std::cerr << "gavel-web: warning: passwords are sent unencrypted; enable TLS with --certificate, or run behind a "
+                 "TLS proxy and set --proxy\n";
   if (link && (!bus::is_loopback(address->host) || !options.proxies.empty())) warn_of_free_names(*link);
   const std::string url = (options.certificate.empty() ? "http://" : "https://") + bus::to_text(*address);
   std::cout << (options.settings.format == cli::Format::table ? "gavel-web serves " + url + (live ? "" : "/house")

@@ -12,13 +12,13 @@ namespace gavel::web {
 namespace {
 
 constexpr const char* kAbout =
-    "Serves a house's pages and its HTTP interface. It keeps nothing: several can run, and any may die.\n\n"
+    "Serve Gavel's web UI and HTTP API.\nThe server is stateless, so you can run several behind a load balancer.\n\n"
     "Examples:\n"
-    "  gavel-web                                      at http://127.0.0.1:7480\n"
-    "  gavel-web --house everybody --allow-faults     with the cluster's picture and its buttons\n"
+    "  gavel-web                                      serve at http://127.0.0.1:7480\n"
+    "  gavel-web --house everybody --allow-faults     add the cluster page and fault injection\n"
     "  gavel-web --key web.key --listen 0.0.0.0:443 --certificate cert.pem --certificate-key key.pem\n"
-    "  gavel-web --key web.key --proxy 127.0.0.1      behind a proxy on this machine\n"
-    "  gavel-web --recording bus.gsniff               what gavel-sniff recorded, without a cluster";
+    "  gavel-web --key web.key --proxy 127.0.0.1      run behind a local reverse proxy\n"
+    "  gavel-web --recording bus.gsniff               replay a gavel-sniff recording";
 
 std::string is_address(const std::string& text) {
   const auto address = bus::parse_address(text);
@@ -27,53 +27,60 @@ std::string is_address(const std::string& text) {
 
 std::string is_origin(const std::string& text) {
   const bool good = (text.starts_with("https://") || text.starts_with("http://")) && std::ranges::count(text, '/') == 2;
-  return good ? "" : "'" + text + "' is no origin; write https://shop.example, without a path";
+  return good ? "" : "invalid origin '" + text + "': expected a URL without a path, such as https://shop.example";
 }
 
 void declare(CLI::App& app, WebOptions& options, std::string& listen) {
   const auto option = [&app](const char* group, const char* name, auto& value, const char* about, const char* type) {
     return app.add_option(name, value, about)->type_name(type)->group(group)->allow_extra_args(false);
   };
-  const char* where = "Where it serves";
-  option(where, "--listen", listen, "An address of this machine; port 0: any free one", "ADDRESS:PORT")
+  const char* where = "Network";
+  option(where, "--listen", listen, "Listen on this address; port 0 picks a free port", "ADDRESS:PORT")
       ->check(is_address)
       ->capture_default_str();
-  option(where, "--certificate", options.certificate, "For TLS, in PEM, with its chain; read again at SIGHUP", "FILE");
-  option(where, "--certificate-key", options.certificate_key, "Its key (default: in the same file)", "FILE");
-  option(where, "--proxy", options.proxies, "Whose X-Forwarded-For and -Proto count; may be repeated", "ADDRESS")
+  option(where, "--certificate", options.certificate, "Enable TLS with this PEM certificate chain; SIGHUP reloads it",
+         "FILE");
+  option(where, "--certificate-key", options.certificate_key,
+         "Read the TLS private key from this file (default: the certificate file)", "FILE");
+  option(where, "--proxy", options.proxies, "Trust X-Forwarded-For and X-Forwarded-Proto from this proxy (repeatable)",
+         "ADDRESS")
       ->check(is_address);
-  option(where, "--origin", options.origins, "Another site whose pages may call; may be repeated", "URL")
+  option(where, "--origin", options.origins, "Allow cross-origin requests from this site (repeatable)", "URL")
       ->check(is_origin);
-  for (auto* limit : {option("Limits", "--connections", options.connections, "Connections at a time", "N"),
-                      option("Limits", "--per-address", options.per_address, "Of them from one address", "N"),
-                      option("Limits", "--rate", options.rate, "Calls a second from one address", "N")})
+  for (auto* limit :
+       {option("Limits", "--connections", options.connections, "Accept at most N concurrent connections", "N"),
+        option("Limits", "--per-address", options.per_address, "Accept at most N connections per client address", "N"),
+        option("Limits", "--rate", options.rate, "Accept at most N requests per second per client address", "N")})
     limit->check(CLI::Range(1, 1'000'000).description(""))->capture_default_str();
-  const char* house = "The cluster's picture, at /house";
-  option(house, "--house", options.house, "Who sees it; staff have the role house", "WHO")
+  const char* house = "Cluster page (/house)";
+  option(house, "--house", options.house, "Choose who can view the page; staff means accounts with the role house",
+         "WHO")
       ->check(CLI::IsMember({"nobody", "staff", "everybody"}))
       ->capture_default_str();
-  option(house, "--operator-key", options.operators_key, "To listen to nodes that have a key", "FILE");
+  option(house, "--operator-key", options.operators_key, "Monitor an encrypted cluster with this operator key", "FILE");
   app.add_flag("--allow-faults", options.allows_faults,
-               "Who sees it may kill, freeze, cut and slow nodes that allow it")
+               "Let viewers kill, freeze, isolate and slow nodes that run with --allow-faults")
       ->group(house);
-  option(house, "--recording", options.recording, "Show this recording to everybody, and nothing else", "FILE");
+  option(house, "--recording", options.recording, "Serve only a replay of this gavel-sniff recording, without a login",
+         "FILE");
   cli::add_global_options(app, options.settings);
   for (const char* of_people : {"--as", "--timeout"}) app.remove_option(app.get_option(of_people));
-  app.get_option("--key")->description("The web servers' key, if the cluster has one (gavel keygen --web)");
-  app.add_flag("--openapi")->description("Print the OpenAPI document of the interface");
+  app.get_option("--key")->description(
+      "Connect to an encrypted cluster with this web key (gavel cluster keygen --web)");
+  app.add_flag("--openapi")->description("Print the OpenAPI document of the HTTP API and exit");
   app.set_version_flag("--version", std::string("gavel-web ") + kVersion);
-  app.footer("Exit codes: 0 after SIGTERM or Ctrl-C, 1 it cannot serve, 2 usage, 7 not the key that it needs.");
+  app.footer("Exit codes: 0 stopped by SIGTERM or Ctrl-C, 1 failed to start, 2 usage, 7 wrong or missing key.");
 }
 
 /// Empty if nothing is.
 std::string wrong_with(const WebOptions& options) {
   if (options.certificate.empty() && !options.certificate_key.empty())
-    return "--certificate-key goes with --certificate";
+    return "--certificate-key requires --certificate";
   if (!options.recording.empty() && (options.allows_faults || options.house == "staff"))
-    return "a recording has no nodes to break, and no staff";
-  if (options.recording == "-") return "--recording is read twice: name a file";
+    return "--recording cannot be combined with --allow-faults or --house staff";
+  if (options.recording == "-") return "--recording requires a file; it cannot read standard input";
   if (options.allows_faults && options.house == "nobody")
-    return "--allow-faults goes with --house staff or --house everybody";
+    return "--allow-faults requires --house staff or --house everybody";
   const auto cluster = wire::checked_cluster_name(options.settings.cluster);
   return cluster ? "" : "--cluster: " + cluster.error().message;
 }

@@ -22,7 +22,7 @@ Site::Site(const WebOptions& options, Loop& loop, Door& door, Link* link, House*
   routes_.push_back({"GET", "/api/health", [link, sees = options.house](const Fields&, const Visit& visit) {
                        const bool linked = !link || link->connection().client().welcomed();
                        visit->answer(linked ? json_response(text_of({{"house", sees}}))
-                                            : refusal(503, "unavailable", "this server reaches no node"));
+                                            : refusal(503, "unavailable", "this web server cannot reach any node"));
                      }});
   if (link) add_cluster(loop, *link);
   add_house(house, options.house == "staff" ? link : nullptr);
@@ -56,7 +56,7 @@ void Site::add_house(House* house, Link* of_staff) {
     return [=](const Fields&, const Visit& visit) {
       if (!house)
         return visit->answer(
-            refusal(404, "not_found", "this gavel-web does not show the cluster: start it with --house staff"));
+            refusal(404, "not_found", "the cluster page is disabled; restart gavel-web with --house staff"));
       const Task go_on = [=] { (house->*answer)(visit); };
       of_staff ? if_of_house(*of_staff, visit, go_on) : go_on();
     };
@@ -83,10 +83,9 @@ void Site::handle(const Visit& visit) {
   }
   if (allowed.empty())
     return visit->answer(
-        refusal(404, "not_found",
-                "there is nothing at this address: the pages begin at /, and /api/openapi.json lists the rest"));
+        refusal(404, "not_found", "path not found; the web UI is at /, and /api/openapi.json lists the API endpoints"));
   visit->headers["Allow"] = allowed;
-  visit->answer(refusal(405, "malformed", "this address takes " + allowed));
+  visit->answer(refusal(405, "malformed", "method not allowed; use " + allowed));
 }
 
 }  // namespace gavel::web

@@ -120,7 +120,7 @@ export class Gavel {
         if (!passes || Date.now() > deadline) {
           // Only the service's own reply says what became of an earlier attempt.
           if (!uncertain || !(passes || [400, 401, 403, 404, 410].includes(error.status))) throw error;
-          throw new Refusal(504, { verdict: 'unknown', message: 'it was sent, and may or may not have been done' });
+          throw new Refusal(504, { verdict: 'unknown', message: 'the request was sent, but its outcome is unknown; check its result before you retry' });
         }
       }
       if (this.#servers[0] === server) this.#servers = [...this.#servers.slice(1), server];
@@ -141,6 +141,6 @@ export class Gavel {
     const body = await response?.json().catch(() => null);
     if (body && response?.ok) return body;
     if (body?.verdict && response) throw new Refusal(response.status, body);
-    throw new Refusal(0, { verdict: 'unavailable', message: `${url.origin} does not answer` });
+    throw new Refusal(0, { verdict: 'unavailable', message: `no response from ${url.origin}` });
   }
 }

@@ -28,7 +28,7 @@ Result<void> tell_faults(const cli::Settings& settings, const directory::NodeRec
   return fail(node.name + ": " +
               (operated                                         ? operated->message
                : outcome.kind == client::OutcomeKind::forbidden ? outcome.message
-                                                                : "it does not answer"));
+                                                                : "no response; check that the node is running"));
 }
 
 }  // namespace
@@ -36,14 +36,14 @@ Result<void> tell_faults(const cli::Settings& settings, const directory::NodeRec
 Result<Fields> inject_fault(cli::Settings settings, Fields lasting, const std::string& node, const std::string& fault) {
   const bool lasts = fault == "cut" || fault == "slow";
   if (!lasts && fault != "kill" && fault != "freeze" && fault != "heal")
-    return fail("fault: one of kill, freeze, cut, slow, heal is expected");
+    return fail("invalid fault: expected kill, freeze, cut, slow or heal");
   const auto any = cli::Connection::to_any(settings);
   if (!any) return fail(any.error().message);
   const auto known = answer_in<directory::Nodes, directory::Answer>(
       (*any)->local(kDirectoryGroup, wire::encode_any(directory::Question(directory::AskNodes{}))));
-  if (!known) return fail("no node tells where the others are");
+  if (!known) return fail("cannot get the list of nodes from the cluster; retry in a moment");
   const auto struck = std::ranges::find(known->nodes, node, &directory::NodeRecord::name);
-  if (struck == known->nodes.end()) return fail("there is no such node");
+  if (struck == known->nodes.end()) return fail("node not found; gavel cluster nodes lists the node names");
   const bool concerns_all = fault == "cut" || fault == "heal" || lasting[node] == "cut";
   lasting.erase(node);
   if (lasts) lasting[node] = fault;

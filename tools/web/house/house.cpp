@@ -82,11 +82,13 @@ void House::read(const std::string& recording) {
 
 void House::fault(const Visit& visit) {
   if (!takes_faults_)
-    return visit->answer(refusal(403, "forbidden", "this gavel-web was started without --allow-faults"));
-  if (striking_) return visit->answer(refusal(429, "busy", "one fault at a time"));
+    return visit->answer(
+        refusal(403, "forbidden", "fault injection is disabled; restart gavel-web with --allow-faults"));
+  if (striking_) return visit->answer(refusal(429, "busy", "another fault is being injected; retry in a moment"));
   auto body = body_of(visit->request);
   if (!body || !(*body)["node"].is_string() || !(*body)["fault"].is_string())
-    return visit->answer(refusal(400, "malformed", R"(the body is to be like {"node": "n3", "fault": "kill"})"));
+    return visit->answer(
+        refusal(400, "malformed", R"(invalid body: expected JSON such as {"node": "n3", "fault": "kill"})"));
   striking_ = visit;
   striker_ = std::jthread([this, lasting = lasting_, node = (*body)["node"].get<std::string>(),
                            fault = (*body)["fault"].get<std::string>()] {

@@ -70,15 +70,18 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
     goes_on_ = false;
     if (error == http::error::header_limit)
       return answer(
-          refusal(431, "too_large", "a request's header has at most " + std::to_string(kMaxHeader) + " bytes"));
+          refusal(431, "too_large", "request header too large: the limit is " + std::to_string(kMaxHeader) + " bytes"));
     if (error == http::error::body_limit)
-      return answer(refusal(413, "too_large", "a request's body has at most " + std::to_string(kMaxBody) + " bytes"));
+      return answer(
+          refusal(413, "too_large", "request body too large: the limit is " + std::to_string(kMaxBody) + " bytes"));
     if (error == http::error::end_of_stream || (error && !parser_->got_some())) return;
-    if (error) return answer(refusal(400, "malformed", "that is no request in HTTP/1.1: " + error.message()));
+    if (error) return answer(refusal(400, "malformed", "invalid HTTP/1.1 request: " + error.message()));
     if (turned_away_) return answer(*turned_away_);
     auto& message = parser_->get();
     if (!request.read_target(std::string(message.target())))
-      return answer(refusal(400, "malformed", "an address begins with /, and has two hexadecimal digits after each %"));
+      return answer(
+          refusal(400, "malformed",
+                  "invalid URL: the path must start with /, and each % must be followed by two hexadecimal digits"));
     goes_on_ = message.keep_alive() && message.version() > 10;
     request.method = message.method() == http::verb::head ? "GET" : std::string(message.method_string());
     for (const auto& field : message) {
@@ -154,8 +157,8 @@ class Listener {
     if (!error) acceptor_.bind(endpoint, error);
     if (!error) acceptor_.listen(Socket::max_listen_connections, error);
     if (error)
-      return fail("cannot listen at " + bus::to_text(serving_.address) + ": " + error.message() +
-                  "; --listen names another place");
+      return fail("cannot listen on " + bus::to_text(serving_.address) + ": " + error.message() +
+                  "; choose another address or port with --listen");
     accept();
     return bus::Address{serving_.address.host, acceptor_.local_endpoint().port()};
   }
@@ -191,7 +194,8 @@ Result<bus::Address> serve(Loop& loop, Serving serving) {
   const auto listener = std::make_shared<Listener>(loop, std::move(serving));
   loop.on_hangup([listener] {
     if (const auto taken = listener->take_certificate(); !taken)
-      std::cerr << "gavel-web: the former certificate stays: " << taken.error().message << '\n';
+      std::cerr << "gavel-web: certificate reload failed, so the previous certificate stays in use: "
+                << taken.error().message << '\n';
   });
   return listener->take_certificate().and_then([&] { return listener->listen(); });
 }

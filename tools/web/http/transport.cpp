@@ -11,7 +11,7 @@ Result<TlsContext> read_certificate(const std::string& certificate, const std::s
     const auto error = ERR_get_error();
     const char* reason =
         ERR_SYSTEM_ERROR(error) ? std::strerror(ERR_GET_REASON(error)) : ERR_reason_error_string(error);
-    return fail(file + " cannot be read as " + what + " in PEM" + (reason ? std::string(": ") + reason : ""));
+    return fail("cannot read " + what + " from PEM file " + file + (reason ? std::string(": ") + reason : ""));
   };
   ERR_clear_error();
   TlsContext context(SSL_CTX_new(TLS_server_method()), SSL_CTX_free);
@@ -22,7 +22,7 @@ Result<TlsContext> read_certificate(const std::string& certificate, const std::s
     return unreadable(certificate, "a certificate");
   if (SSL_CTX_use_PrivateKey_file(context.get(), key.c_str(), SSL_FILETYPE_PEM) != 1 ||
       SSL_CTX_check_private_key(context.get()) != 1)
-    return unreadable(key, "that certificate's key");
+    return unreadable(key, "the certificate's private key");
   return context;
 }
 

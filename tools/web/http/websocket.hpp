@@ -37,8 +37,9 @@ class WebSocket final : public Channel, public std::enable_shared_from_this<WebS
     stream_.async_read_some(
         asio::buffer(&heard_, 1), [self = shared_from_this()](ErrorCode error, std::size_t /*size*/) {
           if (error) return self->close();
-          self->stream_.async_close({beast::websocket::policy_error, "this socket only tells: send commands over HTTP"},
-                                    [self](ErrorCode /*error*/) { self->close(); });
+          self->stream_.async_close(
+              {beast::websocket::policy_error, "this WebSocket is read-only; send commands over HTTP"},
+              [self](ErrorCode /*error*/) { self->close(); });
         });
   }
 
