@@ -37,21 +37,21 @@ await inHouse({ nodes: 5 }, async (house, claim) => {
     })();
     try {
       leader = await house.leaderOf('winter');
-      await shows(page, '#say', `${leader} leads winter`);
-      await shows(page, '#flight', 'A majority of disks hold it');
-      await shows(page, '#why', 'As its sequencer');
+      await shows(page, '#say', `${leader} is the leader of winter`);
+      await shows(page, '#flight', 'A quorum has it on disk');
+      await shows(page, '#why', 'is the sequencer');
       assert.ok(await page.evaluate(() => ['.ring', '#do'].every(one => document.querySelector(one).getBoundingClientRect().bottom <= innerHeight)));
       await strike(leader, 'Kill');
       await until(() => house.nodes[leader].signalCode === 'SIGKILL');
-      await shows(page, '#say', `${leader} falls silent`);
+      await shows(page, '#say', `${leader} stops responding`);
     } finally {
       goesOn = false;
       await bidding;
     }
     await shows(page, '.node.dead', leader);
-    await shows(page, '#list', 'The next bid is answered');
-    await page.locator('#list button', { hasText: `${await house.leaderOf('winter')}’s token is home` }).last().click();
-    await shows(page, '#sum', /[23] of 4 promise/);
+    await shows(page, '#list', 'The next bid is acknowledged');
+    await page.locator('#list button', { hasText: `${await house.leaderOf('winter')}’s token returns` }).last().click();
+    await shows(page, '#sum', /[23] of 4 votes/);
     await shows(page, '#acknowledged', allBids());
     assert.deepEqual(await page.locator('#lost, #doubled').allInnerTexts(), ['0', '0']);
     await look(page, 'house');
@@ -59,14 +59,14 @@ await inHouse({ nodes: 5 }, async (house, claim) => {
 
   await claim('a node that is cut off hears nobody until it is healed, and a frozen one comes back', async () => {
     const node = leader === 'n2' ? 'n3' : 'n2';
-    const heard = () => page.locator('#hears tr', { hasText: `${node} hears` }).locator('[aria-label=yes]').count();
+    const heard = () => page.locator('#hears tr', { hasText: `${node} receives` }).locator('[aria-label=yes]').count();
     await page.selectOption('#group', 'directory');
     await until(heard);
     await strike(node, 'Cut');
     await shows(page, '.node.hurt', node);
     await until(async () => await heard() === 0);
     await strike(node, 'Heal');
-    await shows(page, '#hurt', 'any more');
+    await shows(page, '#hurt', 'no longer');
     await until(heard);
     await strike(node, 'Freeze');
     await shows(page, '.node.dead', node);
@@ -81,7 +81,7 @@ await inHouse({ nodes: 5 }, async (house, claim) => {
     await shows(page, '#acknowledged', allBids());
     await page.locator('#time').fill('3');
     await shows(page, '#acknowledged', /^0$/);
-    await press(page, 'The end');
+    await press(page, 'Go to end');
     await press(page, 'Replay');
     await shows(page, '#unit', /^ms$/);
     assert.deepEqual([await page.isVisible('#faults'), page.errors], [false, []]);

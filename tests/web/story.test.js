@@ -10,15 +10,15 @@ const steps = [['last_beat', 'n3'], ['silent', 'n1'], ['silent', 'n2'], ['token'
 const election = { nodes: voters.map(name => ({ name, alive: true })), voters, gone: ['n3'], before: group, after: group, steps, answered: 15 };
 
 const scenes = scenesOf(election);
-assert.deepEqual(scenes.map(scene => scene.say), ['n3 leads winter', 'n3 falls silent', 'n1 misses its leader', 'n1 sends a token to n2',
-  'n2 swallows n1’s token', 'n2’s token tries n3', 'n2 sends a token to n1', 'n2’s token is home', 'n2 takes the log’s end from n1', 'n2 leads',
-  'A majority holds n2’s log', 'The next bid is answered']);
+assert.deepEqual(scenes.map(scene => scene.say), ['n3 is the leader of winter', 'n3 stops responding', 'n1 detects the missing heartbeats', 'n1 sends a token to n2',
+  'n2 drops n1’s token', 'n2’s token is sent to n3', 'n2 sends a token to n1', 'n2’s token returns', 'n2 fetches the latest entries from n1', 'n2 becomes the leader',
+  'A quorum has n2’s log', 'The next bid is acknowledged']);
 assert.deepEqual([0, 1, 9].map(i => [scenes[i].group.leader, scenes[i].nodes[2].alive]), [['n3', true], ['', false], ['n2', false]]);
 assert.deepEqual(phasesOf(election), [3, 6, 10, 15]);
 
 const votes = [['last_beat', 'n3'], ['ask_vote', 'n2', 'n1', 'would you vote for 2.n2?'], ['vote', 'n1', 'n2', 'would'], ['ask_vote', 'n2', 'n1', 'vote for 2.n2?', '2.n2'],
   ['vote', 'n1', 'n2', 'votes for 2.n2', '2.n2'], ['view', 'n2']].map(([kind, from, to = '', label = '', term = ''], ms) => ({ kind, ms, from, to, label, term }));
 assert.deepEqual(scenesOf({ ...election, steps: votes, answered: null }).slice(2).map(({ say, ballot }) => [say, ballot?.promised.length]),
-  [['n2 asks whether n1 would vote for it', undefined], ['n1 would vote for n2', undefined], ['n2 asks n1 for its vote', 1], ['n1 votes for n2', 2], ['n2 leads', undefined]]);
-assert.match(sceneOf(election.nodes, { ...group, order: 'rotating' }).why, /in turn/);
-assert.match(sceneOf(election.nodes, { ...group, leader: '' }).why, /2 of its 3 members/);
+  [['n2 requests a pre-vote from n1', undefined], ['n1 grants n2 a pre-vote', undefined], ['n2 requests a vote from n1', 1], ['n1 votes for n2', 2], ['n2 becomes the leader', undefined]]);
+assert.match(sceneOf(election.nodes, { ...group, order: 'rotating' }).why, /take turns/);
+assert.match(sceneOf(election.nodes, { ...group, leader: '' }).why, /2 of its 3 replicas/);

@@ -3,11 +3,11 @@ import { $, button, el, fill, input, set } from '../all/dom.js';
 import { explain, gavel } from '../all/site.js';
 
 const outcomes = {
-  Kill: 'is killed: its process has ended, until somebody starts it again',
-  Freeze: 'stands still for 5 s, and its connections stay',
-  Cut: 'is cut off: it hears no node, and none hears it',
-  Slow: 'is slow: its disk, and what it hears, take 50 ms longer',
-  Heal: 'is neither cut off nor slow any more',
+  Kill: 'was killed. It stays down until you restart it',
+  Freeze: 'is frozen for 5 seconds. Its connections stay open',
+  Cut: 'is cut off. It cannot send to or receive from other nodes',
+  Slow: 'is slow. Its disk writes and incoming messages are delayed by 50 ms',
+  Heal: 'is no longer cut off or slow',
 };
 
 /** @param {string} name */
@@ -23,5 +23,5 @@ export function drawFaults(nodes) {
 fill($('do'), ...Object.entries(outcomes).map(([fault, outcome]) => button('button', fault, async () => {
   const node = $('pick').querySelector(':checked')?.getAttribute('value');
   fill($('hurt'), node ? await gavel.post('/api/house/faults', { node, fault: fault.toLowerCase() }).then(() => `${node} ${outcome}.`, explain)
-    : 'Choose a node first.');
+    : 'Select a node first.');
 })));

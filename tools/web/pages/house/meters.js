@@ -25,20 +25,20 @@ export function drawFailovers(elections, shown, scene, choose) {
   const bar = axis('failovers-axis', Math.max(0, ...elections.map(([, election]) => phasesOf(election)[3])));
   fill($('failovers'), ...elections.map(([key, election]) => {
     const ends = phasesOf(election);
-    return el('li', button('button.link.small', `${time(election.time)}, ${election.steps.some(step => step.kind === 'hand_over') ? 'hand-over' : election.gone.join(' ') || election.steps[0].from}`, () => choose(key)),
+    return el('li', button('button.link.small', `${time(election.time)}, ${election.steps.some(step => step.kind === 'hand_over') ? 'leader transfer' : election.gone.join(' ') || election.steps[0].from}`, () => choose(key)),
       el('span.track', ...['i.see', 'i.vote', 'i', 'i.held'].map((name, i) => bar(name, ends[i - 1] ?? 0, ends[i])), key === shown && bar('span.needle', scene.ms ?? 0)),
       el('span.fig', inMs(ends[3])));
-  }), !elections.length && el('li.quiet', 'None so far.'));
+  }), !elections.length && el('li.quiet', 'No failovers yet.'));
 }
 
 /** @param {Api['Flight'] | undefined} flight */
 export function drawFlight(flight) {
-  fill($('flown'), `A bid${flight ? ` in ${flight.group}` : ''}, from gateway to answer`);
-  if (!flight) return void fill($('flight'), el('li.quiet', 'None so far.'));
+  fill($('flown'), `Path of one bid${flight ? ` in ${flight.group}` : ''}, from request to response`);
+  if (!flight) return void fill($('flight'), el('li.quiet', 'No bids yet.'));
   /** @type {Record<string, (node: string) => string>} */
   const words = {
-    call: node => `Gateway ${node} takes it`, batch: () => 'It leaves in a batch', order: node => `${node} gives it place ${flight.slot}`,
-    commit: () => 'A majority of disks hold it', answer: node => `${node} answers`,
+    call: node => `Gateway ${node} receives it`, batch: () => 'The gateway sends a batch', order: node => `${node} assigns log index ${flight.slot}`,
+    commit: () => 'A quorum has it on disk', answer: node => `${node} responds`,
   };
   const hops = flight.hops.filter(hop => hop.kind in words && hop === flight.hops.findLast(one => one.kind === hop.kind));
   const bar = axis('flight-axis', hops.at(-1)?.ms ?? 0);
@@ -65,6 +65,6 @@ export function drawHearing(scene) {
   const mark = (/** @type {boolean} */ hears) => svg('svg', { viewBox: '0 0 12 12', role: 'img', 'aria-label': hears ? 'yes' : 'no' },
     hears ? svg('circle', { cx: 6, cy: 6, r: 6 }) : svg('path', { d: 'M1 6h10' }));
   fill($('hears'), el('tr', el('td'), ...members.map(({ name }) => set(el('th', name), { scope: 'col' }))),
-    ...members.map(one => el('tr', set(el('th', `${one.name} hears`), { scope: 'row' }),
+    ...members.map(one => el('tr', set(el('th', `${one.name} receives from`), { scope: 'row' }),
       ...members.map(other => el('td', one !== other && mark(lives(scene, one.name) && one.hears.includes(other.name)))))));
 }

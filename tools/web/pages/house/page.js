@@ -64,14 +64,14 @@ const replay = (/** @type {string} */ election) => choose({ election, step: 0, p
 function drawAccount() {
   const at = moment();
   const keys = moments();
-  fill($('about'), chosen.election ? 'A replay in slow motion' : recorded ? `A recording of ${date(at.time)}` : `Watched since ${date(since)}`);
+  fill($('about'), chosen.election ? 'Slow-motion replay' : recorded ? `Recording from ${date(at.time)}` : `Monitoring since ${date(since)}`);
   fill($('clock'), time(board.elections[chosen.election]?.time ?? at.time));
   for (const count of /** @type {const} */ (['lost', 'doubled', 'acknowledged', 'violations', 'missed']))
     fill($(count), number(at[count])).parentElement?.toggleAttribute('hidden', !at[count] && ['violations', 'missed'].includes(count));
   $('verdict').classList.toggle('bad', at.lost + at.doubled + at.violations > 0);
   fill($('group'), ...at.groups.map(({ name }) => name).sort().map(name => el('option', name)));
   set(input('time'), { min: keys[0], max: keys.at(-1), 'aria-valuetext': time(at.time) }).value = chosen.moment || (keys.at(-1) ?? '');
-  set(fill($('now'), recorded ? 'The end' : 'Now'), { 'aria-pressed': String(!chosen.moment && !chosen.election) });
+  set(fill($('now'), recorded ? 'Go to end' : 'Now'), { 'aria-pressed': String(!chosen.moment && !chosen.election) });
 }
 
 function drawSteps() {
@@ -85,7 +85,7 @@ function drawSteps() {
 
 function draw() {
   const looked = group();
-  if (!looked) return void fill($('about'), 'No node has been heard yet.');
+  if (!looked) return void fill($('about'), 'Waiting for the first message from a node…');
   if (!board.elections[chosen.election]) Object.assign(chosen, { election: '', step: 0, plays: false });
   scenes = offered() ? scenesOf(board.elections[offered()]) : [];
   const scene = chosen.election ? scenes[chosen.step] : sceneOf(moment().nodes, looked);

@@ -10,13 +10,13 @@ const spot = (share, radius) => [Math.sin(2 * Math.PI * share) * radius, -Math.c
 
 /** Its class, and its word. @param {Scene['nodes'][0]} node @param {Scene} scene @param {string} [hurt] */
 function roleOf({ name, alive }, { group, token, ballot = token }, hurt) {
-  if (!alive) return ['dead', 'silent'];
-  if (name === group.leader) return ['leads', hurt ? `leads, ${hurt}` : 'leads'];
+  if (!alive) return ['dead', 'down'];
+  if (name === group.leader) return ['leads', hurt ? `leader, ${hurt}` : 'leader'];
   if (hurt) return ['hurt', hurt];
-  if (token?.swallowed) return name === token.to ? ['runs', 'swallows'] : ['', ''];
+  if (token?.swallowed) return name === token.to ? ['runs', 'drops token'] : ['', ''];
   if (name === ballot?.candidate) return ['runs', 'candidate'];
-  if (ballot?.promised.includes(name)) return ['gave', 'promised'];
-  return group.members.some(member => member.name === name) ? ['', ''] : ['free', 'no member'];
+  if (ballot?.promised.includes(name)) return ['gave', 'voted'];
+  return group.members.some(member => member.name === name) ? ['', ''] : ['free', 'not a member'];
 }
 
 /** @param {Scene} scene @param {Record<string, string>} hurt @param {(name: string) => void} choose */
@@ -30,8 +30,8 @@ export function drawRing(scene, hurt, choose) {
       svg('circle', { r: 37 }), svg('text', { class: 'id fig', y: 10, ...fits }, node.name), svg('text', { class: 'is', y: y < -150 ? -50 : 62 }, word));
   }));
   fill($('ms'), ms === undefined ? nodes.filter(node => node.alive).length : ms.toFixed(ms < 100 ? 1 : 0));
-  fill($('unit'), ms === undefined ? `of ${nodes.length} nodes speak` : 'ms');
-  fill($('sum'), ballot && !token?.swallowed && `${ballot.promised.length} of ${members.length} promise`);
+  fill($('unit'), ms === undefined ? `of ${nodes.length} nodes up` : 'ms');
+  fill($('sum'), ballot && !token?.swallowed && `${ballot.promised.length} of ${members.length} votes`);
   const width = Math.max(84, 15 * members.length + 8, 12 * (token?.term.length ?? 0));
   fill($('token'), ...token ? [svg('rect', { x: -width / 2, y: -25, width, height: 50, rx: 2 }), svg('text', { class: 'fig' }, token.term),
     ...members.map(({ name }, i) => svg('circle', { class: token.promised.includes(name) ? 'pip on' : 'pip', r: 5, cx: 15 * i - 7.5 * (members.length - 1), cy: 14 }))] : []);

@@ -16,13 +16,13 @@
 function wordsForToken(step, { voters, gone, steps }) {
   const { from, to, candidate, term, promised } = step;
   const count = `${promised.length} of ${voters.length}`;
-  if (gone.includes(to)) return [`${candidate}’s token tries ${to}`, `${to} does not answer, so the token will go past it.`];
-  if (to === candidate) return [`${candidate}’s token is home`, `It brings the promises of ${count}.`];
-  if (from === candidate) return [`${from} sends a token to ${to}`, `It asks for term ${term}, and carries ${from}’s own promise.`];
+  if (gone.includes(to)) return [`${candidate}’s token is sent to ${to}`, `${to} does not respond, so the token skips it.`];
+  if (to === candidate) return [`${candidate}’s token returns`, `The token has collected ${count} votes.`];
+  if (from === candidate) return [`${from} sends a token to ${to}`, `${from} is a candidate for term ${term}. The token carries its own vote.`];
   if (!promised.includes(from) || steps.find(one => one.kind === 'token' && one.from === from && one.term === term && !gone.includes(one.to)) !== step)
-    return [`${from} passes ${candidate}’s token on`, `It has the promises of ${count}.`];
-  return [`${from} promises to follow ${candidate}`,
-    `The promise is on ${from}’s disk before the token leaves. That makes ${count}${2 * promised.length > voters.length ? ': a majority' : ''}.`];
+    return [`${from} forwards ${candidate}’s token`, `The token has ${count} votes.`];
+  return [`${from} votes for ${candidate}`,
+    `${from} writes its vote to disk, then forwards the token. The token has ${count} votes${2 * promised.length > voters.length ? ', which is a quorum' : ''}.`];
 }
 
 /** It came to a living node, which sent it nowhere. @param {Api['ElectionStep']} token @param {Api['Election']} election */
@@ -35,19 +35,19 @@ function wordsForStep(step, election) {
   const { kind, from, to, term, label } = step;
   const isFirst = election.steps.find(one => one.kind === kind) === step;
   switch (kind) {
-    case 'last_beat': return [election.gone.includes(from) ? `${from} falls silent` : `${from} leads no more`, 'Bids that arrive now wait at their gateways.'];
-    case 'silent': return isFirst ? [`${from} misses its leader`, 'When a majority hears no leader, an election may begin.'] : undefined;
-    case 'hand_over': return [`${from} hands over to ${to}`, `${to} has the whole log, and asks for promises at once.`];
+    case 'last_beat': return [election.gone.includes(from) ? `${from} stops responding` : `${from} steps down`, 'New bids wait at their gateways until there is a leader.'];
+    case 'silent': return isFirst ? [`${from} detects the missing heartbeats`, 'An election can start once a quorum has lost contact with the leader.'] : undefined;
+    case 'hand_over': return [`${from} transfers leadership to ${to}`, `${to} has the complete log and requests votes immediately.`];
     case 'token': return wordsForToken(step, election);
-    case 'rejected': return [`${from} turns ${to} down`, 'It has promised a higher term.'];
-    case 'answer': return [`${to} takes the log’s end from ${from}`, `${from}’s log is the newest of those that promised: ${label}.`];
+    case 'rejected': return [`${from} rejects ${to}`, `${from} has already voted in a higher term.`];
+    case 'answer': return [`${to} fetches the latest entries from ${from}`, `${from} has the most recent log among the voters: ${label}.`];
     case 'ask_vote': return label.startsWith('would')
-      ? [`${from} asks whether ${to} would vote for it`, 'This is a trial: nobody promises anything, so who is cut off disturbs nobody.']
-      : [`${from} asks ${to} for its vote`, `It stands for term ${term}.`];
-    case 'vote': return label === 'would' ? [`${from} would vote for ${to}`, `It hears no leader, and ${to}’s log is as new as its own.`]
-      : label.startsWith('no') ? [`${from} says no to ${to}`, 'It still hears a leader, has promised another, or has a newer log.']
-        : [`${from} votes for ${to}`, `The promise is on ${from}’s disk before the answer leaves.`];
-    case 'view': return [`${from} leads`, `Its first entry says so, for term ${term}, at the same place in every log.`];
+      ? [`${from} requests a pre-vote from ${to}`, 'A pre-vote does not change the term, so an isolated node cannot disrupt the group.']
+      : [`${from} requests a vote from ${to}`, `${from} is a candidate for term ${term}.`];
+    case 'vote': return label === 'would' ? [`${from} grants ${to} a pre-vote`, `${from} has no leader, and ${to}’s log is up to date.`]
+      : label.startsWith('no') ? [`${from} refuses to vote for ${to}`, `${from} still has a leader, has voted for another node, or has a newer log.`]
+        : [`${from} votes for ${to}`, `${from} writes its vote to disk before it responds.`];
+    case 'view': return [`${from} becomes the leader`, `Its first entry starts term ${term} at the same index in every log.`];
     default: return undefined;
   }
 }
@@ -86,25 +86,25 @@ export function scenesOf(election) {
     const ballot = isBallot ? { candidate: kind === 'vote' ? to : from, promised: votes.get(step.term) ?? [] } : undefined;
     if (words && words[0] !== scenes.at(-1)?.say) scenes.push({ say: words[0], why: words[1], ms, nodes, group, ballot, token: kind === 'token' ? step : undefined });
     if (kind === 'token' && isSwallowed(step, election)) {
-      const why = steps.some(one => one.candidate === to) ? `${to} stands itself, with a token of its own.` : `${to} knows of a better candidate.`;
-      scenes.push({ say: `${to} swallows ${candidate}’s token`, why, ms, nodes, group, token: { ...step, swallowed: true } });
+      const why = steps.some(one => one.candidate === to) ? `${to} is also a candidate and sends its own token.` : `${to} knows of a better candidate.`;
+      scenes.push({ say: `${to} drops ${candidate}’s token`, why, ms, nodes, group, token: { ...step, swallowed: true } });
     }
     if (step !== committing(election)) continue;
     group = { ...after, leader: group.leader };
-    scenes.push({ say: `A majority holds ${group.leader}’s log`, why: 'All that was acknowledged before is in it.', ms, nodes, group });
+    scenes.push({ say: `A quorum has ${group.leader}’s log`, why: 'The log contains every acknowledged bid.', ms, nodes, group });
   }
   if (answered !== null)
-    scenes.push({ say: 'The next bid is answered', why: 'Whichever bids have waited are in the log, once each. If none has, this was the wait for a bidder.', ms: phasesOf(election)[3], nodes, group });
+    scenes.push({ say: 'The next bid is acknowledged', why: 'Each waiting bid is now in the log exactly once. If no bid was waiting, this time includes the wait for a bidder.', ms: phasesOf(election)[3], nodes, group });
   return scenes;
 }
 
 /** Between elections. @param {Api['NodeSeen'][]} nodes @param {Api['GroupSeen']} group @returns {Scene} */
 export function sceneOf(nodes, group) {
   const isAlive = (/** @type {string} */ name) => nodes.some(node => node.name === name && node.alive);
-  if (!isAlive(group.leader)) return { say: `Nobody leads ${group.name}`, why: `Bids wait until ${Math.floor(group.members.length / 2) + 1} of its ${group.members.length} members hear each other.`, nodes, group: { ...group, leader: '' } };
+  if (!isAlive(group.leader)) return { say: `${group.name} has no leader`, why: `Bids wait for a quorum: ${Math.floor(group.members.length / 2) + 1} of its ${group.members.length} replicas must be able to reach each other.`, nodes, group: { ...group, leader: '' } };
   const how = {
-    '': 'An entry', sequencer: `As its sequencer, ${group.leader} gives every entry its place. An entry`,
-    rotating: 'Its members give the entries their places in turn. An entry', raft: `By Raft, ${group.leader} sends every entry to each of the others. An entry`,
+    '': 'An entry', sequencer: `${group.leader} is the sequencer and assigns each entry its log index. An entry`,
+    rotating: 'The replicas take turns to assign log indexes. An entry', raft: `${group.leader} uses Raft to send each entry to every follower. An entry`,
   }[group.order];
-  return { say: `${group.leader} leads ${group.name}`, why: `${how} is in as soon as a majority of the disks hold it.`, nodes, group };
+  return { say: `${group.leader} is the leader of ${group.name}`, why: `${how} is committed once a quorum has it on disk.`, nodes, group };
 }
