@@ -35,6 +35,12 @@ export const shows = (page, selector, text) => page.locator(selector, { hasText:
 /** @param {Page} page @param {string | RegExp} name */
 export const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
 
+/** Waits until the text has been on the page for longer than a person's reaction time. @param {Page} page @param {string} selector @param {string | RegExp} text */
+export async function read(page, selector, text) {
+  await shows(page, selector, text);
+  await page.waitForTimeout(850);
+}
+
 /** Into the dialog that is open. @param {Page} page @param {string} name */
 export async function logIn(page, name, typed = password) {
   await page.fill('dialog[open] [name=name]', name);
@@ -56,6 +62,10 @@ export async function look(page, name) {
     if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/${name}-${viewport.width}.png`, fullPage: name === 'house' });
     assert.deepEqual(violations.map(({ id, nodes }) => `${name}: ${id} at ${nodes[0].html}`), []);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), viewport.width, `${name} fits ${viewport.width} pixels`);
+  }
+  if (process.env.PICTURES) {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.screenshot({ path: `${process.env.PICTURES}/${name}-390.png`, fullPage: ['house', 'details'].includes(name) });
   }
   await page.setViewportSize(before);
   assert.deepEqual(page.errors, []);

@@ -1,6 +1,6 @@
 // A clerk sells by the keyboard while the hall looks on, and the shop sells and buys.
 import assert from 'node:assert/strict';
-import { browserFor, logIn, look, press, shows } from './browser.js';
+import { browserFor, logIn, look, press, read, shows } from './browser.js';
 import { eur, inHouse } from './house.js';
 
 await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
@@ -15,7 +15,13 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await claim('floor, telephone and online bids stand in one order', async () => {
     await logIn(desk, 'office');
     await shows(desk, '#next', 'Bids: 1');
-    await desk.keyboard.type('  t t');
+    await read(desk, '#main', 'Open lot 1');
+    await desk.keyboard.press(' ');
+    await read(desk, '#asking', '€100');
+    for (const [i, key] of [...' t t'].entries()) {
+      await desk.keyboard.press(key);
+      await shows(desk, '#bids li', `€${100 + 10 * i}`);
+    }
     await shows(hall, '#price', '€130');
     await ann.command('/api/sales/live/lots/1/bids', { amount: eur(150) });
     await shows(desk, '#bids li', /€150Paddle 1online/);
@@ -41,6 +47,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await shows(desk, 'body:not(:has(dialog)) #sold', '€155');
     await desk.keyboard.press('u');
     await shows(desk, '#call', 'Live');
+    await read(desk, '#main', 'Floor bid');
     await desk.keyboard.type('p ');
     await shows(hall, '#title', /^2 /);
     assert.equal((await ann.get('/api/sales/live/lots/1')).lot.view.state, 'passed');
@@ -48,27 +55,28 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
 
   await claim('an item is offered, found, bought once and rated', async () => {
     await desk.goto(`${url}/shop`);
-    await press(desk, 'Offer an item');
+    await press(desk, 'List an item');
     for (const [name, value] of Object.entries({ name: 'Brass lamp', category: 'Lamps', keywords: 'brass, red', price: '25.50', units: '3' }))
       await desk.fill(`dialog [name=${name}]`, value);
     await press(desk, 'Save');
     await shows(desk, '#items', 'Brass lamp');
     await hall.goto(`${url}/shop`);
-    await press(hall, 'Into the cart');
+    await press(hall, 'Add to cart');
     await logIn(hall, 'ann');
     await shows(hall, '#total', '€25.50');
     house.payment.kill('SIGSTOP');
-    await hall.dblclick('#buy');
-    await shows(hall, '#notice', 'Payment under way');
+    await press(hall, 'Review order');
+    await hall.dblclick('dialog .main');
+    await shows(hall, '#notice', 'Payment in progress');
     await hall.reload();
-    await shows(hall, '#purchases', 'Payment under way');
+    await shows(hall, '#purchases', 'Payment in progress');
     house.payment.kill('SIGCONT');
     await shows(hall, '#purchases', 'Paid');
     assert.equal((await ann.get('/api/shop/purchases')).purchases.length, 1);
-    await press(hall, 'Into the cart');
+    await press(hall, 'Add to cart');
     await shows(hall, '#cart', '1 × Brass lamp');
     await look(hall, 'shop');
-    await press(hall, 'Good');
+    await press(hall, 'Thumbs up');
     await shows(hall, '#notice', 'Thank you');
   });
 });

@@ -1,12 +1,11 @@
 // Two browsers bid through a dead leader, a break and a soft close, from the log-in to the paid invoice.
 import assert from 'node:assert/strict';
-import { browserFor, logIn, look, phone, press, shows } from './browser.js';
+import { browserFor, logIn, look, phone, press, read, shows } from './browser.js';
 import { eur, inHouse, until } from './house.js';
 
 /** As a person does, who reads the button first. */
 async function tap(page, name) {
-  await shows(page, '#next', name);
-  await page.waitForTimeout(450);
+  await read(page, '#next', name);
   await press(page, name);
 }
 
@@ -47,12 +46,12 @@ await inHouse({}, async (house, claim) => {
   await claim('a wrong password is said, and a new bidder gets from the first tap to a paddle', async () => {
     await press(ann, 'Bid €100');
     await logIn(ann, 'cy', 'wrong horse');
-    await shows(ann, 'dialog .wrong', 'The name or the password is wrong.');
+    await shows(ann, 'dialog .wrong', 'Incorrect name or password.');
     await look(ann, 'log-in');
-    await press(ann, 'I am new here');
-    await shows(ann, 'dialog h2', 'Open an account');
+    await press(ann, 'Create an account');
+    await shows(ann, 'dialog h2', 'Create an account');
     await logIn(ann, 'ann');
-    await shows(ann, 'dialog', /premium 25\s%/);
+    await shows(ann, 'dialog', /premium: 25\s%/);
     await press(ann, 'Accept');
     await shows(ann, '#me', 'Paddle 2');
     await house.client(other.url, 'ben', 'winter');
@@ -65,6 +64,7 @@ await inHouse({}, async (house, claim) => {
     await ben.evaluate(() => void (Date.now = () => performance.now()));
     await ben.click('#row-1');
     await both('#left', /^[4-7]:/);
+    await read(ann, '#next', 'Bid €100');
     await ann.focus('#next');
     await ann.keyboard.press('Enter');
     await both('#left', /^9:5/);
@@ -89,13 +89,14 @@ await inHouse({}, async (house, claim) => {
 
   await claim('a dear bid is asked about, and a maximum bids by itself', async () => {
     await ann.fill('#amount', '2,500');
-    await press(ann, 'Bid up to this');
+    await press(ann, 'Set maximum bid');
     await shows(ann, '#question', '€2,500 is 13 times');
     await look(ann, 'lot-dear');
-    await press(ann, 'Up to €2,500');
-    await shows(ann, '#standing', 'Leading up to €2,500');
+    await read(ann, '#yes', 'Bid up to €2,500');
+    await ann.click('#yes');
+    await shows(ann, '#standing', 'Highest bidder up to €2,500');
     await tap(ben, /^Bieten 190/);
-    await shows(ben, '#wrong', 'Maximum liegt vorn');
+    await shows(ben, '#wrong', 'früheren Maximalgebot überboten');
     await both('#price', '200');
   });
 
@@ -116,9 +117,9 @@ await inHouse({}, async (house, claim) => {
       new MutationObserver((_, observer) => /2\.610/.test(next.textContent) && (observer.disconnect(), next.click())).observe(next, { childList: true });
     });
     await ann.evaluate(() => location.hash = '#lot-2');
-    await ben.waitForTimeout(450);
+    await read(ben, '#next', 'Bieten 320');
     const { ordinal } = await cy.command('/api/sales/winter/lots/1/bids', { amount: eur(2600), meant: true });
-    await shows(ben, '#wrong', 'Das ist zu wenig');
+    await shows(ben, '#wrong', 'nichts gesendet');
     await shows(ann, '#outbid', 'Outbid Lot 1');
     await ann.click('#outbid a');
     await ann.locator('#outbid:empty').waitFor({ state: 'attached' });
@@ -129,13 +130,13 @@ await inHouse({}, async (house, claim) => {
   await claim('what somebody types stays text', async () => {
     await ann.fill('#text', '<img src=x onerror=alert(1)> Does it run?');
     await press(ann, 'Send');
-    await both('#talk', 'ann <img src=x onerror=alert(1)> Does it run?');
+    await both('#talk', /(ann|Paddle 2|Bieter 2) <img src=x onerror=alert\(1\)> Does it run\?/);
   });
 
   await claim('search and favourites narrow the list; sealed and Dutch lots take bids', async () => {
     await ann.fill('#q', 'seal');
     await ann.click('#row-S');
-    await press(ann, 'Make a sealed bid');
+    await press(ann, 'Place a sealed bid');
     await ann.keyboard.type('70\n');
     await shows(ann, '#standing', 'Bid placed up to €70');
     await ann.fill('#q', '299');
@@ -143,9 +144,9 @@ await inHouse({}, async (house, claim) => {
     await shows(ann, '#name', '299');
     await press(ann, 'Watch');
     await ann.goto(`${server.url}/sales/winter`);
-    await shows(ann, '#tally', 'bind €2,570 of your €6,000');
+    await shows(ann, '#tally', 'use €2,570 of your €6,000');
     await look(ann, 'sale');
-    await press(ann, 'Mine');
+    await press(ann, 'My lots');
     assert.deepEqual(await ann.locator('.row .no').allInnerTexts(), ['1', '299', 'S']);
     await ben.goto(`${other.url}/sales/winter#lot-D`);
     await tap(ben, /^Kaufen für 890/);
@@ -161,11 +162,11 @@ await inHouse({}, async (house, claim) => {
     await shows(ann, '.invoice .sum', '€402.23');
     await look(ann, 'results');
     await press(ann, 'Pay €402.23');
-    await shows(ann, '.invoice', 'Settled');
+    await shows(ann, '.invoice', 'Paid in full');
     await ann.goto(server.url);
     await shows(ann, '#sales', 'Winter sale');
     await look(ann, 'home');
-    await press(ann, 'Log out ann');
+    await press(ann, 'Log out (ann)');
     await until(async () => (await ann.context().cookies()).length === 0);
   });
 });

@@ -18,15 +18,21 @@ for (const [, words] of known) assert.ok(sources.includes(words), words);
 
 const amounts = {
   'en-GB': { '1,200': 120000, '1.200': NaN, '1,200.5': 120050, '€ 12,50': 1250, '1.200,50': NaN, '1,2,3': NaN, '-5': NaN, '1e3': NaN, '': NaN,
-    '$5': NaN, '5 £': NaN, '25 eur': 2500 },
+    '1,00,000': NaN, '$5': NaN, '5 £': NaN, '25 eur': 2500 },
+  'en-IN': { '1,00,000': 10000000, '100,000': 10000000, '1,00,00': NaN },
   'de-DE': { '1.200': 120000, '1,200': NaN, '1 200,50 €': 120050, '12.50': 1250, '25,-': 2500, '12€50': NaN, '0.500': NaN, '99999999999999999': NaN },
 };
 for (const [language, cases] of Object.entries(amounts)) {
   Object.defineProperty(globalThis, 'navigator', { value: { languages: ['fr', language] }, configurable: true });
-  const { readAmount } = await import(`${pages}/all/words.js?${language}`);
+  const { money, readAmount } = await import(`${pages}/all/words.js?${language}`);
   for (const [typed, minor] of Object.entries(cases)) assert.equal(readAmount(typed, 'EUR'), minor, `${typed} in ${language}`);
   for (const [typed, code] of [['$5', 'USD'], ['5 kr', 'SEK'], ['Fr. 5', 'CHF']]) assert.equal(readAmount(typed, code), 500, typed);
   const currencies = [...String(readFileSync(`${root}common/base/money.cpp`)).matchAll(/\{"([A-Z]{3})", (\d)\}/g)];
   assert.ok(currencies.length > 10);
   for (const [, code, decimals] of currencies) assert.equal(readAmount('1', code), 10 ** decimals, code);
+  // Intl counts no decimals for the first three.
+  for (const [currency, decimals] of Object.entries({ IQD: 3, IRR: 2, MGA: 2, ISK: 0, CLF: 4, HKD: 2, INR: 2, XOF: 0 })) {
+    assert.equal(readAmount('1', currency), 10 ** decimals, currency);
+    assert.equal(readAmount(money({ minor: 123456789, currency }), currency), 123456789, `${currency} is read as it is printed in ${language}`);
+  }
 }

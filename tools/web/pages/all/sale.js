@@ -22,7 +22,7 @@ export function follow(draw) {
   let available = true;
   watch.onconnection = tellConnection;
   watch.onchange = changes => {
-    if (!board.available) notice('out', t('Interrupted'), t('The house takes no bids at the moment. No lot ends meanwhile.'));
+    if (!board.available) notice('out', t('Temporarily unavailable'), t('Bidding will resume automatically. No lot closes during the outage.'));
     else if (!available) tellConnection(true);
     available = board.available;
     draw(changes);
@@ -39,16 +39,20 @@ export async function whole(path, lists, from) {
   const all = await gavel.get(api + path, { from });
   for (let page = all; page.next;) {
     page = await gavel.get(api + path, { from: page.next });
-    for (const list of lists) all[list].push(...page[list]);
+    for (const list of lists) all[list]?.push(...page[list] ?? []);
   }
   return all;
 }
 
-/** Those that are not void, the latest first. @param {string} path @param {number} [from] @returns {Promise<Api['Offer'][]>} */
+/**
+ * The bids that are not void, the latest first. With `atPrices`, each amount is the price that the bid produced, or 0 if that is private.
+ * @param {string} path @param {number} [from]
+ */
 export async function bidsAt(path, from) {
   /** @type {Api['Bids']} */
-  const { bids, voided } = await whole(path, ['bids', 'voided'], from);
-  return bids.filter(bid => !voided.includes(bid.ordinal)).reverse();
+  const { bids, voided, outbid, at_prices: atPrices } = await whole(path, ['bids', 'voided', 'outbid'], from);
+  const valid = bids.filter(bid => !voided.includes(bid.ordinal));
+  return { atPrices, bids: valid.map(bid => ({ ...bid, outbid: outbid?.includes(bid.ordinal) })).reverse() };
 }
 
 export const currency = board.sale.terms.limit.currency;
@@ -62,11 +66,11 @@ export const hasEnded = (/** @type {Api['LotView']} */ view) => ['sold', 'passed
 export const isPaused = (/** @type {Api['LotView']} */ view) => view.state === 'paused' || (view.state === 'open' && board.sale.paused > 0);
 export const isSealed = (/** @type {string} */ lot) => ['sealed', 'vickrey'].includes(board.lots[lot].kind);
 
-/** A Dutch price falls without an event. @param {Api['LotView']} view */
-export function priceOf(view) {
+/** A Dutch price falls without an event. @param {Api['LotView']} view @param {number} [at] */
+export function priceOf(view, at = now()) {
   const { kind, start_price, fall, every, floor } = board.lots[view.number];
   if (kind !== 'dutch' || view.state !== 'open') return view.price.minor;
-  return Math.max(floor, start_price.minor - fall * Math.max(0, Math.floor((now() - view.start) / every)));
+  return Math.max(floor, start_price.minor - fall * Math.max(0, Math.floor((at - view.start) / every)));
 }
 
 /** The time left, or why there is none. @param {Api['LotView']} view */
@@ -90,7 +94,7 @@ export function estimateOf(lot) {
 }
 
 export const reserveOf = (/** @type {Api['LotView']} */ view) =>
-  ({ none: '', met: t('Reserve met'), not_met: t('Reserve not met'), untold: t('With a reserve') })[view.reserve];
+  ({ none: '', met: t('Reserve met'), not_met: t('Reserve not met'), untold: t('Has a reserve') })[view.reserve];
 export const bidderOf = (/** @type {number} */ paddle) => paddle ? t('Paddle {0}', paddle) : t('From the floor');
 
 /** Of a sale by the hammer: the lot on the desk, the one that was there last, and those to come. */

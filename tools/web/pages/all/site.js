@@ -1,5 +1,6 @@
 // What every page has: the house, who is logged in, dialogs, and the line that tells of the connection.
 import { Gavel, Refusal } from '../../../../client/js/src/gavel.js';
+import { reactionTime } from './display.js';
 import { $, button, el, field, fill, set } from './dom.js';
 import { t, wordsFor } from './words.js';
 
@@ -48,12 +49,12 @@ export function notice(standing, word, rest = '') {
   if (standing === 'lead') fading = setTimeout(() => fill($('notice')), 6000);
 }
 
-export const complain = (/** @type {unknown} */ error) => notice('out', t('Sorry'), explain(error));
+export const complain = (/** @type {unknown} */ error) => notice('out', t('Error'), explain(error));
 
 /** @param {boolean} connected */
 export function tellConnection(connected) {
   if (connected) notice('lead', t('Reconnected'), t('Everything is up to date.'));
-  else notice('out', t('Not connected'), t('What you see may be old.'));
+  else notice('out', t('Not connected'), t('Prices may be out of date. Reconnecting…'));
 }
 
 /**
@@ -65,7 +66,7 @@ export function ask(title, content, action, submit) {
   const dialog = set(document.createElement('dialog'), { 'aria-label': title });
   const wrong = set(el('p.wrong'), { role: 'alert' });
   const form = fill(document.createElement('form'), el('h2', title), ...content, wrong,
-    el('div.pair', el('button.main', action), button('button', t('Back'), () => dialog.close())));
+    el('div.pair', el('button.main', action), button('button', t('Cancel'), () => dialog.close())));
   let busy = false;
   form.onsubmit = async event => {
     event.preventDefault();
@@ -88,17 +89,30 @@ export function ask(title, content, action, submit) {
   }));
 }
 
+/**
+ * Asks for confirmation. The action starts disabled, so the second half of a double click cannot confirm it.
+ * @param {string} title @param {Child[]} content @param {string} action
+ */
+export function confirmed(title, content, action) {
+  const answer = ask(title, content, action, () => {});
+  const [yes, no] = /** @type {NodeListOf<HTMLButtonElement>} */ (document.querySelectorAll('dialog:last-of-type .pair button'));
+  yes.disabled = true;
+  no.focus();
+  setTimeout(() => yes.disabled = false, reactionTime);
+  return answer;
+}
+
 /** @param {boolean} [creates] an account first @returns {Promise<boolean>} whether somebody is logged in then */
 export async function logIn(creates = false) {
   let switches = false;
-  const other = button('button.link', creates ? t('I have an account') : t('I am new here'), () => {
+  const other = button('button.link', creates ? t('I already have an account') : t('Create an account'), () => {
     switches = true;
     other.closest('dialog')?.close();
   });
-  const title = creates ? t('Open an account') : t('Log in');
+  const title = creates ? t('Create an account') : t('Log in');
   const done = await ask(title, [
     field(t('Name'), { name: 'name', autocomplete: 'username', autocapitalize: 'none', spellcheck: 'false', maxlength: 32 }),
-    field(creates ? t('Password, 8 characters or more') : t('Password'),
+    field(creates ? t('Password (at least 8 characters)') : t('Password'),
       { name: 'password', type: 'password', minlength: 8, autocomplete: creates ? 'new-password' : 'current-password' }),
     el('p', other),
   ], title, async ({ name, password }) => {
@@ -112,5 +126,5 @@ export const loggedIn = async () => Boolean(account.me) || logIn();
 
 export function accountButton() {
   if (!account.me) return button('button.link', t('Log in'), () => logIn());
-  return button('button.link', t('Log out {0}', account.me.account), () => gavel.logOut().then(() => become(null), complain));
+  return button('button.link', t('Log out ({0})', account.me.account), () => gavel.logOut().then(() => become(null), complain));
 }

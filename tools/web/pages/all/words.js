@@ -21,8 +21,14 @@ export function translatePage() {
 /** @type {Map<string, Intl.NumberFormat>} */
 const formats = new Map();
 
-/** As the cluster counts (common/base/money.cpp), whatever a browser rounds to. */
-const decimalsOf = (/** @type {string} */ currency) => /JPY|KRW/.test(currency) ? 0 : /BHD|KWD/.test(currency) ? 3 : 2;
+/** The ISO 4217 exponents other than 2. The cluster counts in these minor units. Intl's differ for IQD, IDR, MGA and others. */
+const exponents = {
+  0: 'BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF',
+  3: 'BHD IQD JOD KWD LYD OMR TND',
+  4: 'CLF UYW',
+};
+const exponentOf = new Map(Object.entries(exponents).flatMap(([exponent, codes]) => codes.split(' ').map(code => [code, Number(exponent)])));
+const decimalsOf = (/** @type {string} */ currency) => exponentOf.get(currency) ?? 2;
 
 /** @param {Api['Money']} amount @param {boolean} [exactly] with its decimals even if they are zeros */
 export function money({ minor, currency }, exactly = false) {
@@ -37,13 +43,23 @@ export function money({ minor, currency }, exactly = false) {
 /** As the terminal takes them (common/base/money.cpp). @type {Record<string, string>} */
 const signs = { EUR: '€', GBP: '£', KRW: '₩', PLN: 'zł', CZK: 'Kč', CHF: 'Fr.', AUD: '$', CAD: '$', USD: '$', CNY: '¥', JPY: '¥', DKK: 'kr', NOK: 'kr', SEK: 'kr' };
 
+/** A pattern for the currency's code and signs, including those that money() prints, such as HK$. @param {string} currency */
+function unitOf(currency) {
+  const printed = /** @type {const} */ (['symbol', 'narrowSymbol']).map(currencyDisplay =>
+    new Intl.NumberFormat(locale, { style: 'currency', currency, currencyDisplay }).formatToParts(1).find(part => part.type === 'currency')?.value);
+  return `(${[currency, signs[currency], ...printed].flatMap(sign => sign?.replace(/[$.]/g, '\\$&') ?? []).join('|')})`;
+}
+
 /** Minor units; NaN if it is no amount, is of another currency, or might mean two. @param {string} typed @param {string} currency */
 export function readAmount(typed, currency) {
   const decimals = decimalsOf(currency);
   const [point, group] = number(0.5).includes(',') ? [',', '.'] : ['.', ','];
-  const unit = `(${currency}|${signs[currency]?.replace(/[$.]/, '\\$&') ?? currency})`;
+  const unit = unitOf(currency);
+  const separator = `[${group}\\s'’]`;
+  // Indian English writes 1,00,000.
+  const lakhs = number(100000).length > '100,000'.length ? `(?:${separator}\\d{2})*` : '';
   const text = typed.trim().replace(RegExp(`^${unit}|${unit}$`, 'i'), '').trim().replace(/[.,]-$/, '');
-  const parts = text.match(`^([1-9]\\d{0,2}(?:[${group}\\s'’]\\d{3})+|\\d+)(?:[${point}](\\d+))?$`) ?? text.match(/^(\d+)[.,](\d\d?)$/);
+  const parts = text.match(`^([1-9]\\d{0,2}${lakhs}(?:${separator}\\d{3})+|\\d+)(?:[${point}](\\d+))?$`) ?? text.match(/^(\d+)[.,](\d\d?)$/);
   if (!parts || (parts[2] ?? '').length > decimals) return NaN;
   const minor = Number(parts[1].replace(/\D/g, '') + (parts[2] ?? '').padEnd(decimals, '0'));
   return Number.isSafeInteger(minor) ? minor : NaN;
@@ -53,12 +69,24 @@ export function readAmount(typed, currency) {
 export function priceIn(typed, currency) {
   const minor = readAmount(typed, currency);
   if (minor > 0) return { minor, currency };
-  throw new Error(t('Write an amount such as {0}.', money({ minor: 2550, currency })).slice(0, -1));
+  throw new Error(t('Enter an amount such as {0}.', money({ minor: 2550, currency })).slice(0, -1));
 }
 
 export const number = new Intl.NumberFormat(locale).format;
 export const time = new Intl.DateTimeFormat(locale, { timeStyle: 'medium' }).format;
 export const date = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format;
+
+/** The date and time in a named zone. Falls back to the visitor's zone if the name is empty or unknown. @param {number} when @param {string} zone */
+export function dateIn(when, zone) {
+  const inZone = (/** @type {string | undefined} */ timeZone) => new Date(when).toLocaleString(locale,
+    { year: 'numeric', month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit', timeZoneName: 'short', timeZone });
+  try {
+    return inZone(zone || undefined);
+  } catch {
+    return inZone(undefined);
+  }
+}
+
 export const rate = (/** @type {number} */ thousandths) => `${number(thousandths / 1000)}\u00a0%`;
 
 /** The time of day, if it is on the day of `now`. @param {number} when @param {number} now */
@@ -76,25 +104,25 @@ export function countdown(ms) {
 export function wordsFor(error) {
   /** @type {Record<string, string>} */
   const known = {
-    wrong_password: t('The name or the password is wrong.'),
-    wait: t('Too many wrong passwords. Try again in half a minute.'),
-    ...error.message?.includes('needs the role') && { forbidden: t('The house has to approve your account for that.') },
-    ...error.message?.includes('no payment service') && { forbidden: t('This house takes payments by bank or in cash.') },
-    ...error.message?.includes('has corrected it') && { refused: t('The house has to correct this invoice first.') },
-    name_taken: t('That name is taken.'),
-    no_session: t('Your log-in has ended. Please log in again.'),
-    unavailable: t('The house cannot be reached at the moment.'),
-    unknown: t('No answer came. Look whether it counts before you try again.'),
-    unknown_sale: t('There is no such sale.'),
-    closed: t('The lot has closed.'),
-    paused: t('The lot is paused.'),
-    withdrawn: t('The lot was withdrawn.'),
-    own_item: t('That is your own.'),
-    too_fast: t('Not so fast, please.'),
-    muted: t('The house has muted you for now.'),
-    not_enough: t('Not enough are left.'),
-    price_changed: t('A price has changed. Please look again.'),
-    given_already: t('You have rated it already.'),
+    wrong_password: t('Incorrect name or password.'),
+    wait: t('Too many failed login attempts. Try again in 30 seconds.'),
+    ...error.message?.includes('needs the role') && { forbidden: t('Your account is not approved for this. Contact the auction house.') },
+    ...error.message?.includes('no payment service') && { forbidden: t('Online payment is not available. Pay by bank transfer or in cash.') },
+    ...error.message?.includes('has corrected it') && { refused: t('This invoice must be corrected before you can pay it. Contact the auction house.') },
+    name_taken: t('That name is already taken. Choose another one.'),
+    no_session: t('Your session has expired. Log in again.'),
+    unavailable: t('The service is temporarily unavailable. Try again in a moment.'),
+    unknown: t('The server did not respond, but your request may have gone through. Check before you try again.'),
+    unknown_sale: t('This sale does not exist or has been archived.'),
+    closed: t('Bidding on this lot has closed.'),
+    paused: t('Bidding on this lot is paused.'),
+    withdrawn: t('This lot has been withdrawn.'),
+    own_item: t('You cannot bid on or buy your own item.'),
+    too_fast: t('You are sending messages too quickly. Wait a moment and try again.'),
+    muted: t('A moderator has temporarily muted you.'),
+    not_enough: t('Not enough in stock.'),
+    price_changed: t('A price has changed, so nothing was bought. Check your cart and try again.'),
+    given_already: t('You have already rated this item.'),
   };
   return known[error.verdict] ?? `${String(error.message).replace(/^./, first => first.toUpperCase())}.`;
 }

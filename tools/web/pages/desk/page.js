@@ -1,7 +1,8 @@
 // The clerk's desk of a live sale. Each call names the bid that the clerk saw, so that a later one holds the hammer back.
+import { Display } from '../all/display.js';
 import { $, el, field, fill, set } from '../all/dom.js';
 import { amount, api, atTheDesk, bidderOf, bidsAt, board, currency, estimateOf, follow, hasEnded, id, pictureOf, reserveOf, timeLeft, watch } from '../all/sale.js';
-import { account, accountButton, ask, complain, explain, gavel, loggedIn, notice, recognise } from '../all/site.js';
+import { account, accountButton, ask, complain, explain, gavel, loggedIn, notice, recognise, verdictOf } from '../all/site.js';
 import { priceIn, t, time } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -10,6 +11,13 @@ const isClerk = () => account.me?.profile.role === 'house';
 /** The house's book of a lot, and how the lot stood when it was read. @type {Map<string, {as: string, bids: Api['Offer'][]}>} */
 const books = new Map();
 let queue = Promise.resolve();
+/** The lot on the desk, with its highest bid and its asking price. */
+const display = new Display();
+/** These keys record a bid or end a lot, so they apply only to what the clerk saw. */
+const guarded = ['floor', 'telephone', 'hammer', 'pass'];
+
+const summaryOf = (/** @type {Api['LotView']} */ view) => [view.number, view.state, view.bids, view.leader, view.price.minor, view.enough].join();
+const tellChanged = () => notice('out', t('Not recorded'), t('The lot has just changed. Check the amounts and press the key again.'));
 
 /** @param {Api['LotView']} view */
 function bookOf(view) {
@@ -17,36 +25,38 @@ function bookOf(view) {
   if (isClerk() && books.get(view.number)?.as !== as) {
     const book = { as, bids: books.get(view.number)?.bids ?? [] };
     books.set(view.number, book);
-    bidsAt(`/lots/${view.number}/book`, Math.max(1, view.bids - 10)).then(bids => book.bids = bids, complain).then(draw);
+    bidsAt(`/lots/${view.number}/book`, Math.max(1, view.bids - 10)).then(({ bids }) => book.bids = bids, complain).then(draw);
   }
   return isClerk() && books.get(view.number)?.bids || [];
 }
 
-/** @param {string} path @param {object} fields */
-async function tell(path, fields) {
+/** @param {string} path @param {object} fields @param {(result: Api['LotView']) => boolean} [isExpected] whether the clerk can foresee this result */
+async function tell(path, fields, isExpected) {
   const before = { ...board.views };
   const { lot, verdict } = await gavel.command(api + path, fields);
   // The next key may come sooner than the board's news of this one.
   if (lot && board.views[lot.number] === before[lot.number]) board.views[lot.number] = lot;
-  if (verdict === 'outbid') notice('out', t('A maximum is higher.'));
+  if (verdict === 'outbid') notice('out', t('Outbid by an earlier maximum bid'));
   else if (watch.connected) fill($('notice'));
   draw();
+  if (lot && isExpected?.(lot) && summaryOf(board.views[lot.number]) === summaryOf(lot)) display.markExpected();
 }
 
 /** @param {string} call @param {Api['LotView']} seen @param {number} [paddle] */
-const callAt = (call, seen, paddle) => tell('/desk', { call, lot: seen.number, bids: seen.bids, amount: seen.price.minor, paddle });
+const callAt = (call, seen, paddle) => tell('/desk', { call, lot: seen.number, bids: seen.bids, amount: seen.price.minor, paddle }, hasEnded);
 
 /** @param {string} via @param {Api['LotView']} view */
-const bidFrom = (via, view) => tell(`/lots/${view.number}/bids`, { bidder: '', via, amount: { minor: view.enough, currency }, meant: true });
+const bidFrom = (via, view) => tell(`/lots/${view.number}/bids`, { bidder: '', via, amount: { minor: view.enough, currency }, meant: true },
+  result => result.leader === 0 && result.price.minor === view.enough);
 
 /** @param {Api['LotView']} view */
-const askAnother = view => ask(t('Ask for another amount'), [field(currency, { name: 'typed', inputmode: 'decimal', autocomplete: 'off' })], t('Enter'),
-  ({ typed }) => tell('/desk', { call: 'ask', lot: view.number, amount: priceIn(typed, currency).minor }));
+const askAnother = view => ask(t('Set the asking price'), [field(currency, { name: 'typed', inputmode: 'decimal', autocomplete: 'off' })], t('Confirm'),
+  ({ typed }) => tell('/desk', { call: 'ask', lot: view.number, amount: priceIn(typed, currency).minor }, result => result.bids === view.bids));
 
 /** @param {Api['LotView']} view */
 const hammer = view => view.leader || view.reserve === 'not_met' ? callAt('hammer', view)
   : ask(t('Sold to the floor for {0}', amount(view.price.minor)),
-    [field(t('Paddle number'), { name: 'paddle', inputmode: 'numeric', pattern: '[0-9]{1,9}', autocomplete: 'off' })], t('Enter'),
+    [field(t('Paddle number'), { name: 'paddle', inputmode: 'numeric', pattern: '[0-9]{1,9}', autocomplete: 'off' })], t('Confirm'),
     ({ paddle }) => callAt('hammer', view, Number(paddle)));
 
 /** What each key does now; nothing if it is of no use. @returns {Record<string, (() => Promise<unknown>) | undefined | false>} */
@@ -55,8 +65,8 @@ function actions() {
   const undo = () => tell('/desk', { call: 'undo' });
   if (!isClerk()) return {};
   if (board.sale.paused || live?.state === 'paused')
-    return { floor: () => tell('/intervene', { lot: board.sale.paused ? '' : live?.number, action: 'resume', reason: 'the clerk goes on' }) };
-  if (!live) return { floor: next.length > 0 && (() => tell('/desk', { call: 'next' })), undo };
+    return { floor: () => tell('/intervene', { lot: board.sale.paused ? '' : live?.number, action: 'resume', reason: 'resumed by the clerk' }) };
+  if (!live) return { floor: next.length > 0 && (() => tell('/desk', { call: 'next', lot: next[0].number })), undo };
   return {
     floor: () => bidFrom('floor', live), telephone: () => bidFrom('telephone', live), ask: () => askAnother(live),
     going: live.calls < 2 && (() => callAt('going', live)), hammer: live.bids > 0 && (() => hammer(live)), pass: () => callAt('pass', live), undo,
@@ -72,13 +82,13 @@ function drawLot(view) {
   fill($('title'), board.lots[view.number].title);
   fill($('estimate'), estimateOf(view.number), '\u2002', reserveOf(view) && el(view.reserve === 'met' ? 'span.st.lead' : 'span.st.watch', reserveOf(view)));
   set($('picture'), { src: pictureOf(view.number) });
-  fill($('what'), hasEnded(view) ? timeLeft(view) : t('Asking'));
+  fill($('what'), hasEnded(view) ? timeLeft(view) : t('Asking price'));
   set(fill($('asking'), figure), { '--n': figure.length });
   fill($('have'), view.bids > 0 && amount(view.price.minor));
-  fill($('who'), view.bids ? bidderOf(view.leader) : t('No bid'));
+  fill($('who'), view.bids ? bidderOf(view.leader) : t('No bids'));
   fill($('call'), timeLeft(view));
-  fill($('bids'), ...bookOf(view).slice(0, 5).map(bid => el('li', el('span.fig', amount(bid.amount)),
-    el('span', bidderOf(bid.paddle)), el('span.quiet', ways[bid.via], bid.maximum && `, ${t('maximum')}`))));
+  fill($('bids'), ...bookOf(view).slice(0, 5).map(bid => el('li', el('span.fig', bid.amount > 0 && amount(bid.amount)),
+    el('span', bidderOf(bid.paddle)), el('span.quiet', ways[bid.via], bid.maximum && `, ${t('maximum bid')}`))));
 }
 
 function draw() {
@@ -89,44 +99,49 @@ function draw() {
   fill($('sold'), amount(board.sale.hammer));
   fill($('clock'), time(watch.now()));
   if (shown) drawLot(shown);
-  else fill($('title'), t('No lot waits for a clerk.'));
+  else fill($('title'), t('This sale has no live lots to open.'));
   fill($('next'), ...next.slice(0, 3).map(view => el('li', el('span.fig', view.number), el('span.serif', board.lots[view.number].title),
     el('span.small', bookOf(view).length > 0 && t('Bids: {0}', bookOf(view).length)))));
   fill($('main'), board.sale.paused || live?.state === 'paused' ? t('Resume')
-    : live ? t('Floor bids {0}', amount(live.enough)) : t('Next lot {0}', next.at(0)?.number ?? ''));
+    : live ? t('Floor bid {0}', amount(live.enough)) : t('Open lot {0}', next.at(0)?.number ?? ''));
   fill($('calls'), live?.calls ? t('Going twice') : t('Going once'));
   $('hammer').classList.toggle('due', Boolean(live?.calls && live.bids));
+  display.show(live ? summaryOf(live) : next.at(0)?.number, board.sale.paused > 0);
   const possible = actions();
   for (const key of keys) key.disabled = !possible[key.id];
 }
 
 /**
- * One after the other, however fast they are pressed. A lot ends only as it stood at the key press, and a key that had to wait
- * is dropped: it was probably pressed again because nothing happened.
- * @param {string} action
+ * Runs the keys in the order in which they were pressed. A key that had to wait is dropped, because it was probably pressed again
+ * when nothing happened.
+ * @param {string} action @param {UIEvent} event
  */
-function press(action) {
-  const [seen, pressed] = [actions(), performance.now()];
+function press(action, event) {
+  const [shown, pressed] = [display.shown, performance.now()];
   queue = queue.then(async () => {
-    if (performance.now() - pressed > 1000) return notice('out', t('A key came while the house was busy, and was not taken.'));
-    const act = (['hammer', 'pass'].includes(action) ? seen : actions())[action];
-    if (act) await act();
-  }).catch(complain);
+    if (performance.now() - pressed > 1000) return notice('out', t('Not recorded'), t('The server was still busy with the previous key. Press the key again.'));
+    const act = actions()[action];
+    if (!act) return;
+    // Opening the next lot names no amount, so the clerk may press that key before the hammer shows.
+    const isAsSeen = display.wasSeenBefore(event) && (display.shown === shown || !atTheDesk().live);
+    if (guarded.includes(action) && !isAsSeen) return tellChanged();
+    await act();
+  }).catch(error => ['too_low', 'below_increment'].includes(verdictOf(error)) ? tellChanged() : complain(error));
 }
 
 const keys = [.../** @type {NodeListOf<HTMLButtonElement>} */ (document.querySelectorAll('[data-key]'))];
-for (const key of keys) key.onclick = () => press(key.id);
+for (const key of keys) key.onclick = event => press(key.id, event);
 addEventListener('keydown', event => {
   const key = keys.find(one => one.dataset.key === event.key.toLowerCase());
   if (!key || document.querySelector('dialog[open]') || event.ctrlKey || event.metaKey || event.altKey) return;
   event.preventDefault();
-  if (!event.repeat) press(key.id);
+  if (!event.repeat) press(key.id, event);
 });
 set($('hall'), { href: `/sales/${id}/hall` });
 
 account.onchange = () => {
   if (isClerk()) fill($('notice'));
-  else notice('out', t('The desk needs a log-in with the role house.'));
+  else notice('out', t('To use the clerk’s desk, log in with a staff account (role “house”).'));
   draw();
 };
 // Without a sign of the clerk the lot pauses. News drives it too, for a hidden tab's timers hardly run.

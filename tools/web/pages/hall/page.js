@@ -9,12 +9,12 @@ follow(() => {
   const view = live ?? timed.at(0) ?? last ?? views().at(0);
   const after = [...timed, ...next].find(other => other !== view);
   fill($('sale'), board.sale.terms.title);
-  fill($('next'), ...after ? [`${t('Next')}: `, el('span.fig', after.number), ' ', el('span.serif', board.lots[after.number].title)] : []);
+  fill($('next'), ...after ? [`${t('Up next')}: `, el('span.fig', after.number), ' ', el('span.serif', board.lots[after.number].title)] : []);
   if (!view) return;
-  const price = amount(priceOf(view));
+  const price = view.offered_to ? '' : amount(priceOf(view));
   set($('picture'), { src: pictureOf(view.number) });
   fill($('title'), el('span.fig', view.number), ' ', board.lots[view.number].title);
-  set(fill($('price'), price), { '--n': price.length });
+  set(fill($('price'), price), { '--n': price.length || 1 });
   fill($('call'), timeLeft(view));
   fill($('who'), view.state !== 'passed' && (view.bids ? bidderOf(view.leader) : estimateOf(view.number)));
 });

@@ -5,7 +5,7 @@ import { date, number, t, translatePage } from '../all/words.js';
 
 /** @param {import('../all/words.js').Api['SaleBrief']} sale */
 function entry({ sale, available, title, start, lots, planned, open }) {
-  if (!available) return el('li.entry', el('span.serif', sale), el('span.st.out', t('Interrupted')));
+  if (!available) return el('li.entry', el('span.serif', sale), el('span.st.out', t('Temporarily unavailable')));
   const over = lots > 0 && !open && !planned;
   const runs = open > 0 || (planned > 0 && planned < lots);
   return el('li', set(el('a.entry',
@@ -18,7 +18,7 @@ async function drawSales() {
   /** @type {{sales: Parameters<typeof entry>[0][]}} */
   const { sales } = await gavel.get('/api/sales');
   sales.sort((a, b) => Math.sign(b.open) - Math.sign(a.open) || Math.sign(b.planned) - Math.sign(a.planned) || b.start - a.start);
-  fill($('sales'), ...sales.map(entry), !sales.length && el('li.quiet', t('There is no sale at the moment.')));
+  fill($('sales'), ...sales.map(entry), !sales.length && el('li.quiet', t('There are no sales at the moment.')));
   if (sales.some(sale => !sale.available)) setTimeout(() => drawSales().catch(complain), 3000);
 }
 

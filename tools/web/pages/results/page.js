@@ -1,21 +1,15 @@
 // What a sale has come to: the visitor's invoices and lots, and everybody's results.
 import { $, button, el, fill, set } from '../all/dom.js';
-import { amount, api, board, follow, hasEnded, id, timeLeft, views, whole } from '../all/sale.js';
-import { account, accountButton, complain, gavel, recognise } from '../all/site.js';
-import { date, number, rate, t } from '../all/words.js';
+import { amount, api, board, follow, hasEnded, id, timeLeft, views, watch, whole } from '../all/sale.js';
+import { account, accountButton, complain, gavel, notice, recognise } from '../all/site.js';
+import { dateIn, number, rate, t } from '../all/words.js';
 import { fateAt, mine, noticeChanges, readMine, standingAt } from '../sale/mine.js';
+import { headOf, isUnderWay, nameOf, openOf, paidFor, sum, totalOf } from './invoice.js';
 
 /** @import { Api } from '../all/words.js' @import { Child } from '../all/dom.js' */
 
 /** @type {Api['Invoice'][]} */
 let invoices = [];
-
-const sum = (/** @type {number[]} */ amounts) => amounts.reduce((a, b) => a + b, 0);
-const nameOf = (/** @type {number} */ invoice) => `${id}-${String(invoice).padStart(4, '0')}`;
-const totalOf = (/** @type {Api['Invoice']} */ invoice) => sum(invoice.lines.flatMap(line => Object.values(line.charges)));
-const isUnderWay = (/** @type {Api['Invoice']} */ invoice) => invoice.payments.some(({ state }) => ['pending', 'cancelling'].includes(state));
-const paidFor = (/** @type {Api['Invoice']} */ invoice) => sum(invoice.payments.filter(({ state }) => state === 'made').map(one => one.amount));
-const openOf = (/** @type {Api['Invoice']} */ invoice) => invoice.corrects ? 0 : totalOf(invoice) - invoice.credited - paidFor(invoice);
 
 async function readInvoices() {
   invoices = account.me ? (await whole('/invoices', ['invoices'])).invoices : [];
@@ -26,28 +20,48 @@ async function readInvoices() {
 /** @param {Api['Invoice']} invoice */
 function standingOf(invoice) {
   const open = openOf(invoice);
-  if (isUnderWay(invoice)) return el('span.st.watch', t('Payment under way'));
-  if (open <= 0) return el('span.st.lead', open ? t('You get {0} back', amount(-open, true)) : t('Settled'));
-  return el('span.st.out', invoice.payments.at(-1)?.state === 'declined' ? t('Payment declined') : t('To be paid'));
+  if (isUnderWay(invoice)) return el('span.st.watch', t('Payment in progress'));
+  if (open <= 0) return el('span.st.lead', open ? t('Refund due: {0}', amount(-open, true)) : t('Paid in full'));
+  return el('span.st.out', invoice.payments.at(-1)?.state === 'declined' ? t('Payment declined') : t('Payment due'));
+}
+
+/** No event announces a refund or a credit note, so the balance is read again first. @param {Api['Invoice']} shown */
+async function pay(shown) {
+  if (watch.connected) fill($('notice'));
+  await readInvoices();
+  if (!invoices.some(one => one.number === shown.number && openOf(one) === openOf(shown)))
+    return notice('out', t('Not paid'), t('The amount due has changed. Check the invoice and try again.'));
+  await gavel.command(`${api}/invoices/${shown.number}/pay`);
+  await readInvoices();
+}
+
+/** @param {Api['Invoice']} invoice */
+function declineOf(invoice) {
+  const last = invoice.payments.at(-1);
+  return last?.state === 'declined' && last.reason && openOf(invoice) > 0 && el('p.wrong', t('Reason: {0}', last.reason));
 }
 
 /** @param {Api['Invoice']} invoice */
 function sheetOf(invoice) {
   const { number: own, corrects, lines, credited } = invoice;
   const first = invoices.find(one => openOf(one) > 0) === invoice;
-  const pay = () => gavel.command(`${api}/invoices/${own}/pay`).then(readInvoices).catch(complain);
+  const { letterhead, title, zone } = headOf(board.sale, invoice);
+  const name = nameOf(board.sale, own);
   const rates = [...new Set(lines.map(line => rate(line.tax_rate)))].join(', ');
   return el('article.invoice',
-    el('h2.section', corrects ? t('Credit note {0}, for invoice {1}', nameOf(own), nameOf(corrects)) : t('Invoice {0}', nameOf(own))),
-    el('p.serif.lines', board.sale.terms.letterhead),
-    el('p.small.quiet', `${invoice.bidder}, ${t('Paddle {0}', invoice.paddle)}, ${date(invoice.time)}`),
+    el('h2.section', corrects ? t('Credit note {0} for invoice {1}', name, nameOf(board.sale, corrects)) : t('Invoice {0}', name)),
+    el('p.serif.lines', letterhead),
+    el('p.serif', title),
+    el('p.small.quiet', `${invoice.bidder}, ${t('Paddle {0}', invoice.paddle)}, ${dateIn(invoice.time, zone)}`),
     el('table', el('tr', ...[t('Lot'), t('Hammer price'), t('Premium'), `${t('Tax')} ${rates}`].map(head => el('th', head))),
       ...lines.map(line => el('tr', el('td.serif', `${line.lot} ${line.title}${line.taxed === 'both' ? ' *' : ''}`), ...Object.values(line.charges).map(part => el('td.fig', amount(part, true)))))),
-    lines.some(line => line.taxed === 'both') && el('p.small.quiet', `* ${t('Tax is on the hammer price too.')}`),
+    lines.some(line => line.taxed === 'both') && el('p.small.quiet', `* ${t('Tax also applies to the hammer price.')}`),
     el('p.sum.fig', amount(totalOf(invoice), true)),
     !corrects && el('p', standingOf(invoice), credited > 0 && ` ${t('Credited: {0}.', amount(credited, true))}`,
       paidFor(invoice) > 0 && ` ${t('Paid: {0}.', amount(paidFor(invoice), true))}`),
-    el('p.acts', openOf(invoice) > 0 && !isUnderWay(invoice) && button(first ? 'button.main' : 'button', t('Pay {0}', amount(openOf(invoice), true)), pay),
+    declineOf(invoice),
+    el('p.acts', openOf(invoice) > 0 && !isUnderWay(invoice)
+      && button(first ? 'button.main' : 'button', t('Pay {0}', amount(openOf(invoice), true)), () => pay(invoice).catch(complain)),
       button('button', t('Print'), () => print())));
 }
 
@@ -63,11 +77,11 @@ function draw() {
   fill($('me'), set(el('a', t('All lots')), { href: `/sales/${id}` }), accountButton());
   fill($('invoices'), ...invoices.map(sheetOf));
   $('own').hidden = !mine.lots.size;
-  fill($('paddle'), t('Your lots, paddle {0}', mine.paddle));
+  fill($('paddle'), t('Your lots (paddle {0})', mine.paddle));
   fill($('mine'), ...views().filter(fateAt).map(view => rowOf(view, standingAt(view))));
-  fill($('unbilled'), sold.some(view => fateAt(view) === 'won' && !billed.includes(view.number)) && t('Your invoice will stand here when the house has issued it.'));
+  fill($('unbilled'), sold.some(view => fateAt(view) === 'won' && !billed.includes(view.number)) && t('Your invoice will appear here once the auction house issues it.'));
   fill($('hammer'), amount(sum(sold.map(view => view.price.minor))));
-  fill($('sold'), t('{0} of {1} lots are sold.', number(sold.length), number(board.order.length)));
+  fill($('sold'), t('{0} of {1} lots sold.', number(sold.length), number(board.order.length)));
   fill($('results'), ...views().filter(hasEnded).map(view => rowOf(view, view.state !== 'sold' && timeLeft(view))));
 }
 

@@ -1,8 +1,8 @@
 // The list of lots, with search and favourites. It has rows only as far as somebody has scrolled.
 import { $, el, fill, input, set } from '../all/dom.js';
-import { amount, board, hasEnded, isSealed, now, pictureOf, priceOf, timeLeft, views } from '../all/sale.js';
+import { amount, board, hasEnded, isSealed, now, pictureOf, timeLeft, views } from '../all/sale.js';
 import { number, t } from '../all/words.js';
-import { fateAt, favourites, mine, standingAt } from './mine.js';
+import { fateAt, favourites, mine, shownPrice, standingAt } from './mine.js';
 
 /** @import { Api } from '../all/words.js' */
 
@@ -13,12 +13,13 @@ let onlyMine = false;
 const rows = new Map();
 
 const plain = (/** @type {string} */ text) => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
+const searchText = (/** @type {Api['LotTerms']} */ { title, maker, category }) => plain([title, maker, category].join(' '));
 export const endsSoon = (/** @type {Api['LotView']} */ view) => view.state === 'open' && (view.end ? view.end - now() < 60000 : view.calls > 0);
 
 /** @param {Api['LotView']} view */
 export function bidsOn(view) {
   if (isSealed(view.number) && !hasEnded(view)) return t('Sealed bids');
-  return view.state === 'planned' ? t('Start price') : [t('No bid'), t('1 bid')][view.bids] ?? t('{0} bids', number(view.bids));
+  return view.state === 'planned' ? t('Starting price') : [t('No bids'), t('1 bid')][view.bids] ?? t('{0} bids', number(view.bids));
 }
 
 /** @param {Api['LotView']} view @param {boolean} current */
@@ -32,7 +33,7 @@ function rowOf(view, current) {
   set(link, { 'aria-current': current && 'true' });
   set(picture, { src: pictureOf(lot) });
   fill(title, board.lots[lot].title);
-  fill(price, amount(priceOf(view)));
+  fill(price, shownPrice(view));
   fill(bids, bidsOn(view));
   fill(stand, standingAt(view));
   fill(left, timeLeft(view)).classList.toggle('soon', endsSoon(view));
@@ -42,15 +43,15 @@ function rowOf(view, current) {
 function tally() {
   const fates = views().map(fateAt);
   const count = (/** @type {string} */ fate) => fates.filter(one => one === fate).length;
-  return [fates.some(Boolean) && t('You lead {0}, are outbid on {1}, and have won {2}.', count('leads'), count('outbid'), count('won')),
-    mine.limit > 0 && t('Your bids bind {0} of your {1} limit.', amount(mine.committed), amount(mine.limit))].filter(Boolean).join(' ');
+  return [fates.some(Boolean) && t('Highest bidder: {0}. Outbid: {1}. Won: {2}.', count('leads'), count('outbid'), count('won')),
+    mine.limit > 0 && t('Your bids use {0} of your {1} bidding limit.', amount(mine.committed), amount(mine.limit))].filter(Boolean).join(' ');
 }
 
 /** Those that have ended stand last. @param {string} current */
 export function drawList(current) {
   const words = plain(input('q').value).split(/\s+/).filter(Boolean);
   const found = views().filter(view => (!onlyMine || fateAt(view) || favourites.has(view.number))
-    && words.every(word => plain(view.number).startsWith(word) || plain(board.lots[view.number].title).includes(word)));
+    && words.every(word => plain(view.number).startsWith(word) || searchText(board.lots[view.number]).includes(word)));
   const past = (/** @type {Api['LotView']} */ view) => Number(hasEnded(view) && now() - view.end > 60000);
   const wanted = found.sort((a, b) => past(a) - past(b)).slice(0, shown).map(view => rowOf(view, view.number === current));
   const stays = new Set(/** @type {Element[]} */ (wanted));

@@ -1,6 +1,6 @@
 // How the visitor stands. The cluster is asked only when that has changed: what others bid costs it nothing.
 import { el } from '../all/dom.js';
-import { amount, api, board, hasEnded, id, isSealed, whole } from '../all/sale.js';
+import { amount, api, board, hasEnded, id, isSealed, priceOf, whole } from '../all/sale.js';
 import { account, ask, complain, gavel, loggedIn, notice } from '../all/site.js';
 import { countdown, rate, t } from '../all/words.js';
 
@@ -40,6 +40,18 @@ export function fateAt(view) {
   return view.state === 'planned' || isSealed(view.number) ? 'waits' : leads ? 'leads' : 'outbid';
 }
 
+/** The price of a second-chance offer to the visitor, once it is known. The shared view does not have it. @param {Api['LotView']} view */
+export function offeredPrice(view) {
+  const own = mine.lots.get(view.number);
+  return fateAt(view) === 'offered' && own?.fate === 'offered' ? own.view.price.minor : undefined;
+}
+
+/** The lot's price as text. It is empty during a second-chance offer, unless the offer is to the visitor. @param {Api['LotView']} view */
+export function shownPrice(view) {
+  const minor = view.offered_to ? offeredPrice(view) : priceOf(view);
+  return minor === undefined ? '' : amount(minor);
+}
+
 /** @param {Record<string, Api['LotView']>} changed */
 export function noticeChanges(changed) {
   if (Object.values(changed).some(view => fateAt(view) !== mine.lots.get(view.number)?.fate)) void readMine();
@@ -53,7 +65,7 @@ export function standingAt(view) {
   if (!fate) return favourites.has(view.number) && el('span.st.watch', t('Watching'));
   if (isVoided(view)) return el('span.st.out', t('Bid voided'));
   const [shape, word] = {
-    waits: ['lead', t('Bid placed')], leads: ['lead', t('Leading')], won: ['lead', t('Won')],
+    waits: ['lead', t('Bid placed')], leads: ['lead', t('Highest bidder')], won: ['lead', t('Won')],
     outbid: ['out', t('Outbid')], offered: ['out', t('Offered to you')], lost: ['watch', t('Not won')],
   }[fate];
   return el(`span.st.${shape}`, word);
@@ -76,13 +88,13 @@ export function remembered(name) {
 
 export const favourites = remembered('favourites');
 
-export const softClose = () => board.sale.terms.window > 0 && t('A bid in the last {0} extends the lot.', countdown(board.sale.terms.window));
+export const softClose = () => board.sale.terms.window > 0 && t('A bid in the last {0} extends the lot’s closing time.', countdown(board.sale.terms.window));
 
 /** What comes on top of the hammer price; empty if nothing does. */
 export function charges() {
   const { premium, tax } = board.sale.terms;
-  const bands = premium.map(band => band.from ? t('{0} of what is above {1}', rate(band.rate), amount(band.from)) : rate(band.rate));
-  return [bands.length > 0 && t('Buyer’s premium {0}.', bands.join(', ')), tax > 0 && t('Tax {0}, on the premium unless the lot says otherwise.', rate(tax))].filter(Boolean).join(' ');
+  const bands = premium.map(band => band.from ? t('{0} on the portion above {1}', rate(band.rate), amount(band.from)) : rate(band.rate));
+  return [bands.length > 0 && t('Buyer’s premium: {0}.', bands.join(', ')), tax > 0 && t('Tax: {0} of the premium, unless the lot states otherwise.', rate(tax))].filter(Boolean).join(' ');
 }
 
 /** True if the visitor could bid already. Otherwise leads through log-in and terms, after which the price may be another. */
@@ -90,9 +102,9 @@ export async function registered() {
   if (mine.paddle) return true;
   if (!await loggedIn()) return false;
   const { terms, revision } = board.sale;
-  const content = [el('p', t('Each bid binds you. Others see your paddle, and the house your name.')),
+  const content = [el('p', t('Every bid is binding. Other bidders see only your paddle number. The auction house sees your name.')),
     softClose() && el('p', softClose()), charges() && el('p', charges()), terms.conditions && el('p.serif.lines', terms.conditions)];
   if (!mine.paddle) await ask(t('Register for {0}', terms.title), content, t('Accept'), () => gavel.command(`${api}/register`, { revision }).then(readMine));
-  if (mine.paddle) notice('lead', t('Paddle {0}', mine.paddle), t('You are registered, and have not bid yet.'));
+  if (mine.paddle) notice('lead', t('Paddle {0}', mine.paddle), t('You are registered and can now bid. No bid has been placed yet.'));
   return false;
 }

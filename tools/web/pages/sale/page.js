@@ -31,7 +31,7 @@ function drawHead() {
   fill($('about'), `${t('Lots: {0}', number(board.order.length))}. `,
     live ? link(t('Now: lot {0}', live.number), `#lot-${live.number}`) : softClose(),
     ' ', views().some(hasEnded) && link(t('Results'), `/sales/${id}/results`));
-  fill($('me'), account.me?.profile.role === 'house' && link(t('Desk'), `/sales/${id}/desk`),
+  fill($('me'), account.me?.profile.role === 'house' && link(t('Clerk’s desk'), `/sales/${id}/desk`),
     !account.me ? accountButton() : mine.paddle ? link(t('Paddle {0}', mine.paddle), `/sales/${id}/results`)
       : button('button.link', t('Register'), registered));
 }

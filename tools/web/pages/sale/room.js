@@ -3,11 +3,15 @@ import { $, button, el, fill, input, set } from '../all/dom.js';
 import { api, board, id } from '../all/sale.js';
 import { account, explain, gavel, loggedIn, verdictOf } from '../all/site.js';
 import { number, t } from '../all/words.js';
-import { remembered } from './mine.js';
+import { mine, remembered } from './mine.js';
 
 const liked = remembered('likes');
 let lastLine = 0;
 let moderates = false;
+/** The node chooses each speaker's name. The visitor's name is the one on the line that the visitor sent last. */
+let own = { account: '', line: 0, name: '' };
+/** The name whose lines were drawn without a mute button. */
+let spared = '';
 let busy = false;
 
 /** @param {() => Promise<unknown>} deed */
@@ -26,10 +30,21 @@ const inRoom = (what, fields) => gavel.command(`${api}/room/${what}`, fields).ca
   return gavel.command(`${api}/room/${what}`, fields);
 });
 
+/** @param {string} text */
+async function say(text) {
+  const { number: line } = await inRoom('say', { text });
+  own = { ...own, account: account.me?.account ?? '', line };
+  input('text').value = '';
+  mine.onchange();
+}
+
+/** The node writes its names for speakers in English. @param {string} name */
+const translated = name => name.replace(/^Paddle (\d+)$/, (_, paddle) => t('Paddle {0}', paddle)).replace(/^Guest (\w+)$/, (_, tag) => t('Guest {0}', tag));
+
 /** @param {import('../all/words.js').Api['Line']} line */
 function lineOf({ kind, who, text }) {
   if (kind !== 'said') return el('li.call', text);
-  return el('li', el('b', el('bdi', who)), ' ', el('bdi', text), ' ', moderates && who !== account.me?.account
+  return el('li', el('b', el('bdi', translated(who))), ' ', el('bdi', text), ' ', moderates && who !== spared
     && button('button.link.small', t('Mute for a day'), () => attempt(() => inRoom('mute', { name: who, length: 86400000 }))));
 }
 
@@ -41,12 +56,14 @@ async function like(lot) {
 
 /** @param {string} lot */
 export function drawRoom(lot) {
-  fill($('h-talk'), t('The room, {0} here', number(board.visitors || 1)));
+  fill($('h-talk'), t('Chat ({0} online)', number(board.visitors || 1)));
   fill($('likes'), number(board.likes[lot] ?? 0));
   set($('like'), { 'aria-pressed': String(liked.has(lot)), onclick: () => liked.has(lot) || attempt(() => like(lot)) });
   const talk = $('talk');
-  if (moderates !== (account.me?.profile.role === 'house')) {
-    [moderates, lastLine] = [!moderates, 0];
+  const isStaff = account.me?.profile.role === 'house';
+  own.name = own.account === account.me?.account ? board.lines[own.line]?.who ?? own.name : '';
+  if (moderates !== isStaff || (isStaff && spared !== own.name)) {
+    [moderates, spared, lastLine] = [isStaff, own.name, 0];
     fill(talk);
   }
   const news = Object.values(board.lines).filter(line => line.number > lastLine);
@@ -61,5 +78,5 @@ export function drawRoom(lot) {
 $('say').onsubmit = event => {
   event.preventDefault();
   const text = input('text').value.trim();
-  if (text) void attempt(() => inRoom('say', { text }).then(() => input('text').value = ''));
+  if (text) void attempt(() => say(text));
 };

@@ -17,8 +17,8 @@ export async function listed(path, list, cursor) {
 
 /** @param {import('../all/words.js').Api['ShopItem']} item @param {HTMLElement} action */
 export function entryOf(item, action) {
-  const facts = [item.seller, item.condition === 'used' ? t('used') : t('new'), t('{0} left', number(item.units))];
-  if (item.thumbs_up + item.thumbs_down) facts.push(t('{0} of {1} found it good', item.thumbs_up, item.thumbs_up + item.thumbs_down));
+  const facts = [item.seller, item.condition === 'used' ? t('used') : t('new'), t('{0} in stock', number(item.units))];
+  if (item.thumbs_up + item.thumbs_down) facts.push(t('{0} of {1} ratings positive', item.thumbs_up, item.thumbs_up + item.thumbs_down));
   return set(el('li.entry', el('span.serif', item.name), el('span.fig', money(item.price)), el('span.small.quiet', facts.join(', ')), action),
     { 'data-item': item.id });
 }

@@ -1,6 +1,6 @@
 // The shop: search, cart and purchases.
 import { $, button, el, fill, input, set } from '../all/dom.js';
-import { account, accountButton, complain, gavel, loggedIn, notice, recognise } from '../all/site.js';
+import { account, accountButton, complain, confirmed, gavel, loggedIn, notice, recognise } from '../all/site.js';
 import { date, money, t, translatePage } from '../all/words.js';
 import { entryOf, listed } from './items.js';
 import { drawOwnItems } from './selling.js';
@@ -21,8 +21,8 @@ async function search(after = null, before = []) {
   /** @type {Api['Found']} */
   const found = category ? await gavel.get('/api/shop/search', { category, keywords: input('q').value.split(/[\s,]+/), after }) : { items: [] };
   const items = [...before, ...found.items];
-  fill($('items'), ...items.map(item => entryOf(item, button('button', t('Into the cart'), attempt(() => changeCart('add', item))))));
-  $('further').replaceChildren(found.next ? button('button', t('More'), attempt(() => search(found.next, items))) : items.length ? '' : t('Nothing has such keywords.'));
+  fill($('items'), ...items.map(item => entryOf(item, button('button', t('Add to cart'), attempt(() => changeCart('add', item))))));
+  $('further').replaceChildren(found.next ? button('button', t('Show more'), attempt(() => search(found.next, items))) : items.length ? '' : t('No items found. Try other keywords or another category.'));
 }
 
 async function drawShelves() {
@@ -35,10 +35,10 @@ async function drawShelves() {
 /** @param {'add' | 'remove'} how @param {Api['ShopItem']} item */
 async function changeCart(how, item) {
   if (!await loggedIn()) return;
-  if (how === 'add' && inCart.some(line => line.item === item.id && line.units >= item.units)) return notice('out', t('Not enough are left.'), item.name);
+  if (how === 'add' && inCart.some(line => line.item === item.id && line.units >= item.units)) return notice('out', t('Not enough in stock.'), item.name);
   await gavel.command(`/api/account/cart/${how}`, { line: { item: item.id, units: 1 } });
   await drawCart(await gavel.command('/api/account/cart/save'));
-  if (how === 'add') notice('lead', t('In your cart'), item.name);
+  if (how === 'add') notice('lead', t('Added to cart'), item.name);
 }
 
 /** @param {Api['CartNow']} cart */
@@ -51,9 +51,16 @@ async function drawCart({ lines }) {
     money({ currency, minor: wanted.reduce((sum, { price, units }) => sum + (price.currency === currency ? price.minor * units : 0), 0) }, true));
   $('in-cart').hidden = !items.length;
   fill($('cart'), ...items.map((item, i) =>
-    entryOf({ ...item, name: `${wanted[i].units} × ${item.name}` }, button('button', t('One less'), attempt(() => changeCart('remove', item))))));
+    entryOf({ ...item, name: `${wanted[i].units} × ${item.name}` }, button('button', t('Remove one'), attempt(() => changeCart('remove', item))))));
   fill($('total'), totals.join(' + '));
-  $('buy').onclick = attempt(() => buy(wanted));
+  $('buy').onclick = attempt(async () => await confirmOrder(items, wanted, totals.join(' + ')) && buy(wanted));
+}
+
+/** The purchase names these prices, so the shop refuses it if one has changed. @param {Api['ShopItem'][]} items @param {Api['Wanted'][]} wanted @param {string} total */
+function confirmOrder(items, wanted, total) {
+  const rows = wanted.map(({ units, price }, i) =>
+    el('tr', el('td.serif', `${units} × ${items[i].name}`), el('td.fig', money({ ...price, minor: units * price.minor }, true))));
+  return confirmed(t('Confirm your order'), [el('table', el('tbody', ...rows), el('tfoot', el('tr', el('td', t('Total')), el('td.fig', total))))], t('Buy and pay'));
 }
 
 /** Its key is kept until the cart is empty: so it is bought once, also after a reload. @param {Api['Wanted'][]} wanted */
@@ -78,8 +85,8 @@ async function buy(wanted) {
 /** @param {Api['Purchase']} purchase @returns {['lead' | 'out' | 'watch', string]} */
 function stateOf({ state }) {
   if (state === 'paid' || state === 'done') return ['lead', t('Paid')];
-  if (state === 'reserved' || state === 'cancelling') return ['watch', t('Payment under way')];
-  return ['out', { due: t('To be paid'), declined: t('Payment declined'), expired: t('Expired') }[state]];
+  if (state === 'reserved' || state === 'cancelling') return ['watch', t('Payment in progress')];
+  return ['out', { due: t('Payment due'), declined: t('Payment declined'), expired: t('Expired') }[state]];
 }
 
 /** Follows a purchase to its end, and returns whether it is paid. @param {Api['PurchaseNow']} made */
@@ -87,7 +94,7 @@ async function settle({ purchase }) {
   const { key } = purchase;
   const isNew = !followed.has(key);
   followed.add(key);
-  notice('watch', t('Payment under way'), money(purchase.total, true));
+  notice('watch', t('Payment in progress'), money(purchase.total, true));
   try {
     if (isNew) await drawOwn();
     for (let pause = 500; stateOf(purchase)[0] === 'watch'; pause = Math.min(1.2 * pause, 10000)) {
@@ -103,24 +110,34 @@ async function settle({ purchase }) {
   return shape === 'lead';
 }
 
-/** @param {Api['Purchase']} purchase */
-function purchaseOf(purchase) {
+/** Why the latest 50 unpaid purchases were declined, by key. A cluster below feature level 3 has no reasons. @param {Api['Purchase'][]} purchases */
+async function declinesOf(purchases) {
+  const keys = purchases.filter(({ state }) => ['declined', 'due'].includes(state)).slice(0, 50).map(({ key }) => key);
+  /** @type {{declines?: {key: string, reason: string}[]}} */
+  const { declines = [] } = keys.length ? await gavel.get('/api/shop/declines', { keys }).catch(() => ({})) : {};
+  return new Map(declines.map(({ key, reason }) => [key, reason]));
+}
+
+/** @param {Api['Purchase']} purchase @param {string} [reason] why its payment was declined */
+function purchaseOf(purchase, reason) {
   const [shape, word] = stateOf(purchase);
   const pay = () => gavel.command(`/api/shop/purchases/${encodeURIComponent(purchase.key)}/pay`).then(settle);
-  const rating = (/** @type {number} */ item, /** @type {boolean} */ up) => button('button', up ? t('Good') : t('Not good'),
-    attempt(() => gavel.command('/api/account/feedback', { item, up }).then(() => notice('lead', t('Thank you')))));
+  const rating = (/** @type {number} */ item, /** @type {boolean} */ up) => button('button', up ? t('Thumbs up') : t('Thumbs down'),
+    attempt(() => gavel.command('/api/account/feedback', { item, up }).then(() => notice('lead', t('Thank you for your rating')))));
   return el('li.entry', el('span.small', el(`span.st.${shape}`, word), ` ${date(purchase.made)}`), el('span.fig', money(purchase.total, true)),
     ...purchase.lines.flatMap(({ item, units, name }) => [el('span.serif', `${units} × ${name}`), el('span.acts',
       purchase.state === 'due' && button('button', t('Pay {0}', money(purchase.total)), attempt(pay)),
-      ...shape === 'lead' && item ? [rating(item, true), rating(item, false)] : [])]));
+      ...shape === 'lead' && item ? [rating(item, true), rating(item, false)] : [])]),
+    reason && el('span.wrong.small', `${t('Payment declined')}. ${t('Reason: {0}', reason)}`));
 }
 
 async function drawOwn() {
   fill($('me'), accountButton());
   await drawCart(account.me ? await gavel.get('/api/account/cart') : { lines: [] });
   const purchases = account.me ? await listed('/api/shop/purchases', 'purchases', 'before') : [];
+  const reasons = await declinesOf(purchases);
   $('bought').hidden = !purchases.length;
-  fill($('purchases'), ...purchases.map(purchaseOf));
+  fill($('purchases'), ...purchases.map(purchase => purchaseOf(purchase, reasons.get(purchase.key))));
   for (const purchase of purchases.filter(one => stateOf(one)[0] === 'watch' && !followed.has(one.key))) {
     followed.add(purchase.key);
     settle({ purchase }).catch(complain);

@@ -4,11 +4,11 @@ import { account, ask, gavel } from '../all/site.js';
 import { money, priceIn, t } from '../all/words.js';
 import { entryOf, listed } from './items.js';
 
-const offer = () => ask(t('Offer an item'), [
+const offer = () => ask(t('List an item'), [
   field(t('Name'), { name: 'name', maxlength: 32 }),
   el('div.pair', field(t('Category'), { name: 'category', maxlength: 32 }), field(t('Keywords'), { name: 'keywords', required: false })),
   el('div.pair', field(t('Price'), { name: 'price', inputmode: 'decimal' }), field(t('Currency'), { name: 'currency', value: 'EUR', pattern: '[A-Z]{3}' })),
-  el('div.pair', field(t('Units'), { name: 'units', type: 'number', min: 1, value: 1 }), el('label', el('span.small', t('Condition')),
+  el('div.pair', field(t('Quantity'), { name: 'units', type: 'number', min: 1, value: 1 }), el('label', el('span.small', t('Condition')),
     set(el('select', set(el('option', t('new')), { value: 'as_new' }), set(el('option', t('used')), { value: 'used' })), { name: 'condition' }))),
 ], t('Save'), ({ price, currency, units, keywords, ...rest }) => gavel.command('/api/shop/items',
   { ...rest, price: priceIn(price, currency), units: Number(units), keywords: keywords.split(/[\s,]+/).filter(Boolean) }));
@@ -16,7 +16,7 @@ const offer = () => ask(t('Offer an item'), [
 /** @param {import('../all/words.js').Api['ShopItem']} item */
 const change = item => ask(item.name, [
   field(t('Price'), { name: 'price', inputmode: 'decimal', required: false, placeholder: money(item.price) }),
-  field(t('Units more, or with a minus fewer'), { name: 'more', type: 'number', required: false }),
+  field(t('Stock change (for example, 5 or -2)'), { name: 'more', type: 'number', required: false }),
 ], t('Save'), async ({ price, more }) => {
   if (price) await gavel.command(`/api/shop/items/${item.id}/price`, { price: priceIn(price, item.price.currency) });
   if (Number(more)) await gavel.command(`/api/shop/items/${item.id}/units`, { difference: Number(more) });
@@ -31,5 +31,5 @@ export async function drawOwnItems(onchange) {
   const again = () => setTimeout(() => Promise.all([drawOwnItems(onchange), onchange()]), 300);
   $('offer').onclick = () => offer().then(again);
   const items = await listed(`/api/shop/sellers/${encodeURIComponent(seller)}`, 'items', 'from');
-  fill($('own'), ...items.map(item => entryOf(item, button('button', t('Change it'), () => change(item).then(again)))));
+  fill($('own'), ...items.map(item => entryOf(item, button('button', t('Edit'), () => change(item).then(again)))));
 }

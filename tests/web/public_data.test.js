@@ -1,0 +1,113 @@
+// The pages show lot details, price-only histories, private offers, chat names and frozen invoices as the API reports them.
+import assert from 'node:assert/strict';
+import { browserFor, logIn, look, press, read, shows } from './browser.js';
+import { eur, inHouse } from './house.js';
+
+/** What the page receives in place of the node's data, so that each case is exact. */
+const details = { maker: 'John Arnold & Son', category: 'Marine instruments', fair_value: 45000, marks: '*†' };
+const restores = [{ series: 'R7K2', time: 1, invoices: 0 }];
+const head = { letterhead: 'Old Rooms Ltd\nVAT GB 123', title: 'The sale as issued', zone: 'Asia/Tokyo' };
+const declined = { time: 1, amount: 1, method: 'service', state: 'declined', reference: '', reason: 'the card has expired' };
+let credited = 0;
+
+function rewrite(path, body) {
+  if (body.lots?.[1]?.title) Object.assign(body.lots[1], details);
+  if (body.sale?.terms) body.sale.restores = restores;
+  for (const view of Object.values(body.views ?? {})) if (view.offered_to) view.price.minor = 0;
+  for (const line of Object.values(body.lines ?? {})) line.who = line.text === 'Welcome' ? 'Guest 1A2B' : 'Paddle 2';
+  if (path.endsWith('/lots/1')) body.lot.terms.condition = 'Runs well.\nThe case is scratched.';
+  if (path.endsWith('/lots/1/bids')) {
+    const bid = (ordinal, paddle, amount) => ({ ordinal, paddle, amount, time: 1, maximum: false });
+    Object.assign(body, { at_prices: true, bids: [bid(1, 1, 0), bid(2, 2, 10000), bid(3, 1, 16000)], outbid: [3] });
+  }
+  for (const invoice of body.invoices ?? []) Object.assign(invoice, { head, credited, time: Date.UTC(2026, 0, 1, 20), payments: [declined] });
+  return JSON.stringify(body);
+}
+
+await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
+  await house.sale('winter', 2);
+  await house.gavel('sale start winter --for 1h');
+  const { url } = await house.web();
+  const api = '/api/sales/winter';
+  const [ann, ben, office] = [await house.client(url, 'ann', 'winter'), await house.client(url, 'ben', 'winter'), await house.client(url, 'office')];
+  for (const lot of [1, 2]) {
+    await ben.command(`${api}/lots/${lot}/bids`, { amount: eur(250), maximum: true });
+    await ann.command(`${api}/lots/${lot}/bids`, { amount: eur(150) });
+  }
+  const page = await (await browserFor(house))('about:blank');
+  await page.route(`**${api}{,/**}`, async route => {
+    if (route.request().method() !== 'GET') return route.continue();
+    const response = await route.fetch();
+    return route.fulfill({ status: response.status(), contentType: 'application/json', body: rewrite(new URL(response.url()).pathname, await response.json()) });
+  });
+  await page.routeWebSocket(/winter/, socket => socket.connectToServer().onMessage(text => socket.send(rewrite('', JSON.parse(text)))));
+  house.atEnd.push(() => page.unrouteAll({ behavior: 'ignoreErrors' }));
+  await page.goto(`${url}/sales/winter#lot-1`);
+  await press(page, 'Log in');
+  await logIn(page, 'ann');
+  await shows(page, '#me', 'Paddle 1');
+
+  await claim('a lot shows the details that it has, and search finds its maker', async () => {
+    await shows(page, '#details', /^MakerJohn Arnold & SonCategoryMarine instrumentsConditionRuns well.\sThe case is scratched.Fair market value€450$/);
+    await shows(page, '#name', '1*†');
+    await page.fill('#q', 'arnold');
+    assert.deepEqual(await page.locator('.row .no').allInnerTexts(), ['1']);
+    await page.fill('#q', '');
+  });
+
+  await claim('the history puts the leader first, marks a bid that was outbid at once, and shows no private amount', async () => {
+    await shows(page, '#at-prices', 'price after that bid');
+    assert.deepEqual(await page.locator('#bids li').evaluateAll(rows => rows.map(row => [...row.querySelectorAll('span, b')].map(part => part.textContent))),
+      [['€160', 'Paddle 2'], ['€160', 'You', 'Outbid by an earlier maximum bid'], ['€100', 'Paddle 2'], ['', 'You']]);
+    await look(page, 'details');
+  });
+
+  await claim('a second-chance offer shows the price from the bidder’s own data', async () => {
+    await page.click('#row-2');
+    await page.locator('#details[hidden]').waitFor({ state: 'attached' });
+    await house.gavel('lot end winter/2 --reason test');
+    await office.command(`${api}/intervene`, { lot: '2', action: 'offer_next', until: Date.now() + 3600000, reason: 'not paid' });
+    await read(page, '#question', 'offers you this lot for €150');
+    await shows(page, '#price', '€150');
+    await look(page, 'offer');
+    await press(page, 'Accept');
+    await shows(page, '#standing', 'Won');
+  });
+
+  await claim('an invoice shows its series, its frozen heading and why a payment was declined', async () => {
+    await house.gavel('sale bill winter');
+    await page.click('#me a');
+    for (const text of ['Invoice winter-R7K2-0001', 'Old Rooms Ltd', 'The sale as issued', /2 Jan 2026, 0?5:00/, 'Reason: the card has expired'])
+      await shows(page, '.invoice', text);
+    await look(page, 'declined');
+  });
+
+  await claim('an invoice whose balance has changed since it was shown is not paid', async () => {
+    credited = 5000;
+    await press(page, 'Pay €150.00');
+    await shows(page, '#notice', 'The amount due has changed');
+    assert.deepEqual((await ann.get(`${api}/invoices`)).invoices[0].payments, []);
+  });
+
+  await claim('a moderator is not offered to mute the name under which the node shows the moderator’s own lines', async () => {
+    await ben.command(`${api}/room/enter`);
+    await ben.command(`${api}/room/say`, { text: 'Hello' });
+    await page.context().clearCookies();
+    await page.goto(`${url}/sales/winter`);
+    await press(page, 'Log in');
+    await logIn(page, 'office');
+    await shows(page, '#me', 'Clerk’s desk');
+    await page.fill('#text', 'Welcome');
+    await press(page, 'Send');
+    await shows(page, '#talk', /^Paddle 2 Hello Mute for a dayGuest 1A2B Welcome $/);
+  });
+
+  await claim('the shop shows why a purchase was declined', async () => {
+    const purchases = ['paid', 'declined'].map(state => ({ key: `key-${state}`, state, made: 1, total: eur(25), lines: [{ item: 1, units: 1, name: 'Brass lamp' }] }));
+    await page.route('**/api/shop/purchases', route => route.fulfill({ json: { purchases } }));
+    await page.route(/declines\?keys=key-declined$/, route => route.fulfill({ json: { declines: [{ key: 'key-declined', reason: declined.reason }] } }));
+    await page.goto(`${url}/shop`);
+    await shows(page, '#purchases li:last-child', 'Reason: the card has expired');
+    await look(page, 'purchases');
+  });
+});
