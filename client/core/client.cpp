@@ -192,6 +192,8 @@ void Client::connect_if_wanted(TimePoint now) {
   if (link_ != Link::none || !anything_wanted()) return;
   const auto endpoint = next_gateway(now);
   if (!endpoint) return probe_if_due(now);
+  // Slow attempts outlast the time for which a failed gateway is avoided, so stale addresses would never run out.
+  if (now >= patient_from_ && !gateways_.has_untried({}, now)) probe_if_due(now);
   link_ = Link::connecting;
   endpoint_ = *endpoint;
   linked_since_ = now;

@@ -124,6 +124,16 @@ TEST_CASE("client: a silent first gateway is left as soon as a beacon names anot
   CHECK(s.connects == std::vector<std::string>{kA, kB});
 }
 
+TEST_CASE("client: a distant client whose known addresses are all stale looks for beacons") {
+  Script s({kA, kB, "tcp://127.0.0.1:3001"});
+  s.client.watch(s.now, kGroup);
+  for (int i = 0; i < 6; ++i) {
+    s.pass(390ms);
+    s.lose();
+  }
+  CHECK(s.probes > 0);
+}
+
 TEST_CASE("client: one that moves from a LAN to a distant network reconnects") {
   Script s({kA});
   connect_at(s, 1ms);
