@@ -47,6 +47,7 @@ add_library(gavel_simulator_mutants STATIC
 target_link_libraries(gavel_simulator_mutants PUBLIC gavel_mutants gavel_client)
 
 gavel_add_test(sim_checkers LABEL unit SOURCES checkers_test.cpp directory_replay_test.cpp cluster_checks_test.cpp cluster_moments_test.cpp cluster_placement_test.cpp purchase_checks_test.cpp room_checks_test.cpp LIBRARIES gavel_simulator)
+gavel_add_test(sim_distance LABEL sim SOURCES distance_test.cpp LIBRARIES gavel_simulator PROPERTIES TIMEOUT 300)
 gavel_add_test(sim_mutants LABEL sim SOURCES mutants_test.cpp LIBRARIES gavel_simulator_mutants PROPERTIES TIMEOUT 300)
 
 # The sniffer's watch over what simulated nodes send; compiled in, for its library brings the core without mistakes.
@@ -56,4 +57,4 @@ list(TRANSFORM watch_sources PREPEND ${PROJECT_SOURCE_DIR}/tools/sniffer/)
 gavel_add_test(sim_watch LABEL sim SOURCES watch_test.cpp ${watch_sources} ${PROJECT_SOURCE_DIR}/client/print/output.cpp ${PROJECT_SOURCE_DIR}/client/print/paint.cpp
                LIBRARIES gavel_simulator_mutants PROPERTIES TIMEOUT 300)
 gavel_unity(sim_watch)
-gavel_fast_malloc(sim_checkers sim_mutants sim_watch)
+gavel_fast_malloc(sim_checkers sim_distance sim_mutants sim_watch)

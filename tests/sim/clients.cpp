@@ -114,6 +114,7 @@ void Clients::answered(std::size_t index, CallId id, const order::Answered& answ
     case wire::AnswerStatus::stale:
     case wire::AnswerStatus::unknown_group:
     case wire::AnswerStatus::forbidden:
+    case wire::AnswerStatus::needs_log_in:
     case wire::AnswerStatus::malformed:
       throw Violation(Invariant::exactly_once, "a live request is refused with status " +
                                                    std::to_string(static_cast<int>(answer.status)) + ": '" +

@@ -69,6 +69,9 @@ struct RunOptions {
   bool show_messages = false;    ///< every message too
   Onlooker* onlooker = nullptr;  ///< hears what nodes send; outlives the run
   bool unchecked = false;        ///< what a step breaks is left to the onlooker to find
+  /// Puts two clients of a cluster at this distance. Without it, the seed decides.
+  std::optional<Duration> client_round_trip = std::nullopt;
+  bool fixed_client_timeouts = false;  ///< an injected bug: clients ignore their distance
 };
 
 /// How often something happens at each of the moments that faults are aimed at.

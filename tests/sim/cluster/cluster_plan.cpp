@@ -69,4 +69,16 @@ ClusterPlan cluster_plan_of(const Plan& plan, Random& random) {
   return out;
 }
 
+std::map<std::size_t, Distance> distant_clients_of(const RunOptions& options) {
+  Random random(options.seed * 0x9e3779b97f4a7c15ULL + 600);
+  std::map<std::size_t, Distance> distant;
+  if (!random.chance(0.15) && !options.client_round_trip) return distant;
+  for (int i = 0; i < 2; ++i) {
+    const auto client = static_cast<std::size_t>(random.between(0, kClusterClients - 2));  // not the operator
+    const Duration drawn = random.between(Duration(30ms), Duration(600ms));
+    distant[client] = {options.client_round_trip.value_or(drawn), random.chance(0.3)};
+  }
+  return distant;
+}
+
 }  // namespace gavel::sim

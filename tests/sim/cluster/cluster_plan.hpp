@@ -2,6 +2,7 @@
 // long auctions run, how patient the manager is, and which faults come how often.
 #pragma once
 
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -11,6 +12,15 @@ namespace gavel::sim {
 
 /// Nodes of a cluster at most, those that join later and those that never do included.
 inline constexpr std::size_t kClusterNodes = 9;
+
+/// The last of them is the operator's.
+inline constexpr std::size_t kClusterClients = 6;
+
+/// How far a client is from all nodes.
+struct Distance {
+  Duration round_trip{};
+  bool tunnel = false;  ///< TCP connects at once, so the client learns nothing from it
+};
 
 struct ClusterPlan {
   /// Tells nodes and addresses of two clusters apart that share a network (meeting.hpp).
@@ -36,8 +46,13 @@ struct ClusterPlan {
   double orphaning = 0;            ///< how often a death may take the majority of an auction's seats for good
   double at_moment = 0;            ///< how often the manager is struck at a moment of an assignment
   bool nothing_refused = false;    ///< every call must be answered with what the service decided
+
+  std::map<std::size_t, Distance> distant_clients;
+  bool fixed_client_timeouts = false;
 };
 
 ClusterPlan cluster_plan_of(const Plan& plan, Random& random);
+/// Draws from a generator of its own, so that distance changes nothing else in a seed's plan.
+std::map<std::size_t, Distance> distant_clients_of(const RunOptions& options);
 
 }  // namespace gavel::sim

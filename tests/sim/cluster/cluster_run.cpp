@@ -172,6 +172,8 @@ Outcome run_cluster(const RunOptions& options, Statistics& statistics, const Nar
   Random random(options.seed * 0x9e3779b97f4a7c15ULL + 54321);
   const auto plan = plan_of(options, random);
   auto cluster = cluster_plan_of(plan, random);
+  cluster.distant_clients = distant_clients_of(options);
+  cluster.fixed_client_timeouts = options.fixed_client_timeouts;
   ClusterWorld world(plan, cluster, random.fork(), line, statistics);
   std::optional<ClusterWorld> other;
   if (plan.mode == Mode::meet) {

@@ -192,7 +192,7 @@ void ClusterWorld::deliver(Index from, Index to, const SharedBytes& tagged_frame
   if (tag == Tag::to_client) {
     auto& client = clients[to - kClusterNodes];
     if (client.gateway == from && address == std::to_string(client.index) + "." + std::to_string(client.connection))
-      return use(client, [&](client::Client& core) { core.on_frame(timeline.now(), frame); });
+      return receive(client, frame);
     // The client has gone elsewhere; the gateway learns of it by what it sends there.
     if (nodes[from].node)
       act_later(nodes[from], Duration(0), [this, from, address](host::Node& it, host::NodeEffects& effects) {
@@ -228,10 +228,42 @@ void ClusterWorld::connect(ClusterClient& client, const std::string& endpoint) {
   ++client.connection;
   const auto* node = at_endpoint(endpoint);
   client.gateway = node == nullptr ? std::nullopt : std::optional(node->index);
+  const Duration round_trip = client.distance.round_trip;
+  // As with a cluster key: Hello's own round trip is the last one.
+  client.handshake_ends = timeline.now() + (client::kRoundTripsToConnect - 1) * round_trip;
+  if (node != nullptr && round_trip > Duration{})
+    timeline.after(client.distance.tunnel ? Duration{} : round_trip, [this, &client, connection = client.connection] {
+      if (client.connection == connection)
+        use(client, [this](client::Client& core) { core.on_gateway_reached(timeline.now()); });
+    });
   if (node != nullptr) return;
-  timeline.after(moment(), [this, &client, connection = client.connection] {
+  timeline.after(moment() + round_trip, [this, &client, connection = client.connection] {
     if (client.connection == connection)
       use(client, [this](client::Client& core) { core.on_gateway_lost(timeline.now()); });
+  });
+}
+
+void ClusterWorld::send(ClusterClient& client, const Bytes& frame) {
+  if (!client.gateway) return;
+  const auto routing = std::to_string(client.index) + "." + std::to_string(client.connection);
+  const auto transmit = [this, from = client_index(client), to = *client.gateway,
+                         bytes = tagged(Tag::to_gateway, routing, frame)] {
+    network.send(from, to, Path::client, bytes);
+  };
+  if (client.distance.round_trip == Duration{}) return transmit();
+  const auto leave = [this, &client, transmit] { timeline.after(client.distance.round_trip / 2, transmit); };
+  if (client.handshake_ends < timeline.now()) return leave();
+  timeline.at(client.handshake_ends, [&client, leave, connection = client.connection] {
+    if (client.connection == connection) leave();
+  });
+}
+
+void ClusterWorld::receive(ClusterClient& client, const Bytes& frame) {
+  if (client.distance.round_trip == Duration{})
+    return use(client, [&](client::Client& core) { core.on_frame(timeline.now(), frame); });
+  timeline.after(client.distance.round_trip / 2, [this, &client, frame, connection = client.connection] {
+    if (client.connection == connection)
+      use(client, [&](client::Client& core) { core.on_frame(timeline.now(), frame); });
   });
 }
 
@@ -244,12 +276,10 @@ void ClusterWorld::carry_out(ClusterClient& client) {
       client.gateway.reset();
       ++client.connection;
     } else if (const auto* sent = std::get_if<client::Send>(&effect)) {
-      if (!client.gateway) continue;
-      const auto routing = std::to_string(client.index) + "." + std::to_string(client.connection);
-      network.send(client_index(client), *client.gateway, Path::client, tagged(Tag::to_gateway, routing, sent->frame));
+      send(client, sent->frame);
     } else if (std::holds_alternative<client::Probe>(effect)) {
       for (const auto i : running())
-        timeline.after(moment(), [this, &client, beacon = nodes[i].beacon] {
+        timeline.after(moment() + client.distance.round_trip, [this, &client, beacon = nodes[i].beacon] {
           use(client, [&](client::Client& core) { core.on_datagram(timeline.now(), beacon); });
         });
     } else if (on_client_effect) {

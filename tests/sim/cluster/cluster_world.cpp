@@ -12,13 +12,14 @@ namespace gavel::sim {
 namespace {
 constexpr std::int64_t kWallStart = 1'700'000'000'000'000;
 
-client::Options client_options(std::size_t index, const ClusterNode& known) {
+client::Options client_options(std::size_t index, const ClusterNode& known, bool fixed_timeouts) {
   client::Options out;
   out.cluster = "sim";
   out.id = ClientId{1000 + index};
   out.name = "client " + std::to_string(index);
   out.gateways = {known.endpoints().client};
   out.stays = index >= 2;
+  if (fixed_timeouts) out.round_trip_max = out.connect_timeout_max = {};
   return out;
 }
 }  // namespace
@@ -55,7 +56,13 @@ ClusterWorld::ClusterWorld(const Plan& the_plan, const ClusterPlan& the_cluster,
   }
   for (std::size_t i = 0; i < clients.size(); ++i) {
     clients[i].index = i;
-    clients[i].core = std::make_unique<client::Client>(client_options(i, nodes[i % 3]), random.fork());
+    clients[i].core =
+        std::make_unique<client::Client>(client_options(i, nodes[i % 3], cluster.fixed_client_timeouts), random.fork());
+  }
+  for (const auto& [index, distance] : cluster.distant_clients) {
+    clients[index].distance = distance;
+    narrator.say("client " + std::to_string(index) + " has a round trip of " +
+                 std::to_string(distance.round_trip / 1ms) + " ms");
   }
 }
 
@@ -159,7 +166,7 @@ void ClusterWorld::lost_to_clients(ClusterNode& node) {
     if (client.gateway != node.index) continue;
     client.gateway.reset();
     if (!random.chance(0.7)) continue;  // a host that vanished tells nobody
-    timeline.after(moment(), [this, &client, connection = client.connection] {
+    timeline.after(moment() + client.distance.round_trip / 2, [this, &client, connection = client.connection] {
       if (client.connection == connection)
         use(client, [this](client::Client& core) { core.on_gateway_lost(timeline.now()); });
     });

@@ -20,9 +20,7 @@
 
 namespace gavel::sim {
 
-/// The last of them is the operator's.
-inline constexpr std::size_t kClusterClients = 6;
-/// The first of them sell.
+/// The first of the clients sell.
 inline constexpr std::size_t kClusterSellers = 2;
 
 inline constexpr std::uint64_t kUidsOfACluster = 1000;
@@ -64,6 +62,8 @@ struct ClusterClient {
   std::unique_ptr<client::Client> core;
   std::optional<Index> gateway;
   std::uint64_t connection = 0;
+  Distance distance;
+  TimePoint handshake_ends = kLongAgo;  ///< frames leave from then on
   TimePoint tick_at = kNever;
 };
 
@@ -162,6 +162,8 @@ class ClusterWorld {
   void deliver(Index from, Index to, const SharedBytes& frame);
   void carry_out(ClusterClient& client);
   void connect(ClusterClient& client, const std::string& endpoint);
+  void send(ClusterClient& client, const Bytes& frame);
+  void receive(ClusterClient& client, const Bytes& frame);
   void plan_tick(ClusterClient& client);
   ClusterNode* at_endpoint(const std::string& endpoint);
   std::string missing_in_groups() const;
