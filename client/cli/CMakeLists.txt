@@ -13,7 +13,7 @@ add_library(gavel_cli STATIC
   members.cpp nodes.cpp operator.cpp password.cpp program.cpp purchases.cpp question.cpp replicas.cpp
   restore.cpp ring.cpp rings.cpp room.cpp say.cpp seller.cpp shell.cpp shell_words.cpp status.cpp
   status_rows.cpp survivor.cpp talkers.cpp unpacked_group.cpp verify.cpp
-  sale/audit.cpp sale/bidding.cpp sale/catalogue.cpp sale/clerk.cpp sale/command.cpp sale/corrections.cpp sale/export.cpp
+  sale/audit.cpp sale/audit_file.cpp sale/bidding.cpp sale/catalogue.cpp sale/clerk.cpp sale/command.cpp sale/corrections.cpp sale/export.cpp
   sale/invoices.cpp sale/keyboard.cpp sale/printed_page.cpp sale/receipts.cpp sale/rows.cpp sale/setup.cpp sale/view.cpp
   sale/watching.cpp)
 target_link_libraries(gavel_cli PUBLIC gavel_remote gavel_sheet gavel_order gavel_survivor PkgConfig::EDIT PRIVATE sodium)

@@ -14,7 +14,18 @@ void append_page(std::vector<T>& all, std::vector<T>& page) {
   all.insert(all.end(), std::make_move_iterator(page.begin()), std::make_move_iterator(page.end()));
 }
 
+constexpr const char* kNeedsUpgrade =
+    "the cluster cannot store this yet, because not every node has been upgraded to feature level 3. Finish the "
+    "upgrade (gavel cluster nodes shows the versions), then try again";
+
 }  // namespace
+
+SaleCalls::SaleCalls(const std::string& id, std::function<Bytes(BytesView)> query)
+    : SaleCalls(id, Answerer([query = std::move(query)](const sale::Question& question) {
+                  const sale::Question as_house = sale::Query{wire::encode_any(question), kLevel, true};
+                  auto answer = wire::decode_any<sale::Answer>(query(wire::encode_any(as_house)));
+                  return answer ? *std::move(answer) : sale::Refused{answer.error().message};
+                })) {}
 
 ClusterResult<SaleCalls> SaleCalls::open(Cluster& cluster, const std::string& id) {
   const auto near =
@@ -31,10 +42,17 @@ ClusterResult<SaleCalls> SaleCalls::open(Cluster& cluster, const std::string& id
 ClusterResult<SaleCalls> SaleCalls::add(Cluster& cluster, sale::Terms terms) {
   terms.secret = bus::random_bytes(sale::kHashBytes);  // the gateway draws another
   const auto listed = cluster.add(directory::AddSale{wire::encode(terms)});
+  // The client has checked the terms, so the directory can object only to the id, or to a field that it does not know.
+  if (!listed && listed.error().kind == ErrorKind::rejected && !wire::decode_at<sale::Terms>(wire::encode(terms), 2) &&
+      is_item_id(terms.sale) && !open(cluster, terms.sale) && !cluster.auction(terms.sale))
+    return fail(
+        ErrorKind::rejected,
+        listed.error().message +
+            ". If an upgrade is in progress, finish it first: this currency or disclosure needs feature level 3");
   if (!listed) return fail(listed.error());
   SaleCalls calls(cluster, *listed);
   if (const auto seen = calls.view(); !seen)
-    return fail(ErrorKind::unknown, "the sale was added, and does not answer yet", {Remedy::see_sale, listed->id});
+    return fail(ErrorKind::unknown, "the sale was added, but it does not respond yet", {Remedy::see_sale, listed->id});
   return calls;
 }
 
@@ -44,15 +62,16 @@ ClusterResult<void> SaleCalls::call(const std::function<client::Outcome(GroupId)
   if (outcome_.kind == client::OutcomeKind::unknown_group) {
     const auto now = cluster_->sales(id());
     if (!now) return fail(now.error());
-    if (now->empty()) return fail(ErrorKind::not_found, "there is no sale " + id() + " any more");
+    if (now->empty()) return fail(ErrorKind::not_found, "sale " + id() + " no longer exists");
     listed_ = now->front();
     if (!listed_.archived) outcome_ = make(listed_.group);
   }
   if (listed_.archived &&
       (outcome_.kind == client::OutcomeKind::unknown_group || outcome_.kind == client::OutcomeKind::no_answer))
-    return fail(ErrorKind::not_found,
-                id() + " is archived: the nodes that served it keep archive/" + id() +
-                    ".gavel in their data directories; sale show, sale export and audit read it with --file");
+    return fail(
+        ErrorKind::not_found,
+        id() + " is archived. Its replicas saved it as archive/" + id() +
+            ".gavel in their data directories. Pass that file with --file to sale show, sale export or sale audit");
   return {};
 }
 
@@ -60,6 +79,9 @@ ClusterResult<sale::Done> SaleCalls::tell(const sale::Command& command, Remedy s
   const auto made =
       call([&](GroupId group) { return cluster_->connection().command(group, wire::encode_any(command)); });
   if (!made) return fail(made.error());
+  if (wire::claimed_kind(outcome_.body) == sale::Refused::kKind &&
+      !wire::decode_any<sale::Command>(wire::encode_any(command), 2))
+    return fail(ErrorKind::rejected, kNeedsUpgrade);
   auto done = expect<sale::Done, sale::Reply>(outcome_, {shows_in, id()});
   if (!done || done->verdict == sale::Verdict::accepted) return done;
   return fail(done->verdict == sale::Verdict::unknown_lot ? ErrorKind::not_found : ErrorKind::rejected,
@@ -115,13 +137,15 @@ ClusterResult<void> SaleCalls::import(const sale::Import& whole, const std::map<
 // ---- questions ------------------------------------------------------------------------------------------------------
 
 ClusterResult<sale::Answer> SaleCalls::ask_any(const sale::Question& question) {
-  const Bytes asked = wire::encode_any(question);
   if (answer_) {
-    outcome_.kind = client::OutcomeKind::ok;
-    outcome_.body = answer_(asked);
-  } else if (auto made = call([&](GroupId group) { return cluster_->connection().query(group, asked); }); !made) {
-    return fail(made.error());
+    sale::Answer answer = answer_(question);
+    if (const auto* refused = std::get_if<sale::Refused>(&answer))
+      return fail(ErrorKind::not_found, harmless(refused->message));
+    return answer;
   }
+  const Bytes asked = wire::encode_any(question);
+  if (auto made = call([&](GroupId group) { return cluster_->connection().query(group, asked); }); !made)
+    return fail(made.error());
   auto answer = expect_any<sale::Answer>(outcome_);
   if (!answer && wire::claimed_kind(outcome_.body) == sale::Refused::kKind) answer.error().kind = ErrorKind::not_found;
   return answer;
@@ -142,8 +166,8 @@ ClusterResult<std::vector<sale::LotEntry>> SaleCalls::catalogue() {
   for (std::vector<sale::LotEntry> all;;) {
     auto page = ask<sale::Catalogue>(sale::AskCatalogue{all.empty() ? "" : all.back().terms.number});
     if (!page) return fail(page.error());
+    if (page->lots.empty()) return all;  // A page of long descriptions has fewer than kMaxPage lots.
     append_page(all, page->lots);
-    if (page->lots.size() < sale::kMaxPage) return all;
   }
 }
 
@@ -177,6 +201,8 @@ ClusterResult<sale::Bids> SaleCalls::bids(const std::string& lot, bool of_house)
     if (!page) return page;
     append_page(all.bids, page->bids);
     append_page(all.voided, page->voided);
+    append_page(all.outbid, page->outbid);
+    all.at_prices = all.at_prices || page->at_prices;
     all.next = page->next;
   }
   return all;

@@ -19,9 +19,10 @@ class SaleCalls {
   static ClusterResult<SaleCalls> add(Cluster& cluster, sale::Terms terms);
   SaleCalls(Cluster& cluster, directory::Sale listed) : cluster_(&cluster), listed_(std::move(listed)) {}
   /// One that takes no commands.
-  SaleCalls(const std::string& id, std::function<Bytes(BytesView)> answer) : answer_(std::move(answer)) {
-    listed_.id = id;
-  }
+  using Answerer = std::function<sale::Answer(const sale::Question&)>;
+  SaleCalls(const std::string& id, Answerer answer) : answer_(std::move(answer)) { listed_.id = id; }
+  /// The same for the state in a backup. Its owner can read all of it, and is therefore answered as the house.
+  SaleCalls(const std::string& id, std::function<Bytes(BytesView)> query);
 
   const std::string& id() const { return listed_.id; }
   const directory::Sale& listed() const { return listed_; }
@@ -44,7 +45,7 @@ class SaleCalls {
     auto answer = ask_any(question);
     if (!answer) return fail(answer.error());
     if (auto* wanted = std::get_if<Wanted>(&*answer)) return std::move(*wanted);
-    return fail(ErrorKind::internal, "an answer of another kind came");
+    return fail(ErrorKind::internal, "the node sent an unexpected response");
   }
   ClusterResult<sale::SaleView> view();
   ClusterResult<std::vector<sale::LotEntry>> lots();
@@ -63,7 +64,7 @@ class SaleCalls {
   ClusterResult<void> call(const std::function<client::Outcome(GroupId)>& make);
 
   Cluster* cluster_ = nullptr;
-  std::function<Bytes(BytesView)> answer_;
+  Answerer answer_;
   directory::Sale listed_;
   client::Outcome outcome_;
 };

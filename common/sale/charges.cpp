@@ -35,9 +35,35 @@ bool is_dearer(const Bands& these, const Bands& those) {
   return at(kMaxAmount) || std::ranges::any_of(these, at_start) || std::ranges::any_of(those, at_start);
 }
 
-std::string invoice_name(const std::string& sale, std::uint32_t number) {
-  const std::string digits = std::to_string(number);
-  return number == 0 ? "" : sale + "-" + std::string(4 - std::min<std::size_t>(digits.size(), 4), '0') + digits;
+std::string series_of(std::uint64_t identity) {
+  constexpr std::string_view kSymbols = "ABCDEFGHJKMNPQRSTVWXYZ0123456789";  // Without I, L, O and U.
+  constexpr std::size_t kLetters = 22;
+  std::string series;
+  for (const std::size_t base : {kLetters, kSymbols.size(), kSymbols.size(), kSymbols.size()}) {
+    series += kSymbols[identity % base];
+    identity /= base;
+  }
+  return series;
+}
+
+std::pair<std::string, std::uint32_t> place_in_series(const std::vector<Restore>& restores, std::uint32_t number) {
+  for (auto restore = restores.rbegin(); restore != restores.rend(); ++restore)
+    if (number > restore->invoices) return {restore->series, number - restore->invoices};
+  return {"", number};
+}
+
+std::string invoice_name(const std::string& sale, const std::vector<Restore>& restores, std::uint32_t number) {
+  if (number == 0) return "";
+  const auto [series, serial] = place_in_series(restores, number);
+  const std::string digits = std::to_string(serial);
+  return sale + "-" + (series.empty() ? "" : series + "-") +
+         std::string(4 - std::min<std::size_t>(digits.size(), 4), '0') + digits;
+}
+
+std::uint32_t invoice_at(const std::vector<Restore>& restores, std::string_view series, std::uint32_t serial) {
+  const auto restore = std::ranges::find(restores, series, &Restore::series);
+  const std::uint32_t number = serial + (restore == restores.end() ? 0 : restore->invoices);
+  return place_in_series(restores, number) == std::pair(std::string(series), serial) ? number : 0;
 }
 
 Charges sum_of(const Invoice& invoice) {

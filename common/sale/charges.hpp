@@ -1,6 +1,8 @@
 // What buyers pay and sellers get. Each amount is rounded half up to the minor unit for each lot, and then added.
 #pragma once
 
+#include <utility>
+
 #include "common/wire/sale/records.hpp"
 
 namespace gavel::sale {
@@ -18,8 +20,14 @@ struct Proceeds {
 };
 Proceeds proceeds_of(Amount hammer, const Terms& sale);
 
-/// "winter-0007"; empty for 0.
-std::string invoice_name(const std::string& sale, std::uint32_t number);
+/// Four characters such as "R7K2". The first is a letter, so a series cannot be mistaken for a number.
+std::string series_of(std::uint64_t identity);
+/// An invoice's series, empty before the first restore, and its number within that series.
+std::pair<std::string, std::uint32_t> place_in_series(const std::vector<Restore>& restores, std::uint32_t number);
+/// "winter-0007", or "winter-R7K2-0001" after a restore; empty for 0.
+std::string invoice_name(const std::string& sale, const std::vector<Restore>& restores, std::uint32_t number);
+/// The position of an invoice from its place in a series; 0 if this sale cannot have such an invoice.
+std::uint32_t invoice_at(const std::vector<Restore>& restores, std::string_view series, std::uint32_t serial);
 Charges sum_of(const Invoice& invoice);
 Amount paid_of(const Invoice& invoice);
 /// What is still to be paid; negative: to be paid back. A credit note counts with its invoice, and has nothing open.

@@ -20,11 +20,13 @@ namespace gavel::sale {
   X(forgets_won, "lots that were won do not count against a bidder's limit")                      \
   X(limit_by_price, "a lot that is led counts against the limit with its price, not the maximum") \
   X(pause_costs_time, "a paused lot ends as if it had gone on")                                   \
+  X(publishes_maxima, "the public history shows the amounts that were bid")                       \
   X(outage_costs_time, "lots end while nobody can bid")
 
 // The simulator looks for these.
-#define GAVEL_BILLING_MISTAKES(X)                                \
-  X(never_credits, "a lot stays billed to who no longer has it") \
+#define GAVEL_BILLING_MISTAKES(X)                                     \
+  X(never_credits, "a lot stays billed to who no longer has it")      \
+  X(rewrites_invoices, "an issued invoice takes on a new letterhead") \
   X(charges_twice, "an invoice is charged again while the payment service has not answered")
 
 enum class Mistake {

@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "common/base/digest.hpp"
+#include "common/base/plain_text.hpp"
 #include "common/wire/services/auction.hpp"
 #include "common/wire/services/chat.hpp"
 #include "node/access/likeness.hpp"
@@ -42,10 +43,14 @@ std::string of_room(Bytes& body, const Author& author, const directory::HouseRul
   std::string objection;
   std::visit(
       [&]<class One>(One& one) {
-        if constexpr (requires { one.who; }) one.who = speaker_for(one.who, author, rules);
+        if (auto* who = speaker_in(one)) {
+          *who = speaker_for(*who, author, rules);
+          if (author.name_in_room && is_plain_text(who->name, 1, shop::kMaxAccountBytes))
+            who->name = author.name_in_room(*who);
+        }
         if constexpr (std::same_as<One, chat::Appoint> || std::same_as<One, chat::SetRules>) {
           if (!one.room.starts_with(chat::kPrivateMark))
-            objection = objection_to({Least::house, "keeping a public room"},
+            objection = objection_to({Least::house, "managing a public room"},
                                      {.log_in = author.log_in, .needs_account = author.log_in != nullptr}, rules);
         }
       },
@@ -68,11 +73,11 @@ std::optional<BytesView> bidder_in(BytesView body) {
 std::string above_limit(const Money& amount, const std::string& account, const Money& limit) {
   if (limit.minor == 0 || broken(Mistake::knows_no_limit)) return {};
   if (amount.currency != limit.currency)
-    return "the limit of " + account + " is in " + std::string(limit.currency.code()) + ", and allows no bid in " +
-           std::string(amount.currency.code());
+    return "the limit of " + account + " is in " + std::string(limit.currency.code()) + ", so it allows no bid in " +
+           std::string(amount.currency.code()) + ". Ask the auction house to change the limit";
   if (amount.minor <= limit.minor) return {};
   return "the limit of " + account + " is " + format(limit) + ", which does not cover " + format(amount) +
-         ": ask the house";
+         ". Ask the auction house to raise it";
 }
 
 }  // namespace
@@ -81,20 +86,13 @@ bool Attribution::depends_on_log_in(BytesView body) { return wire::claims_to_be<
 
 std::string Attribution::attribute(std::uint64_t kind, Bytes& body, GroupId group, const Author& author,
                                    const DirectoryState& directory) {
-  switch (kind) {
-    case auction::Bid::kKind:
-    case auction::Join::kKind:
-    case auction::Leave::kKind:
-      return of_auction(body, group, author, directory);
-    case directory::AddItem::kKind:
-    case directory::StartAuction::kKind:
-      return author.log_in ? of_directory(body, *author.log_in, directory) : std::string();
-    default:
-      break;
-  }
+  const bool has_name = permission_for(kind).name != nullptr;
+  if (has_name && wire::claims_to_be<auction::Command>(body)) return of_auction(body, group, author, directory);
+  if (has_name && wire::claims_to_be<directory::Command>(body))
+    return author.log_in ? of_directory(body, *author.log_in, directory) : std::string();
   if (wire::claims_to_be<chat::Command>(body)) return of_room<chat::Command>(body, author, directory.rules);
   if (wire::claims_to_be<chat::Question>(body)) return of_room<chat::Question>(body, author, directory.rules);
-  return attribute_in_sale(body, author.log_in, directory.rules);
+  return has_name ? attribute_in_sale(body, author.log_in, directory.rules) : std::string();
 }
 
 std::string Attribution::of_auction(Bytes& body, GroupId group, const Author& author, const DirectoryState& directory) {
@@ -104,8 +102,7 @@ std::string Attribution::of_auction(Bytes& body, GroupId group, const Author& au
   auto command = wire::decode_any<auction::Command>(body);
   if (!command) return {};
   auto* bid = std::get_if<auction::Bid>(&*command);
-  auto* join = std::get_if<auction::Join>(&*command);
-  std::string& name = bid ? bid->bidder : join ? join->name : std::get<auction::Leave>(*command).name;
+  std::string& name = *std::visit([](auto& one) { return name_in(one); }, *command);
   if (bid && lot && are_one(author.log_in ? author.log_in->account : name, lot->terms.seller)) {
     name = lot->terms.seller;  // whom the auction refuses
   } else if (author.log_in) {
@@ -131,8 +128,8 @@ std::string Attribution::of_directory(Bytes& body, const customers::SessionNow& 
     auto& start = std::get<directory::StartAuction>(*command);
     const auto item = directory.items.find(start.item);
     if (!is_of_house(log_in) && (item == directory.items.end() || !are_one(item->second.seller, log_in.account)))
-      return gavel::quoted(start.item) + " is no item of " + log_in.account +
-             ": only its seller or the house starts an auction";
+      return gavel::quoted(start.item) + " is not an item of " + log_in.account +
+             ". Only its seller or the auction house can start its auction";
     start.starter = log_in.account;
   }
   body = wire::encode_any(*command);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -20,6 +21,8 @@ struct Author {
   BytesView key;
   /// Every room, by that key, where names are free.
   bool moderates = false;
+  /// In a sale's room: the name under which a speaker appears. Empty in other rooms.
+  std::function<std::string(const chat::Speaker&)> name_in_room = {};
 };
 
 class Attribution {

@@ -1,95 +1,86 @@
 #include "node/access/permissions.hpp"
 
-#include <array>
-
 #include "common/wire/services/catalogue.hpp"
+#include "node/access/permission_table.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel::access {
 namespace {
-
-template <class Message>
-concept NamesCaller = requires(Message message) {
-  message.by.session;
-};
-
-struct PermissionTable {
-  template <class... Message>
-  constexpr void allow(Least least, std::string_view deed) {
-    ((by_kind[Message::kKind] = {least, deed, NamesCaller<Message>}), ...);
-  }
-  std::array<Permission, 600> by_kind{};
-};
 
 constexpr PermissionTable all_permissions() {
   using enum Least;
   PermissionTable table;
 
   // A call counts as what is in it.
-  table.allow<wire::Hello, wire::Credential, wire::Ping, wire::Bye, wire::Call, wire::Calls, wire::VisitorCall>(
-      everybody, "connecting");
-  table.allow<wire::Watch, wire::Unwatch, wire::StatusQuery>(everybody, "watching");
-  table.allow<directory::AskNodes, directory::AskItems, directory::AskAuctions, directory::AskAuction,
-              directory::AskStanding, directory::AskHouseRules, directory::OpenStanding>(everybody, "looking");
-  table.allow<auction::AskShow, auction::AskHistory, auction::AskResult, chat::AskRoom, chat::AskRooms, likes::AskCount,
-              likes::AskCounts>(everybody, "looking");
-  table.allow<products::AskItem, products::AskItems, products::AskItemsOf, products::Search, products::AskCategories,
-              customers::AskRating>(everybody, "looking");
-  table.allow<desk::Enrol, desk::Enter>(everybody, "logging in");
+  table.allow<everybody, wire::Hello, wire::Credential, wire::Ping, wire::Bye, wire::Call, wire::Calls,
+              wire::VisitorCall>("connecting");
+  table.allow<everybody, wire::Watch, wire::Unwatch, wire::StatusQuery>("watching");
+  table.allow<everybody, directory::AskNodes, directory::AskItems, directory::AskAuctions, directory::AskAuction,
+              directory::AskStanding, directory::AskHouseRules, directory::OpenStanding>("reading");
+  table.allow<everybody, auction::AskShow, auction::AskHistory, auction::AskResult, likes::AskCount, likes::AskCounts>(
+      "reading");
+  table.allow_own<everybody, &chat::AskRoom::who, &chat::AskRooms::who>("reading");
+  table.allow<everybody, products::AskItem, products::AskItems, products::AskItemsOf, products::Search,
+              products::AskCategories, customers::AskRating>("reading");
+  table.allow<everybody, desk::Enrol, desk::Enter>("logging in");
 
-  table.allow<customers::LogOut, customers::Stay, customers::TakeAlias, customers::AskSession, customers::AddToCart,
-              customers::RemoveFromCart, customers::SaveCart, customers::ClearCart, customers::AskCart,
-              customers::AskHistory, customers::GiveFeedback>(guest, "using an account");
-  table.allow<products::AskPurchase, products::AskPurchases, products::AskSales, products::Pay>(guest,
-                                                                                                "using an account");
-  table.allow<chat::Enter, chat::Stay>(guest, "being in a room");
-  table.allow<chat::Leave, auction::Leave>(guest, "leaving");
+  table.allow_own<guest, &customers::LogOut::by, &customers::Stay::by, &customers::TakeAlias::by,
+                  &customers::AskSession::by, &customers::AddToCart::by, &customers::RemoveFromCart::by,
+                  &customers::SaveCart::by, &customers::ClearCart::by, &customers::AskCart::by,
+                  &customers::AskHistory::by, &customers::GiveFeedback::by>("using an account");
+  table.allow_own<guest, &products::AskPurchase::by, &products::AskPurchases::by, &products::AskSales::by,
+                  &products::Pay::by>("using an account");
+  table.allow_own<guest, &chat::Enter::who, &chat::Stay::who>("joining a room");
+  table.allow_own<guest, &chat::Leave::who, &auction::Leave::name>("leaving");
 
-  table.allow<auction::Join, auction::Bid>(bidder, "bidding");
-  table.allow<chat::Say>(bidder, "talking");
-  table.allow<likes::Like>(bidder, "liking");
-  table.allow<products::Buy>(bidder, "buying");
+  table.allow_own<bidder, &auction::Join::name, &auction::Bid::bidder>("bidding");
+  table.allow_own<bidder, &chat::Say::who>("chatting");
+  table.allow_without_subject<bidder, likes::Like>("liking");
+  table.allow_own<bidder, &products::Buy::by>("buying");
   // The room knows its moderators. Of a public one the house appoints them, and sets the rules (attribution.cpp).
-  table.allow<chat::OpenRoom, chat::Invite, chat::Mute, chat::Appoint, chat::SetRules>(bidder, "keeping a room");
+  table.allow_own<bidder, &chat::OpenRoom::who, &chat::Invite::who, &chat::Mute::who, &chat::Appoint::who,
+                  &chat::SetRules::who>("managing a room");
 
   // Their own items; the house, everybody's.
-  table.allow<directory::AddItem, directory::StartAuction>(seller, "selling");
-  table.allow<products::RegisterItem, products::ChangePrice, products::ChangeUnits>(seller, "selling");
+  table.allow_own<seller, &directory::AddItem::seller, &directory::StartAuction::starter>("selling");
+  table.allow_own<seller, &products::RegisterItem::by, &products::ChangePrice::by, &products::ChangeUnits::by>(
+      "selling");
 
-  table.allow<auction::Close, chat::Call, chat::Sweep>(house, "closing");
+  table.allow<house, auction::Close, chat::Call, chat::Sweep>("closing");
 
-  table.allow<directory::AskSales, sale::AskSale, sale::AskLots, sale::AskBids, sale::AskStory, sale::AskPicture,
-              sale::AskChain>(everybody, "looking");
+  // The sale shows its secrets only if the gateway says that the house asks (sale::Query).
+  table.allow<everybody, directory::AskSales, sale::AskSale, sale::AskLots, sale::AskBids, sale::AskStory,
+              sale::AskPicture, sale::AskChain>("reading");
   // In their own name; the house, in everybody's (sale_attribution.cpp).
-  table.allow<sale::AskMine, sale::AskNotices, sale::AskInvoices, sale::AskReceipt, sale::Pay>(guest,
-                                                                                               "using an account");
-  table.allow<sale::Enrol, sale::Bid, sale::Respond>(bidder, "bidding");
-  table.allow<directory::AddSale, sale::SetTerms, sale::PutLot, sale::Import, sale::PutPicture, sale::Register,
-              sale::Schedule, sale::Intervene, sale::VoidBid, sale::Desk, sale::IssueInvoices, sale::EnterPayment,
-              sale::Archive, sale::AskBidders, sale::AskCatalogue, sale::AskBook>(house, "running a sale");
-  table.allow<directory::SaleArchived, sale::Tick, sale::Charged, sale::Query>(nodes, "speaking for a node");
+  table.allow_own<guest, &sale::AskMine::bidder, &sale::AskNotices::bidder, &sale::AskInvoices::bidder,
+                  &sale::AskReceipt::bidder, &sale::Pay::bidder>("using an account");
+  table.allow_own<bidder, &sale::Enrol::bidder, &sale::Bid::bidder, &sale::Respond::bidder>("bidding");
+  table.allow_own<house, &sale::Register::bidder>("running a sale");
+  table.allow<house, directory::AddSale, sale::SetTerms, sale::PutLot, sale::Import, sale::PutPicture, sale::Schedule,
+              sale::Intervene, sale::VoidBid, sale::Desk, sale::IssueInvoices, sale::EnterPayment, sale::Archive,
+              sale::AskBidders, sale::AskCatalogue, sale::AskBook>("running a sale");
+  table.allow<nodes, directory::SaleArchived, sale::Tick, sale::Charged, sale::Query>("an internal message");
 
-  table.allow<directory::SetHouseRules>(managers, "changing the house rules");
-  table.allow<desk::AddAccount, customers::SetRights, customers::AskAccounts>(managers, "managing accounts");
-  table.allow<desk::ResetPassword>(owners, "setting somebody's password");
+  table.allow<managers, directory::SetHouseRules>("changing the cluster settings");
+  table.allow<managers, desk::AddAccount, customers::SetRights, customers::AskAccounts>("managing accounts");
+  table.allow<owners, desk::ResetPassword>("resetting a password");
 
-  table.allow<directory::DrainNode, directory::RemoveNode>(operators, "draining or removing a node");
-  table.allow<wire::TransferLead>(operators, "moving a leader");
-  table.allow<wire::BackupQuery>(operators, "a backup");
-  table.allow<wire::RestorePiece>(operators, "restoring");
-  table.allow<wire::SetFaults>(operators, "injecting faults");
-  table.allow<wire::SetLogLevel>(operators, "changing the log level");
-  table.allow<wire::ClientsQuery>(operators, "listing clients");
-  table.allow<rows::AskRows>(operators, "counting a database's rows");
+  table.allow<operators, directory::DrainNode, directory::RemoveNode>("draining or removing a node");
+  table.allow<operators, wire::TransferLead>("transferring leadership");
+  table.allow<operators, wire::BackupQuery>("a backup");
+  table.allow<operators, wire::RestorePiece>("restoring");
+  table.allow<operators, wire::SetFaults>("injecting faults");
+  table.allow<operators, wire::SetLogLevel>("changing the log level");
+  table.allow<operators, wire::ClientsQuery>("listing clients");
+  table.allow<operators, rows::AskRows>("counting a database's rows");
   // The directory itself refuses these to clients, with the answer that those of the first release know.
-  table.allow<directory::RegisterNode, directory::NodeState, directory::LeaveNode, directory::AuctionClosed,
-              directory::AuctionLed, directory::RestoreAuction, directory::IdentifyCluster>(operators,
-                                                                                            "speaking for a node");
+  table.allow<operators, directory::RegisterNode, directory::NodeState, directory::LeaveNode, directory::AuctionClosed,
+              directory::AuctionLed, directory::RestoreAuction, directory::IdentifyCluster>("an internal message");
 
-  table.allow<products::SettleAuction, products::Charged, products::Recorded, products::CountFeedback, products::Expire,
-              products::AskDue, customers::CreateAccount, customers::LogIn, customers::ReplacePassword,
-              customers::RecordPurchase, customers::FeedbackCounted, customers::Sweep, customers::AskPassword,
-              customers::AskUncounted, customers::AskHolder>(nodes, "speaking for a node");
+  table.allow<nodes, products::SettleAuction, products::Charged, products::Recorded, products::CountFeedback,
+              products::Expire, products::AskDue, customers::CreateAccount, customers::LogIn,
+              customers::ReplacePassword, customers::RecordPurchase, customers::FeedbackCounted, customers::Sweep,
+              customers::AskPassword, customers::AskUncounted, customers::AskHolder>("an internal message");
   return table;
 }
 
@@ -108,7 +99,7 @@ std::string lacking(Least least, const Sender& sender, const directory::HouseRul
       return {};
     case Least::managers:
       if (sender.owns || (sender.log_in && sender.log_in->profile.role == shop::AccountRole::house)) return {};
-      return std::string("a log-in with the role house, or ") + owners;
+      return std::string("a login with the role house, or ") + owners;
     case Least::operators:
       return sender.operates ? "" : kOperatorsKey;
     case Least::owners:
@@ -120,19 +111,17 @@ std::string lacking(Least least, const Sender& sender, const directory::HouseRul
   }
   if (!rules.accounts_required && !sender.needs_account) return {};
   if (!sender.log_in && sender.needs_account) return std::string(wire::kLacksLogIn);
-  if (!sender.log_in) return "a log-in in this house, and you have none, or it has ended: gavel login NAME";
+  if (!sender.log_in) return "a login. You are not logged in, or your login has expired. Run: gavel login NAME";
   const auto role = shop::in_effect(sender.log_in->profile, rules).role;
   const auto needed = static_cast<shop::AccountRole>(least);
   if (role >= needed || cluster::broken(cluster::Mistake::any_role_will_do)) return {};
-  return "the role " + std::string(words_for(needed)) + ", and " + sender.log_in->account + " is a " +
-         std::string(words_for(role)) + ": ask the house";
+  return "the role " + std::string(words_for(needed)) + ", but " + sender.log_in->account + " has the role " +
+         std::string(words_for(role)) + ". Ask the auction house to change it";
 }
 
 }  // namespace
 
-const Permission& permission_for(std::uint64_t kind) {
-  return kPermissions.by_kind[kind < kPermissions.by_kind.size() ? kind : 0];
-}
+const Permission& permission_for(std::uint64_t kind) { return kPermissions[kind]; }
 
 std::string objection_to(const Permission& permission, const Sender& sender, const directory::HouseRules& rules) {
   std::string lack = lacking(permission.least, sender, rules);

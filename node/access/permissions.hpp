@@ -1,11 +1,12 @@
 // Which message needs which least role: one table for all that a client can send, to a gateway or through it to a
-// service. Every gateway asks it before anything is ordered or read. node/ACCOUNTS.md tells it in a house's words.
+// service. Every gateway asks it before anything is ordered or read.
 #pragma once
 
 #include <cstdint>
 #include <string>
 #include <string_view>
 
+#include "common/wire/services/chat.hpp"
 #include "common/wire/services/directory_records.hpp"
 #include "common/wire/shop/customers.hpp"
 
@@ -29,12 +30,28 @@ struct Permission {
   std::string_view deed;  ///< "bidding"; empty: the table does not know the message
   /// The message names who it is from (shop::Caller): that account counts, and not the connection's.
   bool names_caller = false;
+  /// The subject field of a message of this kind, if it has one (permission_table.hpp). Use name_in and speaker_in.
+  std::string& (*name)(void* message) = nullptr;
+  chat::Speaker& (*speaker)(void* message) = nullptr;
 
   bool depends_on_rules() const { return least >= Least::guest && least <= Least::house; }
 };
 
 /// What the table does not know is for operators.
 const Permission& permission_for(std::uint64_t kind);
+
+/// The account name under which a message is sent; null if its subject is no name.
+template <class Message>
+std::string* name_in(Message& message) {
+  const auto field = permission_for(Message::kKind).name;
+  return field ? &field(&message) : nullptr;
+}
+/// The speaker of a message to a room; null if it has none.
+template <class Message>
+chat::Speaker* speaker_in(Message& message) {
+  const auto field = permission_for(Message::kKind).speaker;
+  return field ? &field(&message) : nullptr;
+}
 
 /// Who sends a message, as far as a gateway can tell.
 struct Sender {

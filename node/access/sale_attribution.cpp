@@ -1,19 +1,24 @@
 #include "node/access/sale_attribution.hpp"
 
+#include <algorithm>
 #include <variant>
 
+#include "common/base/print.hpp"
+#include "common/sale/paddle_name.hpp"
+#include "common/sale/proof.hpp"
 #include "common/sale/receipt.hpp"
 #include "common/sale/terms.hpp"
 #include "common/wire/services/directory.hpp"
+#include "node/access/likeness.hpp"
 #include "node/services/text.hpp"
 
 namespace gavel::access {
 namespace {
 
 template <class Message>
-std::string attribute_to_bidder(Message& message, const customers::SessionNow* log_in,
+std::string attribute_to_bidder(Message& message, const std::string& bidder, const customers::SessionNow* log_in,
                                 const directory::HouseRules& rules) {
-  const bool own = log_in && message.bidder == log_in->account;
+  const bool own = log_in && bidder == log_in->account;
   if constexpr (requires { message.vouched; }) message.vouched = own;
   if (!log_in) return {};
   if constexpr (requires { message.cover; })
@@ -22,7 +27,7 @@ std::string attribute_to_bidder(Message& message, const customers::SessionNow* l
     message.via = own ? sale::Via::online : std::max(message.via, sale::Via::absentee);
   if (own) return {};
   if constexpr (std::same_as<Message, sale::Enrol> || std::same_as<Message, sale::Pay>)
-    return "that is for " + gavel::quoted(message.bidder) + " to do, and " + log_in->account + " is logged in";
+    return "only " + gavel::quoted(bidder) + " can do that, but you are logged in as " + log_in->account;
   return objection_to({Least::house, "acting for other bidders"}, {.log_in = log_in, .needs_account = true}, rules);
 }
 
@@ -33,11 +38,17 @@ std::string attribute_among(Bytes& body, const customers::SessionNow* log_in, co
   std::string objection;
   std::visit(
       [&](auto& one) {
-        if constexpr (requires { one.bidder; }) objection = attribute_to_bidder(one, log_in, rules);
+        if (const auto* bidder = name_in(one)) objection = attribute_to_bidder(one, *bidder, log_in, rules);
       },
       *message);
   body = wire::encode_any(*message);
   return objection;
+}
+
+/// The name could be mistaken for one that the gateway gives out, such as "Paddle 7".
+bool looks_given(const std::string& name) {
+  const std::string word = name.substr(0, name.find_last_not_of("0123456789 #-_.") + 1);
+  return word != name && look_alike(likeness_of(word), likeness_of("Paddle"));
 }
 
 }  // namespace
@@ -46,6 +57,32 @@ std::string attribute_in_sale(Bytes& body, const customers::SessionNow* log_in, 
   if (wire::claims_to_be<sale::Question>(body)) return attribute_among<sale::Question>(body, log_in, rules);
   if (log_in && wire::claims_to_be<sale::Command>(body)) return attribute_among<sale::Command>(body, log_in, rules);
   return {};
+}
+
+std::string name_in_sale(const chat::Speaker& who, const customers::SessionNow* log_in, sale::Paddle paddle,
+                         BytesView sale_terms) {
+  const bool has_alias = log_in && !log_in->profile.alias.empty();
+  if (!has_alias && paddle != 0) return sale::paddle_name(paddle);
+  const std::string& chosen = has_alias ? log_in->profile.alias : who.name;
+  const bool is_account = log_in && !has_alias && !who.of_house;
+  if (!is_account && !looks_given(chosen)) return chosen;
+  // The terms hold the sale's secret, so the name cannot be computed from a guessed account.
+  std::string digits = in_hex(sale::hash_of(Bytes(sale_terms) + who.name).substr(0, 3));
+  std::ranges::transform(digits, digits.begin(),
+                         [](char c) { return c >= 'a' ? static_cast<char>(c - 'a' + 'A') : c; });
+  return "Guest " + digits;
+}
+
+void complete_for_level_3(Bytes& body, Level client, const directory::HouseRules& rules) {
+  auto command = wire::decode_any<sale::Command>(body);
+  if (!command) return;
+  if (auto* issue = std::get_if<sale::IssueInvoices>(&*command)) issue->zone = rules.zone.empty() ? "UTC" : rules.zone;
+  std::visit(
+      [client](auto& one) {
+        if constexpr (requires { one.from_level_2; }) one.from_level_2 = client < 3;
+      },
+      *command);
+  body = wire::encode_any(*command);
 }
 
 void give_secret(Bytes& body, const Bytes& secret, const std::function<Bytes(BytesView)>& sign) {

@@ -13,6 +13,14 @@ namespace gavel::access {
 /// why the message is refused; empty if it is not, or if it is none to a sale.
 std::string attribute_in_sale(Bytes& body, const customers::SessionNow* log_in, const directory::HouseRules& rules);
 
+/// The name under which a speaker appears in a sale's room: the alias, else the paddle, else a name for a guest. Only
+/// staff, and speakers without accounts or paddles, keep their own names. `paddle` is 0 if the speaker has none.
+std::string name_in_sale(const chat::Speaker& who, const customers::SessionNow* log_in, std::uint32_t paddle,
+                         BytesView sale_terms);
+
+/// Fills in the fields that a sale of level 3 expects from the gateway. `client` is the sender's feature level.
+void complete_for_level_3(Bytes& body, Level client, const directory::HouseRules& rules);
+
 /// Rewrites a directory::AddSale. `sign`: with the house key; empty if there is none.
 void give_secret(Bytes& body, const Bytes& secret, const std::function<Bytes(BytesView)>& sign);
 

@@ -59,12 +59,21 @@ class SaleMachine final : public MachineOf<sale::SaleService> {
     if (!service()) return {};
     return service()->book().billing().charges(service()->book().terms().limit.currency);
   }
-  Bytes charged(const payment::Outcome& answer) const override {
+  Bytes charged(const payment::Outcome& answer, Level level) const override {
     using enum sale::PaymentState;
-    const auto* charge = std::get_if<payment::Charged>(&answer);
-    return wire::encode_any(sale::Command{
-        charge ? sale::Charged{charge->key, charge->verdict == payment::Verdict::approved ? made : declined}
-               : sale::Charged{std::get<payment::Refunded>(answer).key, cancelled}});
+    using payment::Verdict;
+    if (const auto* refund = std::get_if<payment::Refunded>(&answer))
+      return refund->verdict == Verdict::undone ? wire::encode_any(sale::Command{sale::Charged{refund->key, cancelled}})
+                                                : Bytes();
+    const auto& charge = std::get<payment::Charged>(answer);
+    if (charge.verdict == Verdict::unavailable) return {};
+    const bool approved = charge.verdict == Verdict::approved;
+    return wire::encode_any_at(
+        sale::Command{sale::Charged{charge.key, approved ? made : declined, approved ? "" : charge.message}}, level);
+  }
+  bool mark_restored(std::uint64_t identity, Slot slot, WallTime now) override {
+    state().mark_restored(identity, slot, now);
+    return true;
   }
 };
 

@@ -3,6 +3,7 @@
 #include <sodium.h>
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "common/wire/sale/messages.hpp"
@@ -33,6 +34,28 @@ constexpr std::uint32_t kClientsOfKey = 5;
 
 /// One, and one more for each KiB.
 std::size_t weight_of(std::size_t bytes) { return 1 + bytes / 1024; }
+
+/// The gateway needs the state of a sale to complete these commands.
+bool depends_on_sale(std::uint64_t kind, BytesView body) {
+  return kind == sale::PutLot::kKind || kind == sale::Import::kKind || kind == sale::SetTerms::kKind ||
+         kind == sale::IssueInvoices::kKind || wire::claims_to_be<chat::Command>(body);
+}
+
+/// Returns 0 if the bidder is not registered. A request for no notices is the cheapest one that returns the paddle.
+sale::Paddle paddle_in(const host::ServiceMachine& machine, const std::string& bidder, bool logged_in) {
+  const sale::Question question = sale::AskNotices{bidder, std::numeric_limits<std::uint64_t>::max(), logged_in};
+  const auto answer = wire::decode_any<sale::Answer>(machine.query(wire::encode_any(question)));
+  const auto* notices = answer ? std::get_if<sale::Notices>(&*answer) : nullptr;
+  return notices ? notices->paddle : 0;
+}
+
+/// Tells the sale who asks, so that it can leave out what this client may not see or cannot decode.
+void wrap_sale_question(Client& client, std::uint64_t kind, Bytes& body, bool house) {
+  // Only `gavel audit` of 1.0.0 asks for a lot's bids directly after its story.
+  const bool follows_story = std::exchange(client.last_kind, kind) == sale::AskStory::kKind;
+  const bool released_audit = client.level < 3 && !client.for_visitors && follows_story && kind == sale::AskBids::kKind;
+  body = wire::encode_any(sale::Question(sale::Query{std::move(body), client.level, house, released_audit}));
+}
 
 }  // namespace
 
@@ -74,7 +97,8 @@ std::string Guard::address_of(const Client& client) const {
 
 access::Sender Guard::sender_of(const Client& client) const {
   if (client.visitor) return {.needs_account = true};
-  return {client.is_operator || !setup_.key_required, client.is_operator};
+  // A web server shares what it reads with all its visitors, so it never counts as the house.
+  return {client.is_operator || !setup_.key_required, client.is_operator, nullptr, client.for_visitors};
 }
 
 void Guard::run(Now now, const Clients& clients, host::NodeEffects& effects) {
@@ -124,7 +148,8 @@ std::optional<wire::Answer> Guard::charge(TimePoint at, Client& client, const wi
   const std::string limit = own_is_spent ? "a client may make " + std::to_string(setup_.client_rate)
                                          : "the clients of one key may make " + std::to_string(key_rate);
   return declined(call, wire::AnswerStatus::busy,
-                  limit + " calls a second here, each KiB counting as one more; come again in 1 s", 1s);
+                  "rate limit exceeded: " + limit + " requests a second, and each KiB counts as one more. Retry in 1 s",
+                  1s);
 }
 
 std::optional<wire::Answer> Guard::charge_visitor(TimePoint at, const Client& client, const wire::Call& call) {
@@ -137,19 +162,26 @@ std::optional<wire::Answer> Guard::charge_visitor(TimePoint at, const Client& cl
   }
   ++counters_.calls_limited;
   return declined(call, wire::AnswerStatus::busy,
-                  "a visitor may make " + std::to_string(setup_.client_rate) +
-                      " calls a second here, and those of one address " +
-                      std::to_string(kClientsOfKey * setup_.client_rate) + "; come again in 1 s",
+                  "rate limit exceeded: a visitor may make " + std::to_string(setup_.client_rate) +
+                      " requests a second, and all visitors from one address " +
+                      std::to_string(kClientsOfKey * setup_.client_rate) + ". Retry in 1 s",
                   1s);
 }
 
 // ---- what -------------------------------------------------------------------------------------------------------
 
-std::optional<wire::Answer> Guard::forbid(const Client& client, const wire::Call& call, std::string why) {
+std::optional<wire::Answer> Guard::forbid(const Client& client, const wire::Call& call, std::string why,
+                                          bool needs_log_in) {
   if (why.empty()) return {};
   ++counters_.calls_forbidden;
-  return declined(call, client.level > kFirstLevel ? wire::AnswerStatus::forbidden : wire::AnswerStatus::malformed,
-                  std::move(why));
+  const auto status =
+      needs_log_in && client.level >= 3 ? wire::AnswerStatus::needs_log_in : wire::AnswerStatus::forbidden;
+  return declined(call, client.level > kFirstLevel ? status : wire::AnswerStatus::malformed, std::move(why));
+}
+
+wire::Answer Guard::wait(const wire::Call& call, std::string_view why) {
+  ++counters_.calls_busy;
+  return declined(call, wire::AnswerStatus::busy, std::string(why), LogIns::kMoment);
 }
 
 bool Guard::knows_rules(TimePoint at) {
@@ -167,21 +199,20 @@ std::optional<wire::Answer> Guard::check(TimePoint at, Client& client, std::uint
 std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& call, host::NodeEffects& effects) {
   if (auto refusal = charge(now.at, client, call)) return refusal;
 
-  const auto wait = [&](std::string_view why) {
-    ++counters_.calls_busy;
-    return declined(call, wire::AnswerStatus::busy, std::string(why), LogIns::kMoment);
-  };
   if (call.kind == wire::CallKind::open && client.visitor && client.log_in) {  // a token costs nothing to make up
     const auto [session, doubt] = log_ins_.find(now, *client.log_in, effects);
-    if (!doubt.empty()) return wait(doubt);
-    if (!session) return forbid(client, call, "a command needs " + std::string(wire::kLacksLogIn));
+    if (!doubt.empty()) return wait(call, doubt);
+    if (!session) return forbid(client, call, "a command needs " + std::string(wire::kLacksLogIn), true);
   }
   // These say nothing to a service. An empty question shows whether a group orders.
   if (call.kind == wire::CallKind::open || call.kind == wire::CallKind::mark || call.body.empty()) return {};
   const std::uint64_t kind = wire::claimed_kind(call.body).value_or(0);
   const auto& permission = access::permission_for(kind);
-  const bool by_rules = permission.depends_on_rules() || access::Attribution::depends_on_log_in(call.body);
-  if (by_rules && !knows_rules(now.at)) return wait("this node has not heard the house rules yet");
+  const bool asks_sale = wire::claims_to_be<sale::Question>(call.body);
+  const bool is_shared_read = client.for_visitors && !client.visitor;
+  const bool by_rules = permission.depends_on_rules() || access::Attribution::depends_on_log_in(call.body) ||
+                        (asks_sale && !is_shared_read);
+  if (by_rules && !knows_rules(now.at)) return wait(call, "this node has not received the cluster settings yet");
   // The desk asks the table about that account, but by the house rules alone.
   if (permission.names_caller && (!client.visitor || permission.least == access::Least::guest)) return {};
 
@@ -196,20 +227,37 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   if (client.log_in &&
       ((by_rules && (state.rules.accounts_required || sender.needs_account)) || (for_managers && !sender.owns))) {
     const auto [session, doubt] = log_ins_.find(now, *client.log_in, effects);
-    if (!doubt.empty()) return wait(doubt);
+    if (!doubt.empty()) return wait(call, doubt);
     sender.log_in = session;
   }
-  if (auto refusal = forbid(client, call, access::objection_to(permission, sender, state.rules))) return refusal;
-  if (!by_rules) return {};
+  const bool lacks_log_in = permission.depends_on_rules() && sender.needs_account && !sender.log_in;
+  if (auto refusal = forbid(client, call, access::objection_to(permission, sender, state.rules), lacks_log_in))
+    return refusal;
+  if (!by_rules && !asks_sale) return {};
   if (kind == sale::Pay::kKind && !setup_.takes_payments)
-    return forbid(client, call, "this house has no payment service: pay by bank or in cash");
+    return forbid(client, call, "this cluster has no payment service. Pay by bank transfer or in cash");
   if (kind == directory::AddSale::kKind && setup_.draw_secret)
     access::give_secret(call.body, setup_.draw_secret(), setup_.sign);
   // Rooms of the first release know nobody who is of the house.
   const bool moderates = client.is_operator && !client.visitor && directory &&
                          replicas_.find(kDirectoryGroup)->replica->level() > kFirstLevel;
-  return forbid(client, call,
-                attribution_.attribute(kind, call.body, call.group, {sender.log_in, client.key, moderates}, state));
+  access::Author author{sender.log_in, client.key, moderates};
+  if (depends_on_sale(kind, call.body) && sale_of(state, call.group) &&
+      placement_.reach(now, call.group, effects) == host::Placement::Reach::here) {
+    const auto& hosted = *replicas_.find(call.group);
+    if (hosted.replica->blank() || !hosted.machine().has_state())
+      return wait(call, "this node has not received the sale's state yet. Check the sale's quorum with gavel health");
+    if (hosted.replica->level() >= 3) access::complete_for_level_3(call.body, client.level, state.rules);
+    author.name_in_room = [&machine = hosted.machine(), log_in = sender.log_in](const chat::Speaker& who) {
+      return access::name_in_sale(who, log_in, paddle_in(machine, who.name, log_in != nullptr), machine.terms());
+    };
+  }
+  if (auto refusal = forbid(client, call, attribution_.attribute(kind, call.body, call.group, author, state)))
+    return refusal;
+  if (asks_sale)
+    wrap_sale_question(client, kind, call.body,
+                       access::objection_to({access::Least::house, {}}, sender, state.rules).empty());
+  return {};
 }
 
 }  // namespace gavel::gateway

@@ -65,15 +65,15 @@ bool is_sound(const wire::SnapshotRecord& snapshot, WallTime now) {
 }
 
 Result<Opened> open(const Catalogue& services, wire::SnapshotRecord snapshot, ServiceKind kind, WallTime now) {
-  if (snapshot.service != static_cast<std::uint16_t>(kind)) return fail("is another service's");
-  if (!is_sound(snapshot, now)) return fail("its parts do not fit together");
+  if (snapshot.service != static_cast<std::uint16_t>(kind)) return fail("belongs to another service");
+  if (!is_sound(snapshot, now)) return fail("its parts are inconsistent");
   if (auto form = wire::Document::parse(*snapshot.state.joined(), kFromOutside); !form)
     return tl::unexpected<Error>(form.error());
   auto state = wire::decode<order::AppliedState>(*snapshot.state.joined());
   if (!state) return tl::unexpected<Error>(state.error());
-  if (!is_sound(snapshot, state->sessions)) return fail("its sessions do not fit to it");
+  if (!is_sound(snapshot, state->sessions)) return fail("its sessions are inconsistent");
   if (state->level < kFirstLevel || state->level > kLevel)
-    return fail("is of a later release than this program (feature level " + std::to_string(state->level) + ")");
+    return fail("is from a later release than this program (feature level " + std::to_string(state->level) + ")");
   const auto machine = services.blank(snapshot.service, {});
   if (machine->keeps_file()) return Opened{std::move(snapshot), *std::move(state)};  // which is elsewhere
   if (auto restored = machine->restore(*state->machine.joined()); !restored)
@@ -85,8 +85,19 @@ Result<Opened> open(const Catalogue& services, const wire::ArchivedGroup& group,
   auto snapshot = wire::snapshot_in(group);
   if (!snapshot) return tl::unexpected<Error>(snapshot.error());
   auto opened = open(services, *std::move(snapshot), kind, now);
-  if (!opened) return fail("is damaged: the state of group " + print(group.group) + ": " + opened.error().message);
+  if (!opened) return fail("is corrupt: the state of group " + print(group.group) + ": " + opened.error().message);
   return opened;
+}
+
+/// What a service gave out after the backup, such as invoice numbers, must not be given out again.
+void mark_restored(const Catalogue& services, Opened& opened, std::uint64_t identity, WallTime now) {
+  const auto machine = services.blank(opened.snapshot.service, {});
+  if (machine->keeps_file()) return;
+  const auto readable = machine->restore(*opened.state.machine.joined());
+  GAVEL_CHECK(readable, "what was read once can be read again");
+  if (!machine->mark_restored(identity, opened.snapshot.slot, now)) return;
+  opened.state.machine = machine->snapshot();
+  opened.state.level = std::max(opened.state.level, kMarksRestores);
 }
 
 /// With this node as its only voter. The promise keeps its terms above all that the former life may have had, and the
@@ -111,16 +122,17 @@ RestoredGroup alone(GroupId group, Opened opened, Uid self, WallTime now) {
 }  // namespace
 
 Result<HandedOverGroup> restored_group(const Catalogue& services, ServiceKind kind, BytesView state, Uid self,
-                                       WallTime now) {
+                                       WallTime now, std::optional<std::uint64_t> identity) {
   if (const auto form = wire::Document::parse(state, kFromOutside); !form)
-    return fail("is damaged: " + form.error().message);
+    return fail("is corrupt: " + form.error().message);
   auto snapshot = wire::decode<wire::SnapshotRecord>(state);
-  if (!snapshot) return fail("is damaged: " + snapshot.error().message);
+  if (!snapshot) return fail("is corrupt: " + snapshot.error().message);
   auto opened = open(services, *std::move(snapshot), kind, now);
-  if (!opened) return fail("is damaged: " + opened.error().message);
+  if (!opened) return fail("is corrupt: " + opened.error().message);
   const auto machine = services.blank(opened->snapshot.service, {});
   const auto readable = machine->restore(*opened->state.machine.joined());
   GAVEL_CHECK(readable, "what was read once can be read again");
+  if (identity) mark_restored(services, *opened, *identity, now);
   auto voters = opened->snapshot.config.voters;
   // No batch of before is on its way to a new group; and nobody's life is an old one for having started less often
   // since.
@@ -134,12 +146,12 @@ Result<RestoredCluster> restored_cluster(const Catalogue& services, const wire::
                                          ClusterId cluster, WallTime now) {
   const auto* kept = archive.find(kDirectoryGroup);
   if (!kept)
-    return fail("holds no directory: a cluster is restored from a whole backup, not from the archive of an auction");
+    return fail("has no cluster metadata. Restore a cluster from a full backup, not from the archive of one auction");
   auto opened = open(services, *kept, ServiceKind::directory, now);
   if (!opened) return tl::unexpected<Error>(opened.error());
   DirectoryService directory;
   if (auto read = directory.restore(*opened->state.machine.joined()); !read)
-    return fail("is damaged: the directory: " + read.error().message);
+    return fail("is corrupt: the directory: " + read.error().message);
 
   RestoredCluster out;
   std::set<GroupId> kept_groups;
@@ -148,20 +160,21 @@ Result<RestoredCluster> restored_cluster(const Catalogue& services, const wire::
     const auto listed = listed_group(directory, group.group);
     if (!listed || listed->ended) continue;  // it ended, or the directory's state is from before it began
     if (group.database == 0 && services.blank(listed->service, {})->keeps_file()) {
-      out.notes.push_back(listed->title + " does not go on: it is a database, which is not in the backup");
+      out.notes.push_back(listed->title + " is not restored: its database is not in the backup");
       continue;
     }
     auto opened_group = open(services, group, listed->service, now);
     if (!opened_group) return tl::unexpected<Error>(opened_group.error());
+    mark_restored(services, *opened_group, cluster.value, now);
     kept_groups.insert(group.group);
     out.groups.push_back(alone(group.group, *std::move(opened_group), self, now));
     out.notes.push_back((listed->service == ServiceKind::auction ? "auction " : "") + listed->title +
-                        " goes on from slot " + print(group.slot) + " of the backup");
+                        " is restored at log index " + print(group.slot) + " of the backup");
   }
   if (opened->state.level >= directory::IdentifyCluster::kSince) out.cluster = cluster;
   for (const auto& [id, sale] : directory.state().sales)
     if (!sale.archived && !kept_groups.contains(sale.group))
-      out.notes.push_back("sale " + id + " is gone: it is not in the backup");
+      out.notes.push_back("sale " + id + " is not restored: it is not in the backup");
   for (const auto& item : directory.found_anew(self, kept_groups, out.cluster))
     out.notes.push_back("item " + item + " is on offer again: its auction ran, but is not in the backup");
   opened->state.machine = directory.snapshot();

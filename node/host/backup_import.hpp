@@ -4,6 +4,7 @@
 // own, so that former nodes stay out until they leave theirs (restart_check.hpp).
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -13,6 +14,9 @@
 #include "node/host/catalogue.hpp"
 
 namespace gavel::host {
+
+/// From this feature level on, a sale records that it was restored.
+inline constexpr Level kMarksRestores = 3;
 
 struct RestoredGroup {
   GroupId group;
@@ -35,8 +39,9 @@ struct HandedOverGroup {
   std::vector<Uid> voters;  ///< when the backup was made
 };
 /// Error: it cannot be read, or is another service's; in words, to be put after what it is.
+/// `identity`: a random number that names this restore. Pass none while the cluster is below kMarksRestores.
 Result<HandedOverGroup> restored_group(const Catalogue& services, ServiceKind kind, BytesView state, Uid self,
-                                       WallTime now);
+                                       WallTime now, std::optional<std::uint64_t> identity = {});
 
 /// `cluster`: the identity of what is founded. Error: the archive is damaged, or holds no directory; in words, to be
 /// put after the file's name.

@@ -20,8 +20,7 @@ wire::Operated GroupRestore::take(Now now, BytesView client, const wire::Restore
            one.whole.force == piece.force;
   };
   if (!setup_.allow_restore)
-    return answer(
-        false, "this node takes no state from a backup: it was started without --allow-restore (GAVEL_ALLOW_RESTORE)");
+    return answer(false, "this node does not accept restores. Restart it with --allow-restore (GAVEL_ALLOW_RESTORE)");
   auto at = all_.find(Bytes(client));
   // (A first piece that was lost on the way, or its answer, comes again.)
   const bool anew = at == all_.end() || !is_of(at->second) || at->second.stage == Stage::failed;
@@ -29,14 +28,14 @@ wire::Operated GroupRestore::take(Now now, BytesView client, const wire::Restore
     if (auto objection = begin(now, client, piece); !objection.empty()) return answer(false, std::move(objection));
     at = all_.find(Bytes(client));
   }
-  if (at == all_.end() || !is_of(at->second)) return answer(false, "this is no next piece: begin again with the first");
+  if (at == all_.end() || !is_of(at->second)) return answer(false, "the upload is out of order. Run the restore again");
   auto& one = at->second;
   if (one.stage != Stage::receiving) return answer(one.stage != Stage::failed, one.word);
   one.heard = now.at;
   if (piece.offset < one.state.size()) return answer(true, {});
   const bool fits = piece.offset == one.state.size() && piece.bytes && !piece.bytes->empty() &&
                     piece.bytes->size() <= one.whole.size - one.state.size();
-  if (!fits) return answer(false, "this is no next piece: begin again with the first");
+  if (!fits) return answer(false, "the upload is out of order. Run the restore again");
   one.state += *piece.bytes;
   if (one.state.size() == one.whole.size) complete(now, one);
   return answer(one.stage != Stage::failed, one.word);
@@ -51,7 +50,7 @@ std::string GroupRestore::begin(Now now, BytesView client, const wire::RestorePi
   if (piece.size == 0 || piece.size > kMostBytes)
     return "a state of " + std::to_string(piece.size) + " bytes: 1 to " + std::to_string(kMostBytes) + " are taken";
   if (all_.size() >= kMost || promised_bytes() + piece.size > kMostBytes)
-    return "this node is busy with other restorations: try later";
+    return "this node is busy with other restores. Try again later";
   Restoration one;
   one.whole = piece;
   one.whole.bytes = nullptr;
@@ -70,13 +69,16 @@ std::uint64_t GroupRestore::promised_bytes() const {
 /// What came must be what was sent, an auction's, and of the auction that is to be restored.
 void GroupRestore::complete(Now now, Restoration& one) {
   const Bytes state = std::exchange(one.state, {});
-  if (digest_of(state) != one.whole.digest) return fail(one, "the pieces do not make up the whole: send them again");
+  if (digest_of(state) != one.whole.digest) return fail(one, "the upload is corrupt. Run the restore again");
   const auto* directory = placement_.current() ? placement_.directory() : nullptr;
   if (!directory) return fail(one, why_not_joined(now, setup_, replicas_, mesh_) + "; try again when that is over");
   const auto listed = listed_group(*directory, one.whole.group);
   if (!listed || listed->standing)
     return fail(one, "the directory knows no auction in group " + print(one.whole.group));
-  auto restored = restored_group(setup_.services, listed->service, state, setup_.self.uid, now.wall);
+  std::optional<std::uint64_t> identity;
+  if (replicas_.find(kDirectoryGroup)->replica->level() >= kMarksRestores)
+    identity = digest_of(std::to_string(setup_.seed) + " " + std::to_string(now.wall.micros)).value;
+  auto restored = restored_group(setup_.services, listed->service, state, setup_.self.uid, now.wall, identity);
   if (!restored) return fail(one, "the state " + restored.error().message);
   if (restored->terms != listed->terms)
     return fail(one, "the state is of auction " + restored->title + " with other terms than those of " + listed->title +
@@ -89,7 +91,7 @@ void GroupRestore::complete(Now now, Restoration& one) {
   one.voters = std::move(restored->voters);
   one.stage = one.whole.force ? Stage::asking : Stage::looking;
   one.heard = now.at;
-  one.word = "looking whether its group is lost";
+  one.word = "checking that its group has lost its quorum";
 }
 
 void GroupRestore::fail(Restoration& one, std::string why) {
@@ -119,7 +121,7 @@ void GroupRestore::go_on(Now now, Restoration& one, NodeEffects& effects) {
   if (objection && (listed->ended || !proposed)) return fail(one, objection->message);
   if (one.stage == Stage::looking) look(now, one, *listed, effects);
   if (one.stage != Stage::asking) return;
-  one.word = "the directory has not taken it yet: gavel status shows whether it has a leader";
+  one.word = "the metadata group has not accepted the restore yet. Check its leader with gavel status";
   proposals_.tell_directory(now, Proposals::About::restoration, one.whole.group.value, command, effects);
 }
 
@@ -135,7 +137,7 @@ void GroupRestore::look(Now now, Restoration& one, const ListedGroup& listed, No
     one.stage = Stage::asking;
   } else if (now.at - one.heard > std::max(kPatience, 2 * least)) {
     fail(one, "auction " + listed.title + " has no leader, but may not be lost: " + up +
-                  " are up. If they cannot lead it " + "any more, force it");
+                  " are up. If they cannot recover it, repeat the restore with --force");
   }
 }
 
@@ -166,11 +168,12 @@ void GroupRestore::found(Now now, Restoration& one, const ListedGroup& listed, N
   const bool ours = listed.restored && listed.founders == std::vector<Uid>{setup_.self.uid} && !listed.ended;
   const auto* present = replicas_.find(listed.group);
   if (!ours || (present && !present->observer))
-    return fail(one, "auction " + listed.title + " was given another group meanwhile: somebody else restores it");
+    return fail(one,
+                "auction " + listed.title + " was given another group meanwhile, because another restore is running");
   effects.notes.push_back({listed.group,
                            {},
-                           "auction " + listed.title + " goes on here from a backup, up to slot " +
-                               print(one.opened.filed) + "; group " + print(one.whole.group) + " is given up"});
+                           "auction " + listed.title + " is restored on this node from a backup, up to log index " +
+                               print(one.opened.filed) + "; group " + print(one.whole.group) + " is abandoned"});
   replicas_.found_from(now, listed.group, std::move(one.opened.recovered), effects);
   one.opened = {};
   one.stage = Stage::founded;

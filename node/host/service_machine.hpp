@@ -44,7 +44,11 @@ class ServiceMachine : public order::StateMachine {
 
   /// What its leader is to ask of the payment service, until the group was told `charged()`.
   virtual std::vector<payment::Call> charges_due() const { return {}; }
-  virtual Bytes charged(const payment::Outcome& /*answer*/) const { return {}; }
+  /// The command that records an answer in a group of this level. Empty if the answer settles nothing.
+  virtual Bytes charged(const payment::Outcome& /*answer*/, Level /*level*/) const { return {}; }
+
+  /// Tells a state from a backup that it is being restored. Returns true if the state changed; it then needs level 3.
+  virtual bool mark_restored(std::uint64_t /*identity*/, Slot /*slot*/, WallTime /*now*/) { return false; }
 
   /// Its snapshots name a state of a file (StateMachine::file()) and do not hold it.
   virtual bool keeps_file() const { return false; }
@@ -94,6 +98,9 @@ class MachineOf : public ServiceMachine {
   }
 
   const S* service() const { return service_ ? &*service_ : nullptr; }
+
+ protected:
+  S& state() { return service_.value(); }
 
  private:
   static Context ours(const order::CommandContext& c) { return {c.slot, c.time, c.session, c.number, c.level}; }

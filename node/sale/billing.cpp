@@ -83,7 +83,7 @@ std::vector<Invoice> Billing::due(const SaleBook& book, Paddle only) const {
   return all;
 }
 
-Result<void> Billing::issue(WallTime now, std::vector<Invoice> due) {
+Result<void> Billing::issue(const SaleBook& book, std::vector<Invoice> due) {
   if (!due.empty() && lines_ >= kMostLinesInAll) return fail("the sale was billed anew too often");
   for (Invoice& invoice : due) {
     if (invoice.corrects != 0) {
@@ -92,11 +92,22 @@ Result<void> Billing::issue(WallTime now, std::vector<Invoice> due) {
     }
     file(std::move(invoice));
   }
-  offset(now);
+  offset(book);
   return {};
 }
 
-void Billing::offset(WallTime now) {
+void Billing::freeze(const Terms& terms, const std::string& cluster_zone) {
+  for (Invoice& invoice : invoices_) {
+    if (!invoice.head || broken(Mistake::rewrites_invoices)) invoice.head = {terms.letterhead, terms.title, terms.zone};
+    if (invoice.head->zone.empty()) invoice.head->zone = cluster_zone;
+  }
+}
+
+void Billing::offset(const SaleBook& book) {
+  const WallTime now = book.record().now;
+  const auto name = [&book](const Invoice& invoice) {
+    return book.record().restores.empty() ? std::to_string(invoice.number) : book.invoice_name(invoice.number);
+  };
   std::map<Paddle, std::vector<Invoice*>> overpaid;
   for (Invoice& invoice : invoices_)
     if (open_of(invoice) < 0) overpaid[invoice.paddle].push_back(&invoice);
@@ -105,10 +116,8 @@ void Billing::offset(WallTime now) {
       const Amount amount = std::min(open_of(to), -open_of(*from));
       if (amount <= 0 || std::max(to.payments.size(), from->payments.size()) + 1 >= kMostPayments) continue;
       cancel_charge(to);
-      from->payments.push_back(
-          {now, -amount, Method::offset, PaymentState::made, "to invoice " + std::to_string(to.number)});
-      to.payments.push_back(
-          {now, amount, Method::offset, PaymentState::made, "from invoice " + std::to_string(from->number)});
+      from->payments.push_back({now, -amount, Method::offset, PaymentState::made, "to invoice " + name(to)});
+      to.payments.push_back({now, amount, Method::offset, PaymentState::made, "from invoice " + name(*from)});
     }
   }
 }
@@ -137,12 +146,10 @@ bool Billing::awaits_credit(const SaleBook& book, const Invoice& invoice) const 
 }
 
 Result<Invoice*> Billing::payable(const SaleBook& book, std::uint32_t number) {
-  const std::string& sale = book.terms().sale;
   if (number == 0 || number > invoices_.size()) return fail("there is no invoice " + std::to_string(number));
   Invoice& invoice = invoices_[number - 1];
   if (invoice.corrects != 0)
-    return fail(invoice_name(sale, number) + " is a credit note: it counts with " +
-                invoice_name(sale, invoice.corrects));
+    return fail(book.invoice_name(number) + " is a credit note: it counts with " + book.invoice_name(invoice.corrects));
   if (invoice.payments.size() >= kMostPayments) return fail("the invoice has as many payments as it can have");
   return &invoice;
 }
@@ -183,9 +190,11 @@ Result<void> Billing::begin(const SaleBook& book, const Pay& pay) {
   if (awaits_credit(book, invoice))
     return fail("a result or the terms have changed since that invoice: pay when the house has corrected it");
   if (invoice.payments.size() >= kMostPayments / 2) return fail("it was tried too often: pay by bank or in cash");
-  // The same again in a sale that goes on from a backup, and in no other sale.
-  const std::string key = "sale-" + print(digest_of(book.signer())) + "-" + std::to_string(invoice.number) + "-" +
-                          std::to_string(invoice.payments.size() + 1);
+  // An invoice that is in a backup has the same keys after a restore, which prevents a second charge. Later invoices
+  // have the restore's series in their keys, because other buyers may have used the plain ones.
+  const auto [series, serial] = place_in_series(book.record().restores, invoice.number);
+  const std::string key = "sale-" + print(digest_of(book.signer())) + "-" + (series.empty() ? "" : series + "-") +
+                          std::to_string(serial) + "-" + std::to_string(invoice.payments.size() + 1);
   pending_[key] = {invoice.number, invoice.payments.size()};
   invoice.payments.push_back({book.record().now, open_of(invoice), Method::service, PaymentState::pending, key});
   return {};
@@ -194,10 +203,11 @@ Result<void> Billing::begin(const SaleBook& book, const Pay& pay) {
 void Billing::end(const Charged& charged) {
   const auto pending = pending_.find(charged.key);
   if (pending == pending_.end() || is_under_way(charged.outcome)) return;
-  PaymentState& state = invoices_[pending->second.invoice - 1].payments[pending->second.line].state;
+  Payment& one = invoices_[pending->second.invoice - 1].payments[pending->second.line];
   // One that is being cancelled waits for its refund, whatever a charge that was on its way came to.
-  if (state == PaymentState::cancelling && charged.outcome != PaymentState::cancelled) return;
-  state = charged.outcome;
+  if (one.state == PaymentState::cancelling && charged.outcome != PaymentState::cancelled) return;
+  one.state = charged.outcome;
+  if (one.state == PaymentState::declined && is_plain_text(charged.reason, 1, kMaxReason)) one.reason = charged.reason;
   pending_.erase(pending);
 }
 

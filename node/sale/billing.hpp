@@ -29,7 +29,9 @@ class Billing {
   /// What would have to be issued for all to be billed as it is sold; `only`: for that bidder, 0 for all.
   std::vector<Invoice> due(const SaleBook& book, Paddle only) const;
   /// What a buyer has paid too much for one invoice then goes to those that are open.
-  Result<void> issue(WallTime now, std::vector<Invoice> due);
+  Result<void> issue(const SaleBook& book, std::vector<Invoice> due);
+  /// Gives each invoice a copy of the terms that it shows, unless it has one. Call it before the terms change.
+  void freeze(const Terms& terms, const std::string& cluster_zone);
 
   /// A charge that is under way is cancelled, as it is when its invoice is credited.
   Result<void> enter(const SaleBook& book, const EnterPayment& payment);
@@ -45,7 +47,7 @@ class Billing {
 
  private:
   void file(Invoice invoice);
-  void offset(WallTime now);
+  void offset(const SaleBook& book);
   bool awaits_credit(const SaleBook& book, const Invoice& invoice) const;
   Result<Invoice*> payable(const SaleBook& book, std::uint32_t number);
 

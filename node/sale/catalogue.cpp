@@ -59,6 +59,18 @@ std::string words_for_correction(const LotTerms& a, const LotTerms& b) {
   return what + " corrected";
 }
 
+/// A client of level 2 cannot send the fields that came later, so the lot keeps those that it has.
+LotTerms with_newer_fields(const SaleBook& book, LotTerms lot) {
+  const auto known = book.find(lot.number);
+  if (!known) return lot;
+  constexpr std::size_t kOld = LotTerms::fields_at(2);
+  [&]<std::size_t... I>(std::index_sequence<I...>) {
+    ((std::get<kOld + I>(lot.fields()) = std::get<kOld + I>(book.lot(*known).terms().fields())), ...);
+  }
+  (std::make_index_sequence<LotTerms::fields_at(kLevel) - kOld>{});
+  return lot;
+}
+
 void drop_unused_pictures(SaleBook& book) {
   if (book.pictures().empty()) return;
   std::set<Bytes> shown;
@@ -74,6 +86,7 @@ Reply SaleService::on(const Context& context, const SetTerms& set, Events& event
   after.sale = record.terms.sale;
   after.secret = record.terms.secret;
   after.endorsement = record.terms.endorsement;
+  if (set.from_level_2) after.full_disclosure = record.terms.full_disclosure;
   if (after == record.terms) return Done{};
   if (auto sound = check_terms(after); !sound) return done_if(sound);
   if (set.revision != record.revision) return refused("somebody else has just changed the terms: try again");
@@ -86,15 +99,18 @@ Reply SaleService::on(const Context& context, const SetTerms& set, Events& event
   for (LotIndex i = 0; i < book_->size() && after.cap != record.terms.cap; ++i)
     if (book_->lot(i).state() != State::planned) return refused("lots have opened: the cap is fixed");
   if ((book_->offers() > 0 || !set.reason.empty()) && !is_reason(set.reason)) return refused(kNoReason);
+  if (context.level >= 3) book_->billing().freeze(record.terms, {});
+  const bool discloses = after.full_disclosure && !record.terms.full_disclosure;
   record.terms = std::move(after);
   ++record.revision;
-  push_note(context, "terms changed", set.reason, events);
+  push_note(context, discloses ? "terms changed to full disclosure" : "terms changed", set.reason, events);
   return Done{};
 }
 
 Reply SaleService::on(const Context& context, const PutLot& put, Events& events) {
   if (put.edition && put.edition != book_->record().edition) return refused(kChangedMeanwhile);
-  return put_lots(context, {put.lot}, put.reason, false, events);
+  return put_lots(context, {put.from_level_2 ? with_newer_fields(*book_, put.lot) : put.lot}, put.reason, false,
+                  events);
 }
 
 Reply SaleService::on(const Context& context, const Import& part, Events& events) {
@@ -110,7 +126,7 @@ Reply SaleService::on(const Context& context, const Import& part, Events& events
     return refused("a sale has " + std::to_string(kMaxLots) + " lots at most");
   for (const LotTerms& lot : part.lots)
     if (auto sound = check_lot(lot, book_->terms()); !sound) return done_if(sound);
-  import.lots.insert(import.lots.end(), part.lots.begin(), part.lots.end());
+  for (const LotTerms& lot : part.lots) import.lots.push_back(part.from_level_2 ? with_newer_fields(*book_, lot) : lot);
   ++import.part;
   if (!part.last) return Done{};
   auto lots = std::exchange(import, {}).lots;

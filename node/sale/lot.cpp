@@ -29,15 +29,23 @@ void Lot::reckon() {
   reckoning_ = begin_reckoning(record_.terms, sale_->steps, record_.start);
   shown_ = 0;
   left_.clear();
-  for (const auto& offer : offers_)
-    if (!is_voided(offer.ordinal)) count(offer);
+  effects_.clear();
+  for (const auto& offer : offers_) {
+    if (is_voided(offer.ordinal))
+      effects_.emplace_back();
+    else
+      count(offer);
+  }
 }
 
 /// False: who led already has raised the own maximum, of which nobody else learns.
 bool Lot::count(const Offer& offer) {
-  const Paddle leader = reckoning_->is_sealed() ? 0 : reckoning_->standing().leader;
-  const bool shows = !offer.maximum || offer.paddle == 0 || offer.paddle != leader;
+  const bool sealed = reckoning_->is_sealed();
+  const Standing before = sealed ? Standing{} : reckoning_->standing();
+  const bool shows = !offer.maximum || offer.paddle == 0 || offer.paddle != before.leader;
   reckoning_->take(offer);
+  const Standing after = sealed ? Standing{} : reckoning_->standing();
+  effects_.push_back({after.price, shows || after.price != before.price, !sealed && after.leader != offer.paddle});
   if (state() == State::planned) left_[offer.paddle] = std::max(left_[offer.paddle], offer.amount);
   if (shows) ++shown_;
   return shows;

@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -22,6 +23,17 @@ namespace gavel::sale {
 inline constexpr std::size_t kMaxOffers = 1'000'000;
 /// Notes of one lot, and of a sale, after which the house and the clerk can add none.
 inline constexpr std::size_t kMaxNotes = 1'000;
+
+/// The note of a second-chance offer begins with the first of these. The second stands before the offer's price.
+inline constexpr std::string_view kOfferedOn = "offered to the next bidder";
+inline constexpr std::string_view kOfferPrice = ", for ";
+
+/// What others learned from one bid. A voided or sealed bid has the default.
+struct BidEffect {
+  Amount price = 0;     ///< The lot's price after the bid.
+  bool shows = true;    ///< False if the leading bidder only raised their own maximum bid.
+  bool outbid = false;  ///< An earlier maximum bid beat it at once.
+};
 
 /// What a lot is besides its bids, as it stands in snapshots.
 struct LotRecord {
@@ -68,12 +80,14 @@ class Lot {
 
   const LotRecord& record() const { return record_; }
   const LotTerms& terms() const { return record_.terms; }
+  const Terms& sale() const { return *sale_; }
   State state() const { return record_.state; }
   const std::vector<Offer>& offers() const { return offers_; }
   /// The proof up to that bid, which is one of them.
   BytesView chain_at(std::uint64_t ordinal) const {
     return BytesView(links_).substr((ordinal - 1) * kHashBytes, kHashBytes);
   }
+  BidEffect effect_of(std::uint64_t ordinal) const { return effects_[ordinal - 1]; }
   /// Who has ever bid for it, ascending.
   const std::vector<Paddle>& paddles() const { return paddles_; }
   bool is_voided(std::uint64_t ordinal) const;
@@ -81,6 +95,8 @@ class Lot {
   std::size_t size() const { return offers_.size() - record_.voided.size(); }
   Standing standing() const { return reckoning_->standing(); }
   bool is_sealed() const { return reckoning_->is_sealed() && !has_ended(state()); }
+  /// False if the house withdrew it, or ended the sale before it opened. The prices of its bids may never have shown.
+  bool shows_prices() const { return !record_.unsold || record_.live; }
 
   /// The least amount that it takes at `now`.
   Amount enough(WallTime now) const;
@@ -97,7 +113,7 @@ class Lot {
   std::optional<std::pair<Paddle, Amount>> next_bidder() const;
   LotView view(WallTime now) const;
   Outcome outcome() const;
-  /// With what is secret if it has ended.
+  /// For the house: with the reserve and the keys of the proof, once it has ended.
   Story story() const;
 
   void correct(LotTerms terms);
@@ -145,6 +161,7 @@ class Lot {
   const Terms* sale_;
   std::vector<Offer> offers_;
   Bytes links_;  ///< the chain up to each of them
+  std::vector<BidEffect> effects_;
   std::vector<Paddle> paddles_;
   /// Until it opens: the maximum that each has left. All count against their limits, which else would tell who leads.
   std::map<Paddle, Amount> left_;

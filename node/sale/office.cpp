@@ -21,10 +21,10 @@ std::string unknown(const std::string& lot) { return "there is no lot " + gavel:
 /// Of something that is still to come.
 bool is_ahead(WallTime time, WallTime now) { return time > now && time <= now + kMaxSpan; }
 
-const char* what_happens(Action action) {
-  static constexpr std::array<const char*, 6> kWhat{"paused",    "resumed",      "ended by the house",
-                                                    "withdrawn", "opened again", "offered to the next bidder"};
-  return kWhat[static_cast<std::size_t>(action)];
+std::string what_happens(Action action) {
+  static constexpr std::array<std::string_view, 6> kWhat{"paused",    "resumed",      "ended by the house",
+                                                         "withdrawn", "opened again", kOfferedOn};
+  return std::string(kWhat[static_cast<std::size_t>(action)]);
 }
 
 Done admit(SaleBook& book, Bidder bidder) {
@@ -90,8 +90,8 @@ Reply SaleService::on(const Context& context, const Intervene& intervene, Events
   if (auto why = act(context, *index, intervene); !why.empty()) return refused(std::move(why));
   std::string what = what_happens(intervene.action);
   if (const auto& lot = book_->lot(*index).record(); intervene.action == Action::offer_next)
-    what +=
-        ", paddle " + std::to_string(lot.offered_to) + ", for " + format({lot.price, book_->terms().limit.currency});
+    what += ", paddle " + std::to_string(lot.offered_to) + std::string(kOfferPrice) +
+            format({lot.price, book_->terms().limit.currency});
   tell(context, *index, events, Note{context.slot, context.time, std::move(what), intervene.reason});
   return done(*index);
 }
@@ -201,7 +201,7 @@ Reply SaleService::on(const Context& context, const Respond& response, Events& e
     return refused("lots won and led leave too little of the limit", Verdict::limit_exceeded);
   book_->change(*index, [&](Lot& one) { one.answer(response.takes); });
   tell(context, *index, events);
-  return done(*index);
+  return Done{Verdict::accepted, {}, view_for_bidder(context, book_->lot(*index)), 0};
 }
 
 // ---- settling up ------------------------------------------------------------------------------------------------
@@ -212,7 +212,9 @@ Reply SaleService::on(const Context& context, const IssueInvoices& issue, Events
     return refused(gavel::quoted(issue.bidder) + " is not registered", Verdict::not_registered);
   auto due = book_->billing().due(*book_, only);
   const std::uint32_t first = due.empty() ? 0 : due.front().number;
-  if (auto issued = book_->billing().issue(context.time, std::move(due)); !issued) return done_if(issued);
+  if (auto issued = book_->billing().issue(*book_, std::move(due)); !issued) return done_if(issued);
+  if (context.level >= 3)
+    book_->billing().freeze(book_->terms(), is_plain_text(issue.zone, 1, kMaxName) ? issue.zone : "");
   return Done{Verdict::accepted, {}, {}, only, first};
 }
 
@@ -239,7 +241,7 @@ Reply SaleService::on(const Context& context, const Archive& archive, Events& ev
   if (!archive.unsettled) {
     if (!book_->billing().due(*book_, 0).empty()) return refused("not all that is sold is billed");
     for (const Invoice& invoice : book_->billing().invoices())
-      if (open_of(invoice) != 0) return refused(invoice_name(book_->terms().sale, invoice.number) + " is not settled");
+      if (open_of(invoice) != 0) return refused(book_->invoice_name(invoice.number) + " is not settled");
   }
   book_->record().archived = context.time;
   push_note(context, "archived", {}, events);

@@ -1,11 +1,15 @@
-// What a sale answers, and what it keeps secret from whom. Who may ask which question, and in whose name, is for the
-// gateway to know (node/access). Every answer fits into a frame.
+// What a sale answers. The gateway decides who may ask which question, and in whose name (node/access). privacy.hpp
+// decides what the public sees. Every answer fits into a frame.
 #include <algorithm>
+#include <array>
 #include <string>
 #include <utility>
 #include <variant>
 
+#include "common/sale/paddle_name.hpp"
+#include "common/sale/public_fields.hpp"
 #include "common/sale/receipt.hpp"
+#include "node/sale/privacy.hpp"
 #include "node/sale/sale_service.hpp"
 #include "node/services/text.hpp"
 
@@ -16,24 +20,19 @@ Refused no_such_lot(const SaleBook& book, const std::string& lot) {
   return {"there is no lot " + gavel::quoted(lot) + " in " + book.terms().sale};
 }
 
-LotEntry whole_entry(const SaleBook& book, const Lot& lot) {
-  return {lot.terms(), lot.view(book.now()), lot.size() > 0};
+LotView view_for(const SaleBook& book, const Query& reader, const Lot& lot) {
+  return reader.house ? lot.view(book.now()) : public_view(lot, book.now());
 }
 
-LotEntry public_entry(const SaleBook& book, const Lot& lot) {
-  LotEntry entry{lot.terms(), lot.view(book.now())};
-  entry.terms.seller.clear();
-  entry.terms.reserve = 0;
+/// Only AskCatalogue returns the seller and the reserve, so that the house can hand its other lists to anyone.
+LotEntry entry_for(const SaleBook& book, const Query& reader, const Lot& lot) {
+  LotEntry entry = public_entry(lot, book.now());
+  if (reader.house) entry.view = lot.view(book.now());
   return entry;
 }
 
-std::vector<LotEntry> entries_after(const SaleBook& book, const std::string& number, std::size_t most,
-                                    LotEntry (*entry)(const SaleBook&, const Lot&)) {
-  std::vector<LotEntry> entries;
-  entries.reserve(std::min(most, book.size()));
-  for (auto at = book.by_number().upper_bound(number); at != book.by_number().end() && entries.size() < most; ++at)
-    entries.push_back(entry(book, book.lot(at->second)));
-  return entries;
+LotEntry whole_entry(const SaleBook& book, const Lot& lot) {
+  return {lot.terms(), lot.view(book.now()), lot.size() > 0};
 }
 
 Bids bids_from(const Lot& lot, std::uint64_t from, std::uint32_t most, bool (*shows)(const Lot&, const Offer&)) {
@@ -51,19 +50,20 @@ Bids bids_from(const Lot& lot, std::uint64_t from, std::uint32_t most, bool (*sh
   return page;
 }
 
-/// A maximum is secret as long as it leads, or might again.
-bool is_public(const Lot& lot, const Offer& offer) {
+/// For the house's history. AskBook also has the maximum bids that lead, or might again.
+bool is_decided(const Lot& lot, const Offer& offer) {
   if (has_ended(lot.state())) return true;
   if (lot.state() == State::planned || lot.is_sealed()) return false;
   const Standing standing = lot.standing();
   return !offer.maximum || (offer.paddle != standing.leader && offer.amount <= standing.price);
 }
 
-Answer answer(const SaleBook& book, const AskSale& /*ask*/) {
+Answer answer(const SaleBook& book, const Query& reader, const AskSale& /*ask*/) {
   const auto& record = book.record();
   SaleView view;
-  view.terms = record.terms;
+  view.terms = reader.house ? record.terms : Public(record.terms).record();
   view.terms.secret.clear();
+  view.restores = record.restores;
   view.revision = record.revision;
   view.edition = record.edition;
   view.signer = book.signer();
@@ -83,40 +83,68 @@ Answer answer(const SaleBook& book, const AskSale& /*ask*/) {
   return view;
 }
 
-Answer answer(const SaleBook& book, const AskLots& ask) {
-  Lots page{book.size(), entries_after(book, ask.after, std::min(ask.limit, kMaxList), public_entry)};
-  for (LotEntry& entry : page.lots) entry.terms.description.clear();
+Answer answer(const SaleBook& book, const Query& reader, const AskLots& ask) {
+  Lots page{book.size(), {}};
+  const std::size_t most = std::min(ask.limit, kMaxList);
+  for (auto at = book.by_number().upper_bound(ask.after); at != book.by_number().end() && page.lots.size() < most;
+       ++at) {
+    LotTerms& terms = page.lots.emplace_back(entry_for(book, reader, book.lot(at->second))).terms;
+    terms.description.clear();
+    terms.condition.clear();
+  }
   return page;
 }
 
-Answer answer(const SaleBook& book, const AskCatalogue& ask) {
-  if (!ask.alone) return Catalogue{entries_after(book, ask.lot, kMaxPage, whole_entry)};
+/// A client of level 2 takes a short page for the last one. Its pages fit, because they have no condition reports.
+Catalogue catalogue_after(const SaleBook& book, const Query& reader, const std::string& number) {
+  Catalogue page;
+  std::size_t text = 0;
+  for (auto at = book.by_number().upper_bound(number);
+       at != book.by_number().end() && page.lots.size() < kMaxPage && text < wire::kMaxFrameBytes / 2; ++at) {
+    const LotTerms& terms = page.lots.emplace_back(whole_entry(book, book.lot(at->second))).terms;
+    if (reader.level >= 3) text += terms.description.size() + terms.condition.size();
+  }
+  return page;
+}
+
+Answer answer(const SaleBook& book, const Query& reader, const AskCatalogue& ask) {
+  if (!ask.alone) return catalogue_after(book, reader, ask.lot);
   const auto index = book.find(ask.lot);
   if (!index) return no_such_lot(book, ask.lot);
   return Catalogue{{whole_entry(book, book.lot(*index))}};
 }
 
-Answer answer(const SaleBook& book, const AskPicture& ask) {
+Answer answer(const SaleBook& book, const Query& /*reader*/, const AskPicture& ask) {
   const BytesView picture = book.pictures().find(ask.hash);
   if (picture.empty()) return Refused{"there is no such picture"};
   return Picture{Bytes(picture)};
 }
 
-Answer answer_of_lot(const SaleBook& /*book*/, const Lot& lot, const AskBids& ask) {
-  return bids_from(lot, ask.from, ask.limit, is_public);
+Answer answer_of_lot(const SaleBook& /*book*/, const Query& reader, const Lot& lot, const AskBids& ask) {
+  // The proof covers all fields of the lot. A client that cannot see some of them would report tampering.
+  if (reader.released_audit && has_ended(lot.state()) && wire::fields_that_speak(lot.terms()) > LotTerms::fields_at(2))
+    return Refused{"cannot audit lot " + lot.terms().number +
+                   ": it has fields that this client does not know. Upgrade gavel"};
+  if (reader.house || is_disclosed(lot)) return bids_from(lot, ask.from, ask.limit, is_decided);
+  if (reader.released_audit && has_ended(lot.state()))
+    return Refused{"cannot audit lot " + lot.terms().number +
+                   ": its bids and its reserve are private. Ask the auction house for an audit file, or upgrade gavel "
+                   "to check a receipt"};
+  return public_history(lot, ask.from, ask.limit);
 }
 
-Answer answer_of_lot(const SaleBook& /*book*/, const Lot& lot, const AskBook& ask) {
+Answer answer_of_lot(const SaleBook& /*book*/, const Query& /*reader*/, const Lot& lot, const AskBook& ask) {
   return bids_from(lot, ask.from, kMaxPage, [](const Lot& /*lot*/, const Offer& /*offer*/) { return true; });
 }
 
-Answer answer_of_lot(const SaleBook& book, const Lot& lot, const AskStory& /*ask*/) {
-  Story story = lot.story();
-  story.lot = public_entry(book, lot);
+Answer answer_of_lot(const SaleBook& book, const Query& reader, const Lot& lot, const AskStory& /*ask*/) {
+  Story story = reader.house || is_disclosed(lot) ? lot.story() : public_story(lot);
+  story.lot = entry_for(book, reader, lot);
+  return story;
   return story;
 }
 
-Answer answer_of_lot(const SaleBook& book, const Lot& lot, const AskReceipt& ask) {
+Answer answer_of_lot(const SaleBook& book, const Query& /*reader*/, const Lot& lot, const AskReceipt& ask) {
   const Paddle paddle = book.paddle_of(ask.bidder);
   const auto bid = std::find_if(lot.offers().rbegin(), lot.offers().rend(), [&](const Offer& one) {
     return one.paddle == paddle && (ask.ordinal == 0 || one.ordinal == ask.ordinal);
@@ -125,30 +153,32 @@ Answer answer_of_lot(const SaleBook& book, const Lot& lot, const AskReceipt& ask
     return Refused{"lot " + lot.terms().number + " has no such bid of " + gavel::quoted(ask.bidder)};
   const BytesView chain = lot.chain_at(bid->ordinal);
   if (lot.is_sealed() && !ask.vouched && ask.chain != chain)
-    return Refused{"the bid is under seal: until the lot ends, its receipt is for who is logged in as its bidder"};
+    return Refused{"the bid is sealed. Until the lot ends, you must log in as its bidder to get its receipt"};
   const Terms& terms = book.terms();
   return signed_with(terms.secret,
                      {terms.sale, lot.terms().number, ask.bidder, std::string(terms.limit.currency.code()), *bid,
                       Bytes(chain), book.signer(), terms.endorsement});
 }
 
-Answer answer_of_lot(const SaleBook& /*book*/, const Lot& lot, const AskChain& ask) {
+Answer answer_of_lot(const SaleBook& /*book*/, const Query& /*reader*/, const Lot& lot, const AskChain& ask) {
   if (!has_ended(lot.state())) return Refused{"lot " + lot.terms().number + " has not ended yet"};
   if (ask.ordinal == 0 || ask.ordinal > lot.offers().size())
     return Refused{"lot " + lot.terms().number + " has no bid " + std::to_string(ask.ordinal)};
   return Chain{Bytes(lot.chain_at(ask.ordinal))};
 }
 
-Answer answer(const SaleBook& /*book*/, const Query& /*query*/) { return Refused{"a query cannot hold another query"}; }
-
-template <class Ask>
-Answer answer(const SaleBook& book, const Ask& ask) {
-  const auto index = book.find(ask.lot);
-  if (!index) return no_such_lot(book, ask.lot);
-  return answer_of_lot(book, book.lot(*index), ask);
+Answer answer(const SaleBook& /*book*/, const Query& /*reader*/, const Query& /*nested*/) {
+  return Refused{"a query cannot hold another query"};
 }
 
-Answer answer(const SaleBook& book, const AskMine& ask) {
+template <class Ask>
+Answer answer(const SaleBook& book, const Query& reader, const Ask& ask) {
+  const auto index = book.find(ask.lot);
+  if (!index) return no_such_lot(book, ask.lot);
+  return answer_of_lot(book, reader, book.lot(*index), ask);
+}
+
+Answer answer(const SaleBook& book, const Query& reader, const AskMine& ask) {
   Mine mine;
   mine.paddle = book.paddle_of(ask.bidder);
   if (mine.paddle == 0) return mine;
@@ -159,16 +189,18 @@ Answer answer(const SaleBook& book, const AskMine& ask) {
     const bool hidden = lot.is_sealed() && !ask.vouched;
     if (hidden) mine.committed -= lot.claim(mine.paddle);
     if (index < ask.from || mine.next) continue;
+    const Fate fate = lot.fate_of(mine.paddle);
     if (mine.lots.size() == kMaxPage)
       mine.next = index;
     else
-      mine.lots.push_back({lot.terms().title, lot.terms().taxed, lot.view(book.now()), lot.fate_of(mine.paddle),
+      mine.lots.push_back({lot.terms().title, lot.terms().taxed,
+                           fate == Fate::offered ? lot.view(book.now()) : view_for(book, reader, lot), fate,
                            hidden ? 0 : lot.highest_of(mine.paddle)});
   }
   return mine;
 }
 
-Answer answer(const SaleBook& book, const AskNotices& ask) {
+Answer answer(const SaleBook& book, const Query& reader, const AskNotices& ask) {
   const NoticeBoard& board = book.notices();
   const Paddle only = book.paddle_of(ask.bidder);
   Notices page;
@@ -180,13 +212,16 @@ Answer answer(const SaleBook& book, const AskNotices& ask) {
     const Lot& lot = book.lot(entry.lot);
     if (only != 0 && (entry.to != 0 ? entry.to != only : !std::ranges::binary_search(lot.paddles(), only))) continue;
     const Paddle to = only != 0 ? only : entry.to;
+    // When a lot is taken from a bidder, its price may be that of an offer to the next one.
+    const bool hides_price = !reader.house && entry.occasion != Occasion::won && entry.occasion != Occasion::offered &&
+                             (entry.occasion == Occasion::revoked || !lot.shows_prices());
     page.notices.push_back({page.upto,
                             entry.time,
                             entry.occasion,
                             to != 0 ? std::vector{to} : lot.paddles(),
                             lot.terms().number,
                             lot.terms().title,
-                            {entry.price, book.terms().limit.currency},
+                            {hides_price ? 0 : entry.price, book.terms().limit.currency},
                             entry.end});
     told += page.notices.back().to.size();
   }
@@ -194,7 +229,7 @@ Answer answer(const SaleBook& book, const AskNotices& ask) {
   return page;
 }
 
-Answer answer(const SaleBook& book, const AskInvoices& ask) {
+Answer answer(const SaleBook& book, const Query& /*reader*/, const AskInvoices& ask) {
   Invoices page;
   std::size_t lines = 0;
   for (const Invoice& invoice : book.billing().invoices()) {
@@ -209,7 +244,7 @@ Answer answer(const SaleBook& book, const AskInvoices& ask) {
   return page;
 }
 
-Answer answer(const SaleBook& book, const AskBidders& ask) {
+Answer answer(const SaleBook& book, const Query& /*reader*/, const AskBidders& ask) {
   Bidders page{book.bidders(), {}};
   for (Paddle paddle = std::max<Paddle>(ask.from, 1); paddle <= book.bidders() && page.bidders.size() < kMaxPage;
        ++paddle)
@@ -217,19 +252,54 @@ Answer answer(const SaleBook& book, const AskBidders& ask) {
   return page;
 }
 
+/// Lines that 1.0.0 stored have account names, also in the notices of moderators.
+void name_by_paddles(const SaleBook& book, chat::RoomState& room) {
+  const auto shown = [&book](const std::string& name) {
+    const Paddle paddle = book.paddle_of(name);
+    return paddle == 0 ? name : paddle_name(paddle);
+  };
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 4> kAroundName{
+      {{"mutes ", " for "}, {"lets ", " speak again"}, {"makes ", " a moderator"}, {"takes moderating from ", ""}}};
+  for (auto& member : room.members) member.name = shown(member.name);
+  for (chat::Line& line : room.lines) {
+    line.who = shown(line.who);
+    for (const auto& [before, after] : kAroundName) {
+      const std::size_t end = line.text.rfind(after);
+      if (line.kind != chat::LineKind::notice || !line.text.starts_with(before) || end == std::string::npos) continue;
+      line.text.replace(before.size(), end - before.size(),
+                        shown(line.text.substr(before.size(), end - before.size())));
+    }
+  }
+}
+
+Answer answer_to(const SaleBook& book, const Query& reader) {
+  auto asked = wire::decode_any<Question>(reader.question);
+  if (!asked) return Refused{"not a question to a sale: " + asked.error().message};
+  if (const Currency currency = book.terms().limit.currency; currency.since() > reader.level)
+    return Refused{"sale " + book.terms().sale + " is in " + std::string(currency.code()) +
+                   ", which this client does not know. Upgrade the client"};
+  return std::visit(
+      [&](auto& ask) {
+        // A namesake is answered as somebody who is not registered: no name is a space.
+        if constexpr (requires { ask.vouched; })
+          if (ask.vouched && book.has_no_account(ask.bidder)) ask.bidder.assign(1, ' ');
+        return answer(book, reader, ask);
+      },
+      *asked);
+}
+
 }  // namespace
 
 Bytes SaleService::query(BytesView question) const {
-  if (wire::claims_to_be<chat::Question>(question)) return wire::encode_any(room_.answer(question));
-  auto asked = wire::decode_any<Question>(question);
-  if (!asked) return wire::encode_any(Answer{Refused{"not a question to a sale: " + asked.error().message}});
-  const auto answer_to = [this](auto& ask) {
-    // A namesake is answered as somebody who is not registered: no name is a space.
-    if constexpr (requires { ask.vouched; })
-      if (ask.vouched && book_->has_no_account(ask.bidder)) ask.bidder.assign(1, ' ');
-    return answer(*book_, ask);
-  };
-  return wire::encode_any(std::visit(answer_to, *asked));
+  if (wire::claims_to_be<chat::Question>(question)) {
+    chat::Answer room = room_.answer(question);
+    if (auto* state = std::get_if<chat::RoomState>(&room)) name_by_paddles(*book_, *state);
+    return wire::encode_any(room);
+  }
+  const auto asked = wire::decode_any<Question>(question);
+  const auto* wrapped = asked ? std::get_if<Query>(&*asked) : nullptr;
+  const Query reader = wrapped ? *wrapped : Query{Bytes(question), AskSale::kSince};
+  return wire::encode_any_at(answer_to(*book_, reader), reader.level);
 }
 
 }  // namespace gavel::sale

@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "common/base/check.hpp"
+#include "common/sale/charges.hpp"
 #include "common/sale/receipt.hpp"
 
 namespace gavel::sale {
@@ -24,6 +25,10 @@ void add_once(std::vector<LotIndex>& lots, LotIndex index) {
 SaleBook::SaleBook(Terms terms) : signer_(signer_for(terms.secret)) {
   record_.founded = wire::encode(terms);
   record_.terms = std::move(terms);
+}
+
+std::string SaleBook::invoice_name(std::uint32_t number) const {
+  return sale::invoice_name(terms().sale, record_.restores, number);
 }
 
 // ---- lots -------------------------------------------------------------------------------------------------------

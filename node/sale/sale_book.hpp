@@ -61,8 +61,10 @@ struct SaleRecord {
   WallTime start;
   WallTime archived;
   Import import;  ///< that is under way, with the lots of all its parts so far
-  GAVEL_FIELDS(terms, paused, notes, live, clerk, steps, lots, now, founded, revision, edition, start, archived,
-               import);
+  std::vector<Restore> restores;
+  GAVEL_FIELDS(terms, paused, notes, live, clerk, steps, lots, now, founded, revision, edition, start, archived, import,
+               restores);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 14 : 15; }
 };
 
 class SaleBook {
@@ -83,6 +85,7 @@ class SaleBook {
   Pictures& pictures() { return pictures_; }
   const Billing& billing() const { return billing_; }
   Billing& billing() { return billing_; }
+  std::string invoice_name(std::uint32_t number) const;
   /// Of all lots, voided ones too.
   std::size_t offers() const { return offers_; }
   bool is_paused() const { return record_.paused != WallTime{}; }

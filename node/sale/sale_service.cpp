@@ -6,7 +6,9 @@
 #include <variant>
 
 #include "common/base/digest.hpp"
+#include "common/sale/charges.hpp"
 #include "common/sale/mistakes.hpp"
+#include "node/sale/privacy.hpp"
 #include "node/services/auctioneer.hpp"
 #include "node/services/serving.hpp"
 #include "node/services/text.hpp"
@@ -140,8 +142,8 @@ void SaleService::tell(const Context& context, LotIndex index, Events& events, s
     note = Note{context.slot, context.time, words_for_end(*book_, book_->lot(index).record()), {}};
   if (note) book_->change(index, [&](Lot& lot) { note = lot.add(*std::move(note)); });
   clear_desk(index);
-  if (note) note = without_proof(*note);
-  push(events, LotNews{book_->lot(index).view(book_->now()), std::move(note)});
+  if (note) note = public_note(without_proof(*note));
+  push(events, LotNews{public_view(book_->lot(index), book_->now()), std::move(note)});
 }
 
 void SaleService::push_note(const Context& context, std::string what, std::string reason, Events& events) {
@@ -162,6 +164,23 @@ void SaleService::clear_desk(LotIndex index) {
 
 Done SaleService::done(LotIndex index) const {
   return {Verdict::accepted, {}, book_->lot(index).view(book_->now()), 0};
+}
+
+/// A reply is part of the replicated state, so below level 3 it stays as 1.0.0 wrote it.
+LotView SaleService::view_for_bidder(const Context& context, const Lot& lot) const {
+  return context.level < 3 ? lot.view(book_->now()) : public_view(lot, book_->now());
+}
+
+void SaleService::mark_restored(std::uint64_t identity, Slot slot, WallTime now) {
+  auto& record = book_->record();
+  std::string series = series_of(identity);
+  while (std::ranges::count(record.restores, series, &Restore::series) > 0) series = series_of(++identity);
+  const auto invoices = static_cast<std::uint32_t>(book_->billing().invoices().size());
+  record.restores.push_back({series, now, invoices});
+  if (record.notes.size() < kMaxNotes)
+    record.notes.push_back(
+        {slot, now, "restored from a backup", "new invoices are numbered from " + book_->invoice_name(invoices + 1)});
+  digest_ = fold(digest_, {slot, now, {}, {}}, series, {});
 }
 
 // ---- bids -------------------------------------------------------------------------------------------------------
@@ -193,7 +212,7 @@ Reply SaleService::on(const Context& context, const Bid& bid, Events& events) {
   reply.verdict = judged.verdict;
   reply.message = std::move(judged.message);
   if (reply.verdict != Verdict::accepted) {
-    reply.lot = lot.view(book_->now());
+    reply.lot = view_for_bidder(context, lot);
     return reply;
   }
   const LotView before = lot.view(book_->now());

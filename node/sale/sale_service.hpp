@@ -26,7 +26,10 @@ class SaleService {
   Bytes apply(const Context& context, BytesView command, Events& events);
   /// After an outage all ends are put off by it and a grace, if one of them fell into it or comes close after.
   void on_view(const Context& context, const GroupView& view, Events& events);
+  /// Answers a Query. A bare question is answered as it is for the public at level 2.
   Bytes query(BytesView question) const;
+  /// Starts a new series of invoices, named after the restore's random identity. The state needs level 3 afterwards.
+  void mark_restored(std::uint64_t identity, Slot slot, WallTime now);
 
   std::optional<WallTime> next_deadline() const;
   Bytes deadline_command() const;
@@ -89,6 +92,7 @@ class SaleService {
   void announce_notices(const Context& context, std::uint64_t before, Events& events);
   void clear_desk(LotIndex index);
   Done done(LotIndex index) const;
+  LotView view_for_bidder(const Context& context, const Lot& lot) const;
 
   std::unique_ptr<SaleBook> book_;
   SaleRoom room_;

@@ -19,9 +19,9 @@ import released  # noqa: E402
 class MixedCluster(LocalCluster):
     """Its nodes are of the released program, but for the upgraded ones. `client()` is today's, as elsewhere."""
 
-    def __init__(self, directory: pathlib.Path, options: tuple[str, ...]):
+    def __init__(self, directory: pathlib.Path, options: tuple[str, ...], samples: pathlib.Path = released.FORMAT_1):
         super().__init__(directory, tied=True, options=options)
-        self.released = released.programs(directory / "released")
+        self.released = released.programs(directory / "released", samples)
         self.upgraded: set[str] = set()
 
     def program_of(self, node: Node) -> pathlib.Path:
@@ -113,7 +113,7 @@ class Upgrade(MixedClusterTest):
         findings = self.client.ask("health", "--wait", "25s", "--upgrading")["findings"]
         self.assertEqual([row["finding"] for row in findings], ["versions"])
         self.upgrade(third)
-        wait_until("all groups take what the new programs can", lambda: self.levels() == {2}, 15)
+        wait_until("all groups take what the new programs can", lambda: self.levels() == {3}, 15)
         newest = self.load(auction, count=1, seed=3)  # under a session of its own, which only level 2 keeps
         self.bids(load, 50)
         self.bids(later, 5)

@@ -11,7 +11,7 @@ using shop::AccountRole;
 
 /// Empty if it was not forbidden.
 std::string forbidden(const wire::Answer& answer) {
-  return answer.status == wire::AnswerStatus::forbidden ? answer.message : "";
+  return answer.status >= wire::AnswerStatus::forbidden ? answer.message : "";
 }
 chat::Verdict room_verdict(const wire::Answer& answer) { return GuardedHouse::reply<chat::RoomReply>(answer).verdict; }
 chat::Speaker claiming(const std::string& name) { return {name, {Bytes(chat::kSecretBytes, 'p')}, true}; }
@@ -28,6 +28,19 @@ TEST_CASE("the table of permissions knows each message that a client can send") 
     }
   });
   CHECK(permission_for(4711).least == Least::operators);
+}
+
+TEST_CASE("each message that an ordinary account sends names its subject, but for a like") {
+  wire::for_each_message([]<class Message>(std::string_view, wire::Form, std::type_identity<Message>) {
+    if constexpr (wire::Kinded<Message> && !std::same_as<Message, likes::Like>) {
+      const Permission& permission = permission_for(Message::kKind);
+      const bool is_ordinary = permission.least >= Least::guest && permission.least <= Least::seller;
+      if (is_ordinary && !permission.names_caller && !permission.name && !permission.speaker)
+        FAIL_CHECK(Message::kKind);
+    }
+  });
+  sale::Bid bid;
+  CHECK(name_in(bid) == &bid.bidder);
 }
 
 TEST_CASE("names that look alike are one, and others are not") {
@@ -116,7 +129,7 @@ TEST_CASE("a web server's visitors have their own rates, and none of its rights"
   CHECK(look(web, 'b') == wire::AnswerStatus::ok);
   CHECK_THAT(forbidden(ask(web, 'b', house.people, customers::Question(customers::AskAccounts{}))),
              Contains("role house"));
-  CHECK_THAT(forbidden(ask(web, 'b', house.lot, auction::Command(auction::Bid{}))), Contains("a log-in"));
+  CHECK(ask(web, 'b', house.lot, auction::Command(auction::Bid{})).status == wire::AnswerStatus::needs_log_in);
 }
 
 TEST_CASE("without a key accounts are managed by the house, or from the node's own machine") {
@@ -144,7 +157,8 @@ TEST_CASE("sellers offer and start their own items, the house everybody's, and b
   const auto start = [&](Visitor& who, const char* id) {
     return forbidden(house.tell(who, kDirectoryGroup, directory::StartAuction{id, 1h, {}, "tom"}));
   };
-  CHECK(add(ann, "a") == "selling needs the role seller, and ann is a bidder: ask the house");
+  CHECK(add(ann, "a") ==
+        "selling needs the role seller, but ann has the role bidder. Ask the auction house to change it");
   CHECK(add(sue, "b") == "");
   CHECK(add(boss, "c") == "");
   CHECK(house.world.node(1).directory()->items().at("b").seller == "sue");

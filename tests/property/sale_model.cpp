@@ -350,10 +350,23 @@ class World {
   }
 
   template <class Expected>
-  Expected ask(const Question& question) const {
-    return std::get<Expected>(wire::decode_any<Answer>(sale_.query(wire::encode_any(question))).value());
+  Expected ask(const Question& question, bool house = true) const {
+    const Question query = Query{wire::encode_any(question), kLevel, house};
+    return std::get<Expected>(wire::decode_any<Answer>(sale_.query(wire::encode_any(query))).value());
   }
-  /// By the proof, as anybody can.
+  /// The public history has no amount above the public price, and the public story has no secret.
+  void check_privacy(const std::string& lot) const {
+    const auto story = ask<Story>(AskStory{lot}, false);
+    const bool has_secret =
+        !story.keys.empty() || story.lot.terms.reserve != 0 || (story.outcome && story.outcome->terms.reserve != 0);
+    check("the public story of lot " + lot, "no secret", has_secret ? "a secret" : "no secret");
+    const Lot& whole = sale_.book().lot(sale_.book().find(lot).value());
+    const Amount price = whole.record().offered_on ? whole.standing().price : story.lot.view.price.minor;
+    for (const Offer& bid : ask<Bids>(AskBids{lot}, false).bids)
+      check("bid " + std::to_string(bid.ordinal) + " in the public history of lot " + lot, "a price",
+            bid.amount > price || bid.maximum ? "a maximum bid" : "a price");
+  }
+  /// By the proof, as the house can.
   void verify(const std::string& lot) const {
     const auto held = verify_lot(ask<Story>(AskStory{lot}), ask<Bids>(AskBids{lot}).bids, steps());
     check("the proof of lot " + lot, "holds", held ? "holds" : held.error().message);
@@ -373,6 +386,7 @@ class World {
       if (lot.terms.kind == Kind::dutch && lot.state == State::open)
         price = fallen_on_paper(lot, paused_ == WallTime{} ? now_ : paused_);
       if (lot.terms.kind == Kind::dutch && lot.state == State::paused) price = fallen_on_paper(lot, lot.paused);
+      check_privacy(lot.terms.number);
       check(which + "state", std::to_string(static_cast<int>(lot.state)), std::to_string(static_cast<int>(view.state)));
       check(which + "price", std::to_string(price), std::to_string(view.price.minor));
       check(which + "leader",

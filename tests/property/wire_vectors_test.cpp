@@ -11,6 +11,7 @@
 #include <string>
 
 #include "common/base/print.hpp"
+#include "common/wire/kind_ranges.hpp"
 #include "common/wire/services/auction_chain.hpp"
 #include "tests/property/wire_messages.hpp"
 
@@ -219,6 +220,19 @@ TEST_CASE("each message has a number of its own") {
     if (!is_new) CHECK(service(families[message.kind]) == service(message.family));
     families[message.kind] = message.family;
   }
+}
+
+TEST_CASE("each message has a number in the range of its service, and no two ranges overlap") {
+  for (const auto& message : all_messages()) {
+    if (message.kind == 0) continue;
+    INFO(message.family << " " << message.name);
+    const std::string_view service = message.family.substr(0, message.family.find('-'));
+    const bool is_service = std::ranges::count(kServiceKinds, service, &ServiceKinds::service) > 0;
+    CHECK(service_of_kind(message.kind) == (is_service ? service : "bus"));
+  }
+  for (std::uint64_t kind = 0; kind <= kKindLimit; ++kind)
+    REQUIRE(std::ranges::count_if(kServiceKinds, [kind](const auto& one) { return one.contains(kind); }) <=
+            (kind < kKindLimit ? 1 : 0));
 }
 
 TEST_CASE("the tables of WIRE.md have the layout of each message and of each type") {

@@ -20,10 +20,10 @@ def unpack(archive: str, directory: pathlib.Path, samples: pathlib.Path = FORMAT
     return directory
 
 
-def programs(directory: pathlib.Path) -> pathlib.Path:
+def programs(directory: pathlib.Path, samples: pathlib.Path = FORMAT_1) -> pathlib.Path:
     """Where the released `gavel-node` and `gavel` are now. They are built for Debian 12 on x86-64: elsewhere the test is
     skipped."""
-    unpack("programs.tar.xz", directory)
+    unpack("programs.tar.xz", directory, samples)
     for program in ("gavel-node", "gavel"):
         try:
             subprocess.run([directory / program, "--version"], check=True, capture_output=True, timeout=20)

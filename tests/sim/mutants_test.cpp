@@ -78,6 +78,7 @@ X(forgets_reserve)
 X(keeps_voided)
 X(first_sealed_counts)
 X(never_credits)
+X(rewrites_invoices)
 X(charges_twice)
 #undef X
 

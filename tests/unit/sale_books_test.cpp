@@ -122,7 +122,10 @@ TEST_CASE("no answer depends on a sealed amount, but for who is vouched for") {
   for (const Question& question :
        std::vector<Question>{AskSale{}, AskLots{}, AskBids{"1"}, AskStory{"1"}, AskMine{"ann"}, AskNotices{},
                              AskBidders{}, AskCatalogue{}, AskBook{"1"}, AskReceipt{"1", 1, "ann", {}}})
-    CHECK(low.sale.query(wire::encode_any(question)) == high.sale.query(wire::encode_any(question)));
+    for (const bool house : {false, true}) {
+      const Bytes query = wire::encode_any(Question{Query{wire::encode_any(question), kLevel, house}});
+      CHECK(low.sale.query(query) == high.sale.query(query));
+    }
   CHECK(high.question<SaleView>(AskSale{}).terms.secret.empty());
   CHECK(high.question<Mine>(AskMine{"ann", 0, true}).committed == 40'000);
   REQUIRE(high.sale.restore(*high.sale.snapshot().joined()));

@@ -46,13 +46,14 @@ struct Saleroom {
   SaleService sale;
   WallTime now{std::chrono::microseconds(std::chrono::hours(1)).count()};
   Slot slot;
+  Level level = kLevel;
   std::vector<Event> events;
 
   Reply apply(const Command& command) {
     Events pushed;
     ++slot;
     const Bytes reply =
-        sale.apply({slot, now, SessionId{7}, RequestNumber{slot.value}}, wire::encode_any(command), pushed);
+        sale.apply({slot, now, SessionId{7}, RequestNumber{slot.value}, level}, wire::encode_any(command), pushed);
     for (const auto& event : pushed) events.push_back(wire::decode_any<Event>(event.body).value());
     return wire::decode_any<Reply>(reply).value();
   }
@@ -85,9 +86,17 @@ struct Saleroom {
   BidReply maximum(const std::string& lot, const std::string& bidder, Amount amount) {
     return bid(lot, bidder, amount, true);
   }
+  Answer any_answer(const Question& asked) const {
+    return wire::decode_any<Answer>(sale.query(wire::encode_any(asked))).value();
+  }
+  template <class Expected>
+  Expected answer(const Question& asked) const {
+    return std::get<Expected>(any_answer(asked));
+  }
+  /// Asks as the house.
   template <class Expected>
   Expected question(const Question& asked) const {
-    return std::get<Expected>(wire::decode_any<Answer>(sale.query(wire::encode_any(asked))).value());
+    return answer<Expected>(Query{wire::encode_any(asked), kLevel, true});
   }
   LotView view(const std::string& lot) const { return sale.book().lot(sale.book().find(lot).value()).view(now); }
   /// Who has it or leads, and for how many euros.

@@ -1,4 +1,5 @@
 // audit: a lot's whole story, with its chain walked and its result reckoned anew on this machine.
+#include "client/cli/sale/audit_file.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/receipts.hpp"
 #include "client/cli/sale/rows.hpp"
@@ -13,40 +14,59 @@ struct AuditedLot {
   std::string fault;
 
   bool has_proof() const { return has_ended(story.lot.view.state); }
-  std::string verdict() const { return !fault.empty() ? fault : has_proof() ? "holds" : "not ended"; }
+  /// The sale did not show this user the amounts and keys that the proof needs.
+  bool is_withheld() const { return has_proof() && (story.keys.empty() || bids.at_prices); }
+  std::string verdict() const {
+    return !fault.empty() ? fault : is_withheld() ? "withheld" : has_proof() ? "holds" : "not ended";
+  }
 };
+
+[[noreturn]] void refuse_private_audit(const OpenedSale& opened, const AuditedLot& lot) {
+  fail_with(Exit::not_authorised,
+            "cannot audit " + harmless(opened.id() + "/" + lot.story.number) +
+                ": its bids and its reserve are private. Check your own bid with --receipt FILE, or "
+                "ask the auction house for an audit file (gavel sale audit " +
+                opened.id() + " --export FILE)");
+}
 
 AuditedLot audit_lot(OpenedSale& opened, const std::string& number) {
   const auto story = [&] { return need(opened.calls.ask<sale::Story>(sale::AskStory{number})); };
   AuditedLot lot{story(), need(opened.calls.bids(number, false)), {}};
-  if (!lot.has_proof()) return lot;
+  if (!lot.has_proof() || lot.is_withheld()) return lot;
   const sale::LotView& view = lot.story.lot.view;
   if (const auto held = sale::verify_lot(lot.story, lot.bids.bids, opened.view.terms.steps); !held)
     lot.fault = harmless(held.error().message);
   else if (const auto& proven = *lot.story.outcome;
            proven.state != view.state ||
            (view.state == sale::State::sold && (proven.buyer != view.leader || proven.price != view.price.minor)))
-    lot.fault = "the result that is shown is not the one that is proven";
+    lot.fault = "the displayed result differs from the verified one";
   if (!lot.fault.empty() && story().chain != lot.story.chain)
-    fail_with(Exit::rejected, "lot " + number + " has changed while it was read: try again");
+    fail_with(Exit::rejected, "lot " + number + " changed during the audit. Try again");
   return lot;
 }
 
 /// Empty if the lot's chain leads through the receipt's bid.
-std::string fault_with_receipt(const OpenedSale& opened, const AuditedLot& lot, const sale::Receipt& receipt) {
+std::string fault_with_receipt(OpenedSale& opened, const AuditedLot& lot, const sale::Receipt& receipt) {
   if (receipt.signer != opened.view.signer || receipt.lot != lot.story.number)
-    fail_with(Exit::usage, "the receipt is of another lot or sale: " + harmless(receipt.sale + "/" + receipt.lot));
-  if (!lot.has_proof()) fail_with(Exit::rejected, "a receipt is compared with the record when its lot has ended");
+    fail_with(Exit::usage, "the receipt belongs to another lot or sale: " + harmless(receipt.sale + "/" + receipt.lot));
+  if (!lot.has_proof()) fail_with(Exit::rejected, "cannot compare the receipt with the record until the lot has ended");
+  constexpr const char* kMissing = "the bid of the receipt, or what came before it, is not in the record";
+  if (lot.is_withheld()) {
+    const auto chain = opened.calls.ask<sale::Chain>(sale::AskChain{receipt.lot, receipt.bid.ordinal});
+    const bool has_no_such_bid =
+        !chain && !lot.story.notes.empty() && receipt.bid.ordinal > lot.story.notes.back().bids;
+    return !has_no_such_bid && need(chain).value == receipt.chain ? "" : kMissing;
+  }
   bool found = false;
   std::size_t next = 0;
   const auto walked = sale::walk_chain(lot.story, lot.bids.bids, [&](const Bytes& chain) {
     found = (lot.bids.bids[next++] == receipt.bid && chain == receipt.chain) || found;
   });
-  return walked && found ? "" : "the bid of the receipt, or what came before it, is not in the record";
+  return walked && found ? "" : kMissing;
 }
 
 Section story_of(const OpenedSale& opened, const AuditedLot& lot) {
-  Section section = sale_section("story", "time what paddle amount via reason", "nothing has happened that is public");
+  Section section = sale_section("story", "time what paddle amount via reason", "the lot has no public events yet");
   auto next = lot.bids.bids.begin();
   const auto add_bids_before = [&](const sale::Note* note) {
     for (; next != lot.bids.bids.end() &&
@@ -67,22 +87,29 @@ Section story_of(const OpenedSale& opened, const AuditedLot& lot) {
   return section;
 }
 
-void tell_audit(Context& context, Row all, const Section& section, const std::string& text) {
+void tell_audit(Context& context, const OpenedSale& opened, Row all, const Section& section, std::string text) {
   if (context.output().for_people()) context.output().list(section);
   all[section.name] = section.rows;
+  all["restores"] = restore_rows(opened.view);
+  for (const sale::Restore& restore : opened.view.restores)
+    text += "\nthe sale was restored from a backup at " + moment(restore.time) +
+            "; bids that came after the backup and before the restore are not in the record";
   context.output().record(all, text);
 }
 
-void audit_whole_sale(Context& context, OpenedSale& opened) {
+void audit_whole_sale(Context& context, OpenedSale& opened, const std::string& export_to) {
   Section section = sale_section("lots", "lot state price leader bids proof");
   const auto lots = need(opened.calls.lots());
   Bytes seal = opened.view.signer;
   std::size_t proven = 0;
   std::vector<std::string> broken;
+  std::vector<LotRecordForAudit> exported;
   {
     ProgressLine progress("auditing");
     for (const auto& entry : lots) {
       const AuditedLot lot = audit_lot(opened, entry.terms.number);
+      if (lot.is_withheld()) refuse_private_audit(opened, lot);
+      if (!export_to.empty()) exported.push_back({lot.story, lot.bids});
       section.rows.push_back(lot_row(opened.id(), lot.story.lot.view)
                                  .text("chain", in_hex(lot.story.chain))
                                  .text("proof", lot.verdict())
@@ -94,30 +121,43 @@ void audit_whole_sale(Context& context, OpenedSale& opened) {
     }
   }
   if (proven != lots.size()) seal.clear();
-  tell_audit(context, SaleRow().text("sale", opened.id()).count("proven", proven).text("seal", in_hex(seal)).row,
-             section,
-             "proven: " + std::to_string(proven) + " of " + plural(lots.size(), "lot") +
-                 (seal.empty() ? "" : "; the seal over all their chains is " + in_hex(seal)));
+  std::string text = "verified " + std::to_string(proven) + " of " + plural(lots.size(), "lot");
+  if (!seal.empty()) text += "\nthe seal over all their chains is " + in_hex(seal);
+  if (!export_to.empty()) {
+    write_audit_file(export_to, opened.view, std::move(exported));
+    text += "\nwrote " + export_to + ". It holds every bid and reserve of the lots that have ended: share it with care";
+  }
+  tell_audit(context, opened,
+             SaleRow().text("sale", opened.id()).count("proven", proven).text("seal", in_hex(seal)).row, section, text);
   if (!broken.empty()) fail_with(Exit::internal, opened.id() + " DOES NOT HOLD: lot " + harmless(joined(broken)));
 }
 
 void run_audit(Context& context, const TypedWords& typed) {
   const LotAddress address = typed.has("--receipt") ? lot_named(typed["LOT"]) : LotAddress(typed["LOT"]);
-  auto opened = open_sale(context, address.sale, typed["--file"]);
-  if (address.lot.empty()) return audit_whole_sale(context, opened);
+  if (typed.has("--export") && !address.lot.empty())
+    fail_with(Exit::usage,
+              "--export writes a whole sale. Run: gavel sale audit " + harmless(address.sale) + " --export FILE");
+  auto from_audit_file = open_audit_file(typed["--file"], address.sale);
+  auto opened = from_audit_file ? *std::move(from_audit_file) : open_sale(context, address.sale, typed["--file"]);
+  if (address.lot.empty()) return audit_whole_sale(context, opened, typed["--export"]);
   AuditedLot lot = audit_lot(opened, address.lot);
+  if (lot.is_withheld() && !typed.has("--receipt")) refuse_private_audit(opened, lot);
   if (typed.has("--receipt") && lot.fault.empty())
     lot.fault = fault_with_receipt(opened, lot, read_receipt(typed["--receipt"]));
   std::string text = describe_lot(opened.id(), lot.story.lot.view);
   const sale::Amount reserve = lot.story.outcome ? lot.story.outcome->terms.reserve : 0;
   if (reserve != 0) text += "; the reserve was " + opened.money(reserve);
   if (!lot.has_proof())
-    text += "\nsecret amounts and the proof are told when it has ended";
+    text += "\nthe lot can be verified once it has ended";
+  else if (lot.fault.empty() && lot.is_withheld())
+    text +=
+        "\nyour receipt matches the lot's chain at that bid. The other bids are private, so the result itself was not "
+        "verified";
   else if (lot.fault.empty())
     text += "\nthe chain holds, and the bids lead to this result" +
             std::string(typed.has("--receipt") ? "; the receipt's bid is among them" : "") + "\nchain " +
             in_hex(lot.story.chain);
-  tell_audit(context,
+  tell_audit(context, opened,
              lot_row(opened.id(), lot.story.lot.view, lot.story.lot.terms.title)
                  .money_if_any("reserve_price", reserve)
                  .text("chain", in_hex(lot.story.chain))
@@ -130,11 +170,14 @@ void run_audit(Context& context, const TypedWords& typed) {
 }  // namespace
 
 void add_sale_audit(const SaleGroups& under, Context& context) {
-  SaleCommand(under.top, context, run_audit, "audit", "The whole story of a lot, and the proof that its winner won",
-              "audit winter/12A\naudit winter/12A --receipt bid.json\naudit winter --file winter.gavel")
-      .needs("LOT", "A lot, or a sale for all its lots; for an auction there is gavel verify")
-      .takes("--receipt FILE", "Also see that this bid is in the record")
-      .or_of_file();
+  SaleCommand(
+      under.top, context, run_audit, "audit", "Verify from the recorded bids that each lot went to the right bidder",
+      "sale audit winter/12A\nsale audit winter/12A --receipt bid.json\nsale audit winter --export winter.audit\n"
+      "sale audit winter --file winter.audit")
+      .needs("LOT", "A lot, or a sale for all its lots. For a single auction, use gavel cluster verify")
+      .takes("--receipt FILE", "Check that this bid is in the record. Any bidder can do this")
+      .takes("--export FILE", "Write an audit file that a third party can verify (staff only)")
+      .takes("--file FILE", "Read an audit file, a backup or an archive instead of the cluster");
 }
 
 }  // namespace gavel::cli

@@ -62,7 +62,8 @@ class SaleBooks {
   Section catalogue() {
     Section section = sale_section("catalogue",
                                    "lot title description estimate_low estimate_high start reserve buy_now currency "
-                                   "seller quantity picture kind tax_on steps floor fall every");
+                                   "seller quantity picture kind tax_on steps floor fall every maker category "
+                                   "condition fair_value marks");
     for (const auto& [lot, view, has_bids] : need(opened_.calls.catalogue()))
       section.rows.push_back(new_row()
                                  .text("lot", lot.number)
@@ -82,10 +83,15 @@ class SaleBooks {
                                  .money_if_any("floor", lot.floor)
                                  .money_if_any("fall", lot.fall)
                                  .span("every", lot.every)
+                                 .text("maker", lot.maker)
+                                 .text("category", lot.category)
+                                 .text("condition", lot.condition)
+                                 .money_if_any("fair_value", lot.fair_value)
+                                 .text("marks", lot.marks)
                                  .row);
     // What is printed is handed out.
     add_document("Catalogue", {}, section,
-                 "lot picture title description quantity kind estimate_low estimate_high start");
+                 "lot marks picture title maker description condition quantity kind estimate_low estimate_high start");
     return section;
   }
 
@@ -110,8 +116,8 @@ class SaleBooks {
   }
 
   Section bids_of(const std::string& lot) {
-    Section section =
-        sale_section("bids", "lot ordinal time paddle bidder amount currency maximum via voided", "no bid yet");
+    Section section = sale_section("bids", "lot ordinal time paddle bidder amount currency maximum via voided",
+                                   "there are no bids yet");
     if (lot.empty()) return section;
     const auto all = need(opened_.calls.bids(lot, true));
     for (const auto& one : all.bids)
@@ -131,7 +137,7 @@ class SaleBooks {
   }
 
   Section bidders() {
-    Section section = sale_section("bidders", "paddle bidder limit currency accepted", "nobody is registered yet");
+    Section section = sale_section("bidders", "paddle bidder limit currency accepted", "no bidders are registered yet");
     need(opened_.calls.more_bidders(bidders_));
     for (const auto& one : bidders_)
       section.rows.push_back(new_row()
@@ -148,17 +154,19 @@ class SaleBooks {
     Section section = sale_section(
         "invoices",
         "invoice type corrects date paddle buyer lot title hammer premium tax total currency tax_rate tax_on",
-        "there is no invoice yet: gavel sale bill issues them");
+        "there are no invoices yet. Issue them with gavel sale bill");
     for (const auto& invoice : invoices_in_sight(context_, opened_, only_)) {
-      const std::string name = sale::invoice_name(opened_.id(), invoice.number);
-      const std::string corrects = sale::invoice_name(opened_.id(), invoice.corrects);
+      const std::string name = invoice_name(opened_.view, invoice.number);
+      const std::string corrects = invoice_name(opened_.view, invoice.corrects);
+      const sale::InvoiceHead head = head_of(invoice);
+      const std::string date = moment_at(invoice.time, head.zone).substr(0, 10);
       Section own;
       for (const auto& line : invoice.lines)
         own.rows.push_back(new_row()
                                .text("invoice", name)
                                .text("type", corrects.empty() ? "invoice" : "credit note")
                                .text("corrects", corrects)
-                               .text("date", date_of(invoice.time))
+                               .text("date", date)
                                .number("paddle", invoice.paddle)
                                .text("buyer", invoice.bidder)
                                .text("lot", line.lot)
@@ -170,20 +178,20 @@ class SaleBooks {
                                .row);
       section.rows.insert(section.rows.end(), own.rows.begin(), own.rows.end());
       add_document((corrects.empty() ? "Invoice " : "Credit note ") + name,
-                   invoice.bidder + ", paddle " + std::to_string(invoice.paddle) + "\n" + date_of(invoice.time) + "\n",
-                   own, "lot title hammer premium tax_rate tax_on tax total", true,
-                   corrects.empty() ? balance_of(invoice) : "This corrects invoice " + corrects + ".");
+                   invoice.bidder + ", paddle " + std::to_string(invoice.paddle) + "\n" + date + "\n", own,
+                   "lot title hammer premium tax_rate tax_on tax total", true,
+                   corrects.empty() ? balance_of(invoice) : "This corrects invoice " + corrects + ".", head);
     }
     return section;
   }
 
   Section payments() {
     Section section = sale_section("payments", "invoice buyer date amount currency method state reference",
-                                   "there is no payment yet");
+                                   "there are no payments yet");
     for (const auto& invoice : invoices_in_sight(context_, opened_, only_))
       for (const auto& one : invoice.payments)
         section.rows.push_back(new_row()
-                                   .text("invoice", sale::invoice_name(opened_.id(), invoice.number))
+                                   .text("invoice", invoice_name(opened_.view, invoice.number))
                                    .text("buyer", invoice.bidder)
                                    .text("date", date_of(one.time))
                                    .money("amount", one.amount)
@@ -237,10 +245,22 @@ class SaleBooks {
 
   /// To print; collected only if there is a list.
   std::optional<std::vector<PrintedDocument>> documents;
+  /// For invoices that 1.0.0 issued in a sale without a zone.
+  std::string cluster_zone;
 
  private:
   SaleRow new_row() const { return SaleRow(opened_.currency()); }
   std::string date_of(WallTime time) const { return moment_at(time, opened_.view.terms.zone).substr(0, 10); }
+
+  sale::InvoiceHead current_head() const {
+    const sale::Terms& terms = opened_.view.terms;
+    return {terms.letterhead, terms.title, terms.zone};
+  }
+  sale::InvoiceHead head_of(const sale::Invoice& invoice) const {
+    sale::InvoiceHead head = invoice.head.value_or(current_head());
+    if (head.zone.empty()) head.zone = cluster_zone;
+    return head;
+  }
 
   std::string name_of(sale::Paddle paddle) {
     if (paddle > bidders_.size()) need(opened_.calls.more_bidders(bidders_));
@@ -265,8 +285,10 @@ class SaleBooks {
   }
 
   void add_document(const std::string& heading, const std::string& to, const Section& of, const char* keys,
-                    bool with_sums = false, const std::string& below = {}) {
+                    bool with_sums = false, const std::string& below = {},
+                    const std::optional<sale::InvoiceHead>& frozen = {}) {
     if (!documents) return;
+    const sale::InvoiceHead head = frozen.value_or(current_head());
     Section shown = sale_section("", keys);
     shown.rows = of.rows;
     Row sums = new_row().text("title", "Total").row;
@@ -276,9 +298,9 @@ class SaleBooks {
         if (with_sums && one.contains(key)) sums[key] = sums.value(key, sale::Amount{0}) + one[key].get<sale::Amount>();
     }
     if (with_sums) shown.rows.push_back(sums);
-    documents->push_back(
-        {heading, to + opened_.view.terms.title + ". Amounts in " + std::string(opened_.currency().code()) + ".",
-         as_table(shown, opened_.currency()), with_sums, below});
+    documents->push_back({head.letterhead, heading,
+                          to + head.title + ". Amounts in " + std::string(opened_.currency().code()) + ".",
+                          as_table(shown, opened_.currency()), with_sums, below});
   }
 
   Context& context_;
@@ -293,8 +315,9 @@ const std::map<std::string, Section (SaleBooks::*)()> kSaleBooks{
     {"settlements", &SaleBooks::settlements}};
 
 void list_book(Context& context, Section section) {
-  std::erase_if(section.columns,
-                [](const Column& column) { return column.key == "currency" || column.key == "description"; });
+  std::erase_if(section.columns, [](const Column& column) {
+    return column.key == "currency" || column.key == "description" || column.key == "condition";
+  });
   context.output().list(section);
 }
 
@@ -307,7 +330,7 @@ void save_workbook(const std::string& named, const sheet::Table& table) {
   if (written && std::rename(temporary.c_str(), file.c_str()) == 0) return;
   const std::string why = written ? std::strerror(errno) : written.error().message;
   ::unlink(temporary.c_str());
-  fail_with(Exit::internal, named + " cannot be written: " + why);
+  fail_with(Exit::internal, "cannot write " + named + ": " + why);
 }
 
 void export_book(Context& context, const TypedWords& typed) {
@@ -316,15 +339,16 @@ void export_book(Context& context, const TypedWords& typed) {
   const std::string form = sheet::bare_word(std::filesystem::path(to).extension());
   if (!to.empty() && !std::set<std::string>{"csv", "tsv", "xlsx", "json", "html"}.contains(form))
     fail_with(Exit::usage,
-              "the end of the file's name says its format: .csv, .tsv, .xlsx, .json, or .html for a page to print");
+              "unknown file format. End the file name with .csv, .tsv, .xlsx, .json, or .html for a printable page");
   if (typed.has("--for") && what != "invoices" && what != "payments" && what != "settlements")
-    fail_with(Exit::usage, "--for goes with invoices, payments and settlements");
+    fail_with(Exit::usage, "--bidder applies only to invoices, payments and settlements");
   auto opened = open_sale(context, typed["SALE"], typed["--file"]);
   if (std::error_code none;
       std::filesystem::exists(to, none) && somebody_is_there(context) && !agrees(context, "replace " + to + "?"))
     fail_with(Exit::rejected, "nothing was written");
   if (!typed.has("--file")) opened.view.terms.zone = zone_of(context, opened);
   SaleBooks books(context, opened, typed["--for"]);
+  if (!typed.has("--file")) books.cluster_zone = need(context.cluster().house_rules()).zone;
   if (form == "html") books.documents.emplace();
   Section section = (books.*kSaleBooks.at(what))();
   if (!to.empty() || !context.output().for_people()) amounts_as_numbers(section, opened.currency());
@@ -332,7 +356,7 @@ void export_book(Context& context, const TypedWords& typed) {
   if (form == "xlsx") {
     save_workbook(to, as_table(section, opened.currency()));
   } else if (form == "html") {
-    save_file(to, printed_page(opened.view.terms.title + ": " + what, opened.view.terms.letterhead, *books.documents));
+    save_file(to, printed_page(opened.view.terms.title + ": " + what, *books.documents));
   } else if (form == "json") {
     std::ostringstream text;
     Output(text, Format::json).list(section);
@@ -367,22 +391,22 @@ void add_sale_export(const SaleGroups& under, Context& context) {
   std::vector<std::string> books;
   books.reserve(kSaleBooks.size());
   for (const auto& [name, book] : kSaleBooks) books.push_back(name);
-  SaleCommand(under.sale, context, list_bidders, "bidders", "For the house: who has which paddle and limit",
-              "sale bidders winter")
+  SaleCommand(under.sale, context, list_bidders, "bidders",
+              "List the registered bidders with their paddles and limits (staff only)", "sale bidders winter")
       .of_sale();
-  SaleCommand(under.lot, context, list_bids_of_lot, "bids", "For the house: all its bids, with names and maxima",
-              "lot bids winter/12A")
+  SaleCommand(under.lot, context, list_bids_of_lot, "bids",
+              "List all bids of a lot, with names and maximum bids (staff only)", "lot bids winter/12A")
       .of_lot();
   SaleCommand(under.sale, context, export_book, "export",
-              "For the house: a sale's books as files; for a buyer, the own invoices",
+              "Export a sale's books to a file. Buyers can export their own invoices",
               "sale export winter results results.xlsx\nsale export winter invoices invoices.html\nsale export winter "
-              "settlements sue.csv --for sue --decimal comma")
+              "settlements sue.csv --bidder sue --decimal comma")
       .of_sale()
-      .needs("WHAT", "Which of them")
+      .needs("WHAT", "What to export")
       .one_of(books)
-      .takes("TO", "A file: .csv, .tsv, .xlsx, .json, or .html to print (default: show it)")
-      .takes("--for NAME", "Only that buyer or seller")
-      .takes("--decimal MARK", "For CSV; with a comma, cells are parted by semicolons")
+      .takes("TO", "The file to write: .csv, .tsv, .xlsx, .json, or .html to print (default: show a table)")
+      .takes("--for NAME", "Export only this buyer or seller")
+      .takes("--decimal MARK", "Decimal mark for CSV. With a comma, semicolons separate the cells")
       .one_of({"comma", "point"})
       .or_of_file();
 }

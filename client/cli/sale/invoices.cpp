@@ -3,6 +3,7 @@
 #include "client/cli/sale/rows.hpp"
 #include "common/bus/clock.hpp"
 #include "common/sale/charges.hpp"
+#include "node/services/text.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -16,9 +17,9 @@ Row invoice_row(const OpenedSale& opened, const sale::Invoice& invoice) {
                       : invoice.credited == sale::sum_of(invoice).total() ? "credited"
                                                                           : "settled";
   return SaleRow(opened.currency())
-      .text("invoice", sale::invoice_name(opened.id(), invoice.number))
+      .text("invoice", invoice_name(opened.view, invoice.number))
       .text("state", state)
-      .text("corrects", sale::invoice_name(opened.id(), invoice.corrects))
+      .text("corrects", invoice_name(opened.view, invoice.corrects))
       .time("time", invoice.time)
       .number("paddle", invoice.paddle)
       .text("buyer", invoice.bidder)
@@ -27,6 +28,7 @@ Row invoice_row(const OpenedSale& opened, const sale::Invoice& invoice) {
       .money("credited", invoice.credited)
       .money("paid", sale::paid_of(invoice))
       .money("open", open)
+      .text("decline_reason", invoice.payments.empty() ? "" : invoice.payments.back().reason)
       .row;
 }
 
@@ -40,20 +42,34 @@ void print_invoices(Context& context, const OpenedSale& opened, const std::vecto
 void bill_sale(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   const auto first = need(opened.calls.tell(sale::IssueInvoices{typed["--for"]}, Remedy::see_invoices)).invoice;
-  print_invoices(context, opened, need(opened.calls.invoices({}, first)), "all that is sold is billed");
+  print_invoices(context, opened, need(opened.calls.invoices({}, first)), "all sold lots are already billed");
 }
 
 void list_invoices(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"], typed["--file"]);
-  print_invoices(context, opened, invoices_in_sight(context, opened, typed["--for"]), "there is no invoice yet");
+  print_invoices(context, opened, invoices_in_sight(context, opened, typed["--for"]), "there are no invoices yet");
 }
 
-/// "winter-0007".
-std::pair<std::string, std::uint32_t> invoice_named(const std::string& name) {
+/// Opens the sale of an invoice such as "winter-0007" or "winter-R7K2-0001", and returns the invoice's position in it.
+std::pair<OpenedSale, std::uint32_t> open_invoice(Context& context, const std::string& name) {
   const auto dash = name.find_last_not_of("0123456789");
   if (dash == std::string::npos || name[dash] != '-' || dash + 1 == name.size() || name.size() - dash > 9)
-    fail_with(Exit::usage, "an invoice is named like winter-0007; gavel sale invoices SALE lists them");
-  return {name.substr(0, dash), static_cast<std::uint32_t>(std::stoul(name.substr(dash + 1)))};
+    fail_with(Exit::usage,
+              gavel::quoted(name) +
+                  " is not an invoice number such as winter-0007. List the invoices with gavel sale invoices SALE");
+  // The id of a sale has no capital letters, and a series begins with one.
+  const auto capital = name.find_first_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+  const bool has_series = capital != std::string::npos && capital > 1 && name[capital - 1] == '-';
+  auto opened = open_sale(context, name.substr(0, has_series ? capital - 1 : dash));
+  const std::uint32_t number =
+      sale::invoice_at(opened.view.restores, has_series ? name.substr(capital, dash - capital) : "",
+                       static_cast<std::uint32_t>(std::stoul(name.substr(dash + 1))));
+  if (number == 0)
+    fail_with(Exit::not_found,
+              "there is no invoice " + harmless(name) +
+                  (opened.view.restores.empty() ? "" : ". The sale was restored from a backup that did not hold it") +
+                  ". List the invoices with gavel sale invoices " + opened.id());
+  return {std::move(opened), number};
 }
 
 ClusterResult<sale::Invoice> invoice_numbered(OpenedSale& opened, const std::string& bidder, std::uint32_t number) {
@@ -72,27 +88,34 @@ void tell_invoice(Context& context, const OpenedSale& opened, const sale::Invoic
 }
 
 void enter_payment(Context& context, const TypedWords& typed) {
-  const auto [id, number] = invoice_named(typed["INVOICE"]);
-  auto opened = open_sale(context, id);
+  auto [opened, number] = open_invoice(context, typed["INVOICE"]);
+  const std::string id = opened.id();
   const bool was_being_paid = sale::is_being_paid(need(invoice_numbered(opened, {}, number)));
   need(opened.calls.tell(
       sale::EnterPayment{number, typed.amount("AMOUNT", opened.currency()), typed.has("--refund"),
                          typed["--by"] == "cash" ? sale::Method::cash : sale::Method::bank, typed["--reference"]},
       Remedy::see_invoices));
-  if (was_being_paid) std::cerr << "gavel: the charge that was under way at the payment service is cancelled\n";
+  if (was_being_paid) std::cerr << "gavel: the pending charge at the payment service is being cancelled\n";
   const auto now = invoice_numbered(opened, {}, number);
   if (now && typed.has("--refund") && sale::open_of(*now) > 0)
-    std::cerr << "gavel: the refund is entered, and is more than was due: the buyer owes "
+    std::cerr << "gavel: the refund is recorded. It is more than was due, so the buyer owes "
               << opened.money(sale::open_of(*now)) << " now\n";
   if (now)
     tell_invoice(context, opened, *now);
   else
-    std::cerr << "gavel: the payment is entered; gavel sale invoices " << id << " shows what is open\n";
+    std::cerr << "gavel: the payment is recorded. See the balance with gavel sale invoices " << id << "\n";
+}
+
+std::string why_unpaid(const sale::Payment& payment) {
+  if (payment.state != sale::PaymentState::declined)
+    return "the payment was cancelled, because the invoice has changed. You were not charged";
+  return "the payment was declined" + (payment.reason.empty() ? "" : ": " + harmless(payment.reason)) +
+         ". You were not charged, and you can try again";
 }
 
 void pay_invoice(Context& context, const TypedWords& typed) {
-  const auto [id, number] = invoice_named(typed["INVOICE"]);
-  auto opened = open_sale(context, id);
+  auto [opened, number] = open_invoice(context, typed["INVOICE"]);
+  const std::string id = opened.id();
   const std::string bidder = own_bidder(context);
   need(invoice_numbered(opened, bidder, number));
   need(opened.calls.tell(sale::Pay{number, bidder}, Remedy::see_invoices));
@@ -101,14 +124,11 @@ void pay_invoice(Context& context, const TypedWords& typed) {
     context.cluster().connection().turn(bus::steady_now() + 40ms);
     const auto invoice = invoice_numbered(opened, bidder, number);
     if (!invoice || sale::is_being_paid(*invoice)) continue;
-    if (sale::open_of(*invoice) > 0)
-      fail_with(Exit::rejected, invoice->payments.back().state == sale::PaymentState::declined
-                                    ? "the charge was declined; nothing was charged, and you may try again"
-                                    : "the charge was cancelled, as the invoice has changed; nothing was charged");
+    if (sale::open_of(*invoice) > 0) fail_with(Exit::rejected, why_unpaid(invoice->payments.back()));
     return tell_invoice(context, opened, *invoice);
   }
   fail_with({ErrorKind::unknown,
-             "the payment service has not answered yet; it is asked until it does, and charges once",
+             "the payment service has not responded yet. The cluster keeps retrying, and you are charged only once",
              {Remedy::see_invoices, id}});
 }
 
@@ -125,26 +145,25 @@ std::vector<sale::Invoice> invoices_in_sight(Context& context, OpenedSale& opene
 
 void add_sale_invoices(const SaleGroups& under, Context& context) {
   SaleCommand(under.sale, context, bill_sale, "bill",
-              "For the house: issue invoices for what is sold, and credit notes for what was corrected",
-              "sale bill winter")
+              "Issue invoices for sold lots, and credit notes for corrections (staff only)", "sale bill winter")
       .of_sale()
-      .takes("--for NAME", "Only for that buyer");
+      .takes("--for NAME", "Bill only this buyer");
   SaleCommand(under.sale, context, list_invoices, "invoices",
-              "Your invoices and what is open of them; for the house, everybody's", "sale invoices winter")
+              "List your invoices and their balances. Staff see all invoices", "sale invoices winter")
       .of_sale()
-      .takes("--for NAME", "Only that buyer's")
+      .takes("--for NAME", "List only this buyer's invoices")
       .or_of_file();
   SaleCommand(under.sale, context, pay_invoice, "pay", "Pay your invoice through the payment service",
               "sale pay winter-0007")
-      .needs("INVOICE", "Its number, e.g. winter-0007");
-  SaleCommand(under.sale, context, enter_payment, "paid", "For the house: enter a payment by bank or in cash",
+      .needs("INVOICE", "The invoice number, such as winter-0007");
+  SaleCommand(under.sale, context, enter_payment, "paid", "Record a payment by bank transfer or in cash (staff only)",
               "sale paid winter-0007 --by cash\nsale paid winter-0007 500 --by bank --reference 2026-1187")
-      .needs("INVOICE", "Its number, e.g. winter-0007")
-      .takes("AMOUNT", "How much (default: all that is open)")
-      .needs("--by METHOD", "How")
+      .needs("INVOICE", "The invoice number, such as winter-0007")
+      .takes("AMOUNT", "The amount paid (default: the open balance)")
+      .needs("--by METHOD", "The payment method")
       .one_of({"bank", "cash"})
-      .takes("--reference TEXT", "The bank's; an invoice takes each once")
-      .flag("--refund", "The house has paid it back, or entered it by mistake; it is open again");
+      .takes("--reference TEXT", "The bank's reference. An invoice accepts each reference once")
+      .flag("--refund", "Record a refund, or reverse a payment that was recorded by mistake");
 }
 
 }  // namespace gavel::cli

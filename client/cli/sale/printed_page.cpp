@@ -63,13 +63,12 @@ void print_table(std::ostream& out, const std::vector<sheet::Line>& lines) {
 
 }  // namespace
 
-std::string printed_page(const std::string& title, const std::string& letterhead,
-                         const std::vector<PrintedDocument>& documents) {
+std::string printed_page(const std::string& title, const std::vector<PrintedDocument>& documents) {
   std::ostringstream out;
   out << "<!doctype html>\n<html lang=en>\n<meta charset=utf-8>\n<title>" << as_html(title) << "</title>\n<style>"
       << kPrintStyle << "</style>\n";
   for (const auto& one : documents) {
-    out << "<section>\n<header>" << as_html(letterhead) << "</header>\n<h1>" << as_html(one.heading) << "</h1>\n<p>"
+    out << "<section>\n<header>" << as_html(one.letterhead) << "</header>\n<h1>" << as_html(one.heading) << "</h1>\n<p>"
         << as_html(one.above) << "</p>\n"
         << (one.ends_with_sums ? "<table class=sums>\n" : "<table>\n");
     print_table(out, one.table.lines);

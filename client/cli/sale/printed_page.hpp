@@ -10,6 +10,7 @@
 namespace gavel::cli {
 
 struct PrintedDocument {
+  std::string letterhead;
   std::string heading;
   std::string above;   ///< lines between the heading and the table
   sheet::Table table;  ///< its first line is the header
@@ -17,7 +18,6 @@ struct PrintedDocument {
   std::string below = {};
 };
 
-std::string printed_page(const std::string& title, const std::string& letterhead,
-                         const std::vector<PrintedDocument>& documents);
+std::string printed_page(const std::string& title, const std::vector<PrintedDocument>& documents);
 
 }  // namespace gavel::cli

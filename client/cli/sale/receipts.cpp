@@ -64,19 +64,19 @@ void verify_receipt(Context& context, const TypedWords& typed) {
   const std::string signer = signer_name(receipt.signer);
   const auto key = need(key_for(context.settings));
   std::string whose =
-      "anybody can make such a key: compare it with gavel sale show, or name the house's with --key house.pub";
+      "this key is not verified. Compare it with the signer in gavel sale show, or pass the cluster's public key with "
+      "--key house.pub";
   if (typed.has("--signer")) {
     if (typed["--signer"] != signer)
-      fail_with(Exit::rejected, "it is signed by " + signer + ", and not by the signer that was named");
-    whose = "that is the signer that was named";
+      fail_with(Exit::rejected, "the receipt is signed by " + signer + ", not by the key in --signer");
+    whose = "it matches --signer";
   } else if (key) {
-    const std::string house = "the house key " + keys::fingerprint(key->open);
+    const std::string house = "the cluster key " + keys::fingerprint(key->open);
     if (!keys::is_signed_by(key->open, sale::endorsed_words(receipt.sale, receipt.signer), receipt.endorsement))
-      fail_with(
-          Exit::rejected,
-          house +
-              " does not vouch for its signer; if the sale is older than that key, name the former one, or --signer");
-    whose = house + " vouches for it";
+      fail_with(Exit::rejected, house +
+                                    " did not certify the receipt's signer. If the sale is older than this key, pass "
+                                    "the previous key, or use --signer");
+    whose = house + " certifies it";
   }
   Row all = receipt_row(receipt);
   all.erase("signed");
@@ -96,19 +96,20 @@ std::string keep_receipt(SaleCalls& calls, const sale::AskReceipt& ask) {
                                        in_hex(ask.chain.substr(0, 4)) + ".json";
     if (const auto file = folder / name.filename(); write_private(file, receipt_text(*receipt))) return file;
   }
-  std::cerr << "gavel: the bid counts, but no receipt was kept; gavel receipt get " << calls.id() << '/' << ask.lot
-            << ' ' << ask.ordinal << " prints it\n";
+  std::cerr << "gavel: the bid is recorded, but its receipt could not be saved. Print it with: gavel lot receipt get "
+            << calls.id() << '/' << ask.lot << ' ' << ask.ordinal << "\n";
   return {};
 }
 
 sale::Receipt read_receipt(const std::string& file) {
   const auto bytes = sheet::read_file(file, std::size_t{1} << 20U);
-  if (!bytes) fail_with(Exit::not_found, bytes.error().message);
+  if (!bytes)
+    fail_with(bytes.error().code == ErrorCode::too_large ? Exit::rejected : Exit::not_found, bytes.error().message);
   const auto text = sheet::decode_text(*bytes);
   const auto is_flat = [](int depth, Row::parse_event_t /*event*/, Row& /*value*/) { return depth < 2; };
   const Row written = Row::parse(text ? text->utf8 : "", is_flat, false);
   if (!written.is_object() || !written.contains("signed"))
-    fail_with(Exit::usage, file + " is no receipt; gavel receipt get writes one");
+    fail_with(Exit::usage, file + " is not a receipt. Get one with gavel lot receipt get");
   const auto message = wire::decode_any<sale::Answer>(bytes_of_hex(cell(written["signed"])));
   const auto* receipt = message ? std::get_if<sale::Receipt>(&*message) : nullptr;
   if (!receipt || !sale::is_signed(*receipt))
@@ -122,18 +123,18 @@ sale::Receipt read_receipt(const std::string& file) {
 
 void add_sale_receipts(const SaleGroups& under, Context& context) {
   CLI::App& receipt =
-      SaleCommand::group(under.top, "receipt", "The signed word of a sale that it has recorded your bid",
-                         "receipt get winter/12A > bid.json\nreceipt verify bid.json --key house.pub");
+      SaleCommand::group(under.top, "receipt", "Get and verify signed bid receipts",
+                         "lot receipt get winter/12A > bid.json\nlot receipt verify bid.json --key house.pub");
   SaleCommand(receipt, context, get_receipt, "get",
-              "Print the receipt of a bid; gavel bid keeps one in ~/.local/state/gavel/receipts",
-              "receipt get winter/12A > bid.json")
+              "Print the receipt of a bid. gavel bid also saves it in ~/.local/state/gavel/receipts",
+              "lot receipt get winter/12A > bid.json")
       .of_lot()
-      .takes("BID", "Its ordinal (default: your last one)")
-      .takes("--for NAME", "For the house: of that bidder");
-  SaleCommand(receipt, context, verify_receipt, "verify", "Check a receipt, without a cluster",
-              "receipt verify bid.json --key house.pub")
+      .takes("BID", "The bid's number (default: your last bid)")
+      .takes("--for NAME", "Get this bidder's receipt (staff only)");
+  SaleCommand(receipt, context, verify_receipt, "verify", "Verify a receipt's signature offline",
+              "lot receipt verify bid.json --key house.pub")
       .needs("FILE", "The receipt")
-      .takes("--signer KEY", "As gavel sale show names it; for a house without a key");
+      .takes("--signer KEY", "The signer from gavel sale show, for a cluster without a key");
 }
 
 }  // namespace gavel::cli

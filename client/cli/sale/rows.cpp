@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "common/base/print.hpp"
+#include "common/sale/charges.hpp"
 #include "common/sale/reckoning.hpp"
 
 namespace gavel::cli {
@@ -21,6 +22,9 @@ std::string shown_value(const std::string& key, const Row& value) {
   if (is_time && text.find('.') != std::string::npos) text.erase(text.find('.'), 4);
   return text;
 }
+
+/// Only the house and the bidder concerned see the price of a second-chance offer.
+bool has_private_offer(const sale::LotView& lot) { return lot.offered_to != 0 && lot.price.minor == 0; }
 
 }  // namespace
 
@@ -117,8 +121,20 @@ SaleRow sale_row(const sale::SaleView& view) {
       .text("premium", print_bands(terms.premium, currency))
       .text("tax", terms.tax == 0 ? "" : print_rate(terms.tax))
       .text("commission", print_bands(terms.commission, currency))
+      .text("disclosure", terms.full_disclosure ? "full" : "private")
       .text("conditions", terms.conditions)
       .text("signer", signer_name(view.signer));
+}
+
+Row restore_rows(const sale::SaleView& view) {
+  Row rows = Row::array();
+  for (const auto& restore : view.restores)
+    rows.push_back(SaleRow().time("time", restore.time).text("series", restore.series).row);
+  return rows;
+}
+
+std::string invoice_name(const sale::SaleView& view, std::uint32_t number) {
+  return sale::invoice_name(view.terms.sale, view.restores, number);
 }
 
 SaleRow lot_row(const std::string& sale, const sale::LotView& lot, const std::string& title) {
@@ -135,6 +151,7 @@ SaleRow lot_row(const std::string& sale, const sale::LotView& lot, const std::st
       .time("ends", lot.end)
       .count("calls", lot.calls)
       .number("offered_to", lot.offered_to);
+  if (has_private_offer(lot)) out.text("price", {}).row.erase("price_minor");
   return out;
 }
 
@@ -147,7 +164,11 @@ SaleRow lot_row(const std::string& sale, const sale::LotEntry& lot, WallTime now
       .money_if_any("buy_now", terms.buy_now)
       .count("quantity", terms.quantity)
       .text("tax_on", words_for(terms.taxed))
-      .text("picture", terms.picture);
+      .text("picture", terms.picture)
+      .text("maker", terms.maker)
+      .text("category", terms.category)
+      .money_if_any("fair_value", terms.fair_value)
+      .text("marks", terms.marks);
   return out;
 }
 
@@ -160,6 +181,8 @@ SaleRow bid_row(const sale::Offer& bid, const sale::Bids& among, Currency curren
       .flag("maximum", bid.maximum)
       .text("via", words_for(bid.via))
       .flag("voided", std::ranges::binary_search(among.voided, bid.ordinal))
+      .flag("at_price", among.at_prices)
+      .flag("outbid", std::ranges::binary_search(among.outbid, bid.ordinal))
       .count("slot", bid.slot.value)
       .count("session", bid.session.value)
       .count("number", bid.request.value);
@@ -177,8 +200,8 @@ std::string describe_lot(const std::string& sale, const sale::LotView& lot) {
   const std::string who = lot.leader == 0 ? "the floor" : "paddle " + std::to_string(lot.leader);
   const std::string reserve = lot.reserve == sale::Reserve::not_met && lot.bids > 0 ? ", reserve not met" : "";
   if (lot.offered_to != 0)
-    return name + "offered to paddle " + std::to_string(lot.offered_to) + " for " + format(lot.price) + " until " +
-           moment(lot.end);
+    return name + "offered to paddle " + std::to_string(lot.offered_to) +
+           (has_private_offer(lot) ? "" : " for " + format(lot.price)) + " until " + moment(lot.end);
   if (lot.state == sale::State::sold) return name + "sold to " + who + " for " + format(lot.price);
   if (has_ended(lot.state)) return name + std::string(words_for(lot.state)) + reserve;
   const std::string state =
@@ -219,8 +242,7 @@ std::string signer_name(BytesView signer) { return in_hex(signer.substr(0, 16));
 std::string print_bands(const sale::Bands& bands, Currency currency) {
   std::vector<std::string> words;
   for (const auto& band : bands)
-    words.push_back(print_rate(band.rate) +
-                    (band.from == 0 ? "" : " of what is above " + format_amount({band.from, currency})));
+    words.push_back(print_rate(band.rate) + (band.from == 0 ? "" : " above " + format_amount({band.from, currency})));
   return joined(words);
 }
 

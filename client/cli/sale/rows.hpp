@@ -38,6 +38,10 @@ Section sale_section(const char* name, const std::string& keys, const std::strin
 std::string as_lines(const Row& row, const std::string& keys);
 
 SaleRow sale_row(const sale::SaleView& view);
+/// When the sale was restored from a backup, and the series of invoices that began then.
+Row restore_rows(const sale::SaleView& view);
+/// "winter-0007", or "winter-R7K2-0001" after a restore; empty for 0.
+std::string invoice_name(const sale::SaleView& view, std::uint32_t number);
 SaleRow lot_row(const std::string& sale, const sale::LotView& lot, const std::string& title = {});
 /// With what everybody may know of its terms.
 SaleRow lot_row(const std::string& sale, const sale::LotEntry& lot, WallTime now);
@@ -51,7 +55,7 @@ std::string describe_note(const sale::Note& note);
 /// "4m10s", "in 2h", "going once", "sold".
 std::string time_left(const sale::LotView& lot, WallTime now);
 
-/// "25%, 20% of what is above 1000.00".
+/// "25%, 20% above 1000.00".
 std::string print_bands(const sale::Bands& bands, Currency currency);
 /// As they are typed.
 std::string print_steps(const sale::Steps& steps, Currency currency);

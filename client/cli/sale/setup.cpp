@@ -31,6 +31,7 @@ sale::Terms with_typed_terms(sale::Terms terms, const TypedWords& typed) {
   if (typed.has("--factor")) terms.factor = static_cast<std::uint32_t>(typed.number("--factor", sale::kMaxFactor));
   if (typed.has("--conditions")) terms.conditions = text_in_file(typed, "--conditions");
   if (typed.has("--letterhead")) terms.letterhead = text_in_file(typed, "--letterhead");
+  if (typed.has("--disclosure")) terms.full_disclosure = typed["--disclosure"] == "full";
   if (typed.has("--zone")) typed_right("--zone", check_zone(terms.zone = typed["--zone"]));
   terms.secret.resize(sale::kHashBytes);  // which is not for a client to say
   typed_right({}, sale::check_terms(terms));
@@ -40,18 +41,24 @@ sale::Terms with_typed_terms(sale::Terms terms, const TypedWords& typed) {
 void takes_terms(SaleCommand& command) {
   command
       .takes("--steps TABLE",
-             "The increment table: \"5 100:10\" is by 5, from 100 on by 10 (default: 5 to 10 %, 5,000 at most)")
-      .takes("--soft-close TIME", "A bid so close to a lot's end moves it to that much later (default: none)")
-      .takes("--cap TIME", "By how much all bids together move an end at most (default: none)")
-      .takes("--limit AMOUNT", "Of a bidder without one of their own, over all lots (default: none)")
-      .takes("--factor N", "A bid of more than so many times what is enough is asked about (default: 10)")
-      .takes("--premium BANDS", "Percent that buyers pay: \"25 100000:20\" is 25, of what is above 100,000 20")
-      .takes("--commission BANDS", "Percent that sellers pay, written the same way")
-      .takes("--tax PERCENT", "On premium and commission, and on the hammer price where a lot says so")
-      .takes("--conditions FILE", "Text that bidders accept when they register")
-      .takes("--letterhead FILE", "Text that stands above invoices and settlements")
-      .takes("--zone NAME", "In which its times are meant (default: that of gavel house)")
-      .takes("--patience TIME", "A live lot pauses when its clerk is gone for so long (default: 30s)");
+             "Bid increments: \"5 100:10\" is 5, and 10 from a price of 100 on (default: 5 to 10 % of the price, at "
+             "most 5,000)")
+      .takes("--soft-close TIME", "Keep a lot open for at least this long after each bid (default: none)")
+      .takes("--cap TIME", "Limit how far the soft close can extend a lot (default: no limit)")
+      .takes("--limit AMOUNT",
+             "Limit each bidder's total over all lots, unless the bidder has an individual limit (default: none)")
+      .takes("--factor N", "Require confirmation for bids above N times the minimum bid (default: 10)")
+      .takes("--premium BANDS", "Buyer's premium in percent: \"25 100000:20\" is 25, and 20 on the part above 100,000")
+      .takes("--commission BANDS", "Seller's commission in percent, written like --premium")
+      .takes("--tax PERCENT", "Tax on premium and commission, and on the hammer price of lots that say so")
+      .takes("--conditions FILE", "Conditions of sale, which bidders accept when they register")
+      .takes("--letterhead FILE", "Text at the top of invoices and settlements. Issued invoices keep theirs")
+      .takes("--zone NAME", "Time zone, such as Europe/Berlin (default: the zone in gavel cluster settings)")
+      .takes("--patience TIME", "Pause a live lot when the clerk has been disconnected for this long (default: 30s)")
+      .takes("--disclosure MODE",
+             "With full, anyone can read a lot's bids and reserve once it has ended, as public tenders require "
+             "(default: private)")
+      .one_of({"private", "full"});
 }
 
 void add_sale(Context& context, const TypedWords& typed) {
@@ -67,8 +74,8 @@ void add_sale(Context& context, const TypedWords& typed) {
   auto calls = need(SaleCalls::add(context.cluster(), terms));
   Row all = sale_row(need(calls.view())).row;
   all["served_by"] = need(context.cluster().names()).of(calls.listed().members);
-  context.output().record(all, "sale " + terms.sale + " is added, on " + cell(all["served_by"]) +
-                                   "\nits lots come with: gavel sale import " + terms.sale + " FILE");
+  context.output().record(all, "added sale " + terms.sale + ", with replicas on " + cell(all["served_by"]) +
+                                   "\nnext, import its lots: gavel sale import " + terms.sale + " FILE");
 }
 
 void set_sale(Context& context, const TypedWords& typed) {
@@ -76,21 +83,21 @@ void set_sale(Context& context, const TypedWords& typed) {
     return !word.second.empty() && word.first != "SALE" && word.first != "--reason";
   };
   if (std::ranges::none_of(typed.words, changes))
-    fail_with(Exit::usage, "say what is to change; see gavel sale set --help");
+    fail_with(Exit::usage, "nothing to change. Pass at least one option; see gavel sale set --help");
   auto opened = open_sale(context, typed["SALE"]);
   if (typed.has("--title")) opened.view.terms.title = typed["--title"];
   need(opened.calls.tell(
       sale::SetTerms{with_typed_terms(opened.view.terms, typed), opened.view.revision, typed["--reason"]}));
   const Row all = sale_row(need(opened.calls.view())).row;
   context.output().record(
-      all, as_lines(all, "title zone steps soft_close cap limit factor patience premium commission tax"));
+      all, as_lines(all, "title zone steps soft_close cap limit factor patience premium commission tax disclosure"));
 }
 
 void list_sales(Context& context, const TypedWords& typed) {
-  Section section = sale_section("sales", "sale title state lots open sold hammer starts", "there is no sale yet");
+  Section section = sale_section("sales", "sale title state lots open sold hammer starts", "there are no sales yet");
   const auto all = need(context.cluster().sales());
   {
-    ProgressLine progress("asking the sales");
+    ProgressLine progress("reading the sales");
     for (const auto& listed : all) {
       if (listed.archived) {
         if (typed.has("--all")) section.rows.push_back(SaleRow().text("sale", listed.id).text("state", "archived").row);
@@ -103,19 +110,19 @@ void list_sales(Context& context, const TypedWords& typed) {
       progress.show(section.rows.size(), all.size());
     }
   }
-  if (!all.empty()) section.if_empty = "all sales are archived; --all lists them";
+  if (!all.empty()) section.if_empty = "all sales are archived. List them with --all";
   context.output().list(section);
 }
 
 void start_sale(Context& context, const TypedWords& typed) {
   const bool live = typed.has("--live");
   if (int{live} + int{typed.has("--for")} + int{typed.has("--until")} != 1)
-    fail_with(Exit::usage, "say how its lots end, by one of --for, --until and --live");
+    fail_with(Exit::usage, "specify how the lots end, with exactly one of --duration, --until and --live");
   if (live && typed.has("--every"))
-    fail_with(Exit::usage, "--every goes with --for or --until: a clerk sells at their own pace");
+    fail_with(Exit::usage, "--every requires --duration or --until. In a live sale, the clerk sets the pace");
   sale::Schedule schedule{{}, {}, typed.duration("--every"), typed.duration("--for")};
   if (typed.has("--for") && schedule.length == Duration{})
-    fail_with(Exit::usage, "--for: a time above 0 is needed, like 2h");
+    fail_with(Exit::usage, "--duration must be greater than 0, such as 2h");
   auto opened = open_sale(context, typed["SALE"]);
   const std::string zone = zone_of(context, opened);
   if (typed.has("--at")) schedule.start = typed_right("--at", parse_time(typed["--at"], zone));
@@ -127,11 +134,11 @@ void start_sale(Context& context, const TypedWords& typed) {
     for (const auto& lot : need(opened.calls.lots()))
       if (lot.view.state == sale::State::planned && lot.terms.kind != sale::Kind::english)
         std::cerr << "gavel: lot " << lot.terms.number << " is " << words_for(lot.terms.kind)
-                  << ", and no clerk sells it: it waits for a later sale start --for\n";
+                  << ", so a clerk cannot sell it. Open it later with gavel sale start --duration\n";
   const WallTime first = typed.has("--for") ? start + schedule.length : schedule.end;
   const WallTime last = first + schedule.every * (std::max(lots, 1U) - 1);
   std::string text = opened.id() + " starts at " + moment(start) + " with " + plural(lots, "lot");
-  text += live            ? "\nsell them with: gavel clerk " + opened.id()
+  text += live            ? "\nsell them with: gavel sale clerk " + opened.id()
           : first == last ? "\nthey end at " + moment(first)
                           : "\nthe first ends at " + moment(first) + ", the last at " + moment(last);
   context.output().record(SaleRow()
@@ -148,43 +155,45 @@ void start_sale(Context& context, const TypedWords& typed) {
 void archive_sale(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   auto done = opened.calls.tell(sale::Archive{typed.has("--unsettled")});
-  if (!done && (done.error().message.ends_with("settled") || done.error().message.ends_with("billed")))
-    done.error().message += "; --unsettled archives it all the same";
+  const auto unended = std::span(opened.view.lots).first(static_cast<std::size_t>(sale::State::sold));
+  if (!done && done.error().kind == ErrorKind::rejected && !typed.has("--unsettled") &&
+      opened.view.archived == WallTime{} && std::ranges::all_of(unended, [](auto lots) { return lots == 0; }))
+    done.error().message += ". To archive a sale that is not fully billed and paid, add --unsettled";
   need(done);
   context.output().record(
       SaleRow().text("sale", opened.id()).text("state", "archived").row,
-      opened.id() + " is archived; when its nodes let go of it, each keeps archive/" + opened.id() + ".gavel");
+      opened.id() + " is archived. Each of its replicas will save it as archive/" + opened.id() + ".gavel");
 }
 
 }  // namespace
 
 void add_sale_setup(const SaleGroups& under, Context& context) {
-  takes_terms(SaleCommand(under.sale, context, add_sale, "add", "For the house: add a sale",
+  takes_terms(SaleCommand(under.sale, context, add_sale, "add", "Create a sale (staff only)",
                           "sale add winter \"Winter sale\" --soft-close 2m --premium \"25 100000:20\" --tax 19")
                   .of_sale()
-                  .needs("TITLE", "What people call it")
-                  .takes("--currency CODE", "Of all its amounts (default: EUR)"));
-  takes_terms(SaleCommand(under.sale, context, set_sale, "set", "For the house: change a sale's terms",
+                  .needs("TITLE", "The title that bidders see")
+                  .takes("--currency CODE", "ISO 4217 currency of all amounts (default: EUR)"));
+  takes_terms(SaleCommand(under.sale, context, set_sale, "set", "Change a sale's terms (staff only)",
                           "sale set winter --limit 5000\nsale set winter --tax 7 --reason \"the rate for art\"")
                   .of_sale()
-                  .takes("--title TEXT", "What people call it")
-                  .takes("--reason TEXT", "Needed once it has bids; everybody sees it"));
-  SaleCommand(under.sale, context, list_sales, "list", "All sales, and how far each is", "sale list")
-      .flag("--all", "Also those that are archived");
-  SaleCommand(under.sale, context, start_sale, "start",
-              "For the house: say when the lots that are planned open and end",
-              "sale start winter --for 2h\nsale start winter --at \"2027-06-20 18:00\" --for 3d --every 1m\nsale start "
+                  .takes("--title TEXT", "The title that bidders see")
+                  .takes("--reason TEXT", "Public reason for the change, required once the sale has bids"));
+  SaleCommand(under.sale, context, list_sales, "list", "List all sales and their status", "sale list")
+      .flag("--all", "Include archived sales");
+  SaleCommand(under.sale, context, start_sale, "start", "Open the planned lots, now or at a set time (staff only)",
+              "sale start winter --duration 2h\nsale start winter --at \"2027-06-20 18:00\" --duration 3d --every "
+              "1m\nsale start "
               "winter --live")
       .of_sale()
-      .takes("--at TIME", "When they open, in the sale's zone (default: now)")
-      .takes("--for TIME", "The first one ends so long after that")
-      .takes("--until TIME", "Or at this time")
-      .takes("--every TIME", "Each ends so long after the one before (default: together)")
-      .flag("--live", "A clerk sells them, one after the other");
-  SaleCommand(under.sale, context, archive_sale, "archive", "For the house: close a sale's books for good",
+      .takes("--at TIME", "When the lots open, in the sale's time zone (default: now)")
+      .takes("--for TIME", "End the first lot this long after it opens")
+      .takes("--until TIME", "End the first lot at this time")
+      .takes("--every TIME", "End each lot this long after the previous one (default: all end together)")
+      .flag("--live", "Let a clerk sell the lots one at a time");
+  SaleCommand(under.sale, context, archive_sale, "archive", "Close a sale's books permanently (staff only)",
               "sale archive winter")
       .of_sale()
-      .flag("--unsettled", "Even if not all is billed and paid");
+      .flag("--unsettled", "Archive it even if lots are unbilled or invoices are unpaid");
 }
 
 }  // namespace gavel::cli

@@ -24,7 +24,9 @@ void show_whole_sale(Context& context, OpenedSale& opened, WallTime now) {
   Row all = sale_row(opened.view).row;
   std::string text = as_lines(
       all,
-      "title state starts zone lots open sold hammer bidders steps soft_close cap limit premium tax commission signer");
+      "title state starts zone lots open sold hammer bidders steps soft_close cap limit premium tax commission "
+      "disclosure signer");
+  all["restores"] = restore_rows(opened.view);
   add_notes(opened.view.notes, all, text);
   if (context.output().for_people()) {
     context.output().list(lots);
@@ -38,13 +40,13 @@ Telling describe_notice(const std::string& id, const sale::Notice& notice, sale:
                         const std::string& bidder) {
   const std::string price = format(notice.price);
   const std::string end = notice.end == WallTime{} ? "the hammer" : moment(notice.end);
-  const std::array<std::string, 8> by_occasion{"stands at " + price,
+  const std::array<std::string, 8> by_occasion{"is now at " + price,
                                                "is yours for " + price,
                                                "runs until " + end,
-                                               "is out of the sale, and its bids have lapsed",
+                                               "was withdrawn, and its bids are void",
                                                "can be yours for " + price + " until " + end,
-                                               "is led by you again, at " + price,
-                                               "is no longer yours, after a correction by the house",
+                                               "has you as its high bidder again, at " + price,
+                                               "is no longer yours, after a correction by the auction house",
                                                "is open again until " + end};
   const std::string text = harmless(std::string(words_for(notice.occasion)) + ": " + id + "/" + notice.lot + " (" +
                                     notice.title + ") " + by_occasion.at(static_cast<std::size_t>(notice.occasion)));
@@ -123,6 +125,7 @@ void show_of_sale(Context& context, const std::string& typed, bool ended, const 
   if (ended && !has_ended(story.lot.view.state)) fail_with(Exit::not_found, "no result yet for " + text);
   Row all = lot_row(opened.id(), story.lot, now)
                 .text("description", terms.description)
+                .text("condition", terms.condition)
                 .text("steps", print_steps(terms.steps, opened.currency()))
                 .money_if_any("floor", terms.floor)
                 .money_if_any("fall", terms.fall)
@@ -131,7 +134,8 @@ void show_of_sale(Context& context, const std::string& typed, bool ended, const 
   if (!ended) {
     if (opened.view.paused != WallTime{}) text += "; the sale is paused";
     text += "\n" + as_lines(all,
-                            "title kind quantity estimate_low estimate_high buy_now steps floor fall every tax_on "
+                            "title marks maker category kind quantity estimate_low estimate_high fair_value buy_now "
+                            "steps floor fall every tax_on "
                             "picture bids enough reserve starts ends");
     if (file.empty() && need(context.cluster().house_rules_near()).accounts_required &&
         !context.settings.account.empty() && need(own_names(context.cluster())).may_name_sellers) {
@@ -142,6 +146,7 @@ void show_of_sale(Context& context, const std::string& typed, bool ended, const 
       if (const auto lines = as_lines(all, "reserve_price seller"); !lines.empty()) text += "\n" + lines;
     }
     if (!terms.description.empty()) text += "\n\n" + terms.description + "\n";
+    if (!terms.condition.empty()) text += "\nCondition: " + terms.condition + "\n";
     add_notes(story.notes, all, text);
   }
   context.output().record(all, text);
@@ -150,8 +155,11 @@ void show_of_sale(Context& context, const std::string& typed, bool ended, const 
 Section history_of_lot(Context& context, const std::string& typed, const std::string& file) {
   const LotAddress address = lot_named(typed);
   auto opened = open_sale(context, address.sale, file);
-  Section section = sale_section("bids", "ordinal time paddle amount maximum via voided", "no bid is public yet");
+  Section section =
+      sale_section("bids", "ordinal time paddle amount maximum via voided", "the lot has no public bids yet");
   const auto bids = need(opened.calls.bids(address.lot, false));
+  if (bids.at_prices && !bids.bids.empty() && context.output().for_people())
+    std::cerr << "gavel: each amount is the lot's price after that bid. Maximum bids are private\n";
   for (const auto& one : bids.bids) section.rows.push_back(bid_row(one, bids, opened.currency()).row);
   return section;
 }
@@ -200,13 +208,13 @@ void watch_sale(Context& context, const std::string& typed, bool go_on) {
 }
 
 void watch_mine(Context& context, const std::string& id) {
-  if (context.follower) return context.output().text("your notices show here as they come");
+  if (context.follower) return context.output().text("your notices will appear here");
   context.settings.stays = true;
   need(context.cluster().nodes());
   const std::string bidder = own_bidder(context);
   SaleNotices notices(context.cluster(), bidder, id,
                       id.empty() ? SaleNotices::kFromNowOn : open_sale(context, id).view.notices);
-  std::cerr << "gavel: waiting for notices to " << harmless(bidder) << "; gavel mine shows how it stands\n";
+  std::cerr << "gavel: waiting for notices to " << harmless(bidder) << ". Run gavel sale mine to see your bids\n";
   follow_notices(context, notices, [&](const std::string& in, const sale::Notices& page) {
     for (const auto& told :
          describe_notices(in, page, [&](sale::Paddle /*own*/) -> const std::string& { return bidder; }))
@@ -230,7 +238,7 @@ std::vector<Telling> own_notices(Context& context) {
         all.push_back(std::move(told));
     else if (page.follows_others)
       all.push_back({SaleRow().text("event", "logged_out").text("sale", page.sale).row,
-                     "no more notices of " + page.sale + ": your log-in has ended; login NAME brings them back"});
+                     "notices of " + page.sale + " have stopped, because your login has expired. Run: login NAME"});
   }
   return all;
 }
@@ -239,21 +247,21 @@ void add_sale_watching(const SaleGroups& under, Context& context) {
   SaleCommand(
       under.sale, context,
       [](Context& in, const TypedWords& typed) { show_of_sale(in, typed["SALE"], false, typed["--file"]); }, "show",
-      "A sale's lots, terms and result", "sale show winter")
+      "Show a sale's lots, terms and results", "sale show winter")
       .of_sale()
       .or_of_file();
   SaleCommand(
       under.lot, context,
       [](Context& in, const TypedWords& typed) { show_of_sale(in, typed["LOT"], false, typed["--file"]); }, "show",
-      "A lot, and how it stands", "lot show winter/12A")
+      "Show a lot's description and status", "lot show winter/12A")
       .of_lot()
       .or_of_file();
   SaleCommand(under.sale, context, list_notices, "notices",
-              "For the house: what each bidder is to be told, for a program that sends mail",
+              "List the notices to all bidders, for a program that sends mail (staff only)",
               "sale notices winter --after 1234 --follow -o jsonl")
       .of_sale()
-      .takes("--after NUMBER", "The last one that was dealt with")
-      .flag("--follow", "Go on with those to come");
+      .takes("--after NUMBER", "Skip the notices up to this number")
+      .flag("--follow", "Keep printing new notices");
 }
 
 }  // namespace gavel::cli

@@ -12,6 +12,17 @@ constexpr int kBiddersOfSale = 4;
 
 std::string sale_bidder(std::int64_t number) { return "bidder " + std::to_string(number); }
 
+sale::Terms terms_of_winter() {
+  sale::Terms terms;
+  terms.sale = "winter";
+  terms.steps = {{0, 100}};
+  terms.window = 150ms;
+  terms.premium = {{0, 25'000}};
+  terms.tax = 19'000;
+  terms.secret = Bytes(sale::kHashBytes, 's');
+  return terms;
+}
+
 sale::LotTerms drawn_lot(int number, Random& random) {
   sale::LotTerms lot;
   lot.number = std::to_string(number);
@@ -52,18 +63,15 @@ void ClusterSale::tick() {
     if (!world_.healed() && random_.chance(0.01)) payments_.fail(400ms);
   } else if (left_ == 0 && under_way_ == 0 && world_.healed()) {
     closes_ = true;
-    steps_ = {sale::Intervene{{}, sale::Action::end, {}, "it is late"}, sale::IssueInvoices{}};
+    sale::Terms renamed = terms_of_winter();
+    renamed.letterhead = kLaterLetterhead;
+    steps_ = {sale::Intervene{{}, sale::Action::end, {}, "it is late"}, sale::IssueInvoices{},
+              sale::SetTerms{renamed, 0, "a new owner"}, sale::IssueInvoices{}};
   }
 }
 
 void ClusterSale::add() {
-  sale::Terms terms;
-  terms.sale = "winter";
-  terms.steps = {{0, 100}};
-  terms.window = 150ms;
-  terms.premium = {{0, 25'000}};
-  terms.tax = 19'000;
-  terms.secret = Bytes(sale::kHashBytes, 's');
+  const sale::Terms terms = terms_of_winter();
   ++under_way_;
   calls_.command(world_.clients[0], kDirectoryGroup,
                  wire::encode_any(directory::Command{directory::AddSale{wire::encode(terms)}}),

@@ -53,6 +53,8 @@ void check_money(const sale::SaleBook& book, const PaymentHouse::Journal& journa
   for (const auto& [key, charge] : journal)
     if (charge.verdict == payment::Verdict::approved) unentered[charge.payer] += charge.amount.minor;
   for (const auto& invoice : book.billing().invoices()) {
+    if (invoice.head && invoice.head->letterhead == kLaterLetterhead)
+      throw Violation(Invariant::books, "an invoice changed after it was issued");
     unbilled[invoice.bidder] -= sale::sum_of(invoice).hammer;
     for (const auto& one : invoice.payments)
       if (one.method != sale::Method::cash && one.state == sale::PaymentState::made)

@@ -9,6 +9,9 @@
 
 namespace gavel::sim {
 
+/// The sale gets this letterhead after its last invoice, so no invoice may show it.
+inline constexpr const char* kLaterLetterhead = "A new owner";
+
 struct AnsweredBid {
   SessionId session;
   RequestNumber request;

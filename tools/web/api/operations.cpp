@@ -28,6 +28,8 @@ void add_sales(Table& table) {
   table.scope = kSaleScope;
   table.add<AskStory, Story>(look, "/lots/{lot}", "A lot with its description, and what happened to it");
   table.add<AskBids, Bids>(look, "/lots/{lot}/bids", "Its public bids");
+  table.add<AskChain, Chain>(look, "/lots/{lot}/chain",
+                             "Get the hash chain's value after a bid, to compare with a receipt");
   table.add<Enrol, Done>(command, "/register", "Accept the terms, and get a paddle");
   table.add<Bid, BidReply>(command, "/lots/{lot}/bids", "Bid; the house may for others");
   table.add<Respond, Done>(command, "/lots/{lot}/respond", "Take or decline a lot that was offered");

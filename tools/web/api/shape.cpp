@@ -65,9 +65,9 @@ Result<void> write_record(const Shape& shape, const Json& json, wire::Writer& ou
 }  // namespace
 
 Shape shape_of(const std::string& /*initial*/, std::string_view field) {
-  constexpr std::array<std::string_view, 13> kBinary{"chain",     "endorsement",  "hash",  "keys",   "outcome",
+  constexpr std::array<std::string_view, 14> kBinary{"chain",     "endorsement",  "hash",  "keys",   "outcome",
                                                      "person",    "picture_hash", "piece", "secret", "session",
-                                                     "signature", "signer",       "topic"};
+                                                     "signature", "signer",       "topic", "value"};
   return {std::ranges::binary_search(kBinary, field) ? Form::bytes : Form::text, field};
 }
 

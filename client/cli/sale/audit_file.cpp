@@ -1,0 +1,90 @@
+#include "client/cli/sale/audit_file.hpp"
+
+#include <algorithm>
+#include <fstream>
+#include <memory>
+#include <utility>
+
+#include "client/sheet/text_file.hpp"
+#include "common/sale/lot_number.hpp"
+#include "common/sale/public_fields.hpp"
+
+namespace gavel::cli {
+namespace {
+
+/// The file is this line, followed by an encoded AuditFile.
+constexpr std::string_view kAuditMagic = "GAVLAUD1\n";
+constexpr std::size_t kMaxAuditBytes = std::size_t{1} << 30U;
+
+struct AuditFile {
+  sale::SaleView sale;
+  std::vector<LotRecordForAudit> lots;
+  GAVEL_FIELDS(sale, lots);
+};
+
+bool begins_with_audit_magic(const std::string& file) {
+  std::string head(kAuditMagic.size(), '\0');
+  std::ifstream(file, std::ios::binary).read(head.data(), static_cast<std::streamsize>(head.size()));
+  return head == kAuditMagic;
+}
+
+/// Answers the questions that an audit asks, as the sale did when the file was written.
+sale::Answer answer_from(const AuditFile& audit, const sale::Question& question) {
+  const auto number_of = [](const LotRecordForAudit& lot) { return std::string_view(lot.story.number); };
+  if (std::holds_alternative<sale::AskSale>(question)) return audit.sale;
+  if (const auto* list = std::get_if<sale::AskLots>(&question)) {
+    sale::Lots page{audit.lots.size(), {}};
+    auto lot = list->after.empty() ? audit.lots.begin()
+                                   : std::ranges::upper_bound(audit.lots, std::string_view(list->after),
+                                                              sale::LotNumberLess{}, number_of);
+    for (; lot != audit.lots.end() && page.lots.size() < sale::kMaxList; ++lot) page.lots.push_back(lot->story.lot);
+    return page;
+  }
+  const auto* story = std::get_if<sale::AskStory>(&question);
+  const auto* bids = std::get_if<sale::AskBids>(&question);
+  if (!story && !bids) return sale::Refused{"the audit file does not hold this information"};
+  const std::string& number = story ? story->lot : bids->lot;
+  const auto lot = std::ranges::lower_bound(audit.lots, std::string_view(number), sale::LotNumberLess{}, number_of);
+  if (lot == audit.lots.end() || sale::compare_lot_numbers(lot->story.number, number) != 0)
+    return sale::Refused{"the audit file has no lot " + number};
+  return story ? sale::Answer(lot->story) : sale::Answer(lot->bids);
+}
+
+/// Paging relies on the order of the lots, and must come to an end whatever the file holds.
+bool is_well_formed(const AuditFile& audit) {
+  const std::string* previous = nullptr;
+  for (const LotRecordForAudit& lot : audit.lots) {
+    const std::string& number = lot.story.number;
+    if (!sale::is_lot_number(number) || lot.story.lot.terms.number != number || lot.bids.next != 0) return false;
+    if (previous && sale::compare_lot_numbers(*previous, number) >= 0) return false;
+    previous = &number;
+  }
+  return audit.lots.size() <= sale::kMaxLots;
+}
+
+}  // namespace
+
+void write_audit_file(const std::string& file, const sale::SaleView& sale, std::vector<LotRecordForAudit> lots) {
+  AuditFile audit{sale, std::move(lots)};
+  audit.sale.terms = sale::Public(sale.terms).record();
+  Bytes bytes(kAuditMagic);
+  wire::encode_to(bytes, audit);
+  save_file(file, bytes);
+}
+
+std::optional<OpenedSale> open_audit_file(const std::string& file, const std::string& id) {
+  if (file.empty() || !begins_with_audit_magic(file)) return {};
+  const auto bytes = sheet::read_file(file, kMaxAuditBytes);
+  if (!bytes) fail_with(Exit::rejected, bytes.error().message);
+  auto read = wire::decode<AuditFile>(BytesView(*bytes).substr(std::min(kAuditMagic.size(), bytes->size())));
+  if (!read || !is_well_formed(*read))
+    fail_with(Exit::internal, "the audit file " + file + " is corrupt. Ask the auction house to export it again");
+  if (read->sale.terms.sale != id)
+    fail_with(Exit::not_found,
+              file + " is the audit of sale " + harmless(read->sale.terms.sale) + ", not of " + harmless(id));
+  const auto audit = std::make_shared<const AuditFile>(*std::move(read));
+  return OpenedSale{{id, [audit](const sale::Question& question) { return answer_from(*audit, question); }},
+                    audit->sale};
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,81 @@
+"""Invoices on real processes: they do not change, and a restore gives no number or payment key out twice."""
+
+import re
+import shutil
+
+from local_cluster import LocalCluster
+from payment_test import Service
+from sales_test import NOT_FOUND, SaleTest
+
+
+class InvoiceRecords(SaleTest):
+    RECORDS = False
+
+    def make_cluster(self) -> LocalCluster:
+        cluster = super().make_cluster()
+        if not hasattr(self, "payment"):
+            self.payment = Service(self.directory)
+            self.payment.start("--cluster", cluster.name, "--approve", "100")
+            self.addCleanup(self.payment.kill)
+            self.name = cluster.name
+        cluster.name = self.name
+        cluster.options += ["--payment", self.payment.address()]
+        return cluster
+
+    def sell(self, lot: str, amount: int, buyer: str) -> str:
+        """Returns the number of the buyer's invoice."""
+        self.typed(f"bid winter/{lot} {amount} --as {buyer}")
+        self.typed(f"lot end winter/{lot} --reason 'it is time'")
+        return self.data("sale bill winter")[0]["invoice"]
+
+    def test_frozen(self) -> None:
+        """an issued invoice prints the same after the letterhead, the title and the time zone have changed"""
+        for name, text in (("old", "Old House, VAT DE111"), ("new", "New House, VAT DE999")):
+            (self.directory / name).write_text(text)
+        self.typed("house --zone Pacific/Kiritimati")
+        self.winter("--letterhead old")
+        self.typed("sale start winter --for 1h")
+        self.sell("7.10", 50, "ann")
+
+        def printed() -> list[str]:
+            self.typed("sale export winter invoices invoices.html")
+            return (self.directory / "invoices.html").read_text().split("<section>")[1:]
+        before = printed()
+        self.typed("house --zone Pacific/Pago_Pago")  # 25 hours behind: always another date
+        self.typed("sale set winter --letterhead new --title Renamed --reason 'a new owner'")
+        self.sell("12A", 1200, "bob")
+        first, second = printed()
+        self.assertEqual([first], before)
+        self.assertIn("DE111", first)
+        self.assertIn("DE999", second)
+
+    def test_restores(self) -> None:
+        """each restore of a sale or of the cluster starts a new series of invoices, and every buyer is charged once"""
+        self.winter()
+        self.typed("sale start winter --for 1h")
+        self.assertEqual(self.sell("7.10", 50, "ann"), "winter-0001")
+        self.typed("backup --to all.gavel")
+        self.typed("sale pay winter-0001 --as ann")
+        issued = [self.sell("12A", 1200, "ann")]
+        self.typed(f"sale pay {issued[0]} --as ann")
+
+        def restore_cluster() -> None:
+            self.cluster.kill_all()
+            for node in self.cluster.nodes:
+                shutil.rmtree(node.data)
+            self.cluster = self.make_cluster()
+            self.cluster.start_from(self.directory / "all.gavel", 2)
+
+        for restore in (lambda: self.typed("restore all.gavel winter --force"), restore_cluster):
+            restore()
+            issued.append(self.sell("12A", 1300, "bob"))
+            series = re.fullmatch(r"winter-([A-Z][A-Z0-9]{3})-0001", issued[-1])[1]
+            self.assertIn("restored", self.typed(f"sale pay {issued[-2]} --as bob", NOT_FOUND))
+            self.typed(f"sale pay {issued[-1]} --as bob")
+            self.typed("sale pay winter-0001 --as ann")
+            self.assertEqual([row["series"] for row in self.data("sale show winter")["restores"]], [series])
+            for line in ("sale show winter", "audit winter", "audit winter/12A"):
+                self.assertIn("restored from a backup", self.typed(line))
+            self.typed("verify winter")
+        self.assertEqual(len(set(issued)), 3)
+        self.assertEqual(list(self.payment.journal().values()), ["approved"] * 4)

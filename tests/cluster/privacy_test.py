@@ -1,0 +1,215 @@
+"""Secrets are planted in a sale, and then searched for in all that a stranger or a rival can fetch."""
+
+import json
+import pathlib
+import re
+import shlex
+import socket
+import subprocess
+import sys
+import urllib.error
+import urllib.request
+
+import web_server
+from harness import ROOT, ClusterTest
+from processes import Process, plain_environment, wait_until
+from visitor import Visitor
+
+sys.path.insert(0, str(ROOT / "tests" / "released"))
+import released  # noqa: E402
+
+INTERNAL, REJECTED, NOT_AUTHORISED = 1, 3, 7
+WINNER = "annabel"
+MAXIMUM_BIDS = {"1": "26013.57", "2": "4321.09", "3": "975.31", "4": "6543.21", "5": "3141.59", "6": "5791.35"}
+RESERVES = {"1": "1357.91", "2": "8642.97", "3": "7531.86", "4": "246.81", "5": "9876.54", "6": "2468.13"}
+KINDS = {"4": "vickrey", "5": "sealed"}
+COMMISSION, SELLER = "13.579", "zedekiah"
+AMOUNTS = [*MAXIMUM_BIDS.values(), *RESERVES.values(), COMMISSION]
+# An amount as people read it, or in minor units.
+SECRETS = re.compile("|".join([WINNER, SELLER, *(rf"(?<![\w.]){amount.replace('.', '[.]?')}(?!\w)" for amount in AMOUNTS)]))
+
+
+class Secrets(ClusterTest):
+    LANE = "patient"
+    NODES = 3
+    RECORDS = False
+
+    def command(self, who: str, line: str, program: pathlib.Path | None = None) -> tuple[list[str], dict[str, str]]:
+        command = self.client.command("--timeout", 20, *shlex.split(line))
+        return [str(program or command[0]), *map(str, command[1:])], {**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)}
+
+    def run_as(self, who: str, line: str, program: pathlib.Path | None = None) -> subprocess.CompletedProcess[str]:
+        command, environment = self.command(who, line, program)
+        return subprocess.run(command, input="correct horse\n", capture_output=True, text=True, timeout=60, check=False,
+                              cwd=self.directory, env=environment)
+
+    def typed(self, who: str, line: str, code: int = 0, program: pathlib.Path | None = None) -> str:
+        done = self.run_as(who, line, program)
+        self.say(f"{who}$ gavel {line}\n{(done.stdout + done.stderr)[:600]}")
+        self.assertEqual(done.returncode, code)
+        return done.stdout + done.stderr
+
+    def set_up_sale(self) -> None:
+        """Lot 1 is sold, 2 and 5 miss their reserves, 3 is withdrawn, 4 goes at the second price, and 6 never opens."""
+        self.typed("office", f"sale add winter Winter --commission {COMMISSION} --factor 0")
+        for lot, reserve in RESERVES.items():
+            if lot == "6":
+                self.typed("office", "sale start winter --for 1h")
+            self.typed("office", f"lot add winter/{lot} --title Lamp --start 100 --reserve {reserve} --seller {SELLER} "
+                                 f"--kind {KINDS.get(lot, 'english')}")
+        for who in (WINNER, "rival"):
+            self.typed(who, f"sale register winter --accept --as {who}")
+
+    def bid(self) -> str:
+        """Returns the file of the rival's last receipt for lot 1."""
+        for lot, amount in (("1", 2000), ("2", 200), ("3", 200), ("4", 500), ("5", 200), ("6", "--max 200")):
+            self.typed("rival", f"bid winter/{lot} {amount} --as rival")
+        for lot, amount in MAXIMUM_BIDS.items():
+            self.typed(WINNER, f"bid winter/{lot} {'' if lot in KINDS else '--max'} {amount} --as {WINNER}")
+        self.typed(WINNER, f"say winter 'What a lamp' --as {WINNER}")
+        return json.loads(self.run_as("rival", "-o json bid winter/1 --max 2700 --as rival").stdout)["receipt"]
+
+    def close(self) -> None:
+        for line in ("lot withdraw winter/3 --reason 'not genuine'", "sale end winter --reason 'it is late'",
+                     "lot offer winter/2 --for 1h --reason 'below the reserve'", "sale bill winter"):
+            self.typed("office", line)
+
+    def by_cli(self, who: str, program: pathlib.Path | None = None) -> str:
+        lines = ["sale show winter", "sale list", "audit winter", "mine", "who winter", "watch winter", "sale invoices winter",
+                 "sale bidders winter", "sale notices winter", f"receipt get winter/1 --for {WINNER}",
+                 *(f"sale export winter {book}" for book in ("catalogue", "results", "bids", "invoices", "settlements")),
+                 *(f"{verb} winter/{lot}" for lot in RESERVES for verb in ("lot show", "history", "audit", "lot bids"))]
+        answers = [self.run_as(who, f"-o json {line}", program) for line in lines]
+        self.assertEqual([done.args for done in answers if done.returncode == INTERNAL or "DOES NOT HOLD" in done.stderr], [])
+        # A refusal repeats the name that its command gave.
+        return "\n".join(done.stdout + done.stderr.replace(WINNER, "") for done in answers)
+
+    def by_http(self, url: str, headers: dict[str, str]) -> str:
+        """Every GET route of a sale that the server's OpenAPI document lists."""
+        def get(path: str) -> str:
+            try:
+                with urllib.request.urlopen(urllib.request.Request(url.rstrip("/") + path, headers=headers), timeout=30) as response:
+                    return response.read().decode()
+            except urllib.error.HTTPError as refusal:
+                return refusal.read().decode().replace(WINNER, "")
+        routes = [path for path, methods in json.loads(get("/api/openapi.json"))["paths"].items()
+                  if "get" in methods and path.startswith("/api/sales")]
+        paths = {route.replace("{sale}", "winter").replace("{lot}", lot).replace("{hash}", "00") for route in routes for lot in RESERVES}
+        self.assertGreater(len(paths), 20)
+        return "\n".join(get(path + query) for path in sorted(paths) for query in ("", f"?bidder={WINNER}"))
+
+    def assert_no_secret(self, where: str, text: str, shows: str) -> None:
+        self.assertRegex(text, shows, f"{where} shows what is public")
+        self.assertEqual([text[max(found.start() - 80, 0):found.end()] for found in SECRETS.finditer(text)], [], where)
+
+    def start_web(self, program: pathlib.Path | None = None) -> str:
+        command = web_server.command(self.cluster, False)
+        log = self.directory / ("released-web.log" if program else "web.log")
+        server = Process.start([str(program or command[0]), *command[1:], "--listen", "127.0.0.1:0", "--rate", "0"], log, tied=True)
+        self.addCleanup(server.kill)
+        return wait_until("gavel-web listens", lambda: re.search(r"http://\S+", log.read_text()), 20)[0]
+
+    def require_accounts(self) -> None:
+        self.typed("office", "account add office --role house")
+        for who in (WINNER, "rival"):
+            self.typed(who, f"account create {who}")
+        for who in ("office", WINNER, "rival"):
+            self.typed(who, f"login {who}")
+        self.typed("office", "house --accounts required")
+
+    def test_with_accounts(self) -> None:
+        """no planted secret is in anything that a stranger or a rival can fetch, before or after the close"""
+        self.require_accounts()
+        self.set_up_sale()
+        url = self.start_web()
+        rival = Visitor(url.split("/")[2], "rival")
+        events = rival.watch("sales/winter")
+        self.addCleanup(events.close)
+        command, environment = self.command("stranger", "-o jsonl watch winter -f")
+        watcher = subprocess.Popen(command, stdout=subprocess.PIPE, text=True, env=environment)
+        self.addCleanup(watcher.wait)
+        self.addCleanup(watcher.kill)
+        watched = watcher.stdout.readline()
+        receipt = self.bid()
+        for step in (lambda: None, self.close):
+            step()
+            for who, headers in (("stranger", {}), ("rival", rival.headers)):
+                self.assert_no_secret(f"the CLI of the {who}", self.by_cli(who), "2900.00 EUR")
+                self.assert_no_secret(f"HTTP for the {who}", self.by_http(url, headers), '"who":"Paddle 1"')
+        self.assert_no_secret("the CLI's events", watched + watcher.communicate(timeout=30)[0], '"state":"sold"')
+        received = b""
+        events.settimeout(20)
+        while b'"offered_to":1' not in received:
+            received += events.recv(1 << 16, socket.MSG_NOSIGNAL)
+        self.assert_no_secret("the WebSocket", received.decode(errors="replace"), "290000")
+
+        own = self.typed(WINNER, "-o json mine")
+        self.assertEqual([amount for amount in MAXIMUM_BIDS.values() if amount not in own], [MAXIMUM_BIDS["3"]], "but for a void bid")
+        self.assertIn(COMMISSION, self.typed("office", "sale show winter"))
+        self.assertIn("--receipt", self.typed("rival", "audit winter/1", NOT_AUTHORISED))
+        self.assertIn("receipt matches", self.typed("rival", f"audit winter/1 --receipt {receipt}"))
+
+        self.typed("rival", "audit winter --export stolen.audit", NOT_AUTHORISED)
+        self.typed("office", "audit winter --export winter.audit")
+        self.assertIn("verified 6 of 6", self.typed("auditor", "audit winter --file winter.audit"))
+        self.assertIn("is among them", self.typed("auditor", f"audit winter/1 --file winter.audit --receipt {receipt}"))
+        audit = (self.directory / "winter.audit").read_bytes()
+        self.assertNotRegex(audit, f"{WINNER}|{SELLER}".encode())
+        (self.directory / "forged.audit").write_bytes(audit.replace((2601357).to_bytes(4, "big"), (2601358).to_bytes(4, "big")))
+        self.assertIn("DOES NOT HOLD", self.typed("auditor", "audit winter --file forged.audit", INTERNAL))
+        (self.directory / "short.audit").write_bytes(audit[:-9])
+        self.assertIn("is corrupt", self.typed("auditor", "audit winter --file short.audit", INTERNAL))
+
+        self.typed("office", "sale set winter --disclosure full", REJECTED)
+        self.typed("office", "sale set winter --disclosure full --reason 'a public tender'")
+        self.assertIn(MAXIMUM_BIDS["1"], self.typed("stranger", "audit winter/1"))
+
+    def test_without_accounts(self) -> None:
+        """where accounts are not required, the CLI counts as the house and a web server does not"""
+        self.set_up_sale()
+        self.bid()
+        self.close()
+        self.assert_no_secret("HTTP", self.by_http(self.start_web(), {}), "290000")
+        self.assertIn(MAXIMUM_BIDS["1"], self.typed("anyone", "audit winter/1"))
+
+    def test_names_in_chat(self) -> None:
+        """in a sale's chat, people appear by paddle, by alias or as guests, and staff can mute a paddle"""
+        self.require_accounts()
+        self.typed("office", "sale add winter Winter")
+        self.typed(WINNER, "say winter 'before I register'")
+        self.typed(WINNER, "sale register winter --accept")
+        self.typed(WINNER, "say winter 'with a paddle'")
+        self.typed("rival", "account alias magpie")
+        self.typed("rival", "say winter 'under an alias'")
+        self.typed("rival", "account alias 'paddle 1'")
+        self.typed("rival", "say winter 'as another bidder'")
+        with urllib.request.urlopen(self.start_web().rstrip("/") + "/api/sales/winter", timeout=30) as response:
+            lines = json.load(response)["lines"].values()
+        speakers = {line["text"]: re.sub(r"Guest \w{6}", "Guest", line["who"]) for line in lines}
+        self.assertEqual(speakers, {"before I register": "Guest", "with a paddle": "Paddle 1", "under an alias": "magpie",
+                                    "as another bidder": "Guest"})
+        self.typed("office", "room mute winter 'Paddle 1'")
+        self.assertIn("muted", self.typed(WINNER, "say winter again", REJECTED))
+
+    def test_released_programs(self) -> None:
+        """the client and the web server of 1.0.0 show, watch and bid, find no secret, and never report tampering"""
+        old = released.programs(self.directory / "released", released.FORMAT_2)
+        self.require_accounts()
+        self.set_up_sale()
+        self.typed("office", "lot correct winter/2 --maker Tiffany --reason 'a signature was found'")
+        self.typed("office", "lot correct winter/2 --title Lantern --reason 'a better word'", program=old / "gavel")
+        self.assertIn("Tiffany", self.typed("rival", "lot show winter/2"))
+        self.typed("office", "sale set winter --title Spring", program=old / "gavel")
+        self.assertIn(COMMISSION, self.typed("office", "sale show winter"))
+        url = self.start_web(old / "gavel-web")
+        self.bid()
+        self.assertIn("outbid", self.typed("rival", "bid winter/1 3100", program=old / "gavel"))
+        reply = Visitor(url.split("/")[2], "rival").command("sales/winter", "lots/1/bids", amount={"minor": 350000, "currency": "EUR"})
+        self.assertEqual(reply["verdict"], "outbid")
+        self.close()
+        self.assert_no_secret("the released CLI", self.by_cli("rival", old / "gavel"), "3700.00 EUR")
+        self.assert_no_secret("the released web server", self.by_http(url, {}), "370000")
+        self.assertIn("3700.00", self.typed("rival", "history winter/1", program=old / "gavel"))
+        self.assertIn("are private", self.run_as("rival", "audit winter/1", old / "gavel").stderr)
+        self.assertIn("the chain holds", self.typed("office", "audit winter/1", program=old / "gavel"))
+        self.assertIn("Upgrade gavel", self.run_as("office", "audit winter/2", old / "gavel").stderr)
