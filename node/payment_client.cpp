@@ -10,6 +10,8 @@ namespace {
 
 /// An attempt to connect that nobody answers is given up after so long.
 constexpr Duration kConnectPatience = 1s;
+/// Once TCP has connected. The handshake with a key needs three more round trips.
+constexpr Duration kHandshakePatience = 4s;
 /// From a loss to the next attempt.
 constexpr Duration kReconnectPause = 200ms;
 /// While calls wait: noticed when one is made again.
@@ -59,6 +61,11 @@ void PaymentClient::connect(TimePoint now) {
   open_ = begun.has_value();
   if (!open_) trouble_ = begun.error().message;
   calls_.send_all_again(now);
+}
+
+void PaymentClient::on_reached() {
+  came_ = true;
+  connect_at_ = now_ + kHandshakePatience;
 }
 
 void PaymentClient::on_connected() {

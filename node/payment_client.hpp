@@ -47,6 +47,7 @@ class PaymentClient final : private bus::ClientSink {
   const host::PaymentCalls& calls() const { return calls_; }
 
  private:
+  void on_reached() override;
   void on_connected() override;
   void on_message(BytesView payload) override;
   void on_lost() override;

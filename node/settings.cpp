@@ -20,15 +20,15 @@ constexpr int kUsage = 2;
 constexpr const char* kExamples = R"(Runs one node of a Gavel cluster.
 
 Examples:
-  gavel-node --data-dir n1 --bootstrap                  found a cluster on this machine
-  gavel-node --data-dir n2                              join it, found by its beacon
+  gavel-node --data-dir n1 --bootstrap                  create a cluster
+  gavel-node --data-dir n2                              join it by UDP discovery
   gavel-node --data-dir n3 --listen 10.0.0.7:7400 --join 10.0.0.5:7400
-                                                        join where beacons do not reach
+                                                        join through a known node
   gavel-node --data-dir new --bootstrap --restore house.gavel
-                                                        found a cluster from a backup
-  gavel-node --data-dir n1 --bootstrap --key house.key  encrypted, for who has the key (gavel keygen house.key)
-  gavel-node --config /etc/gavel.toml --check-config    what it would run with, and where from
-  gavel-node --data-dir n2                              start again after whatever happened)";
+                                                        restore a cluster from a backup
+  gavel-node --data-dir n1 --bootstrap --key house.key  create an encrypted cluster
+  gavel-node --config /etc/gavel.toml --check-config    print the effective settings
+  gavel-node --data-dir n2                              restart after a stop or crash)";
 
 int complain(const std::string& why) {
   std::cerr << "gavel-node: " << why << "\n";

@@ -8,7 +8,8 @@ pkg_check_modules(EDIT REQUIRED IMPORTED_TARGET libedit)
 # Everything but main(), so that tests can print and parse without a process.
 add_library(gavel_cli STATIC
   accounts.cpp amounts.cpp archive_file.cpp auctions.cpp backup.cpp bidders.cpp bids.cpp buyer.cpp
-  chat.cpp chat_commands.cpp completion.cpp conversation.cpp find.cpp first_contact.cpp global_options.cpp health.cpp
+  chat.cpp chat_commands.cpp completion.cpp conversation.cpp find.cpp first_contact.cpp grammar.cpp
+  confirmations.cpp help.cpp wrong_kind.cpp health.cpp
   health_findings.cpp house.cpp items.cpp keygen.cpp likers.cpp likes.cpp line_editor.cpp load_users.cpp log_level.cpp
   members.cpp nodes.cpp operator.cpp password.cpp program.cpp purchases.cpp question.cpp replicas.cpp
   restore.cpp ring.cpp rings.cpp room.cpp say.cpp seller.cpp shell.cpp shell_words.cpp status.cpp

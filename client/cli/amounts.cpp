@@ -34,7 +34,7 @@ Money read_amount(const std::string& text, const std::string& currency, Currency
 void check_amount(const std::string& text, const std::string& currency) {
   if (!currency.empty()) return static_cast<void>(read_amount(text, currency, {}));
   // Which signs and how many decimals it may have depends on the auction's currency.
-  constexpr std::array kKinds{"EUR", "KWD", "JPY", "USD", "CNY", "SEK"};
+  constexpr std::array kKinds{"EUR", "KWD", "JPY", "USD", "CNY", "SEK", "CLF", "INR", "NIO"};
   const bool may_be = std::any_of(kKinds.begin(), kKinds.end(), [&](const char* code) {
     return parse_money(text, *Currency::parse(code)).has_value();
   });

@@ -42,8 +42,9 @@ bool has_met(Context& context, Failure& failure) {
   if (context.made->connection().client().welcomed()) return false;
   const auto ours = key_for(context.settings);
   if (!ours) return false;
+  const client::Client& client = context.made->connection().client();
   const auto reception =
-      keys::ask_for_key(context.settings.cluster, context.made->connection().client().known_gateways());
+      keys::ask_distant_nodes_for_key(context.settings.cluster, client.known_gateways(), client.round_trip());
   if (*ours && !reception.answered_at.empty() && !(reception.key && reception.key->open == (*ours)->open))
     failure = {Exit::not_authorised, wrong_key(context.settings, reception.key, **ours)};
   if (*ours || !reception.key) return false;

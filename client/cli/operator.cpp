@@ -128,7 +128,9 @@ void transfer(Context& context, const std::string& title, const std::string& tex
   Cluster& cluster = context.cluster();
   const auto group = need(cluster.group(title));
   const auto to = find_node(need(cluster.nodes()), text);
-  const TimePoint deadline = bus::steady_now() + context.settings.timeout;
+  // It connects to the nodes three times: to find the leader, to request the transfer, and to confirm it.
+  const Duration network = 3 * (client::kRoundTripsToConnect + client::kRoundTripsToRequest) * measured_round_trip();
+  const TimePoint deadline = bus::steady_now() + context.settings.timeout + network;
   const auto done = [&](const std::string& words) {
     context.output().record(
         {{"group", group.title}, {"leader", to.name}, {"uid", gavel::print(to.uid)}, {"message", words}}, words);

@@ -101,6 +101,7 @@ Beginning begin(Shopping& shopping, const std::vector<std::uint64_t>& items) {
   }
   auto beginning = begin_anew(shopping, items);
   if (beginning.again) return beginning;
+  shopping.confirm_order(beginning.purchase.wanted);
   if (const auto kept = shopping.memory().keep(account, items, beginning.purchase); !kept)
     std::cerr << "gavel: if this command is interrupted, check `gavel shop purchases` before you buy again: "
               << kept.error().message << '\n';

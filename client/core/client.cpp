@@ -6,6 +6,7 @@
 #include "common/wire/archive.hpp"
 #include "common/wire/limits.hpp"
 #include "common/wire/msgpack.hpp"
+#include "common/wire/unavailable.hpp"
 
 namespace gavel::client {
 namespace {
@@ -364,6 +365,8 @@ void Client::expire_calls(TimePoint now) {
                 "the request was sent but timed out, so it may or may not have been executed");
     else if (!welcomed() && !all_full_.empty())
       fail_with(call, OutcomeKind::busy, all_full_);
+    else if (!last_word.was_busy && !last_word.last_message.empty())  // A gateway has named the cause.
+      fail_with(call, OutcomeKind::no_answer, last_word.last_message);
     else if (last_word.was_busy)
       fail_with(call, OutcomeKind::busy, "the cluster is busy: " + last_word.last_message);
     else if (!welcomed())
@@ -639,8 +642,10 @@ void Client::on(TimePoint now, wire::Answer& answer) {
   if (answer.status == wire::AnswerStatus::ok) return on_ok(*call, answer);
   if (!latest) return;
   calls_.send_again(*call);
-  call->was_busy = answer.status == wire::AnswerStatus::busy;
-  call->last_message = answer.message;
+  const bool busy = answer.status == wire::AnswerStatus::busy;
+  const bool unavailable = wire::is_unavailable(answer);
+  call->was_busy = busy && !unavailable;
+  call->last_message = busy ? answer.message : std::string();
   const auto again_after = [&](Duration pause) {
     call->not_before = now + std::clamp(pause, Duration(1ms), Duration(1s));
   };
@@ -657,7 +662,14 @@ void Client::on(TimePoint now, wire::Answer& answer) {
       return on_session_over(*call, "the client session has already used higher request numbers");
     case wire::AnswerStatus::busy:
       --call->uncertain;
-      return again_after(answer.retry_after);
+      again_after(answer.retry_after);
+      // A local read is about this gateway's own state, so no other gateway can answer it.
+      if (unavailable && call->kind != wire::CallKind::local && !options_.only_given &&
+          gateways_.has_other(endpoint_, now)) {
+        gateways_.failed(endpoint_, now);
+        leave(now, NoteKind::gateway_slow, answer.message + "; trying another node");
+      }
+      return;
     case wire::AnswerStatus::unknown_group:
       --call->uncertain;
       return on_unknown_group(now, *call);

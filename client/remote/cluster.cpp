@@ -350,7 +350,7 @@ ClusterResult<std::map<std::string, WallTime>> Cluster::put_off(const std::vecto
   if (!time) return fail(time.error());
   const WallTime soon = *time + 60s;  // an end is put off when an outage reached it, or nearly
   const Duration patience = std::min(settings_.timeout, kPatience);
-  const TimePoint until = bus::steady_now() + patience;
+  const TimePoint until = bus::steady_now() + patience + client::kRoundTripsToRequest * measured_round_trip();
   std::map<std::string, WallTime> ends;
   std::vector<client::CallId> asked;
   std::size_t answered = 0;

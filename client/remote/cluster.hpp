@@ -40,6 +40,8 @@ class Cluster {
   /// The cluster's time, as the gateway knows it; that of this machine if nobody says.
   ClusterResult<WallTime> now();
   const Settings& settings() const { return settings_; }
+  /// Later requests are made under this name, in place of Settings::as.
+  void set_name(std::string name) { settings_.as = std::move(name); }
   /// Calls from now on are by that caller; an empty one: by nobody.
   void set_log_in(const shop::Caller& caller);
 

@@ -20,7 +20,7 @@ class Currency {
  public:
   constexpr Currency() = default;
 
-  /// Three upper-case letters of a known currency; an error names the known ones.
+  /// Three upper-case letters of an ISO 4217 currency that has a minor unit.
   static Result<Currency> parse(std::string_view code);
   /// Accepts only the currencies that programs of this feature level know, and refuses others in their exact words.
   static Result<Currency> parse(std::string_view code, Level level);
@@ -28,9 +28,9 @@ class Currency {
   Level since() const;
 
   std::string_view code() const { return {letters_.data(), letters_.size() - 1}; }
-  /// Digits after the decimal point, 0 to 3.
+  /// Digits after the decimal point, 0 to 4.
   int exponent() const;
-  /// Minor units in one major unit: 1, 10, 100 or 1000.
+  /// Minor units in one major unit: 1, 100, 1000 or 10000.
   std::int64_t scale() const;
 
   constexpr auto operator<=>(const Currency&) const = default;

@@ -63,12 +63,15 @@ int ClientSocket::Impl::drain(ClientSink& sink) {
 void ClientSocket::Impl::take_events(ClientSink& sink) {
   const auto current = connection;
   if (!current) return;
+  bool reached = false;
   bool up = false;
   bool lost = false;
   current->watch.drain([&](LinkEvent event) {
+    reached = reached || event == LinkEvent::reached;
     up = up || event == LinkEvent::up;
     lost = lost || event == LinkEvent::broken || event == LinkEvent::refused;
   });
+  if (reached) sink.on_reached();
   if (up) sink.on_connected();
   if (!lost || current != connection) return;
   while (drain(sink) > 0) {  // what came before the end still counts

@@ -12,8 +12,8 @@
 namespace gavel::bus {
 namespace {
 
-constexpr int kWatched =
-    ZMQ_EVENT_HANDSHAKE_SUCCEEDED | ZMQ_EVENT_DISCONNECTED | ZMQ_EVENT_CONNECT_DELAYED | ZMQ_EVENT_CLOSED;
+constexpr int kWatched = ZMQ_EVENT_CONNECTED | ZMQ_EVENT_HANDSHAKE_SUCCEEDED | ZMQ_EVENT_DISCONNECTED |
+                         ZMQ_EVENT_CONNECT_DELAYED | ZMQ_EVENT_CLOSED;
 /// A refusal takes one round trip. An attempt that nobody answers is given up later (socket.cpp).
 constexpr Duration kLongestRefusal = 500ms;
 
@@ -26,6 +26,8 @@ std::string fresh_address() {
 
 LinkEvent link_event(std::uint16_t event) {
   switch (event) {
+    case ZMQ_EVENT_CONNECTED:
+      return LinkEvent::reached;
     case ZMQ_EVENT_HANDSHAKE_SUCCEEDED:
       return LinkEvent::up;
     case ZMQ_EVENT_DISCONNECTED:

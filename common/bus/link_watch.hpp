@@ -13,8 +13,8 @@
 
 namespace gavel::bus {
 
-/// `refused` also ends an attempt that nobody answered.
-enum class LinkEvent { other, up, broken, trying, refused };
+/// `reached`: TCP has connected. `refused` also ends an attempt that nobody answered.
+enum class LinkEvent { other, up, broken, trying, refused, reached };
 
 /// `event`: a ZMQ_EVENT_ number.
 LinkEvent link_event(std::uint16_t event);

@@ -28,8 +28,8 @@ constexpr PermissionTable all_permissions() {
                   &customers::AskSession::by, &customers::AddToCart::by, &customers::RemoveFromCart::by,
                   &customers::SaveCart::by, &customers::ClearCart::by, &customers::AskCart::by,
                   &customers::AskHistory::by, &customers::GiveFeedback::by>("using an account");
-  table.allow_own<guest, &products::AskPurchase::by, &products::AskPurchases::by, &products::AskSales::by,
-                  &products::Pay::by>("using an account");
+  table.allow_own<guest, &products::AskPurchase::by, &products::AskPurchases::by, &products::AskDeclines::by,
+                  &products::AskSales::by, &products::Pay::by>("using an account");
   table.allow_own<guest, &chat::Enter::who, &chat::Stay::who>("joining a room");
   table.allow_own<guest, &chat::Leave::who, &auction::Leave::name>("leaving");
 

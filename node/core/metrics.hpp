@@ -1,5 +1,6 @@
-// What a node tells of itself in the Prometheus text format (node/README.md lists every name). Rendered on request from
-// the node as it stands; a pure function of it and of what only the program around it can know.
+// What a node tells of itself in the Prometheus text format (tools/docs/reference/monitoring.md lists every name).
+// Rendered on request from the node as it stands; a pure function of it and of what only the program around it can
+// know.
 #pragma once
 
 #include <cstdint>

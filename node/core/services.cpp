@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "node/host/database_machine.hpp"
+#include "node/host/payment_calls.hpp"
 #include "node/sale/sale_service.hpp"
 #include "node/services/floor.hpp"
 #include "node/services/likes_service.hpp"
@@ -69,7 +70,7 @@ class SaleMachine final : public MachineOf<sale::SaleService> {
     if (charge.verdict == Verdict::unavailable) return {};
     const bool approved = charge.verdict == Verdict::approved;
     return wire::encode_any_at(
-        sale::Command{sale::Charged{charge.key, approved ? made : declined, approved ? "" : charge.message}}, level);
+        sale::Command{sale::Charged{charge.key, approved ? made : declined, decline_reason(charge)}}, level);
   }
   bool mark_restored(std::uint64_t identity, Slot slot, WallTime now) override {
     state().mark_restored(identity, slot, now);

@@ -52,7 +52,9 @@ class UnknownMachine final : public ServiceMachine {
   std::vector<payment::Call> charges_due() const override {
     return known_ ? known_->charges_due() : std::vector<payment::Call>();
   }
-  Bytes charged(const payment::Outcome& answer) const override { return known_ ? known_->charged(answer) : Bytes(); }
+  Bytes charged(const payment::Outcome& answer, Level level) const override {
+    return known_ ? known_->charged(answer, level) : Bytes();
+  }
   const ServiceMachine* inner() const override { return known_.get(); }
 
  private:

@@ -88,7 +88,7 @@ struct Hashed {
   /// Why the work could not be done; empty if it was. After a failure, `matched` says nothing about the password.
   std::string failure = {};
 };
-/// The node has nothing more to do: the program flushes, and ends with this code (node/README.md).
+/// The node has nothing more to do: the program flushes, and ends with this code (tools/docs/reference/node.md).
 struct Exit {
   int code = 0;
   std::string reason;

@@ -36,6 +36,7 @@ namespace gavel::cluster {
   X(charges_under_new_keys, "a charge that is asked for again has another key")                              \
   X(records_unpaid, "a purchase is recorded with the customers before it is paid")                           \
   X(silence_declines, "a payment service that cannot answer now is taken to have declined")                  \
+  X(books_failed_refund, "a refund that the payment service refused is booked as refunded")                  \
   X(expires_unrefunded, "a purchase that took too long is over, and nobody asked for a refund")
 
 // Of who may do what: tests/property/access_model.cpp looks for them.

@@ -82,8 +82,8 @@ class Keys(KeyedClusterTest):
             strangers.append(self.cluster.add_node(["--priority", 9]))
         self.cluster.options = options
         for node in strangers:
-            wait_until(f"{node.name} is told", lambda node=node: "wrong house key (theirs …" in node.log.read_text(), 15)
-            self.say(next(line for line in node.log.read_text().splitlines() if "wrong house key" in line))
+            wait_until(f"{node.name} is told", lambda node=node: "wrong cluster key (theirs …" in node.log.read_text(), 15)
+            self.say(next(line for line in node.log.read_text().splitlines() if "wrong cluster key" in line))
         first = self.cluster.nodes[0]
         wait_until("the cluster says so as well", lambda: f"node {strangers[1].name} at" in first.log.read_text(), 15)
         names = {row["node"] for row in self.client.ask("servers")}
@@ -93,7 +93,7 @@ class Keys(KeyedClusterTest):
         """a node that hears no beacons is told of its wrong key by the node that it is to join"""
         self.cluster.options = [*self.cluster.options[:-1], str(self.path("other.key"))]
         node = self.cluster.add_node(["--no-beacon", "--join", self.cluster.nodes[0].address()])
-        wait_until(f"{node.name} is told", lambda: "wrong house key (theirs …" in node.log.read_text(), 20)
+        wait_until(f"{node.name} is told", lambda: "wrong cluster key (theirs …" in node.log.read_text(), 20)
 
     def test_first_contact(self) -> None:
         """who comes without a file is shown the key and asked once, and is warned when the key is another one later"""

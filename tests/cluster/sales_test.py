@@ -10,6 +10,7 @@ import struct
 import subprocess
 import sys
 import termios
+import time
 from decimal import Decimal
 from typing import Any
 
@@ -92,7 +93,7 @@ class Week(SaleTest):
     def test_week(self) -> None:
         """a sale goes from a spreadsheet through bids and corrections to paid invoices, and into its archive"""
         self.winter()
-        self.assertIn("gavel house --zone", self.typed("sale start winter --at '2030-01-01 18:00' --for 1h", USAGE))
+        self.assertIn("gavel cluster settings --zone", self.typed("sale start winter --at '2030-01-01 18:00' --for 1h", USAGE))
         self.typed("house --zone Europe/Berlin")
         self.assertIn("does not exist", self.typed("sale start winter --at '2030-03-31 02:30' --for 1h", USAGE))
         self.typed("bid winter/7.1 --max 400 --for ann")
@@ -100,7 +101,7 @@ class Week(SaleTest):
         self.typed("sale start winter --for 1h --every 1m")
         _, mail = self.background("sale notices winter --follow", "mail.jsonl")
         self.assertIn("sale register", self.typed("bid winter/7.1 300 --as eve", REJECTED))
-        self.assertIn("outbid at once", self.typed("bid winter/7.1 300 --as bob"))
+        self.assertIn("outbid immediately", self.typed("bid winter/7.1 300 --as bob"))
         self.assertIn("--yes", self.typed("bid winter/7.1 5000 --as bob", REJECTED))
         self.typed("bid winter/7.1 10000000000000 --as bob --yes", REJECTED)
         self.typed("bid winter/7.1 5000 --as bob --yes")
@@ -170,7 +171,7 @@ class Catalogues(SaleTest):
         self.typed("bid winter/7.10 --max 90 --as ann")
         self.typed("backup --to all.gavel")
         self.typed("bid winter/7.10 200 --as bob")
-        self.assertIn("is not lost", self.typed("restore all.gavel winter", REJECTED))
+        self.assertIn("is still running", self.typed("restore all.gavel winter", REJECTED))
         self.typed("restore all.gavel winter --force")
         self.assertEqual(self.data("bid winter/7.10 70 --as bob")["price"], "80.00 EUR")
         self.typed("health --wait 20s")
@@ -192,6 +193,7 @@ class Terminals(SaleTest):
         clerk, view, shell = self.terminal("clerk winter"), self.terminal("view winter --as ann"), self.terminal("shell --as ann")
 
         def press(keys: str, shown: str) -> None:
+            time.sleep(0.6)  # the desk ignores a key that follows a new price too quickly
             clerk.type(keys)
             clerk.wait_for(shown)
             while view.read(0):
@@ -203,7 +205,7 @@ class Terminals(SaleTest):
         self.assertIn("█", clerk.everything)
         shell.wait_for("gavel> ")
         shell.type("bid win\t7.1 3000\r")
-        shell.wait_for("all the same? [y/N]")
+        shell.wait_for("anyway? [y/N]")
         shell.type("n\n")
         shell.wait_for("gavel> ")
         shell.type("bid winter/7.1 300\r")
@@ -221,8 +223,10 @@ class Terminals(SaleTest):
         press("uu", "paddle 1 leads at 320.00")
         press("h", "sold to paddle 1 for 320.00")
         shell.wait_for("won: winter/7.1")
-        press("np", "passed")
-        press("nf2h", "sold to paddle 2 for 1200.00")
+        press("n", "Lot 7.10")
+        press("p", "passed")
+        press("n", "asking 1200.00")
+        press("f2h", "sold to paddle 2 for 1200.00")
         self.assertEqual(self.data("mine --as bob")["sales"][0]["owed"], "1545.10 EUR")
         press("u", "the floor leads")
         clerk.type("q")

@@ -19,7 +19,7 @@ class Starts(ClusterTest):
         refused = subprocess.run(self.node_command("new", "--bootstrap", "--cluster", self.cluster.name), capture_output=True, text=True,
                                  timeout=20, check=False)
         self.assertEqual(refused.returncode, 2, refused.stderr)
-        self.assertIn("exists already", refused.stderr)
+        self.assertIn("already exists", refused.stderr)
         missing = subprocess.run(self.node_command("new", "--bootstrap", "--cluster", "third", "--restore", self.directory / "no-file"),
                                  capture_output=True, text=True, timeout=20, check=False)
         self.assertEqual(missing.returncode, 1, missing.stderr)
@@ -84,4 +84,4 @@ class Starts(ClusterTest):
         self.restart(node)
         code, output, problem = self.client.run("health", "--wait", "10s")
         self.assertEqual(code, 0, output + problem)
-        wait_until("it has let go of it", lambda: "no longer here" in node.log.read_text(), 10)
+        wait_until("it has let go of it", lambda: "removed this node's replica" in node.log.read_text(), 10)

@@ -72,7 +72,7 @@ TEST_CASE("a name is given out once, whatever its spelling, as an account's or a
   house.tell(house.ops, house.people, customers::TakeAlias{ann, ""});
   CHECK_THAT(refusal(customers::TakeAlias{ben, "magpie"}), Contains("taken") && !Contains("ann"));
   CHECK_THAT(refusal(desk::Enrol{"Magpie", {kRightPassword}}), Contains("taken") && !Contains("ann"));
-  CHECK_THAT(refusal(desk::Enrol{"Aucti0neer", {kRightPassword}}), Contains("auctioneer's"));
+  CHECK_THAT(refusal(desk::Enrol{"Aucti0neer", {kRightPassword}}), Contains("reserved for the auctioneer"));
   house.world.on_effects = [](const auto& /*member*/, const host::NodeEffects& effects) {
     for (const auto& [id, password, compared_with] : effects.hashing)
       CHECK(compared_with == "");  // or it could be guessed without a limit
@@ -198,7 +198,7 @@ TEST_CASE("a session, a place in a room and a routing id are of no use with anot
   CHECK(room_verdict(house.tell(eve, house.lobby, chat::Leave{"lobby", claiming("ann")})) == chat::Verdict::name_taken);
   eve.sessions = ann.sessions;
   CHECK_THAT(house.tell(eve, house.lobby, chat::Leave{"lobby", claiming("ann")}).message,
-             Contains("another client opened"));
+             Contains("belongs to another client"));
 
   house.send(house.ops, host::asking(house.people, wire::CallKind::query,
                                      wire::encode_any(customers::Question(customers::AskAccounts{}))));

@@ -1,6 +1,6 @@
 # What the program `gavel` prints, says and returns: its parts, and the real binary at a real terminal.
 gavel_add_test(terminal_parts LABEL unit SOURCES advice_test.cpp archive_test.cpp chatting_test.cpp health_findings_test.cpp
-               healing_test.cpp names_test.cpp printing_test.cpp reading_test.cpp ring_test.cpp survivor_test.cpp
+               healing_test.cpp internal_failures_test.cpp names_test.cpp printing_test.cpp reading_test.cpp ring_test.cpp survivor_test.cpp
                typed_words_test.cpp LIBRARIES gavel_cli)
 gavel_unity(terminal_parts)
 gavel_add_test(terminal_market LABEL unit SOURCES market_test.cpp market_archive_test.cpp LIBRARIES gavel_cli gavel_shop)
@@ -12,6 +12,10 @@ add_test(NAME "terminal: the shell at a terminal and at a pipe"
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/shell_test.py $<TARGET_FILE:gavel>)
 set_tests_properties("terminal: what is typed wrong is named, with what would be right"
                      "terminal: the shell at a terminal and at a pipe" PROPERTIES LABELS unit TIMEOUT 120)
+
+add_test(NAME "terminal: commands are NOUN VERB, and every released spelling still works"
+         COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/grammar_test.py $<TARGET_FILE:gavel>)
+set_tests_properties("terminal: commands are NOUN VERB, and every released spelling still works" PROPERTIES LABELS unit TIMEOUT 300)
 
 if(TARGET gavel-node)
   add_test(NAME "terminal: a node answers at its console, and needs none"

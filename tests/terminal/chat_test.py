@@ -89,12 +89,12 @@ class Chat(unittest.TestCase):
             self.assertEqual(self.said(people[name]), heard, f"{name} sees other lines than ann, or in another order")
             self.assertEqual([line for line in heard if line.startswith(name + ":")], typed[name])
         self.assertEqual(len(heard), everything + 1, "nothing is lost, nothing is doubled")
-        after = f"serves the room now, after {leader.name}"
+        after = f"now hosts the room, replacing {leader.name}"
         for name, terminal in people.items():
             self.assertEqual(sum(line.endswith(after) for line in terminal.lines()), 1, terminal.lines())
 
         self.cluster.launch(leader)
-        again = f"— {leader.name} serves the room now, after "
+        again = f"— {leader.name} now hosts the room, replacing "
         self.wait_until("the highest leads again, and all see it said",
                         lambda t: any(line.startswith(again) for line in t.lines()), people)
         for terminal in people.values():
@@ -117,7 +117,7 @@ class Chat(unittest.TestCase):
         self.assertEqual(gavel("likes", "-o", "json").strip(), "[]")
         gavel("room", "open", "@friends", "--as", "ann", state="ann")
         self.assertIn("not invited", gavel("chat", "@friends", "--as", "eve", state="eve", code=7))
-        self.assertIn("no private room", gavel("room", "open", "friends", code=2))
+        self.assertIn("not a valid private room name", gavel("room", "open", "friends", code=2))
 
         ben = Terminal([GAVEL, "shell", "--as", "ben"], XDG_STATE_HOME=str(self.place / "ben"))
         ben.wait_for("gavel> ")

@@ -46,15 +46,15 @@ TEST_CASE("terminal: each kind of line of a room has its words") {
   CHECK(words_for_line(line_of(chat::LineKind::said, "ann", "hello")) == "22:13:20 ann: hello");
   CHECK(words_for_line(line_of(chat::LineKind::entered, "ben")) == "— ben entered");
   CHECK(words_for_line(line_of(chat::LineKind::left, "ben")) == "— ben left");
-  CHECK(words_for_line(line_of(chat::LineKind::lapsed, "ben")) == "— ben has gone without a word");
+  CHECK(words_for_line(line_of(chat::LineKind::lapsed, "ben")) == "— ben timed out");
   CHECK(words_for_line(line_of(chat::LineKind::notice, "ann", "mutes ben for 60 s")) == "— ann mutes ben for 60 s");
   CHECK(words_for_line(line_of(chat::LineKind::going, "auctioneer", "going once at 25.00 EUR")) ==
         "** auctioneer: going once at 25.00 EUR");
   auto serving = line_of(chat::LineKind::serving, "");
   serving.node = Uid{4};
-  CHECK(words_for_line(serving) == "— n4 serves the room now");
-  CHECK(words_for_line(serving, Uid{5}) == "— n4 serves the room now, after n5");
-  CHECK(words_for_line(serving, Uid{4}) == "— others serve the room with n4 now");
+  CHECK(words_for_line(serving) == "— n4 now hosts the room");
+  CHECK(words_for_line(serving, Uid{5}) == "— n4 now hosts the room, replacing n5");
+  CHECK(words_for_line(serving, Uid{4}) == "— the room's replicas changed; n4 still hosts it");
 }
 
 TEST_CASE("terminal: a line as a row says the same, and the nodes by name") {
@@ -81,10 +81,10 @@ TEST_CASE("terminal: who is in a room, and who serves it, in one line") {
   state.room = "lobby";
   state.leader = Uid{5};
   state.serving = {Uid{4}, Uid{5}};
-  CHECK(describe(state, two_nodes()) == "lobby: nobody is here; n5 serves the room, with n4");
+  CHECK(describe(state, two_nodes()) == "lobby: nobody is here; n5 hosts the room, with replicas on n4");
   state.present = 3;
   state.members = {{"ann", {}, true, {}}, {"ben", {}, false, {5'000'000}}};
-  CHECK(describe(state, two_nodes()) == "lobby: ann, ben and 1 other are here; n5 serves the room, with n4");
+  CHECK(describe(state, two_nodes()) == "lobby: ann, ben and 1 other are here; n5 hosts the room, with replicas on n4");
   const Row all = row(state, two_nodes());
   CHECK(all["members"][0]["moderator"] == true);
   CHECK(all["members"][1]["muted_until"] == "1970-01-01T00:00:05.000Z");
@@ -118,7 +118,7 @@ TEST_CASE("terminal: what begins with a stroke and is nothing is named, with wha
   CHECK(refusal("/mute ben soon").find("'soon'") != std::string::npos);
   CHECK(refusal("/invite a b").find("/invite NAME") != std::string::npos);
   CHECK(refusal("/who now").find("/who") != std::string::npos);
-  CHECK(refusal("/invite auctioneer").find("no name in a room") != std::string::npos);
+  CHECK(refusal("/invite auctioneer").find("not a valid chat name") != std::string::npos);
   for (const auto& name : slash_names()) CHECK(slash_help().find(name) != std::string::npos);
 }
 

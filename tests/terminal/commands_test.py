@@ -130,7 +130,7 @@ class Commands(unittest.TestCase):
 
     def test_watch_tells_how_an_auction_stands(self):
         self.start("stands")
-        self.assertRegex(self.gavel("watch", "stands"), r"open until \d{4}-\d\d-\d\d [\d:]{8} \w+, \d+s left\nno bid yet; at least 20.00 EUR")
+        self.assertRegex(self.gavel("watch", "stands"), r"open until \d{4}-\d\d-\d\d [\d:]{8} \w+, \d+s left\nno bid yet; the minimum bid is 20.00 EUR")
         self.gavel("bid", "stands", "25", "--as", "ann")
         told = [json.loads(line) for line in self.gavel("watch", "stands", "-o", "jsonl").splitlines()]
         self.assertEqual([(t["event"], t.get("leader")) for t in told], [("bid", None), ("state", "ann")])
@@ -165,7 +165,7 @@ class Commands(unittest.TestCase):
         self.assertTrue(all(g["lag"] is not None for g in groups))
         self.assertIn("3 nodes up", self.gavel("status").splitlines()[0])
         drawn = self.gavel("ring", "directory")
-        for word in ("┌─", "[node-", "◀─", "last way of the token"):
+        for word in ("┌─", "[node-", "◀─", "last election token"):
             self.assertIn(word, drawn)
         ring = self.data("ring", "directory")[0]
         self.assertEqual((sorted(ring["ring"]), ring["suspects"]), (["node-1", "node-2", "node-3"], []))
@@ -177,7 +177,7 @@ class Commands(unittest.TestCase):
         self.assertEqual(len(self.gavel("health", "--expect", "3").splitlines()), 1)
         run = subprocess.run([GAVEL, "health", "--expect", "4"], env=self.environment, capture_output=True, text=True, timeout=60)
         self.assertEqual(run.returncode, 1)
-        self.assertIn("knows 3 nodes of the 4 expected", run.stdout)
+        self.assertIn("has 3 nodes of the 4 expected", run.stdout)
 
     def test_a_log_level_is_set_on_one_node_or_on_all(self):
         self.assertEqual(self.data("log-level", "node-2", "debug")[0]["level"], "debug")
@@ -237,7 +237,7 @@ class Commands(unittest.TestCase):
         self.start("drained")
         self.assertIn("drained", self.gavel("drain", "node-2", code=3))
         self.assertIn("draining", [s["state"] for s in self.data("servers")])
-        self.assertIn("nobody free for node-2", " ".join(h["what"] for h in self.status("healing")))
+        self.assertIn("capacity to replace node-2", " ".join(h["what"] for h in self.status("healing")))
         self.assertTrue(self.data("undrain", "node-2")["changed"])
         self.assertEqual({s["state"] for s in self.data("servers")}, {"up"})
         self.assertIn("is up", self.gavel("remove", "node-2", code=3))

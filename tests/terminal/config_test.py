@@ -42,7 +42,7 @@ WRONG = [
     ("no-beacon = 1", 1, "for example, write no-beacon = true"),
     ("join = [1, 2]", 1, "join cannot be a list with values that are not strings"),
     ('join = ["10.0.0.5"]', 1, "should be HOST:PORT"),
-    ('cpus = "1-"', 1, "'1-' should be processors by their numbers"),
+    ('cpus = "1-"', 1, "'1-' is not a valid CPU list"),
     ("cpus = 0", 1, 'cpus cannot be a whole number; for example, write cpus = "LIST"'),
     ('log-level = "loud"', 1, "log-level: loud not in {trace,debug,info,warn,error}"),
     ("[timing]\nheartbeat = 20", 1, "unknown setting 'timing'"),
@@ -142,7 +142,7 @@ class Configuration(unittest.TestCase):
         self.file.write_text('cpus = "0,1023"\n')
         done = self.run_node("--config", "gavel.toml", "--data-dir", "nowhere", "--check-config")
         self.assertEqual(done.returncode, 2)
-        self.assertIn("--cpus 0,1023 (gavel.toml:1): this program may not run on processor 1023; here it has", done.stderr)
+        self.assertIn("--cpus 0,1023 (gavel.toml:1): this process is not allowed to run on CPU 1023; available CPUs:", done.stderr)
         self.file.write_text("heartbeat = 200\n")
         done = self.run_node("--config", "gavel.toml", "--data-dir", "nowhere", GAVEL_SUSPECT="310")
         self.assertEqual(done.returncode, 2)
@@ -150,11 +150,11 @@ class Configuration(unittest.TestCase):
 
     def test_wrong_usage_ends_with_code_2_before_anything_is_made(self):
         for options, words in ((["--join", "foo"], "'foo' should be HOST:PORT"), (["--join", "foo:0"], "HOST:PORT"),
-                               (["--join", "foo:x"], "HOST:PORT"), (["--metrics", "here"], "no IP address"),
+                               (["--join", "foo:x"], "HOST:PORT"), (["--metrics", "here"], "not a valid IP address"),
                                (["--payment", "10.0.0.9"], "HOST:PORT"), (["--payment", "0.0.0.0:7430"], "not an address that a node can connect to"),
                                (["--config", "missing.toml"], "missing.toml: cannot be read"), (["--config", "."], "cannot be read"),
-                               (["--cpus", "two"], "such as 0 or 0,2-3"), (["--cpus", "1023"], "may not run on processor 1023"),
-                               (["--listen", "[::1:7400"], "no IPv6 address"), (["--join", "[::1]"], "HOST:PORT"),
+                               (["--cpus", "two"], "such as 0 or 0,2-3"), (["--cpus", "1023"], "not allowed to run on CPU 1023"),
+                               (["--listen", "[::1:7400"], "not a valid IPv6 address"), (["--join", "[::1]"], "HOST:PORT"),
                                (["--join", "10.0.0.5:7400,seed"], "'seed' should be HOST:PORT"),
                                (["--advertise", "0.0.0.0"], "not an address that other nodes can connect to"),
                                (["--restore", "x"], "--bootstrap")):
@@ -168,7 +168,7 @@ class Configuration(unittest.TestCase):
         self.assertIn(".: cannot be read: Is a directory", done.stderr)
         done = self.run_node()
         self.assertEqual(done.returncode, 2)
-        self.assertIn("give --data-dir, GAVEL_DATA_DIR, or data-dir in the file", done.stderr)
+        self.assertIn("set --data-dir, GAVEL_DATA_DIR, or data-dir in the --config file", done.stderr)
 
     def test_a_node_runs_by_its_file(self):
         self.file.write_text('data-dir = "n1"\ncluster = "filed"\nno-beacon = true\nname = "solo"\n')

@@ -196,7 +196,7 @@ TEST_CASE("terminal: a member that follows nobody, or another than the leader, i
   cluster.said(3, kLot).leader = {};
   cluster.said(4, kLot).leader = {2};
   CHECK(cluster.kinds() == Kinds{"deaf", "deaf"});
-  CHECK(cluster.findings().front().what.find("does not hear the leader, n5") != std::string::npos);
+  CHECK(cluster.findings().front().what.find("receives no heartbeats from the leader, n5") != std::string::npos);
 }
 
 TEST_CASE(

@@ -201,9 +201,9 @@ TEST_CASE("market: a purchase whose end nobody heard goes on when it is said aga
   market.gateway.swallows = true;
   const auto cut_off = market.type({"buyer", "purchase", "--timeout", "0.3"});
   CHECK(cut_off.code == Exit::unknown);
-  CHECK(cut_off.err.find("to find out: gavel buyer purchases") != std::string::npos);
+  CHECK(cut_off.err.find("to find out: gavel shop purchases") != std::string::npos);
   const auto again = market.typed_well({"buyer", "purchase"});
-  CHECK(again.err.find("goes on") != std::string::npos);
+  CHECK(again.err.find("resuming your interrupted purchase") != std::string::npos);
   CHECK(market.data({"buyer", "purchases"}).size() == 1);
   CHECK(market.data({"buyer", "item", "1"})["units"] == 1);
   CHECK_FALSE(ShopMemory(shop::FakeShop::kCluster, state_file("")).begun(ann.account, {}).value());
@@ -218,7 +218,8 @@ TEST_CASE("market: a purchase whose end nobody heard goes on after others were m
   market.gateway.swallows = true;
   CHECK(market.type({"buyer", "purchase", "1", "2", "--timeout", "0.3"}).code == Exit::unknown);
   market.typed_well({"buyer", "purchase", "3"});
-  CHECK(market.typed_well({"buyer", "purchase", "2", "1"}).err.find("goes on") != std::string::npos);
+  CHECK(market.typed_well({"buyer", "purchase", "2", "1"}).err.find("resuming your interrupted purchase") !=
+        std::string::npos);
   CHECK(market.data({"buyer", "purchases"}).size() == 2);
   CHECK(market.data({"buyer", "item", "1"})["units"] == 2);
 }
@@ -232,7 +233,7 @@ TEST_CASE("market: a whole cart whose end nobody heard goes on when one of its i
   market.gateway.swallows = true;
   CHECK(market.type({"buyer", "purchase", "--timeout", "0.3"}).code == Exit::unknown);
   const auto again = market.typed_well({"buyer", "purchase", "1"});
-  CHECK(again.err.find("goes on") != std::string::npos);
+  CHECK(again.err.find("resuming your interrupted purchase") != std::string::npos);
   CHECK(market.data({"buyer", "purchases"}).size() == 1);
   CHECK(market.data({"buyer", "cart"}).empty());
   CHECK(market.typed_well({"buyer", "purchase", "1"}).err.empty());
@@ -247,7 +248,7 @@ TEST_CASE("market: one item whose purchase nobody heard the end of is not bought
   market.typed_well({"buyer", "cart", "add", "2"});
   market.gateway.swallows = true;
   CHECK(market.type({"buyer", "purchase", "1", "--timeout", "0.3"}).code == Exit::unknown);
-  CHECK(market.typed_well({"buyer", "purchase"}).err.find("goes on") != std::string::npos);
+  CHECK(market.typed_well({"buyer", "purchase"}).err.find("resuming your interrupted purchase") != std::string::npos);
   CHECK(market.data({"buyer", "item", "1"})["units"] == 2);
   CHECK(market.data({"buyer", "cart"}).size() == 1);
   market.typed_well({"buyer", "purchase"});
@@ -280,7 +281,7 @@ TEST_CASE("market: a damaged record of a purchase is said with what finds out, a
   INFO(said.err);
   CHECK(said.code == Exit::unknown);
   CHECK(said.err.find("damaged") != std::string::npos);
-  CHECK(said.err.find("to find out: gavel buyer purchases") != std::string::npos);
+  CHECK(said.err.find("to find out: gavel shop purchases") != std::string::npos);
   CHECK(market.data({"buyer", "purchases"}).size() == 1);
   market.typed_well({"buyer", "purchase", "1"});  // whoever has looked may want one more
   CHECK(market.data({"buyer", "purchases"}).size() == 2);
@@ -292,8 +293,9 @@ TEST_CASE("market: a purchase goes on when it is said again after an answer that
   market.gateway.garbles = true;
   const auto said = market.type({"buyer", "purchase", "1"});
   CHECK(said.code == Exit::unknown);
-  CHECK(said.err.find("to find out: gavel buyer purchases") != std::string::npos);
-  CHECK(market.typed_well({"buyer", "purchase", "1"}).err.find("goes on") != std::string::npos);
+  CHECK(said.err.find("to find out: gavel shop purchases") != std::string::npos);
+  CHECK(market.typed_well({"buyer", "purchase", "1"}).err.find("resuming your interrupted purchase") !=
+        std::string::npos);
   CHECK(market.data({"buyer", "purchases"}).size() == 1);
 }
 
@@ -306,7 +308,7 @@ TEST_CASE("market: once a purchase has begun, whatever fails leaves its outcome 
   CHECK(said.code == Exit::unknown);
   CHECK(said.err.find("outcome unknown: purchase 1 ") != std::string::npos);
   CHECK(said.err.find("gavel login ann") != std::string::npos);
-  CHECK(said.err.find("to find out: gavel buyer purchases") != std::string::npos);
+  CHECK(said.err.find("to find out: gavel shop purchases") != std::string::npos);
   market.gateway.hides_ends = false;
   market.typed_well({"account", "login", "ann"}, "a good password");
   market.gateway.silent_minutes = 6;

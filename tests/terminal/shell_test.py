@@ -56,7 +56,7 @@ class Shell(unittest.TestCase):
         t = terminal(self.state.name)
         t.wait_for("gavel> ")
         t.type("bid lot-7 -5\r")
-        t.wait_for("not negative")
+        t.wait_for("cannot be negative")
         t.wait_for("gavel> ")
         t.type("report\r")
         t.wait_for("you are ann")
@@ -96,7 +96,7 @@ class Shell(unittest.TestCase):
         t.type("unchat lobby\r")
         t.wait_for("you are in no room")
         t.type("chat @\r")
-        t.wait_for("no private room")
+        t.wait_for("not a valid private room name")
         t.type("unc\t")
         t.wait_for("hat ")
         t.type("lob\t\r")
@@ -113,7 +113,7 @@ class Shell(unittest.TestCase):
                              input="report\n# a comment\nbid lot-7 -5", capture_output=True, text=True, timeout=30)
         self.assertIn("you are ann", run.stdout)
         self.assertNotIn("gavel>", run.stdout)
-        self.assertIn("not negative", run.stderr)
+        self.assertIn("cannot be negative", run.stderr)
         self.assertEqual(run.returncode, 2)
 
 

@@ -76,7 +76,7 @@ class Usage(unittest.TestCase):
 
     def test_numbers_that_are_none(self):
         for option in ("--count", "--nth", "--keep"):
-            self.refused(option, "0", words=[option, "'0' is not a whole number from 1 on"])
+            self.refused(option, "0", words=[option, "'0' is not a positive integer"])
         self.refused("-n", "many", words=["many"])
         self.refused("--for", "soon", words=["--for", "soon"])
         self.refused("--for", "0s", words=["--for"])

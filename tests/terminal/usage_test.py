@@ -36,7 +36,7 @@ class Usage(unittest.TestCase):
             self.assertIn(word, run.stderr)
 
     def test_a_negative_bid(self):
-        self.refused("bid", "lot-7", "-5", code=2, words=["'-5'", "not negative", "120.00"])
+        self.refused("bid", "lot-7", "-5", code=2, words=["'-5'", "cannot be negative", "120.00"])
 
     def test_too_many_decimals(self):
         self.refused("bid", "lot-7", "1.123456789", code=2, words=["at most 2 decimals", "1.12"])
@@ -54,15 +54,15 @@ class Usage(unittest.TestCase):
             drawn = json.loads(gavel("keygen", path("house.key"), "-o", "json").stdout)
             self.assertEqual([row["file"] for row in drawn], [path("house.key"), path("house.pub")])
             self.assertEqual(os.stat(path("house.key")).st_mode & 0o777, 0o600)
-            self.refused("keygen", path("house.key"), code=2, words=["house.key is there already", "another name"])
+            self.refused("keygen", path("house.key"), code=2, words=["house.key already exists", "another name"])
             taken = json.loads(gavel("keygen", "--from", path("house.key"), "--operator", path("ops.key"), "--payment",
                                      path("pay.key"), "-o", "json").stdout)
             self.assertEqual({row["fingerprint"] for row in drawn + taken}, {drawn[0]["fingerprint"]})
             self.refused("keygen", "--from", path("ops.key"), "--operator", path("other.key"), code=2,
-                         words=["ops.key is an operators' key", "the house's own is needed"])
+                         words=["ops.key is an operators' key", "specify the cluster key"])
             pathlib.Path(path("cut.key")).write_text(pathlib.Path(path("house.key")).read_text()[:150])
-            self.refused("keygen", "--from", path("cut.key"), code=2, words=["cut.key", "not whole", "copy it again"])
-            self.refused("keygen", code=2, words=["gavel keygen house.key"])
+            self.refused("keygen", "--from", path("cut.key"), code=2, words=["cut.key", "incomplete", "copy it again"])
+            self.refused("keygen", code=2, words=["gavel cluster keygen cluster.key"])
             self.refused("keygen", path("none/house.key"), code=1, words=["none/house.key cannot be made", "No such"])
 
     def test_an_unknown_command(self):
@@ -147,7 +147,7 @@ class Usage(unittest.TestCase):
         self.refused("chat", "lobby", "--history", "1001", code=2, words=["--history", "1000"])
         for name in ("auctioneer", " ann", "x" * 33):
             for command in (["chat", "lobby"], ["say", "lobby", "hello"], ["room", "open", "@friends"]):
-                self.refused(*command, "--as", name, code=2, words=["no name in a room"])
+                self.refused(*command, "--as", name, code=2, words=["not a valid chat name"])
 
     def test_likes_that_cannot_be(self):
         for count in ("0", "-1", "many", "1.5"):
@@ -188,7 +188,7 @@ class Usage(unittest.TestCase):
         self.refused("backup", code=2, words=["--to"])
         self.refused("restore", code=2, words=["FILE"])
         for option in (["--to", "n1"], ["--force"]):
-            self.refused("restore", "house.gavel", *option, code=2, words=["gavel restore house.gavel AUCTION"])
+            self.refused("restore", "house.gavel", *option, code=2, words=["gavel cluster restore house.gavel AUCTION"])
 
     def test_a_file_that_is_not_there_and_one_that_is_no_backup(self):
         for command in (["verify", "--file"], ["history", "--file"], ["restore"]):
@@ -211,7 +211,7 @@ class Usage(unittest.TestCase):
     def test_a_node_that_is_not_there(self):
         node = f"127.0.0.1:{a_free_port()}"
         self.refused("--node", node, "--beacon-port", str(a_free_port()), "--timeout", "0.3", "items", "list",
-                     code=5, words=["gavel find"])
+                     code=5, words=["gavel cluster find"])
 
     def test_no_node_at_all(self):
         self.refused("--beacon-port", str(a_free_port()), "--timeout", "0.3", "bid", "lot-7", "5", code=5,

@@ -30,6 +30,8 @@ gavel_add_test(unit_shop LABEL unit SOURCES ${shop_tests} LIBRARIES gavel_shop)
 # A whole marketplace on a node: what it costs, and its way into a backup.
 gavel_add_test(unit_market LABEL unit SOURCES market_backup_test.cpp market_size_test.cpp LIBRARIES gavel_host)
 gavel_unity(unit_market unit_payment)
+gavel_add_test(unit_import LABEL unit SOURCES import_test.cpp LIBRARIES gavel_sheet xlsxwriter zip)
+target_compile_definitions(unit_import PRIVATE GAVEL_CATALOGUES="${CMAKE_CURRENT_SOURCE_DIR}/catalogues")
 file(GLOB sale_tests CONFIGURE_DEPENDS sale_*.cpp)
 gavel_add_test(unit_sale LABEL unit SOURCES ${sale_tests} LIBRARIES gavel_sale_service gavel_sheet gavel_print xlsxwriter)
 gavel_unity(unit_sale)

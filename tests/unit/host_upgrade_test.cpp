@@ -71,7 +71,7 @@ TEST_CASE("a node that is lost does not hold the others back, and is told apart 
   const auto is_named = [&] {
     const auto alarms = world.node(1).overview(world.now()).alarms;
     return std::any_of(alarms.begin(), alarms.end(),
-                       [](const auto& a) { return a.find("older program") != std::string::npos; });
+                       [](const auto& a) { return a.find("older version") != std::string::npos; });
   };
   CHECK(world.run_until(is_named, 20s));
   world.run(5s);
@@ -99,7 +99,7 @@ TEST_CASE("a session serves only who opened it, and whoever has no secret goes o
   for (const auto& [uid, client] : {std::pair{2, "eve"}, std::pair{3, "released"}}) {
     const auto answer = bid(static_cast<std::uint64_t>(uid), client, session, 4'000'000'000);
     CHECK(answer.status == wire::AnswerStatus::malformed);
-    CHECK(answer.message.starts_with("another client opened that session: open one of your own"));
+    CHECK(answer.message.starts_with("that session belongs to another client; open a new session"));
   }
   CHECK(bid(1, "ann", session, 2).status == wire::AnswerStatus::ok);
   greet(world, 3, "ann elsewhere", kLevel, Bytes(16, 'a'));

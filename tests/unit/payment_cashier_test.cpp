@@ -187,6 +187,18 @@ TEST_CASE("whatever is asked in whatever order over restarts, the journal agrees
   }
 }
 
+TEST_CASE("a journal has one writer at a time") {
+  const store::Directory directory;
+  const std::string path = directory.path() + "/payments.db";
+  auto first = Journal::open(path);
+  REQUIRE(first);
+  const auto second = Journal::open(path);
+  REQUIRE_FALSE(second);
+  CHECK(second.error().message.find("another gavel-payment") != std::string::npos);
+  first->reset();
+  CHECK(Journal::open(path));
+}
+
 TEST_CASE("a file that is no journal, or of a later version, is refused by name") {
   store::Directory directory;
   const std::string path = directory.path() + "/payments.db";

@@ -142,7 +142,7 @@ TEST_CASE("a time is meant in its zone, where it may not exist or come twice") {
   CHECK_THAT(utc("2026-10-25 02:30"), Contains("+02:00 for the first, or +01:00"));
   CHECK(utc("2026-10-25 02:30 +01:00") == "2026-10-25 01:30:00 UTC");
   for (const char* wrong : {"2026-02-30 18:00", "2026-12-20", "20.12.2026 18:00", "2026-12-20 6:00 pm"})
-    CHECK_THAT(utc(wrong), Contains("is no time"));
+    CHECK_THAT(utc(wrong), Contains("is not a valid time"));
 }
 
 }  // namespace gavel::sheet

@@ -44,7 +44,7 @@ await inHouse({}, async (house, claim) => {
     const first = await bid(one, ann);
     assert.equal(first.body.verdict, 'accepted');
     assert.deepEqual((await bid(other, ann)).body, first.body);
-    await refused(bid(other, ben), 400, /another client opened/);
+    await refused(bid(other, ben), 400, /belongs to another client/);
     await refused(bid(other, ben, '7/1'), 410, /expired/);
     assert.equal((await ann.get(`${winter}/lots/1/bids`)).bids.length, 1);
   });
@@ -83,7 +83,7 @@ await inHouse({}, async (house, claim) => {
   });
 
   await claim('visitors need their accounts and roles, although names are free in this house', async () => {
-    await refused(send(`${one.url}${winter}/mine`), 401, /log-in/);
+    await refused(send(`${one.url}${winter}/mine`), 401, /login required/);
     await refused(send(`${one.url}${winter}/mine`, null, as({ token: '0'.repeat(64) + ann.token.slice(64) })), 401, /log-in/);
     for (const deed of [() => ben.get(`${winter}/mine`, { bidder: 'ann' }), () => ben.get(`${winter}/lots/1/book`), () => ben.get(`${winter}/invoices`, { bidder: '' }),
       () => ben.command('/api/shop/items', { name: 'Lamp', category: 'lamps', price: eur(5) }),
@@ -118,9 +118,9 @@ await inHouse({}, async (house, claim) => {
   await claim('what is wrong with a request is said', async () => {
     const bid = body => send(`${one.url}${winter}/lots/7/bids`, body, as(ann));
     await refused(bid('{"amount":'), 400, /JSON object/);
-    await refused(bid({ amount: eur(100), maximun: true }), 400, /no field 'maximun'.*maximum/);
-    await refused(bid({ amount: eur(100), vouched: true }), 400, /no field/);
-    for (const minor of [1.5, '100', 2 ** 63]) await refused(bid({ amount: { minor } }), 400, /minor: a whole number/);
+    await refused(bid({ amount: eur(100), maximun: true }), 400, /unknown field 'maximun'.*maximum/);
+    await refused(bid({ amount: eur(100), vouched: true }), 400, /unknown field/);
+    for (const minor of [1.5, '100', 2 ** 63]) await refused(bid({ amount: { minor } }), 400, /invalid minor: expected a whole number/);
     await refused(bid({ amount: eur(1) }), 409, /too low/);
     await refused(bid(`{"amount":${'['.repeat(50000)}${']'.repeat(50000)}}`), 400, /at most/);
     await refused(bid('x'.repeat(200000)), 413, /body too large/);
@@ -128,7 +128,7 @@ await inHouse({}, async (house, claim) => {
     await refused(send(`${one.url}/%zz`), 400, /hexadecimal/);
     await refused(send(`${one.url}/api/sales/%ff`), 404, /sale not found/);
     await refused(send(`${one.url}${winter}/lots/99`), 404, /no lot/);
-    await refused(send(`${one.url}/api/likes/winter/99`, {}, as(ann)), 404, /no such lot/);
+    await refused(send(`${one.url}/api/likes/winter/99`, {}, as(ann)), 404, /lot not found/);
     await refused(send(`${one.url}${winter}/desk`), 405, /POST/);
     await refused(send(`${one.url}/api/house`), 404, /--house/);
   });
@@ -150,7 +150,7 @@ await inHouse({}, async (house, claim) => {
     const hash = await until(async () => (await ann.get(winter)).lots[8].picture_hash);
     const { headers } = await send(`${one.url}${winter}/pictures/${hash}`);
     assert.deepEqual([headers['content-type'], headers['x-content-type-options']], ['image/gif', 'nosniff']);
-    await refused(send(`${one.url}${winter}/pictures/00`), 404, /no such picture/);
+    await refused(send(`${one.url}${winter}/pictures/00`), 404, /picture not found/);
   });
 
   await claim('it speaks TLS, and takes a new certificate at SIGHUP', async () => {

@@ -26,10 +26,11 @@ for (const [language, cases] of Object.entries(amounts)) {
   Object.defineProperty(globalThis, 'navigator', { value: { languages: ['fr', language] }, configurable: true });
   const { money, readAmount } = await import(`${pages}/all/words.js?${language}`);
   for (const [typed, minor] of Object.entries(cases)) assert.equal(readAmount(typed, 'EUR'), minor, `${typed} in ${language}`);
-  for (const [typed, code] of [['$5', 'USD'], ['5 kr', 'SEK'], ['Fr. 5', 'CHF']]) assert.equal(readAmount(typed, code), 500, typed);
-  const currencies = [...String(readFileSync(`${root}common/base/money.cpp`)).matchAll(/\{"([A-Z]{3})", (\d)\}/g)];
-  assert.ok(currencies.length > 10);
-  for (const [, code, decimals] of currencies) assert.equal(readAmount('1', code), 10 ** decimals, code);
+  for (const [typed, code] of [['$5', 'USD'], ['5 kr', 'SEK'], ['Fr. 5', 'CHF'], ['HK$5', 'HKD'], ['$5', 'NZD'], ['₹5', 'INR']]) assert.equal(readAmount(typed, code), 500, typed);
+  const currencies = String(readFileSync(`${root}common/base/money.cpp`)).match(/kCodesByExponent\{([^}]+)\}/)[1].split(',')
+    .flatMap((codes, decimals) => (codes.match(/[A-Z]{3}/g) ?? []).map(code => [code, decimals]));
+  assert.ok(currencies.length > 160);
+  for (const [code, decimals] of currencies) assert.equal(readAmount('1', code), 10 ** decimals, code);
   // Intl counts no decimals for the first three.
   for (const [currency, decimals] of Object.entries({ IQD: 3, IRR: 2, MGA: 2, ISK: 0, CLF: 4, HKD: 2, INR: 2, XOF: 0 })) {
     assert.equal(readAmount('1', currency), 10 ** decimals, currency);

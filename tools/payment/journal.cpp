@@ -1,8 +1,13 @@
 #include "tools/payment/journal.hpp"
 
 #include <SQLiteCpp/SQLiteCpp.h>
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
 
 #include <array>
+#include <cerrno>
+#include <cstring>
 #include <string_view>
 #include <utility>
 
@@ -40,9 +45,28 @@ Money money_of(std::int64_t minor, const std::string& code) {
 
 }  // namespace
 
+/// Makes this connection the journal's only writer. Its automatic checkpoints then run between its own commits, which
+/// rules out SQLite's WAL-reset bug (common/database/state_database.cpp).
+class WriterLock {
+ public:
+  explicit WriterLock(const std::string& path) : fd_(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600)) {
+    if (fd_ >= 0 && ::flock(fd_, LOCK_EX | LOCK_NB) == 0) return;
+    const int error = errno;
+    if (fd_ >= 0) ::close(fd_);
+    throw SQLite::Exception(error == EWOULDBLOCK ? "another gavel-payment is using it; stop it or change --data-dir"
+                                                 : "cannot lock " + path + ": " + std::strerror(error));
+  }
+  ~WriterLock() { ::close(fd_); }
+  WriterLock(const WriterLock&) = delete;
+  WriterLock& operator=(const WriterLock&) = delete;
+
+ private:
+  int fd_;
+};
+
 struct Journal::Open {
   explicit Open(const std::string& path)
-      : file(path), database(path, SQLite::OPEN_READWRITE | SQLite::OPEN_CREATE, kPatienceMs) {
+      : file(path), lock(path + ".lock"), database(path, SQLite::OPEN_READWRITE | SQLite::OPEN_CREATE, kPatienceMs) {
     const int format = database.execAndGet("PRAGMA user_version").getInt();
     if (format > kFormat)
       throw SQLite::Exception("a newer version of gavel-payment wrote this file; upgrade gavel-payment");
@@ -58,6 +82,7 @@ struct Journal::Open {
   }
 
   std::string file;
+  WriterLock lock;
   SQLite::Database database;
   std::optional<SQLite::Statement> find, add, undo;
 };

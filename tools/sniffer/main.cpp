@@ -140,7 +140,7 @@ void check_operators_key(const cli::Settings& settings) {
   if (key && key->holder != keys::Holder::operators && key->holder != keys::Holder::nodes)
     cli::fail_with(cli::Exit::not_authorised,
                    "--key " + settings.key + " is " + keys::what_is(key->holder) +
-                       ", and nodes let operators alone listen: gavel keygen --from house.key --operator FILE");
+                       "; sniffing requires the operator key: gavel cluster keygen --from cluster.key --operator FILE");
 }
 
 /// Whether it is for want of their key that nothing came from these publishers.
@@ -155,26 +155,26 @@ void check_key_of_nodes(const cli::Settings& settings, const std::vector<std::st
   if (theirs && !(ours && ours->open == theirs->open))
     cli::fail_with(cli::Exit::not_authorised, "cluster '" + settings.cluster + "' has the key " +
                                                   keys::fingerprint(theirs->open) +
-                                                  ", and lets its operators alone listen: --key ops.key");
+                                                  "; sniffing requires its operator key: --key ops.key");
 }
 
 /// `waited`: for as long as the options say, and not only until somebody wanted an end.
 [[noreturn]] void say_nobody_is_there(const SniffOptions& options, const Live& live, bool waited) {
   const auto tried = live.endpoints();
   check_key_of_nodes(options.settings, {tried.begin(), tried.end()});
-  std::string said = tried.empty() ? "no node of cluster '" + options.settings.cluster + "' was heard"
-                                   : "nothing of cluster '" + options.settings.cluster + "' came from " +
+  std::string said = tried.empty() ? "no node of cluster '" + options.settings.cluster + "' was found"
+                                   : "no traffic of cluster '" + options.settings.cluster + "' came from " +
                                          cli::joined({tried.begin(), tried.end()});
   if (waited) said += " in " + cli::print(options.settings.timeout);
   if (!live.others().empty())
     said += "; other clusters are: " + cli::joined({live.others().begin(), live.others().end()}) +
-            " (--cluster NAME chooses one)";
+            " (choose one with --cluster NAME)";
   else if (tried.empty())
-    said += "; is one running, and are its beacons sent to this address and port? --node HOST:PORT names one";
+    said += "; check that a node is running and that the beacon options match, or use --node HOST:PORT";
   else
     said += options.settings.nodes.empty()
-                ? "; can that be reached from here?"
-                : "; is a node running there? --node takes the address that clients use, two ports before that";
+                ? "; check that this machine can reach that address"
+                : "; check that a node runs there. --node takes the client port, which is two lower";
   cli::fail_with(cli::Exit::no_quorum, said);
 }
 
@@ -225,7 +225,7 @@ bool sniff_recorded(Recorded& recording, Sniffing& sniffing, Sink& sink) {
 Recorded open_recording(const std::string& name) {
   auto opened = Recorded::open(name);
   if (opened) return *std::move(opened);
-  if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted before a recording came");
+  if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted while waiting for the recording");
   cli::fail_with(opened.error().why == Unreadable::missing ? cli::Exit::not_found : cli::Exit::usage,
                  cli::harmless(opened.error().message));
 }
@@ -256,10 +256,10 @@ std::string wanted_by(const SniffOptions& options) {
 
 std::string not_seen(const SniffOptions& options) {
   if (options.follow) return "no such request was seen";
-  if (options.story == StoryKind::all) return "nothing was seen that passes the filters";
+  if (options.story == StoryKind::all) return "no message matched the filters";
   if (options.nth > 1)
     return name_of(options.story) + " number " + std::to_string(options.nth) +
-           " was not seen: there were fewer; --list names them";
+           " was not seen; use --list to see how many there are";
   return "no " + name_of(options.story) + " was seen";
 }
 
@@ -302,7 +302,7 @@ int run(const SniffOptions& options) {
   if (sniffing.told_anything()) require(sink.finish());
   require(sniffing.end());
   if (whole && options.check && sniffing.nodes_heard() == 0)
-    cli::fail_with(cli::Exit::no_quorum, "the recording holds no message of a node: nothing was checked");
+    cli::fail_with(cli::Exit::no_quorum, "the recording contains no messages from nodes, so nothing was checked");
   if (whole && !sniffing.told_anything()) {
     if (cli::interrupted()) return static_cast<int>(cli::Exit::interrupted);
     cli::fail_with(cli::Exit::not_found, not_seen(options));

@@ -88,6 +88,11 @@ class SaleBooks {
                                  .text("condition", lot.condition)
                                  .money_if_any("fair_value", lot.fair_value)
                                  .text("marks", lot.marks)
+                                 .text("maker", lot.maker)
+                                 .text("category", lot.category)
+                                 .text("condition", lot.condition)
+                                 .money_if_any("fair_value", lot.fair_value)
+                                 .text("marks", lot.marks)
                                  .row);
     // What is printed is handed out.
     add_document("Catalogue", {}, section,
@@ -316,7 +321,8 @@ const std::map<std::string, Section (SaleBooks::*)()> kSaleBooks{
 
 void list_book(Context& context, Section section) {
   std::erase_if(section.columns, [](const Column& column) {
-    return column.key == "currency" || column.key == "description" || column.key == "condition";
+    return column.key == "currency" || column.key == "description" || column.key == "condition" ||
+           column.key == "condition";
   });
   context.output().list(section);
 }

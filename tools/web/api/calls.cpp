@@ -14,12 +14,13 @@ namespace {
 /// Of an answer that is the same for everybody.
 constexpr Duration kFresh = 250ms;
 
-Response without_log_in() { return refusal(401, "no_session", "that needs a log-in: POST /api/account/login"); }
+Response without_log_in() { return refusal(401, "no_session", "login required: log in with POST /api/account/login"); }
 
 /// What the visitor says, in the body or the query.
 Result<Json> fields_given(const Operation& operation, const Request& request) {
   const bool in_body = operation.method() == "POST";
-  if (in_body && !request.query.empty()) return fail("a POST has its fields in the body, and none in the address");
+  if (in_body && !request.query.empty())
+    return fail("a POST request cannot have query parameters; send the fields in the JSON body");
   auto json = in_body ? body_of(request) : Result<Json>(Json(request.query));
   if (!json) return json;
   const Shape given = operation.given();
@@ -28,8 +29,8 @@ Result<Json> fields_given(const Operation& operation, const Request& request) {
     if (part == given.parts.end()) {
       std::vector<std::string> fields;
       for (const Shape& known : given.parts) fields.emplace_back(known.field);
-      return fail("there is no field '" + one.key().substr(0, 40) + "' here; " +
-                  (fields.empty() ? "none is taken" : "there are " + cli::joined(fields)));
+      return fail("unknown field '" + one.key().substr(0, 40) + "'; " +
+                  (fields.empty() ? "this endpoint has no fields" : "valid fields: " + cli::joined(fields)));
     }
     if (!in_body) *one = from_parameter(*part, one->get<std::string>());
   }
@@ -142,9 +143,9 @@ Result<Json> body_of(const Request& request) {
   // Copies of JSON recurse, and an object finds its keys one by one.
   constexpr std::ptrdiff_t kMostMarks = 1024;
   if (std::ranges::count_if(request.body, [](char c) { return c == '[' || c == ':'; }) > kMostMarks)
-    return fail("a body has at most " + std::to_string(kMostMarks) + " arrays and keys");
+    return fail("request body too complex: it may contain at most " + std::to_string(kMostMarks) + " arrays and keys");
   Json json = request.body.empty() ? Json::object() : Json::parse(request.body, nullptr, false);
-  if (!json.is_object()) return fail("the body is to be a JSON object, in UTF-8");
+  if (!json.is_object()) return fail("invalid body: expected a JSON object in UTF-8");
   return Result<Json>(tl::in_place, std::move(json));
 }
 
@@ -159,7 +160,8 @@ void carry_out(Link& link, const Operation& operation, const Fields& named, cons
   wire::Call made{0,  {}, operation.manner <= Manner::ask ? wire::CallKind::query : wire::CallKind::command,
                   {}, {}, *std::move(message)};
   if (operation.manner == Manner::command && !take_request_name(request, made))
-    return visit->answer(refusal(400, "malformed", "Gavel-Request is SESSION/NUMBER, both from 1 on"));
+    return visit->answer(
+        refusal(400, "malformed", "invalid Gavel-Request header: expected SESSION/NUMBER, both 1 or greater"));
   in_group(link, operation.scope, named, visit, [&link, &operation, visit, log_in, made](GroupId group) mutable {
     const auto done = [&operation, visit, log_in](const client::Outcome& outcome) {
       visit->answer(response_to(operation, visit->request, *log_in, outcome));
@@ -177,7 +179,7 @@ void like_lot(Link& link, const Operation& operation, const Fields& named, const
                 if (const auto story = answer_in<sale::Story, sale::Answer>(outcome))
                   return carry_out(link, operation, {{"sale", named.at("sale")}, {"lot", story->number}}, visit);
                 visit->answer(outcome.kind == client::OutcomeKind::ok
-                                  ? refusal(404, "unknown_lot", "there is no such lot")
+                                  ? refusal(404, "unknown_lot", "lot not found in this sale")
                                   : refusal_for(outcome));
               });
   });
@@ -206,7 +208,7 @@ void if_of_house(Link& link, const Visit& visit, const Task& go_on) {
            if (!session)
              return visit->answer(outcome.kind == client::OutcomeKind::ok ? without_log_in() : refusal_for(outcome));
            if (session->profile.role == shop::AccountRole::house) return go_on();
-           visit->answer(refusal(403, "forbidden", "that needs the role house"));
+           visit->answer(refusal(403, "forbidden", "this request needs the role house; log in with a staff account"));
          });
   });
 }

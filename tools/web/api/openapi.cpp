@@ -79,7 +79,8 @@ class OpenApi {
   void add_sessions(const Scope& scope) {
     enter(scope);
     const std::string path = std::string(scope.path) + "/sessions";
-    document_["paths"][path]["post"] = begin(path, "Open a session, for Gavel-Request", reference("schemas/Session"));
+    document_["paths"][path]["post"] =
+        begin(path, "Open a session to use in the Gavel-Request header", reference("schemas/Session"));
   }
 
   std::string text() const { return text_of(document_, 1); }
@@ -98,7 +99,7 @@ class OpenApi {
                                        {"in", "path"},
                                        {"required", true},
                                        {"schema", {{"type", "string"}}}});
-    about["responses"] = {{"200", {{"description", "Done"}, {"content", holding(reply)}}},
+    about["responses"] = {{"200", {{"description", "Success"}, {"content", holding(reply)}}},
                           {"default", reference("responses/Refused")}};
     return about;
   }

@@ -26,26 +26,26 @@ void add_sales(Table& table) {
   using namespace sale;
   using enum Manner;
   table.scope = kSaleScope;
-  table.add<AskStory, Story>(look, "/lots/{lot}", "A lot with its description, and what happened to it");
-  table.add<AskBids, Bids>(look, "/lots/{lot}/bids", "Its public bids");
+  table.add<AskStory, Story>(look, "/lots/{lot}", "Get a lot with its description and events");
+  table.add<AskBids, Bids>(look, "/lots/{lot}/bids", "List a lot's public bids");
   table.add<AskChain, Chain>(look, "/lots/{lot}/chain",
                              "Get the hash chain's value after a bid, to compare with a receipt");
-  table.add<Enrol, Done>(command, "/register", "Accept the terms, and get a paddle");
-  table.add<Bid, BidReply>(command, "/lots/{lot}/bids", "Bid; the house may for others");
-  table.add<Respond, Done>(command, "/lots/{lot}/respond", "Take or decline a lot that was offered");
-  table.add<AskReceipt, Receipt>(ask, "/lots/{lot}/receipt", "The signed receipt of an own bid");
-  table.add<AskMine, Mine>(ask, "/mine", "The own paddle, limit and lots");
-  table.add<AskNotices, Notices>(ask, "/notices", "Outbid, won, extended; for the house, with bidder=, everybody's");
-  table.add<AskInvoices, Invoices>(ask, "/invoices", "Invoices; for the house, with bidder=, everybody's");
-  table.add<Pay, Done>(command, "/invoices/{invoice}/pay", "Pay through the payment service");
-  table.add<chat::Enter, chat::RoomReply>(command, "/room/enter", "Enter the room, to talk");
-  table.add<chat::Say, chat::RoomReply>(command, "/room/say", "Say something");
-  table.add<chat::Mute, chat::RoomReply>(command, "/room/mute", "For the house: mute somebody");
-  table.add<Desk, Done>(command, "/desk", "For the house: a call of the clerk");
-  table.add<Intervene, Done>(command, "/intervene", "For the house: pause, resume, end, withdraw, reopen, offer");
-  table.add<AskBook, Bids>(ask, "/lots/{lot}/book", "For the house: all bids, maxima too");
-  table.add<VoidBid, Done>(command, "/lots/{lot}/void", "For the house: void a bid");
-  table.add<AskBidders, Bidders>(ask, "/bidders", "For the house: who has which paddle");
+  table.add<Enrol, Done>(command, "/register", "Accept the terms and get a paddle");
+  table.add<Bid, BidReply>(command, "/lots/{lot}/bids", "Place a bid; staff can bid for another bidder");
+  table.add<Respond, Done>(command, "/lots/{lot}/respond", "Accept or decline a second-chance offer");
+  table.add<AskReceipt, Receipt>(ask, "/lots/{lot}/receipt", "Get the signed receipt for one of your bids");
+  table.add<AskMine, Mine>(ask, "/mine", "Get your paddle, bidding limit and lots");
+  table.add<AskNotices, Notices>(ask, "/notices", "List your notices; staff can list all with an empty bidder");
+  table.add<AskInvoices, Invoices>(ask, "/invoices", "List your invoices; staff can list all with an empty bidder");
+  table.add<Pay, Done>(command, "/invoices/{invoice}/pay", "Pay an invoice through the payment service");
+  table.add<chat::Enter, chat::RoomReply>(command, "/room/enter", "Join the sale's chat");
+  table.add<chat::Say, chat::RoomReply>(command, "/room/say", "Send a chat message");
+  table.add<chat::Mute, chat::RoomReply>(command, "/room/mute", "Mute a chat user (staff only)");
+  table.add<Desk, Done>(command, "/desk", "Perform a clerk's action (staff only)");
+  table.add<Intervene, Done>(command, "/intervene", "Pause, resume, end, withdraw, reopen or offer (staff only)");
+  table.add<AskBook, Bids>(ask, "/lots/{lot}/book", "List all bids, including maximum bids (staff only)");
+  table.add<VoidBid, Done>(command, "/lots/{lot}/void", "Void a bid (staff only)");
+  table.add<AskBidders, Bidders>(ask, "/bidders", "List bidders and their paddles (staff only)");
   table.scope = kLikesScope;
   table.add<likes::Like, likes::Liked>(command, "/{sale}/{lot}", "Like a lot");
 }
@@ -54,36 +54,37 @@ void add_accounts(Table& table) {
   using namespace customers;
   using enum Manner;
   table.scope = kAccountScope;
-  table.add<desk::Enrol, Done>(password, "/create", "Open an account");
-  table.add<desk::Enter, SessionNow>(password, "/login", "Log in; with `next`, change the password");
+  table.add<desk::Enrol, Done>(password, "/create", "Create an account");
+  table.add<desk::Enter, SessionNow>(password, "/login", "Log in; set `next` to change the password");
   table.add<LogOut, LoggedOut>(command, "/logout", "Log out");
-  table.add<AskSession, SessionNow>(ask, "", "Who is logged in");
-  table.add<Stay, SessionNow>(command, "/stay", "Stay logged in for five more minutes");
-  table.add<AskCart, CartNow>(ask, "/cart", "The cart");
-  table.add<AddToCart, CartNow>(command, "/cart/add", "Put units into it");
-  table.add<RemoveFromCart, CartNow>(command, "/cart/remove", "Take units out");
-  table.add<ClearCart, CartNow>(command, "/cart/clear", "Empty it");
-  table.add<SaveCart, CartNow>(command, "/cart/save", "Keep it for the next log-in");
-  table.add<GiveFeedback, Done>(command, "/feedback", "Rate an item that was bought");
-  table.add<AskRating, Rating>(look, "/ratings/{seller}", "A seller's rating");
+  table.add<AskSession, SessionNow>(ask, "", "Get the logged-in account");
+  table.add<Stay, SessionNow>(command, "/stay", "Extend the login by five minutes");
+  table.add<AskCart, CartNow>(ask, "/cart", "Get your cart");
+  table.add<AddToCart, CartNow>(command, "/cart/add", "Add units of an item to your cart");
+  table.add<RemoveFromCart, CartNow>(command, "/cart/remove", "Remove units of an item from your cart");
+  table.add<ClearCart, CartNow>(command, "/cart/clear", "Empty your cart");
+  table.add<SaveCart, CartNow>(command, "/cart/save", "Save your cart for your next login");
+  table.add<GiveFeedback, Done>(command, "/feedback", "Rate an item that you bought");
+  table.add<AskRating, Rating>(look, "/ratings/{seller}", "Get a seller's rating");
 }
 
 void add_shop(Table& table) {
   using namespace products;
   using enum Manner;
   table.scope = kShopScope;
-  table.add<AskCategories, Categories>(look, "/categories", "In which there is something to buy");
-  table.add<Search, Found>(look, "/search", "Items of a category, by keywords");
-  table.add<AskItems, Items>(look, "/items", "Items by their ids");
-  table.add<AskItemsOf, Items>(look, "/sellers/{seller}", "A seller's items");
-  table.add<RegisterItem, ItemNow>(command, "/items", "Offer an item");
-  table.add<ChangePrice, ItemNow>(command, "/items/{item}/price", "Change its price");
-  table.add<ChangeUnits, ItemNow>(command, "/items/{item}/units", "Add or take away units");
-  table.add<Buy, PurchaseNow>(command, "/purchases", "Buy, under a key that the buyer draws");
-  table.add<AskPurchases, Purchases>(ask, "/purchases", "The own purchases");
-  table.add<AskPurchase, PurchaseNow>(ask, "/purchases/{key}", "How far one is");
-  table.add<Pay, PurchaseNow>(command, "/purchases/{key}/pay", "Pay for what was won in an auction");
-  table.add<AskSales, Purchases>(ask, "/sold", "Purchases of the own items");
+  table.add<AskCategories, Categories>(look, "/categories", "List the categories that have items for sale");
+  table.add<Search, Found>(look, "/search", "Search a category by keywords");
+  table.add<AskItems, Items>(look, "/items", "Get items by ID");
+  table.add<AskItemsOf, Items>(look, "/sellers/{seller}", "List a seller's items");
+  table.add<RegisterItem, ItemNow>(command, "/items", "Add an item for sale");
+  table.add<ChangePrice, ItemNow>(command, "/items/{item}/price", "Change an item's price");
+  table.add<ChangeUnits, ItemNow>(command, "/items/{item}/units", "Change an item's stock");
+  table.add<Buy, PurchaseNow>(command, "/purchases", "Buy items; `key` is an idempotency key that you generate");
+  table.add<AskPurchases, Purchases>(ask, "/purchases", "List your purchases");
+  table.add<AskPurchase, PurchaseNow>(ask, "/purchases/{key}", "Get the status of a purchase");
+  table.add<Pay, PurchaseNow>(command, "/purchases/{key}/pay", "Pay for an item that you won in an auction");
+  table.add<AskDeclines, Declines>(ask, "/declines", "Get the reasons why your purchases were declined");
+  table.add<AskSales, Purchases>(ask, "/sold", "List the purchases of items that you sell");
 }
 
 }  // namespace

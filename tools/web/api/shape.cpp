@@ -12,7 +12,7 @@ namespace {
 constexpr std::int64_t kMicrosInMilli = 1000;
 
 tl::unexpected<Error> expects(const Shape& shape, const std::string& what) {
-  return fail((shape.field.empty() ? "the body" : std::string(shape.field)) + ": " + what + " is expected");
+  return fail("invalid " + std::string(shape.field.empty() ? "body" : shape.field) + ": expected " + what);
 }
 
 Result<void> write_number(const Shape& shape, const Json& json, wire::Writer& out) {
@@ -51,7 +51,7 @@ Result<void> write_record(const Shape& shape, const Json& json, wire::Writer& ou
   if (!json.is_null() && !(json.is_object() && std::all_of(given.begin(), given.end(), is_field))) {
     std::vector<std::string> fields;
     for (const Shape& part : shape.parts) fields.emplace_back(part.field);
-    return expects(shape, "an object with no other keys than " + cli::joined(fields));
+    return expects(shape, "an object with only these keys: " + cli::joined(fields));
   }
   static const Json kAbsent;
   out.array(shape.parts.size());

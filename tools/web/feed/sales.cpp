@@ -79,7 +79,7 @@ void Sales::picture(const std::string& sale, const std::string& hash, const Visi
       if (const auto type = sale::picture_type(*bytes); !type.empty())
         return visit->answer({200, {type, bytes}, {{"Cache-Control", "public, max-age=31536000, immutable"}}});
       link_.forget(group, question);
-      visit->answer(refusal(404, "not_found", "there is no such picture"));
+      visit->answer(refusal(404, "not_found", "picture not found; use the picture_hash of a lot"));
     });
   });
 }
