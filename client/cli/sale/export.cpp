@@ -88,15 +88,11 @@ class SaleBooks {
                                  .text("condition", lot.condition)
                                  .money_if_any("fair_value", lot.fair_value)
                                  .text("marks", lot.marks)
-                                 .text("maker", lot.maker)
-                                 .text("category", lot.category)
-                                 .text("condition", lot.condition)
-                                 .money_if_any("fair_value", lot.fair_value)
-                                 .text("marks", lot.marks)
                                  .row);
     // What is printed is handed out.
     add_document("Catalogue", {}, section,
-                 "lot marks picture title maker description condition quantity kind estimate_low estimate_high start");
+                 "lot marks picture title maker description condition quantity kind estimate_low estimate_high "
+                 "fair_value start");
     return section;
   }
 
@@ -321,8 +317,7 @@ const std::map<std::string, Section (SaleBooks::*)()> kSaleBooks{
 
 void list_book(Context& context, Section section) {
   std::erase_if(section.columns, [](const Column& column) {
-    return column.key == "currency" || column.key == "description" || column.key == "condition" ||
-           column.key == "condition";
+    return column.key == "currency" || column.key == "description" || column.key == "condition";
   });
   context.output().list(section);
 }
