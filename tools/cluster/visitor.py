@@ -1,4 +1,4 @@
-"""Somebody at gavel-web, by tools/web/INTERFACE.md: logged in, and with commands that count once however often they are sent."""
+"""Somebody at gavel-web, by tools/docs/reference/http-api.md: logged in, and with commands that count once however often they are sent."""
 
 from __future__ import annotations
 

@@ -161,7 +161,7 @@ struct Sale {
   GAVEL_FIELDS(id, group, terms, genesis, members, restored, added, archived);
 };
 
-/// Who may take part in what the house sells. Gateways see to it (node/ACCOUNTS.md).
+/// Who may take part in what the house sells. Gateways see to it (tools/docs/how-to/manage-accounts.md).
 struct HouseRules {
   /// Bids, texts and likes come from who is logged in. Otherwise names are free, and the other rules rest.
   bool accounts_required = false;
