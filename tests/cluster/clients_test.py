@@ -83,7 +83,7 @@ class Full(StayingClients):
         # Whoever asks the nodes is a client as well, so what the watchers themselves say has to do.
         for i in range(6):
             watcher = self.watcher()
-            wait_until(f"{i + 1} are in", lambda: "welcomed" in self.messages(watcher), 10, 0.05)
+            wait_until(f"{i + 1} are in", lambda: "gavel: connected:" in self.messages(watcher), 10, 0.05)
         gateways = [re.findall(r"\bconnected: (\w+)", self.messages(watcher))[-1] for watcher in self.watchers]
         self.say(f"served by {' '.join(sorted(gateways))}")
         self.assertEqual(sorted(gateways), ["n1"] * 3 + ["n2"] * 3)
@@ -95,7 +95,7 @@ class Full(StayingClients):
         self.watchers[0].terminate()
         self.watchers[0].wait()
         late = self.watcher(name="late")
-        wait_until("the next one is in", lambda: "welcomed" in self.messages(late), 10, 0.05)
+        wait_until("the next one is in", lambda: "gavel: connected:" in self.messages(late), 10, 0.05)
 
 
 class Watching(StayingClients):
