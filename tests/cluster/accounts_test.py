@@ -77,7 +77,7 @@ class Accounts(keys_test.KeyedClusterTest):
             self.assertNotIn("876543", self.typed("office", "-o json " + line))
         self.assertNotIn("Sue", self.typed("eve", "-o json sale show winter"))
         self.assertIn("876543.21", self.typed("ann", "mine"))
-        self.assertIn("vouches for it", self.typed("eve", f"receipt verify {receipt}"))
+        self.assertIn("certifies it", self.typed("eve", f"receipt verify {receipt}"))
         self.assertEqual(self.with_key("other.pub").run("receipt", "verify", receipt)[0], REJECTED)
         if self.recorder:
             self.assertEqual(self.recorder.end(), "")

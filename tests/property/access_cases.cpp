@@ -163,7 +163,7 @@ TEST_CASE("sellers offer and start their own items, the house everybody's, and b
   CHECK(add(boss, "c") == "");
   CHECK(house.world.node(1).directory()->items().at("b").seller == "sue");
   CHECK(house.world.node(1).directory()->items().at("c").seller == "tom");
-  CHECK_THAT(start(sue, "c"), Contains("no item of sue"));
+  CHECK_THAT(start(sue, "c"), Contains("not an item of sue"));
   CHECK(start(sue, "b") == "");
   CHECK(start(boss, "c") == "");
   // In the shop the caller's role counts, on whose connection ever.
@@ -244,7 +244,7 @@ TEST_CASE("a node that has just started takes no bid before it knows the house r
   auto again = house.visit(2, 'e');
   again.sessions = eve.sessions;
   house.send(again, host::command(house.lot, eve.sessions.at(house.lot), 99, host::bid_of(5000)));
-  CHECK_THAT(house.world.next<wire::Answer>(again.routing_id).value().message, Contains("house rules"));
+  CHECK_THAT(house.world.next<wire::Answer>(again.routing_id).value().message, Contains("cluster settings"));
   CHECK(forbidden(house.bid(again)) != "");
 }
 
@@ -277,14 +277,14 @@ TEST_CASE("who sends too much is told the limit and when to come again, and othe
   };
   const auto eve = house.visit(1, 'e');
   CHECK(taken(eve, 100) == 50);
-  CHECK_THAT(last.message, Contains("a client may make 10 calls a second"));
+  CHECK_THAT(last.message, Contains("a client may make 10 requests a second"));
   house.world.run(last.retry_after);
   CHECK(taken(eve, 100) == 10);
 
   int of_key = 0;
   for (int i = 0; i < 8; ++i) of_key += taken(house.visit(1, 'k'), 50);
   CHECK(of_key == 250);
-  CHECK_THAT(last.message, Contains("one key may make 50 calls a second"));
+  CHECK_THAT(last.message, Contains("one key may make 50 requests a second"));
 
   for (int i = 0; i < 100; ++i) taken(eve, 500);
   CHECK(house.world.node(1).counters().frames_unread > 70);

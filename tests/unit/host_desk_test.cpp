@@ -99,7 +99,7 @@ TEST_CASE("what only nodes may say to the marketplace is refused, and so is what
   const auto is_refused = [&](wire::Call call) {
     const auto answer = market.world.call(1, "eve", std::move(call));
     return answer.status == wire::AnswerStatus::malformed && answer.body.empty() &&
-           answer.message == "speaking for a node needs one of the cluster's own nodes";
+           answer.message == "an internal message needs one of the cluster's own nodes";
   };
   for (const Bytes& body :
        {said(customers::CreateAccount{"eve", {"hash"}}), said(customers::LogIn{"ann", id_of('e'), true, {}}),

@@ -137,7 +137,7 @@ TEST_CASE("a founder that dies before it has founded founds nothing afterwards, 
   const std::uint64_t target = manager == Uid{4} ? 3 : 4;
   Sender sender(world, target, former, cluster.backup);
   REQUIRE(sender.send_all().done);
-  for (int tries = 0; tries < 5000 && !Contains("not taken it yet").match(sender.again().message); ++tries)
+  for (int tries = 0; tries < 5000 && !Contains("not accepted the restore yet").match(sender.again().message); ++tries)
     world.run(1ms);
   // It dies when its proposal has got its place in the order, of which it has not heard yet.
   const auto& directory = *world.node(manager.value).replica(kDirectoryGroup);
@@ -188,12 +188,12 @@ TEST_CASE("what is no state of that auction, or of one that is led, is refused i
   CHECK_THAT(refusal(lamp.group, good), Contains("is not lost"));
   CHECK_THAT(refusal(vase.group, good), Contains("is of auction lamp"));
   CHECK_THAT(refusal(GroupId{77}, good), Contains("no auction in group"));
-  CHECK_THAT(refusal(lamp.group, state_of(world, 1, kDirectoryGroup)), Contains("another service's"));
-  CHECK_THAT(refusal(lamp.group, good.substr(0, good.size() - 9)), Contains("is damaged"));
-  CHECK_THAT(refusal(lamp.group, Bytes(300, 'x')), Contains("is damaged"));
+  CHECK_THAT(refusal(lamp.group, state_of(world, 1, kDirectoryGroup)), Contains("another service"));
+  CHECK_THAT(refusal(lamp.group, good.substr(0, good.size() - 9)), Contains("is corrupt"));
+  CHECK_THAT(refusal(lamp.group, Bytes(300, 'x')), Contains("is corrupt"));
   CHECK_THAT(refusal(lamp.group, good, [](Sender& s) { s.piece.digest.value ^= 1U; }), Contains("do not make up"));
   CHECK_THAT(refusal(lamp.group, good, [](Sender& s) { s.piece.size = std::uint64_t{1} << 40U; }), Contains("bytes"));
-  CHECK_THAT(refusal(lamp.group, good, [](Sender& s) { s.piece.size -= 1; }), Contains("no next piece"));
+  CHECK_THAT(refusal(lamp.group, good, [](Sender& s) { s.piece.size -= 1; }), Contains("out of order"));
   CHECK(record_of(world, 1, lamp.group).group == lamp.group);
 
   // Forced, it goes on from the backup all the same.
@@ -229,7 +229,7 @@ TEST_CASE("a state is kept until the directory shows what became of the request 
     world.run(1s);
     const auto answer = sender.again();
     CHECK(answer.done);
-    CHECK_THAT(answer.message, Contains("not taken it yet"));
+    CHECK_THAT(answer.message, Contains("not accepted the restore yet"));
   }
   Sender other(world, 4, cluster.lamp.group, cluster.backup);
   CHECK_THAT(other.send(0, 50).message, Contains("comes first"));
@@ -267,7 +267,7 @@ TEST_CASE("a state whose numbers leave no room to go on is refused") {
     return sender.send_all().message;
   };
   constexpr std::uint64_t kMost = ~std::uint64_t{0};
-  const auto refused = Contains("is damaged: its parts do not fit together");
+  const auto refused = Contains("is corrupt: its parts are inconsistent");
   CHECK_THAT(message([](auto& s) { s.term.round = kMost; }), refused);
   CHECK_THAT(message([](auto& s) { s.view.term.round = s.term.round + 1; }), refused);
   CHECK_THAT(message([](auto& s) { s.slot = Slot{kMost - 1}; }), refused);
@@ -288,7 +288,7 @@ TEST_CASE("a state whose numbers leave no room to go on is refused") {
   };
   CHECK_THAT(with_session({{kMost}, {}, {1}, {}}), Contains("its sessions"));
   CHECK_THAT(with_session({{1}, WallTime{INT64_MAX}, {1}, {}}), Contains("its sessions"));
-  CHECK(message([](auto& /*s*/) {}).find("damaged") == std::string::npos);
+  CHECK(message([](auto& /*s*/) {}).find("corrupt") == std::string::npos);
 }
 
 TEST_CASE("pieces count once, in their order, and an upload that stops is forgotten") {
@@ -302,7 +302,7 @@ TEST_CASE("pieces count once, in their order, and an upload that stops is forgot
   CHECK_FALSE(sender.send(60, 10).done);
   CHECK(sender.send(50, 10).done);
   world.run(11s);
-  CHECK_THAT(sender.send(60, 10).message, Contains("begin again"));
+  CHECK_THAT(sender.send(60, 10).message, Contains("Run the restore again"));
   CHECK(sender.send(0, 50).done);
 
   // No more than a few at a time, and no more bytes than there is room for.

@@ -176,16 +176,16 @@ TEST_CASE("what is no whole backup founds nothing, and says why") {
   const auto start = [&](wire::Archive archive) {
     world.start(11, true, [&](NodeSetup& s) { s.restore = std::move(archive); });
   };
-  CHECK_THROWS_WITH(start(former.backup({former.lamp.group})), Catch::Matchers::Contains("holds no directory"));
+  CHECK_THROWS_WITH(start(former.backup({former.lamp.group})), Catch::Matchers::Contains("has no cluster metadata"));
   auto wrong = former.backup({kDirectoryGroup, former.lamp.group});
   wrong.groups[1].state = wrong.groups[0].state;
   wrong.groups[1].slot = wrong.groups[0].slot;
-  CHECK_THROWS_WITH(start(wrong), Catch::Matchers::Contains("is damaged: the state of group"));
+  CHECK_THROWS_WITH(start(wrong), Catch::Matchers::Contains("is corrupt: the state of group"));
   auto endless = former.backup({kDirectoryGroup});
   auto snapshot = wire::snapshot_in(endless.groups[0]).value();
   snapshot.term.round = ~std::uint64_t{0};
   endless.groups[0].state = share(wire::encode(snapshot));
-  CHECK_THROWS_WITH(start(endless), Catch::Matchers::Contains("do not fit together"));
+  CHECK_THROWS_WITH(start(endless), Catch::Matchers::Contains("are inconsistent"));
 }
 
 }  // namespace gavel::host
