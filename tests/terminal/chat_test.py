@@ -122,7 +122,7 @@ class Chat(unittest.TestCase):
         ben = Terminal([GAVEL, "shell", "--as", "ben"], XDG_STATE_HOME=str(self.place / "ben"))
         ben.wait_for("gavel> ")
         gavel("room", "invite", "@friends", "ben", "--as", "ann", state="ann")
-        ben.wait_for("ann invites you to @friends: chat @friends")
+        ben.wait_for("ann invites you to @friends: room chat @friends")
         ben.type("chat @friends\r")
         ben.wait_for("@friends: ann, ben are here")
         ben.type("say @friends hello\r")

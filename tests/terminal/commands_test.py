@@ -287,7 +287,7 @@ class Commands(unittest.TestCase):
         shell = Terminal([GAVEL, "--as", "ann", "shell"], **self.environment)
         shell.wait_for("gavel> ")
         shell.type("join shown\r")
-        shell.wait_for("ann takes part")
+        shell.wait_for("ann has joined")
         shell.wait_for("gavel> ")
         shell.type("bid shown 30.")
         shell.wait_for("30.")
