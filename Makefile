@@ -61,6 +61,10 @@ shop: deps ## the same with a payment service, for sellers and buyers: says what
 	@$(call compile,release) --target gavel-node gavel gavel-payment
 	@$(cluster) shop $(N)
 
+sale: deps ## start a local cluster and the web server with the sample sale open
+	@$(call compile,release) --target gavel-node gavel gavel-payment gavel-web
+	@$(cluster) sale
+
 web: deps ## serve its pages at http://127.0.0.1:7480, with the cluster's picture, until Ctrl-C
 	@$(call compile,release) --target gavel-web
 	@$(cluster) web
@@ -156,12 +160,12 @@ install: install-lib deps ## install the programs and the library under PREFIX (
 	@$(call compile,release) --target gavel-node gavel gavel-web gavel-payment gavel-sniff gavel-bench
 	@cmake --install build --prefix $(PREFIX) --component programs
 
-install-lib: ## install the library alone, for projects that build on it (common/README.md)
+install-lib: ## install the library alone, for projects that build on it (tools/docs/how-to/use-the-library.md)
 	@$(call install,$(call until,demonstrate))
 	@$(call compile,library)
 	@cmake --install build/library --prefix $(PREFIX) --component library
 
-package: ## write the Debian packages into build/package/ (tools/package/README.md; REVISION=2 for later ones)
+package: ## write the Debian packages into build/package/ (tools/docs/how-to/install.md; REVISION=2 for later ones)
 	@$(call install,$(call until,test) debhelper build-essential)
 	@$(call compile,release) --target gavel-node gavel gavel-web gavel-payment gavel-sniff gavel-bench gavel_group
 	@tools/package/build $(REVISION)
@@ -173,4 +177,4 @@ check-package: package ## install, use, upgrade and remove them on three fresh D
 clean: ## remove everything that was built
 	@rm -rf build $(modules)
 
-.PHONY: help deps deps-peers build house all demo up shop web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean
+.PHONY: help deps deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean

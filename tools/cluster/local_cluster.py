@@ -120,6 +120,7 @@ class LocalCluster:
         self.operators_key = None  # a file, if the nodes have a key: for clients and the sniffer
         self.nodes = []
         self.payment = None  # a PaymentService, of a cluster that is a shop
+        self.web = None  # the Process of a web server that stops with the cluster
 
     # -- its state on disk
 
@@ -136,6 +137,7 @@ class LocalCluster:
             "payment": self.payment and {
                 "address": self.payment.address, "pid": self.payment.process.pid if self.payment.process else None,
                 "started": self.payment.process.started if self.payment.process else None},
+            "web": self.web and {"pid": self.web.pid, "started": self.web.started},
         }
         part = self.state_file.with_suffix(".part")
         part.write_text(json.dumps(state, indent=1) + "\n")
@@ -167,6 +169,8 @@ class LocalCluster:
         if payment := state.get("payment"):
             process = Process(payment["pid"], payment["started"]) if payment["pid"] else None
             cluster.payment = PaymentService(cluster.directory, payment["address"], process)
+        if web := state.get("web"):
+            cluster.web = Process(web["pid"], web["started"])
         return cluster
 
     # -- nodes
@@ -262,6 +266,9 @@ class LocalCluster:
         if self.payment and self.payment.alive():
             self.payment.process.end(patience)
             self.payment.process = None
+        if self.web:
+            self.web.end(patience)
+            self.web = None
         deadline = time.monotonic() + patience
         killed = []
         for node in self.nodes:
@@ -284,6 +291,8 @@ class LocalCluster:
                 node.process.kill()
         if self.payment and self.payment.process:
             self.payment.process.kill()
+        if self.web:
+            self.web.kill()
 
     def remove(self):
         """Its directory, when it is one (it has a cluster.json) and nothing runs in it any more."""

@@ -6,6 +6,9 @@ import re
 from local_cluster import LocalCluster
 from processes import Failure, Process, wait_until
 
+USUAL_PORT = 7480
+ADDRESS = re.compile(r"http://\S+")
+
 
 def command(cluster: LocalCluster, picture: bool = True) -> list[str]:
     program = cluster.programs / "gavel-web"
@@ -19,4 +22,17 @@ def launch(cluster: LocalCluster, picture: bool = True) -> tuple[Process, str]:
     cluster.directory.mkdir(parents=True, exist_ok=True)
     log = cluster.directory / "web.log"
     process = Process.start([*command(cluster, picture), "--listen", "127.0.0.1:0"], log, tied=True)
-    return process, wait_until("gavel-web listens", lambda: re.search(r"http://\S+", log.read_text()), 10)[0]
+    return process, wait_until("gavel-web listens", lambda: ADDRESS.search(log.read_text()), 10)[0]
+
+
+def launch_with(cluster: LocalCluster) -> str:
+    """Starts a server that runs until the cluster stops, on the usual port if that is free. Returns its address."""
+    log = cluster.directory / "web.log"
+    for port in (USUAL_PORT, 0):
+        log.unlink(missing_ok=True)
+        cluster.web = process = Process.start([*command(cluster), "--allow-faults", "--listen", f"127.0.0.1:{port}"], log)
+        cluster.save()
+        wait_until("gavel-web listens", lambda: not process.alive() or ADDRESS.search(log.read_text()), 10)
+        if process.alive() and (address := ADDRESS.search(log.read_text())):
+            return address[0]
+    raise Failure(f"gavel-web did not start; see {log}")
