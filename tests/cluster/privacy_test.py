@@ -105,7 +105,7 @@ class Secrets(ClusterTest):
     def start_web(self, program: pathlib.Path | None = None) -> str:
         command = web_server.command(self.cluster, False)
         log = self.directory / ("released-web.log" if program else "web.log")
-        server = Process.start([str(program or command[0]), *command[1:], "--listen", "127.0.0.1:0", "--rate", "0"], log, tied=True)
+        server = Process.start([str(program or command[0]), *command[1:], "--listen", "127.0.0.1:0", "--rate", "99999"], log, tied=True)
         self.addCleanup(server.kill)
         return wait_until("gavel-web listens", lambda: re.search(r"http://\S+", log.read_text()), 20)[0]
 
@@ -183,13 +183,14 @@ class Secrets(ClusterTest):
         self.typed("rival", "say winter 'under an alias'")
         self.typed("rival", "account alias 'paddle 1'")
         self.typed("rival", "say winter 'as another bidder'")
-        with urllib.request.urlopen(self.start_web().rstrip("/") + "/api/sales/winter", timeout=30) as response:
-            lines = json.load(response)["lines"].values()
+        winner = Visitor(self.start_web().split("/")[2], WINNER)
+        winner.command("sales/winter", "room/enter")
+        lines = winner.get("sales/winter")["lines"].values()
         speakers = {line["text"]: re.sub(r"Guest \w{6}", "Guest", line["who"]) for line in lines}
         self.assertEqual(speakers, {"before I register": "Guest", "with a paddle": "Paddle 1", "under an alias": "magpie",
                                     "as another bidder": "Guest"})
         self.typed("office", "room mute winter 'Paddle 1'")
-        self.assertIn("muted", self.typed(WINNER, "say winter again", REJECTED))
+        self.assertEqual(winner.command("sales/winter", "room/say", text="again")["verdict"], "muted")
 
     def test_released_programs(self) -> None:
         """the client and the web server of 1.0.0 show, watch and bid, find no secret, and never report tampering"""

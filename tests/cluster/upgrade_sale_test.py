@@ -16,7 +16,8 @@ class UpgradeDuringSale(SaleTest, upgrade_test.MixedClusterTest):
     def office_work(self, lot: int) -> None:
         """Commands whose effects or replies differ at level 3. All replicas must still agree."""
         (self.directory / "letterhead").write_text(f"House {lot}")
-        for line in (f"lot add winter/{lot} --title Jug --start 10", f"lot add winter/{lot}S --title Urn --start 10 --kind sealed --reserve 90",
+        for line in (f"lot add winter/{lot} --title Jug --start 10",
+                     f"lot add winter/{lot}S --title Urn --start 10 --kind sealed --reserve 90",
                      "sale start winter --for 1h", f"bid winter/{lot} --max 50 --as ann", f"bid winter/{lot}S 40 --as bob",
                      f"lot end winter/{lot} --reason due", f"lot end winter/{lot}S --reason due", "sale bill winter",
                      "sale set winter --letterhead letterhead --reason moved", "say winter hello --as ann"):

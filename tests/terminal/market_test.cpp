@@ -187,7 +187,7 @@ TEST_CASE("market: a declined payment is said, buys nothing, and the next try is
   market.gateway.declines = true;
   const auto said = market.type({"buyer", "purchase", "1"});
   CHECK(said.code == Exit::rejected);
-  CHECK(said.err.find("the payment was declined") != std::string::npos);
+  CHECK(said.err.find(": nothing was charged") != std::string::npos);
   CHECK(market.data({"buyer", "item", "1"})["units"] == 3);
   market.gateway.declines = false;
   CHECK(market.data({"buyer", "purchase", "1"})["purchase"] == 2);

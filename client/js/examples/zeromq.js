@@ -1,4 +1,4 @@
-// A client of the nodes themselves, after "A client in another language" in common/wire/WIRE.md, whose steps the numbers
+// A client of the nodes themselves, after tools/docs/how-to/write-a-client.md, whose steps the numbers
 // name. It bids for an auction again and again, and prints each bid when it comes back as an event, whichever node dies.
 //   node zeromq.js CLUSTER HOST:PORT AUCTION NAME COUNT
 import { randomBytes } from 'node:crypto';

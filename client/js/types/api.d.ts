@@ -3,7 +3,7 @@ export type paths = Record<string, never>;
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
-        /** @description A number of 64 bits, in decimal digits */
+        /** @description A 64-bit integer as a decimal string */
         Id: string;
         /** @description Milliseconds since 1970 by the cluster's clock; 0: none */
         Time: number;
@@ -12,9 +12,9 @@ export interface components {
         /** @description Hexadecimal */
         Bytes: string;
         Refusal: {
-            /** @description For programs */
+            /** @description A stable error code */
             verdict: string;
-            /** @description For people */
+            /** @description A human-readable explanation, which may change between releases */
             message: string;
         };
         Session: {
@@ -25,7 +25,7 @@ export interface components {
         };
         SaleBrief: {
             sale: string;
-            /** @description False: it does not answer, and the rest says nothing */
+            /** @description False if the sale does not respond; ignore the other fields in that case */
             available: boolean;
             title: string;
             start: components["schemas"]["Time"];
@@ -36,32 +36,32 @@ export interface components {
         SaleBoard: {
             place: components["schemas"]["Id"];
             now: components["schemas"]["Time"];
-            /** @description The sale has a leader and a majority */
+            /** @description The sale has a leader and a quorum */
             available?: boolean;
             sale?: components["schemas"]["SaleView"];
-            /** @description Of its currency */
+            /** @description The ISO 4217 exponent of the sale's currency */
             decimals?: number;
-            /** @description The numbers of the lots */
+            /** @description The lot numbers in catalogue order */
             order?: string[];
-            /** @description Without descriptions */
+            /** @description The lots, without descriptions and condition reports */
             lots?: {
                 [key: string]: components["schemas"]["LotTerms"];
             };
             views?: {
                 [key: string]: components["schemas"]["LotView"];
             };
-            /** @description A lot's latest one, of those that this server has seen */
+            /** @description The latest note that this server has seen for each lot */
             notes?: {
                 [key: string]: components["schemas"]["Note"];
             };
             likes?: {
                 [key: string]: number;
             };
-            /** @description The room's last 50 */
+            /** @description The last 50 chat messages */
             lines?: {
                 [key: string]: components["schemas"]["Line"];
             };
-            /** @description At this server */
+            /** @description The number of visitors connected to this server */
             visitors?: number;
         };
         NodeSeen: {
@@ -81,14 +81,14 @@ export interface components {
         };
         Moment: {
             time: components["schemas"]["Time"];
-            /** @description In the order of their uids */
+            /** @description Ordered by node ID */
             nodes: components["schemas"]["NodeSeen"][];
             groups: components["schemas"]["GroupSeen"][];
             acknowledged: number;
             lost: number;
             doubled: number;
             violations: number;
-            /** @description Messages that were not seen */
+            /** @description Messages that this server did not capture */
             missed: number;
         };
         ElectionStep: {
@@ -130,7 +130,7 @@ export interface components {
                 recorded: boolean;
                 takes_faults: boolean;
             };
-            /** @description Nodes that are cut or slow */
+            /** @description Nodes with an injected cut or slow fault */
             hurt?: {
                 [key: string]: string;
             };
@@ -171,6 +171,7 @@ export interface components {
             letterhead: string;
             secret: components["schemas"]["Bytes"];
             endorsement: components["schemas"]["Bytes"];
+            full_disclosure: boolean;
         };
         Note: {
             slot: components["schemas"]["Id"];
@@ -180,6 +181,11 @@ export interface components {
             bids: number;
             round: number;
             outcome: components["schemas"]["Bytes"];
+        };
+        Restore: {
+            series: string;
+            time: components["schemas"]["Time"];
+            invoices: number;
         };
         SaleView: {
             terms: components["schemas"]["Terms"];
@@ -195,6 +201,7 @@ export interface components {
             live: string;
             notices: number;
             notes: components["schemas"]["Note"][];
+            restores: components["schemas"]["Restore"][];
         };
         Line: {
             number: number;
@@ -227,6 +234,11 @@ export interface components {
             estimate_high: number;
             picture: string;
             picture_hash: components["schemas"]["Bytes"];
+            maker: string;
+            category: string;
+            condition: string;
+            fair_value: number;
+            marks: string;
         };
         Outcome: {
             terms: components["schemas"]["LotTerms"];
@@ -282,6 +294,11 @@ export interface components {
             bids: components["schemas"]["Offer"][];
             voided: number[];
             next: number;
+            at_prices: boolean;
+            outbid: number[];
+        };
+        Chain: {
+            value: components["schemas"]["Bytes"];
         };
         Done: {
             /** @enum {string} */
@@ -366,6 +383,12 @@ export interface components {
             /** @enum {string} */
             state: "made" | "pending" | "declined" | "cancelling" | "cancelled";
             reference: string;
+            reason: string;
+        };
+        InvoiceHead: {
+            letterhead: string;
+            title: string;
+            zone: string;
         };
         Invoice: {
             number: number;
@@ -376,6 +399,7 @@ export interface components {
             lines: components["schemas"]["InvoiceLine"][];
             credited: number;
             payments: components["schemas"]["Payment"][];
+            head: components["schemas"]["InvoiceHead"] | null;
         };
         Invoices: {
             invoices: components["schemas"]["Invoice"][];
@@ -509,9 +533,16 @@ export interface components {
             purchases: components["schemas"]["Purchase"][];
             next: number | null;
         };
+        Decline: {
+            key: string;
+            reason: string;
+        };
+        Declines: {
+            declines: components["schemas"]["Decline"][];
+        };
     };
     responses: {
-        /** @description Not done; after 504 that is not known. A refused bid has the fields of BidReply, too. */
+        /** @description The request failed. After status 504 its outcome is unknown. A rejected bid also has the fields of BidReply. */
         Refused: {
             headers: {
                 [name: string]: unknown;
@@ -522,9 +553,9 @@ export interface components {
         };
     };
     parameters: {
-        /** @description SESSION/NUMBER. Sent again under the same, through any server, a command counts once and has the same reply. */
+        /** @description An idempotency key of the form SESSION/NUMBER. A command that you retry with the same key, through any server, is applied once and returns the same response. */
         Request: string;
-        /** @description Asks for a token in the place of the cookie. */
+        /** @description Return a bearer token instead of setting a cookie. */
         Token: "1";
     };
     requestBodies: never;
