@@ -26,7 +26,7 @@ install  = have=$$(dpkg-query -W -f '$${db:Status-Status}\n' $(1) 2>/dev/null | 
 help: ## list the targets
 	@sed -nE 's|^([a-z -]+):.*## |\1\t|p' Makefile | expand -t 18
 
-deps: ## install the Debian packages that are missing (tools/packages.txt)
+deps: ## install missing Debian packages (tools/packages.txt)
 	@$(call install,$(call packages,tools/packages.txt))
 
 # What the tests of the pages and of client/js need from npm.
@@ -35,21 +35,21 @@ $(modules): %/node_modules: %/package-lock.json | deps
 	@command -v npm >/dev/null || { $(call install,nodejs npm); }
 	@cd $* && npm ci --ignore-scripts --no-audit --no-fund --loglevel=error && touch node_modules
 
-deps-peers: ## install the systems to compare with, for bench-peers (tools/bench/peers/packages.txt)
+deps-peers: ## install the systems that bench-peers compares (tools/bench/peers/packages.txt)
 	@$(call install,$(call packages,tools/bench/peers/packages.txt))
 
-build: deps ## build the programs: gavel-node, gavel, gavel-web, gavel-payment, gavel-sniff, gavel-sim and gavel-bench land in build/bin/
+build: deps ## build the programs into build/bin/
 	@$(call compile,release) --target gavel-node gavel gavel-web gavel-payment gavel-sniff gavel-sim gavel-bench
 
 house: deps
 	@$(call compile,release) --target gavel-node gavel gavel-sniff
 
-all: deps $(modules) ## build everything, the tests too
+all: deps $(modules) ## build the programs and the tests
 	@$(call compile,release)
 
-demo: ## five nodes, one auction, two of its leaders killed: watch nothing get lost
+demo: ## run an auction on five nodes, kill two leaders, and check that no bid is lost
 	@$(call install,$(call until,test))
-	@[ -x build/bin/gavel ] || echo "Gavel is compiled first: it takes five to nine minutes on two cores, and seconds the next time."
+	@[ -x build/bin/gavel ] || echo "Building Gavel. The first build takes about five minutes on two cores."
 	@cmake --preset release >/dev/null
 	@NINJA_STATUS='[%p, %es] ' cmake --build --preset release -j $(JOBS) --target gavel-node gavel gavel-web
 	@$(cluster) demo
@@ -57,7 +57,7 @@ demo: ## five nodes, one auction, two of its leaders killed: watch nothing get l
 up: house ## start a local cluster of N nodes (default 5)
 	@$(cluster) up $(N)
 
-shop: deps ## the same with a payment service, for sellers and buyers: says what they type
+shop: deps ## start a local cluster with a payment service, and print example commands
 	@$(call compile,release) --target gavel-node gavel gavel-payment
 	@$(cluster) shop $(N)
 
@@ -65,68 +65,68 @@ sale: deps ## start a local cluster and the web server with the sample sale open
 	@$(call compile,release) --target gavel-node gavel gavel-payment gavel-web
 	@$(cluster) sale
 
-web: deps ## serve its pages at http://127.0.0.1:7480, with the cluster's picture, until Ctrl-C
+web: deps ## serve the web UI of the local cluster at http://127.0.0.1:7480 until Ctrl-C
 	@$(call compile,release) --target gavel-web
 	@$(cluster) web
 
-down: ## stop it
+down: ## stop the local cluster
 	@$(cluster) down
 
-status: ## show its nodes, roles, leaders and positions
+status: ## show its nodes, groups and leaders
 	@$(cluster) status
 
-kill-leader: ## SIGKILL the node that leads an auction, else the idle node manager
+kill-leader: ## kill the leader of a running auction, or else the metadata leader
 	@$(cluster) kill-leader
 
-kill: ## SIGKILL node N (make kill N=3)
+kill: ## kill node N (make kill N=3)
 	@$(cluster) kill $(N)
 
-partition: ## nodes A and nodes B hear nothing of each other (make partition A=1,2 B=3,4,5)
+partition: ## split the network between two sets of nodes (make partition A=1,2 B=3,4,5)
 	@$(cluster) partition A=$(A) B=$(B)
 
-slow: ## node NODE's disk and network are slow, by MS milliseconds (make slow NODE=2 MS=200)
+slow: ## delay a node's disk and network by MS milliseconds (make slow NODE=2 MS=200)
 	@$(cluster) slow $(NODE) $(if $(MS),--ms $(MS))
 
-drop: ## node NODE loses PERCENT of what other nodes send (make drop NODE=2 PERCENT=30)
+drop: ## drop a share of a node's incoming peer messages (make drop NODE=2 PERCENT=30)
 	@$(cluster) drop $(NODE) $(PERCENT)
 
-heal: ## no faults any more
+heal: ## remove all injected faults
 	@$(cluster) heal
 
-rolling-restart: ## restart every node, one after the other, while the cluster serves
+rolling-restart: ## restart the nodes one at a time, without downtime
 	@$(cluster) rolling-restart
 
-chaos soak: house ## break a cluster at random for MINUTES (default 10; SEED=), or run one and see that nothing grows
+chaos soak: house ## inject random faults (chaos) or check for resource leaks (soak) for MINUTES (default 10; SEED=)
 	@$(if $(filter soak,$@),$(call compile,release) --target gavel-web gavel-payment)
 	@$(cluster) $@ --minutes $(MINUTES) $(if $(SEED),--seed $(SEED))
 
-field: house ## silence networks of real nodes for up to a minute, under load, and kill a node after that (ten minutes; root)
+field: house ## test network outages of up to a minute under load (ten minutes; needs root)
 	@GAVEL_BIN=build/bin python3 tests/cluster/run.py --field
 
-bench: bench-programs ## measure Gavel here and now, beside what is wanted of it (RUNS, default 2: a minute and a half)
+bench: bench-programs ## run the main benchmarks on this machine (RUNS, default 2: about 90 seconds)
 	@build/bin/gavel-bench goals --runs $(RUNS)
 
-bench-limits: bench-programs ## measure bids beside raw ZeroMQ messages and raw syncs of this machine
+bench-limits: bench-programs ## compare bid rates with raw ZeroMQ messages and raw disk syncs
 	@build/bin/gavel-bench limits
 
 bench-programs: deps
 	@$(call compile,release) --target gavel-node gavel-bench
 
-logs: ## follow what its nodes print
+logs: ## follow the logs of the local cluster
 	@$(cluster) logs
 
-bench-peers: deps ## compare with the systems of deps-peers that are installed (ARGS="--only etcd --runs 1")
+bench-peers: deps ## compare Gavel with the systems from deps-peers (ARGS="--only etcd --runs 1")
 	@cmake --preset release -D GAVEL_BENCH_PEERS=ON >/dev/null
 	@cmake --build --preset release -j $(JOBS) --target gavel-node gavel-payment gavel-bench gavel-bench-peers
 	@build/bin/gavel-bench-peers $(ARGS)
 
-test: all ## the quick tests: unit, property, trace, architecture, installation
+test: all ## run the quick tests: unit, property, trace, architecture, installation
 	@$(call ctest,build) -LE '$(slow)'
 
 long-tests: all
 	@$(call ctest,build) -L '$(slow)'
 
-check: long-tests ## the long ones: 2,000 simulated seeds, real processes under real faults, a browser, some fuzzing
+check: long-tests ## run the long tests: 2,000 simulator seeds, real clusters with faults, a browser, fuzzing
 	@$(MAKE) --no-print-directory fuzz SECONDS=20
 
 sim: build ## run the simulator over SEEDS (default 1..2000)
@@ -135,15 +135,15 @@ sim: build ## run the simulator over SEEDS (default 1..2000)
 fuzz-programs: deps
 	@cmake --preset fuzz -U GAVEL_FUZZ_MINUTES -D GAVEL_FUZZ_SECONDS=$(or $(SECONDS),$$((60 * $(MINUTES)))) >/dev/null && cmake --build --preset fuzz -j $(JOBS)
 
-fuzz: fuzz-programs ## fuzz what reads messages, files and typed words for MINUTES each (default 10), or SECONDS
+fuzz: fuzz-programs ## fuzz each parser for MINUTES (default 10) or SECONDS
 	@$(call ctest,build/fuzz)
 
 tsan: export TSAN_OPTIONS = ignore_noninstrumented_modules=1:halt_on_error=1
-asan tsan: deps $(modules) ## the quick tests and a few seeds under AddressSanitizer and UBSan, or ThreadSanitizer
+asan tsan: deps $(modules) ## run the quick tests and a few seeds under AddressSanitizer and UBSan, or ThreadSanitizer
 	@$(call compile,$@)
 	@$(call ctest,build/$@) -LE '^(cluster|fuzz|lint)$$'
 
-lint: tidy ## check format and architecture, and the new files; with LINT_TIDY=1 run clang-tidy on all
+lint: tidy ## check formatting, architecture and new files (LINT_TIDY=1 runs clang-tidy on all files)
 	@clang-format --dry-run -Werror $(sources)
 	@python3 tests/lint/architecture.py
 	@$(if $(LINT_TIDY),$(call compile,dev) && run-clang-tidy -quiet -p build/dev '$(CURDIR)/(common|node|client|tools)/')
@@ -160,21 +160,21 @@ install: install-lib deps ## install the programs and the library under PREFIX (
 	@$(call compile,release) --target gavel-node gavel gavel-web gavel-payment gavel-sniff gavel-bench
 	@cmake --install build --prefix $(PREFIX) --component programs
 
-install-lib: ## install the library alone, for projects that build on it (tools/docs/how-to/use-the-library.md)
+install-lib: ## install only the library under PREFIX (tools/docs/how-to/use-the-library.md)
 	@$(call install,$(call until,demonstrate))
 	@$(call compile,library)
 	@cmake --install build/library --prefix $(PREFIX) --component library
 
-package: ## write the Debian packages into build/package/ (tools/docs/how-to/install.md; REVISION=2 for later ones)
+package: ## build the Debian packages into build/package/ (REVISION=2 for a rebuild that upgrades them)
 	@$(call install,$(call until,test) debhelper build-essential)
 	@$(call compile,release) --target gavel-node gavel gavel-web gavel-payment gavel-sniff gavel-bench gavel_group
 	@tools/package/build $(REVISION)
 
-check-package: package ## install, use, upgrade and remove them on three fresh Debian 12 with systemd (root; five minutes)
+check-package: package ## install, use, upgrade and remove the packages in Debian 12 containers (five minutes; needs root)
 	@$(call install,debootstrap systemd-container iproute2)
 	@tests/install/packages_test
 
-clean: ## remove everything that was built
+clean: ## remove all build output
 	@rm -rf build $(modules)
 
 .PHONY: help deps deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean

@@ -67,7 +67,7 @@ class Tutorials(unittest.TestCase):
         results = run_in(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())), [command for command, _ in steps])
         for (command, shown), (output, code) in zip(steps, results):
             print(f"$ {command}\n{output}", end="", flush=True)
-            self.assertEqual(int(code), REJECTED if "rejected" in shown else 0, command)
+            self.assertEqual(int(code), REJECTED if shown.startswith("gavel:") else 0, command)
             self.assertEqual(set(STABLE.findall(shown)) - set(STABLE.findall(output)), set(), command)
         self.assertEqual(len(results), len(steps), "a command did not finish")
 

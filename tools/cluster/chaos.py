@@ -195,7 +195,7 @@ class Chaos:
         if node is None:
             return
         if not node.process.end(patience=10):
-            raise Failure(f"{node.name} did not end of SIGTERM")
+            raise Failure(f"{node.name} did not stop on SIGTERM")
         self.say(f"SIGTERM to {node.name}")
         self.impair(node, self.chance.uniform(0, 1), lambda: self.start_again(node))
 
@@ -297,7 +297,7 @@ class Chaos:
         node = self.victim()
         node.process.kill()
         self.gone.append(node)
-        self.say(f"SIGKILL to {node.name}, for good")
+        self.say(f"SIGKILL to {node.name}, permanently")
         self.join()
 
 
@@ -337,5 +337,5 @@ def run(directory, minutes, seed, record=None):
         if clean:
             cluster.remove()
         else:
-            print(f"what the nodes printed is in {directory}; the same faults again: make chaos SEED={seed}", flush=True)
+            print(f"the node logs are in {directory}; to repeat these faults, run: make chaos SEED={seed}", flush=True)
     return clean

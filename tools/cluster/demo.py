@@ -54,7 +54,7 @@ class Demo:
 
     def five_nodes(self):
         say, paint = self.screen.say, self.screen.paint
-        self.screen.title("Gavel: five nodes, one auction, two of its leaders killed")
+        self.screen.title("Gavel: five nodes, one auction, two leader failures")
         self.cluster = LocalCluster(self.directory, tied=True, options=[
             "--log-format", "json", "--log-level", "info",
             # Node 1 founds the cluster and stays its idle node manager until it is killed, although uids above it are near.
@@ -65,7 +65,7 @@ class Demo:
         self.cluster.start(NODES, options_of=lambda number: ["--priority", number])
         self.cluster.wait_joined()
         self.notes = Notes(self.cluster)
-        say(f"{paint(str(NODES), 'bold')} nodes found each other by beacon and share one directory: "
+        say(f"{paint(str(NODES), 'bold')} nodes discovered each other and formed a cluster: "
             f"{' '.join(node.name for node in self.cluster.nodes)}", time.monotonic())
 
     def an_auction(self):
@@ -78,8 +78,8 @@ class Demo:
         manager = client.wait_for_leader(DIRECTORY, 5)
         followers = sorted(set(client.members(self.auction)) - {auctioneer})
         paint = self.screen.paint
-        self.screen.say(f"auction {paint(self.auction, 'bold')} runs for {AUCTION_SECONDS} s: active auctioneer "
-                        f"{paint(auctioneer, 'bold')}, followers {' '.join(followers)}; idle node manager "
+        self.screen.say(f"auction {paint(self.auction, 'bold')} runs for {AUCTION_SECONDS} s: leader "
+                        f"{paint(auctioneer, 'bold')}, followers {' '.join(followers)}; metadata leader "
                         f"{paint(manager, 'bold')}", time.monotonic())
         self.bidders = Bidders(client, self.auction, BIDDERS, AUCTION_SECONDS + 5)
 
@@ -105,12 +105,12 @@ class Demo:
         client = self.cluster.client()
         auctioneer, manager = client.wait_for_leader(self.auction, 5), client.wait_for_leader(DIRECTORY, 5)
         if auctioneer == manager:
-            raise Failure(f"{manager} is active auctioneer and idle node manager in one: the demo kills them apart")
+            raise Failure(f"{manager} leads both the auction and the metadata group, but the demo needs two leaders; run it again")
         return self.cluster.node(auctioneer), self.cluster.node(manager)
 
     def kill_the_auctioneer(self):
         auctioneer, manager = self.leaders()
-        wall, killed, dead = self.kill(auctioneer, "the active auctioneer")
+        wall, killed, dead = self.kill(auctioneer, "the auction's leader")
 
         def acknowledged():
             return failover_milliseconds(self.bidders.answers(), killed, dead)
@@ -121,11 +121,11 @@ class Demo:
 
     def kill_the_manager(self):
         auctioneer, manager = self.leaders()
-        wall, killed, _ = self.kill(manager, "the idle node manager")
+        wall, killed, _ = self.kill(manager, "the metadata leader")
         self.tell_election(DIRECTORY_GROUP, wall, killed)
         before = self.bidders.accepted()
         wait_until("bids are accepted after the kill", lambda: self.bidders.accepted() > before, 10)
-        self.screen.say("  the auction did not wait for it: bids went on all the while", time.monotonic())
+        self.screen.say("  bidding continued during this election", time.monotonic())
 
     def kill(self, node, what):
         wall = time.time()
@@ -145,7 +145,7 @@ class Demo:
         client = self.cluster.client()
         result = wait_until("the auction is closed", lambda: client.result(self.auction), AUCTION_SECONDS + 10)
         paint = self.screen.paint
-        self.screen.say(f"closed in the total order: {paint(str(result['winner']), 'bold')} wins at "
+        self.screen.say(f"auction closed: {paint(str(result['winner']), 'bold')} wins at "
                         f"{paint(result['price'], 'bold')} after {result['bids']} accepted bids", time.monotonic())
         self.bidders.wait(10)
 
@@ -157,7 +157,7 @@ class Demo:
         comparison = compare(answers, replicas)
         for problem in comparison.problems[:10]:
             print(f"demo: {problem}", file=sys.stderr)
-        self.screen.say(f"asked {', '.join(sorted(r['node'] for r in replicas))} for their accepted bids: "
+        self.screen.say(f"compared the accepted bids on {', '.join(sorted(r['node'] for r in replicas))}: "
                         f"{len(replicas[0]['bids']) if replicas else 0} each, in the same order, digest "
                         f"{replicas[0]['digest'] if replicas else '-'}" if comparison.clean else
                         "the replicas and the acknowledgements differ", time.monotonic())
@@ -202,5 +202,5 @@ def run(directory):
     if clean:
         demo.cluster.remove()
     elif demo.directory.exists():
-        print(f"demo: what the nodes printed is in {demo.directory}", file=sys.stderr)
+        print(f"demo: the node logs are in {demo.directory}", file=sys.stderr)
     return clean

@@ -38,18 +38,18 @@ def inject(node, **changes):
 
 def tell(node, faults):
     if not node.alive():
-        raise Failure(f"{node.name} does not run: `restart {node.number}` starts it again, without faults")
+        raise Failure(f"{node.name} does not run: start it with `restart {node.number}`")
     if node.process.stopped():
-        raise Failure(f"{node.name} is stopped and takes no fault: `cont {node.number}` lets it go on")
+        raise Failure(f"{node.name} is frozen; resume it with `cont {node.number}` before you inject a fault")
     blocked = [int(node.cluster.node(number).uid, 16) for number in faults.blocked]
     try:
         with Gateway(node.address(), node.cluster.name, "faults") as gateway:
             _, done, message = gateway.ask(SET_FAULTS, OPERATED, blocked, faults.drop, faults.delay * MILLISECOND,
                                            faults.sync_delay * MILLISECOND)
     except (OSError, Refused, ValueError) as error:
-        raise Failure(f"{node.name} takes no faults: {error}") from error
+        raise Failure(f"cannot inject a fault into {node.name}: {error}") from error
     if not done:
-        raise Failure(f"{node.name} takes no faults: {message.decode(errors='replace')}")
+        raise Failure(f"cannot inject a fault into {node.name}: {message.decode(errors='replace')}")
 
 
 def partition(cluster, sides, one_way=False):

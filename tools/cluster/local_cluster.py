@@ -156,7 +156,7 @@ class LocalCluster:
         try:
             return cls._loaded(directory, state)
         except (KeyError, TypeError) as error:
-            raise Failure(f"{path} is another version's ({error} is missing): end its nodes, and remove the directory") \
+            raise Failure(f"{path} is from another version ({error} is missing): stop its nodes and remove the directory") \
                 from error
 
     @classmethod
@@ -231,7 +231,7 @@ class LocalCluster:
     def launch(self, node, extra=()):
         """Starts a node that does not run, on the data that it has."""
         if node.alive():
-            raise Failure(f"{node.name} runs already, as process {node.process.pid}")
+            raise Failure(f"{node.name} is already running as process {node.process.pid}")
         founds = node.number == 1 and not (node.data / "node.json").exists() and not self.live()
         command = [*self.prefix(node), self.program_of(node), "--data-dir", node.data, "--cluster", self.name,
                    "--name", node.name, "--listen", self.listen_address(node), "--beacon-port", self.beacon_port,

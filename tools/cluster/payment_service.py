@@ -33,7 +33,7 @@ class PaymentService:
 
         def listens() -> str | None:
             if not process.alive():
-                raise Failure(f"the payment service ended; {self.log} says why")
+                raise Failure(f"the payment service exited; see {self.log}")
             return self._endpoint(process.pid)
         self.address = wait_until("the payment service listens", listens, 10)
 

@@ -28,7 +28,7 @@ def wait_until(what, condition, timeout, interval=0.02):
             return value
         if time.monotonic() >= deadline:
             reason = f" ({condition.problem})" if getattr(condition, "problem", None) else ""
-            raise Failure(f"waited {timeout:g} s in vain: {what}{reason}")
+            raise Failure(f"timed out after {timeout:g} s waiting until {what}{reason}")
         time.sleep(interval)
 
 
@@ -124,7 +124,7 @@ class Process:
         before = time.monotonic()
         self.send(signal.SIGKILL)
         if not self.wait_gone(10):
-            raise Failure(f"process {self.pid} does not die of SIGKILL")
+            raise Failure(f"process {self.pid} is still running after SIGKILL")
         return before, time.monotonic()
 
     def end(self, patience):

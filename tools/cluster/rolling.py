@@ -14,7 +14,7 @@ def rolling_restart(cluster, say=print, groups=None):
     """Raises Failure when a node does not end by itself and well, or does not come back. `groups`: see Client.behind."""
     rest = cluster.live()
     if len(rest) < 3:
-        raise Failure("a rolling restart needs three nodes: with fewer, no majority is left while one restarts")
+        raise Failure("a rolling restart needs three nodes, so that a quorum remains while one restarts")
 
     def calm() -> bool:  # a change of the leader passes in a moment
         calm.problem = cluster.client().behind([node.name for node in rest], groups)
@@ -22,7 +22,7 @@ def rolling_restart(cluster, say=print, groups=None):
     wait_until("all nodes are caught up, so that one can be spared", calm, PATIENCE, 0.2)
     for node in cluster.nodes:
         if node not in rest:
-            say(f"{node.name} does not run, and is left as it is")
+            say(f"{node.name} is down; skipping it")
     while rest:
         manager = cluster.client().wait_for_leader(DIRECTORY)
         node = next((node for node in rest if node.name != manager), rest[0])
@@ -35,7 +35,7 @@ def restart(cluster, node, say, title="", groups=None):
     # Not through the node itself, which is about to go.
     others = cluster.client([other for other in cluster.live() if other is not node])
     if not node.process.end(PATIENCE):
-        raise Failure(f"{node.name} did not end within {PATIENCE} s of SIGTERM, and was killed")
+        raise Failure(f"{node.name} did not stop within {PATIENCE} s of SIGTERM and was killed")
     code, ended = node.process.exit_code(), time.monotonic()
     if code not in (0, None):  # None: another program started it, and has its exit code
         raise Failure(f"{node.name} ended with exit code {code}; the end of {node.log}:\n{node.log_tail()}")

@@ -280,7 +280,7 @@ class Soak:
         wait_until(f"{dead.name} can be removed", lambda: self.turn() or self.operate("remove", dead.name), 30, 0.5)
         self.cluster.nodes.remove(dead)
         self.cluster.save()
-        self.say(f"       {dead.name} died for good, {added.name} joined")
+        self.say(f"       {dead.name} was killed permanently, {added.name} joined")
 
     def kill_and_restart(self):
         node = self.chance.choice(self.cluster.live())
@@ -331,5 +331,5 @@ def run(directory, minutes, seed, record=None):
         if clean:
             cluster.remove()
         else:
-            print(f"what the nodes printed is in {directory}", flush=True)
+            print(f"the node logs are in {directory}", flush=True)
     return clean

@@ -145,12 +145,12 @@ def tell(screen, election, killed_wall, killed):
         return
     hops = election.way()
     if hops:
-        line(election.won, f"the token's way: {way_drawn(hops, paint)}")
+        line(election.won, f"token path: {way_drawn(hops, paint)}")
     restored = election.restored_from()
     for note in restored:
         line(note, f"{paint(election.name(note), 'cyan')} {election.named(note['text'])}")
     if not restored:
-        line(election.won, f"{paint(election.winner(), 'cyan')}'s own log is the newest of "
-                           f"{election.votes() or 'the'} votes: nothing to fetch")
+        line(election.won, f"{paint(election.winner(), 'cyan')} has the most recent log of the "
+                           f"{election.votes() or 'responding'} voters, so it fetches nothing")
     line(election.won, paint(f"{election.winner()} leads term {election.named(TERM.search(election.won['text'])[0])}",
-                             "green", "bold") + f", by the promises of {' '.join(election.promises())}")
+                             "green", "bold") + f", with votes from {' '.join(election.promises())}")
