@@ -47,7 +47,7 @@ def run_in(directory: pathlib.Path, commands: list[str]) -> list[tuple[str, str]
     (directory / "tools/docs").symlink_to(ROOT / "tools/docs")
     (directory / "build").mkdir()
     (directory / "build/bin").symlink_to(programs_directory().resolve())
-    environment = {**plain_environment(), "GAVEL_BIN": str(directory / "build/bin"), "XDG_STATE_HOME": str(directory / "state"), "TZ": "UTC"}
+    environment = {**plain_environment(), "GAVEL_BIN": str(directory / "build/bin"), "XDG_STATE_HOME": str(directory / "state")}
     script = PRELUDE + "".join(f"{'until_approved ' * line.startswith(PAYS)}{line}\necho \"{END} $?\"\n" for line in commands)
     try:
         # timeout ends the shell's background jobs too.
