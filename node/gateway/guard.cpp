@@ -52,7 +52,8 @@ sale::Paddle paddle_in(const host::ServiceMachine& machine, const std::string& b
 /// Tells the sale who asks, so that it can leave out what this client may not see or cannot decode.
 void wrap_sale_question(Client& client, std::uint64_t kind, Bytes& body, bool house) {
   // Only `gavel audit` of 1.0.0 asks for a lot's bids directly after its story.
-  const bool follows_story = std::exchange(client.last_kind, kind) == sale::AskStory::kKind;
+  if (kind != sale::AskBids::kKind) client.last_kind = kind;  // A retry of AskBids still follows the story.
+  const bool follows_story = client.last_kind == sale::AskStory::kKind;
   const bool released_audit = client.level < 3 && !client.for_visitors && follows_story && kind == sale::AskBids::kKind;
   body = wire::encode_any(sale::Question(sale::Query{std::move(body), client.level, house, released_audit}));
 }
@@ -249,7 +250,12 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
       return wait(call, "this node has not received the sale's state yet. Check the sale's quorum with gavel health");
     if (hosted.replica->level() >= 3) access::complete_for_level_3(call.body, client.level, state.rules);
     author.name_in_room = [&machine = hosted.machine(), log_in = sender.log_in](const chat::Speaker& who) {
-      return access::name_in_sale(who, log_in, paddle_in(machine, who.name, log_in != nullptr), machine.terms());
+      // An alias does not count if the sale has a bidder of that name, because the room would show that paddle.
+      auto account = log_in ? std::optional(*log_in) : std::nullopt;
+      if (account && !account->profile.alias.empty() && paddle_in(machine, account->profile.alias, false) != 0)
+        account->profile.alias.clear();
+      return access::name_in_sale(who, account ? &*account : nullptr, paddle_in(machine, who.name, log_in != nullptr),
+                                  machine.terms());
     };
   }
   if (auto refusal = forbid(client, call, attribution_.attribute(kind, call.body, call.group, author, state)))

@@ -11,6 +11,10 @@ namespace {
 
 constexpr std::size_t kOffersPerChunk = 256;
 
+bool raises_own_maximum(const Offer& offer, Paddle leader) {
+  return offer.maximum && offer.paddle != 0 && offer.paddle == leader;
+}
+
 }  // namespace
 
 Lot::Lot(LotTerms terms, const Terms& sale) : sale_(&sale) {
@@ -30,22 +34,15 @@ void Lot::reckon() {
   shown_ = 0;
   left_.clear();
   effects_.clear();
-  for (const auto& offer : offers_) {
-    if (is_voided(offer.ordinal))
-      effects_.emplace_back();
-    else
-      count(offer);
-  }
+  replay_.reset();
+  for (const auto& offer : offers_)
+    if (!is_voided(offer.ordinal)) count(offer);
 }
 
 /// False: who led already has raised the own maximum, of which nobody else learns.
 bool Lot::count(const Offer& offer) {
-  const bool sealed = reckoning_->is_sealed();
-  const Standing before = sealed ? Standing{} : reckoning_->standing();
-  const bool shows = !offer.maximum || offer.paddle == 0 || offer.paddle != before.leader;
+  const bool shows = !raises_own_maximum(offer, reckoning_->is_sealed() ? 0 : reckoning_->standing().leader);
   reckoning_->take(offer);
-  const Standing after = sealed ? Standing{} : reckoning_->standing();
-  effects_.push_back({after.price, shows || after.price != before.price, !sealed && after.leader != offer.paddle});
   if (state() == State::planned) left_[offer.paddle] = std::max(left_[offer.paddle], offer.amount);
   if (shows) ++shown_;
   return shows;
@@ -72,6 +69,22 @@ void Lot::close_if_bought(WallTime now) {
 
 bool Lot::is_voided(std::uint64_t ordinal) const {
   return std::binary_search(record_.voided.begin(), record_.voided.end(), ordinal) && !broken(Mistake::keeps_voided);
+}
+
+BidEffect Lot::effect_of(std::uint64_t ordinal) const {
+  if (reckoning_->is_sealed()) return {};
+  if (!replay_) replay_ = begin_reckoning(record_.terms, sale_->steps, record_.start);
+  while (effects_.size() < ordinal) {
+    const Offer& offer = offers_[effects_.size()];
+    BidEffect& effect = effects_.emplace_back();
+    if (is_voided(offer.ordinal)) continue;
+    const Standing before = replay_->standing();
+    replay_->take(offer);
+    const Standing after = replay_->standing();
+    effect = {after.price, !raises_own_maximum(offer, before.leader) || after.price != before.price,
+              after.leader != offer.paddle};
+  }
+  return effects_[ordinal - 1];
 }
 
 Amount Lot::enough(WallTime now) const {

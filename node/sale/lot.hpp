@@ -87,7 +87,7 @@ class Lot {
   BytesView chain_at(std::uint64_t ordinal) const {
     return BytesView(links_).substr((ordinal - 1) * kHashBytes, kHashBytes);
   }
-  BidEffect effect_of(std::uint64_t ordinal) const { return effects_[ordinal - 1]; }
+  BidEffect effect_of(std::uint64_t ordinal) const;
   /// Who has ever bid for it, ascending.
   const std::vector<Paddle>& paddles() const { return paddles_; }
   bool is_voided(std::uint64_t ordinal) const;
@@ -161,7 +161,10 @@ class Lot {
   const Terms* sale_;
   std::vector<Offer> offers_;
   Bytes links_;  ///< the chain up to each of them
-  std::vector<BidEffect> effects_;
+  /// The effects of the first bids, and the reckoning that has taken those bids. Queries extend both, so bids do not
+  /// pay for it.
+  mutable std::vector<BidEffect> effects_;
+  mutable std::unique_ptr<Reckoning> replay_;
   std::vector<Paddle> paddles_;
   /// Until it opens: the maximum that each has left. All count against their limits, which else would tell who leads.
   std::map<Paddle, Amount> left_;

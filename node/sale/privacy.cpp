@@ -14,7 +14,13 @@ bool takes_sealed_bids(const Lot& lot) { return lot.terms().kind == Kind::sealed
 /// Of sealed bids, only the winning one has a public price.
 Amount price_produced(const Lot& lot, const Offer& offer) {
   if (broken(Mistake::publishes_maxima)) return offer.amount;
-  if (!takes_sealed_bids(lot)) return lot.effect_of(offer.ordinal).price;
+  if (!takes_sealed_bids(lot)) {
+    // A maximum bid that meets the reserve raises the price to it. That price may never have been displayed: the bid
+    // may be from before the opening, or the house may have lowered the reserve since.
+    const Amount price = lot.effect_of(offer.ordinal).price;
+    const bool is_reserve = offer.maximum && price == lot.terms().reserve && price > lot.terms().start_price.minor;
+    return is_reserve && price != lot.standing().price ? 0 : price;
+  }
   const bool won = lot.state() == State::sold && !lot.record().offered_on && lot.standing().offer == offer.ordinal;
   return won ? lot.record().price : 0;
 }

@@ -6,6 +6,7 @@
 #include <utility>
 #include <variant>
 
+#include "common/sale/charges.hpp"
 #include "common/sale/paddle_name.hpp"
 #include "common/sale/public_fields.hpp"
 #include "common/sale/receipt.hpp"
@@ -141,7 +142,6 @@ Answer answer_of_lot(const SaleBook& book, const Query& reader, const Lot& lot, 
   Story story = reader.house || is_disclosed(lot) ? lot.story() : public_story(lot);
   story.lot = entry_for(book, reader, lot);
   return story;
-  return story;
 }
 
 Answer answer_of_lot(const SaleBook& book, const Query& /*reader*/, const Lot& lot, const AskReceipt& ask) {
@@ -229,7 +229,7 @@ Answer answer(const SaleBook& book, const Query& reader, const AskNotices& ask) 
   return page;
 }
 
-Answer answer(const SaleBook& book, const Query& /*reader*/, const AskInvoices& ask) {
+Answer answer(const SaleBook& book, const Query& reader, const AskInvoices& ask) {
   Invoices page;
   std::size_t lines = 0;
   for (const Invoice& invoice : book.billing().invoices()) {
@@ -238,6 +238,9 @@ Answer answer(const SaleBook& book, const Query& /*reader*/, const AskInvoices& 
       page.next = invoice.number;
       break;
     }
+    // A client of level 2 names an invoice by its position, which after a restore may be the name of a lost one.
+    if (reader.level < 3 && !place_in_series(book.record().restores, invoice.number).first.empty())
+      return Refused{"this client cannot show invoices that were issued after a restore. Upgrade the client"};
     lines += invoice.lines.size() + invoice.payments.size();
     page.invoices.push_back(invoice);
   }

@@ -183,12 +183,15 @@ class Secrets(ClusterTest):
         self.typed("rival", "say winter 'under an alias'")
         self.typed("rival", "account alias 'paddle 1'")
         self.typed("rival", "say winter 'as another bidder'")
+        self.typed("office", "sale register winter --for 'Jane Doe'")
+        self.typed("rival", "account alias 'Jane Doe'")
+        self.typed("rival", "say winter 'as a bidder on the floor'")
         winner = Visitor(self.start_web().split("/")[2], WINNER)
         winner.command("sales/winter", "room/enter")
         lines = winner.get("sales/winter")["lines"].values()
         speakers = {line["text"]: re.sub(r"Guest \w{6}", "Guest", line["who"]) for line in lines}
         self.assertEqual(speakers, {"before I register": "Guest", "with a paddle": "Paddle 1", "under an alias": "magpie",
-                                    "as another bidder": "Guest"})
+                                    "as another bidder": "Guest", "as a bidder on the floor": "Guest"})
         self.typed("office", "room mute winter 'Paddle 1'")
         self.assertEqual(winner.command("sales/winter", "room/say", text="again")["verdict"], "muted")
 

@@ -180,7 +180,7 @@ TEST_CASE("the house keeps the public rooms, bidders talk there as themselves, a
   const auto who = claiming("boss");
   for (Visitor* one : {&ann, &gus, &boss})
     CHECK(room_verdict(house.tell(*one, house.lobby, chat::Enter{"lobby", who})) == chat::Verdict::done);
-  CHECK_THAT(forbidden(house.tell(gus, house.lobby, chat::Say{"lobby", who, "hello"})), Contains("gus is a guest"));
+  CHECK_THAT(forbidden(house.tell(gus, house.lobby, chat::Say{"lobby", who, "hello"})), Contains("gus has the role guest"));
   CHECK_THAT(forbidden(house.tell(ann, house.lobby, chat::SetRules{"lobby", who, {}})), Contains("role house"));
   CHECK_THAT(forbidden(house.tell(ann, house.lot, chat::Appoint{"", who, "ann"})), Contains("role house"));
   CHECK(room_verdict(house.tell(ann, house.lobby, chat::Mute{"lobby", who, "gus", 1h})) ==

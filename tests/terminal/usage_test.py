@@ -63,7 +63,7 @@ class Usage(unittest.TestCase):
             pathlib.Path(path("cut.key")).write_text(pathlib.Path(path("house.key")).read_text()[:150])
             self.refused("keygen", "--from", path("cut.key"), code=2, words=["cut.key", "incomplete", "copy it again"])
             self.refused("keygen", code=2, words=["gavel cluster keygen cluster.key"])
-            self.refused("keygen", path("none/house.key"), code=1, words=["none/house.key cannot be made", "No such"])
+            self.refused("keygen", path("none/house.key"), code=1, words=["none/house.key cannot be created", "No such"])
 
     def test_an_unknown_command(self):
         self.refused("bidd", "lot-7", "5", code=2, words=["gavel --help"])
@@ -197,7 +197,7 @@ class Usage(unittest.TestCase):
 
     def test_a_name_that_is_far_too_long(self):
         self.refused("--timeout", "0.3", "--beacon-port", str(a_free_port()), "show", "a" * 100_000, code=2,
-                     words=["at most"])
+                     words=["the limit is"])
 
     def test_a_duration_that_is_none(self):
         self.refused("start", "lot-7", "--for", "soon", code=2, words=["'soon'", "60s"])

@@ -191,7 +191,7 @@ TEST_CASE("what is no state of that auction, or of one that is led, is refused i
   CHECK_THAT(refusal(lamp.group, state_of(world, 1, kDirectoryGroup)), Contains("another service"));
   CHECK_THAT(refusal(lamp.group, good.substr(0, good.size() - 9)), Contains("is corrupt"));
   CHECK_THAT(refusal(lamp.group, Bytes(300, 'x')), Contains("is corrupt"));
-  CHECK_THAT(refusal(lamp.group, good, [](Sender& s) { s.piece.digest.value ^= 1U; }), Contains("do not make up"));
+  CHECK_THAT(refusal(lamp.group, good, [](Sender& s) { s.piece.digest.value ^= 1U; }), Contains("the upload is corrupt"));
   CHECK_THAT(refusal(lamp.group, good, [](Sender& s) { s.piece.size = std::uint64_t{1} << 40U; }), Contains("bytes"));
   CHECK_THAT(refusal(lamp.group, good, [](Sender& s) { s.piece.size -= 1; }), Contains("out of order"));
   CHECK(record_of(world, 1, lamp.group).group == lamp.group);

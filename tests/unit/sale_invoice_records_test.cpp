@@ -70,6 +70,8 @@ TEST_CASE("after a restore, invoices in the backup keep their numbers and keys, 
     sell_and_bill(room, "2", "cleo");
     CHECK(room.sale.book().invoice_name(2) == "winter-" + series_of(identity) + "-0001");
     CHECK(names.insert(room.sale.book().invoice_name(2)).second);
+    room.answer<Refused>(Query{wire::encode_any(Question{AskInvoices{}}), 2, true});
+    room.answer<Invoices>(Query{wire::encode_any(Question{AskInvoices{"ann"}}), 2, true});
     const std::string key = key_of_payment(room, 2, "cleo");
     CHECK(payment::is_key(key));
     CHECK(keys.insert(key).second);

@@ -113,6 +113,19 @@ TEST_CASE("nothing public depends on the secrets of a lot that never opened") {
   });
 }
 
+TEST_CASE("the public history does not show a reserve that was never displayed as the price") {
+  const bool is_lowered = GENERATE(false, true);
+  check_that_nothing_depends_on([is_lowered](Saleroom& room, Amount more) {
+    const LotTerms lot = lot_with_reserve(Kind::english, 800 + more);
+    room.done(PutLot{is_lowered ? lot_with_reserve(Kind::english, 5000 + more) : lot, {}});
+    if (is_lowered) room.done(Schedule{room.now, room.now + 10min, {}});
+    room.maximum("1", "ann", 3000);
+    room.maximum("1", "bob", 2000);
+    room.done(is_lowered ? Command(PutLot{lot, "the seller agrees"}) : Schedule{room.now, room.now + 10min, {}});
+    room.pass(1h);
+  });
+}
+
 TEST_CASE("a buyer who loses a lot does not learn the next bidder's maximum bid, but that bidder sees the offer") {
   check_that_nothing_depends_on([](Saleroom& room, Amount more) {
     room.put_up(lot_with_reserve(Kind::sealed, 100));

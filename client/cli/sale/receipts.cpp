@@ -65,7 +65,7 @@ void verify_receipt(Context& context, const TypedWords& typed) {
   const auto key = need(key_for(context.settings));
   std::string whose =
       "this key is not verified. Compare it with the signer in gavel sale show, or pass the cluster's public key with "
-      "--key house.pub";
+      "--key cluster.pub";
   if (typed.has("--signer")) {
     if (typed["--signer"] != signer)
       fail_with(Exit::rejected, "the receipt is signed by " + signer + ", not by the key in --signer");
@@ -124,7 +124,7 @@ sale::Receipt read_receipt(const std::string& file) {
 void add_sale_receipts(const SaleGroups& under, Context& context) {
   CLI::App& receipt =
       SaleCommand::group(under.top, "receipt", "Get and verify signed bid receipts",
-                         "lot receipt get winter/12A > bid.json\nlot receipt verify bid.json --key house.pub");
+                         "lot receipt get winter/12A > bid.json\nlot receipt verify bid.json --key cluster.pub");
   SaleCommand(receipt, context, get_receipt, "get",
               "Print the receipt of a bid. gavel bid also saves it in ~/.local/state/gavel/receipts",
               "lot receipt get winter/12A > bid.json")
@@ -132,7 +132,7 @@ void add_sale_receipts(const SaleGroups& under, Context& context) {
       .takes("BID", "The bid's number (default: your last bid)")
       .takes("--for NAME", "Get this bidder's receipt (staff only)");
   SaleCommand(receipt, context, verify_receipt, "verify", "Verify a receipt's signature offline",
-              "lot receipt verify bid.json --key house.pub")
+              "lot receipt verify bid.json --key cluster.pub")
       .needs("FILE", "The receipt")
       .takes("--signer KEY", "The signer from gavel sale show, for a cluster without a key");
 }
