@@ -16,7 +16,8 @@ constexpr std::string_view kSynonyms =
     "number no nr num nbr nummer numero|low lo lower|high hi upper top|min minimum|max maximum|estimate est estimates "
     "estim estimation|amount amt|description desc descr descrip|start starting|opening open|bid bids bidding|reserve "
     "res "
-    "rsv reserved|increment increments inc incr|step steps|quantity qty quant|picture image img photo pic photograph|"
+    "rsv resv rsrv reserv reserved|increment increments inc incr|step steps|quantity qty quant|picture image img photo "
+    "pic photograph|"
     "seller consignor consigner vendor donor|maker artist manufacturer brand author creator designer kuenstler "
     "hersteller|category kategorie|catalogue catalog cat|condition cond zustand zustandsbericht|extension ext|exclude "
     "excluded disable|ref reference|value val wert|marks mark symbol symbols|each ea apiece|premium premiums bp|tax "
@@ -74,7 +75,7 @@ constexpr std::string_view kVagueNames =
     "no nr number nummer pos position name item object objekt artikel text details";
 constexpr std::string_view kMoneyWords =
     "reserve limit premium tax price bid increment raise estimate start opening min commission fee surcharge resale "
-    "arr "
+    "arr acceptable "
     "royalty droit levy duty deposit discount margin frais";
 /// German joins these to other words.
 constexpr std::string_view kMoneyStems = "preis aufgeld steuer provision gebot gebuehr folgerecht sofortkauf";

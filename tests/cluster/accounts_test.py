@@ -97,7 +97,7 @@ class Accounts(keys_test.KeyedClusterTest):
             self.typed("eve", line, NOT_AUTHORISED)
         self.typed("eve", "watch lamp")
         self.typed("eve", "health --wait 20s")
-        self.assertIn("ann is a guest", self.typed("ann", "bid lamp 25", NOT_AUTHORISED))
+        self.assertIn("ann has the role guest", self.typed("ann", "bid lamp 25", NOT_AUTHORISED))
         self.typed("ann", "account set ann --role house", NOT_AUTHORISED)
         self.typed("office", "account set anne --role bidder", NOT_FOUND)
         self.typed("office", "account set ann --limit 0", USAGE)

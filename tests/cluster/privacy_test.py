@@ -143,12 +143,17 @@ class Secrets(ClusterTest):
             received += events.recv(1 << 16, socket.MSG_NOSIGNAL)
         self.assert_no_secret("the WebSocket", received.decode(errors="replace"), "290000")
 
+        history = json.loads(self.typed("stranger", "-o json history winter/1"))
+        self.assertEqual([(row["amount"], row["maximum"], row["outbid"]) for row in history],
+                         [("2000.00 EUR", None, False), ("2200.00 EUR", None, False), ("2900.00 EUR", None, True)])
         own = self.typed(WINNER, "-o json mine")
         self.assertEqual([amount for amount in MAXIMUM_BIDS.values() if amount not in own], [MAXIMUM_BIDS["3"]], "but for a void bid")
         self.assertIn(COMMISSION, self.typed("office", "sale show winter"))
         self.assertIn("--receipt", self.typed("rival", "audit winter/1", NOT_AUTHORISED))
         self.assertIn("receipt matches", self.typed("rival", f"audit winter/1 --receipt {receipt}"))
 
+        signer = rival.get("sales/winter")["sale"]["signer"]
+        self.typed("auditor", f"receipt verify {receipt} --signer {signer}")
         self.typed("rival", "audit winter --export stolen.audit", NOT_AUTHORISED)
         self.typed("office", "audit winter --export winter.audit")
         self.assertIn("verified 6 of 6", self.typed("auditor", "audit winter --file winter.audit"))

@@ -85,6 +85,7 @@ class Slips(ClusterTest):
         for line in ("sale end winter --reason x", "lot end winter/1 --reason x", "lot withdraw winter/1 --reason x"):
             self.answer(line, "winter", "n")
         self.answer("bid winter/1 --max 500 --as ann", "buy winter/1 for 500.00 EUR now?", "n")
+        self.answer("bid winter/1 550 --as ann", "buy winter/1 for 500.00 EUR now?", "n")
         self.unprompted("bid winter/1 --max 480 --as ann")
         self.assertEqual([lot["state"] for lot in self.data("lot list winter")], ["open"])
         self.answer("bid winter/1 --max 600 --as ann", "buy winter/1 for 500.00 EUR now?", "y")

@@ -284,7 +284,7 @@ TEST_CASE("headers are recognized by their words, in any spelling and order") {
       {"estimate_high", {"Hi Est", "Top estimate", "EstimateUpper"}},
       {"estimate", {"Estimate Range", "Guide Price"}},
       {"start", {"Minimum Bid", "Opening Bid Amount", "STARTINGBIDAMT", "Start (NZ$)", "Starting price in INR"}},
-      {"reserve", {"ReserveAmt", "reserveamt", "Reserve $", "Seller's Reserve"}},
+      {"reserve", {"ReserveAmt", "Resv", "Reserv", "reserveamt", "Reserve $", "Seller's Reserve"}},
       {"steps", {"Minimum Raise", "Min. Bid Increment", "bid_increments"}},
       {"buy_now", {"Buy It Now Price", "Buyout", "BIN Price"}},
       {"fair_value", {"FMV", "Retail Value", "Estimated Value", "fair_value"}},
@@ -296,8 +296,9 @@ TEST_CASE("headers are recognized by their words, in any spelling and order") {
        {"Title length", "Start Date", "Seller Email", "Image 2", "Internal notes", "Stock No", "Hammer",
         "Price Realized", "Small"}},
       {"stop",
-       {"Reserve met", "Lowest price", "Reserve (net)", "Reserve %", "Price", "VAT", "Buyer's Premium", "BP %",
-        "Buy now enabled", "Mindestzuschlagpreis", "MwSt.", "Commission", "Minimum", "taxrate"}}};
+       {"Reserve met", "Lowest acceptable", "Lowest price", "Reserve (net)", "Reserve %", "Price", "VAT",
+        "Buyer's Premium", "BP %", "Buy now enabled", "Mindestzuschlagpreis", "MwSt.", "Commission", "Minimum",
+        "taxrate"}}};
   for (const auto& [field, headers] : kHeaders) {
     for (const std::string& header : headers) {
       CAPTURE(header);

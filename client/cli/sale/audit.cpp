@@ -75,6 +75,7 @@ Section story_of(const OpenedSale& opened, const AuditedLot& lot) {
       SaleRow one = bid_row(*next, lot.bids, opened.currency());
       section.rows.push_back(one.text("what", "bid " + std::to_string(next->ordinal) +
                                                   (next->maximum ? ", a maximum" : "") +
+                                                  (one.row["outbid"].get<bool>() ? ", outbid at this price" : "") +
                                                   (one.row["voided"].get<bool>() ? " (void)" : ""))
                                  .row);
     }

@@ -82,7 +82,7 @@ void ask_who_leads(Context& context, OpenedSale& opened, const sale::Bid& bid) {
       fail_with(Exit::rejected, "no bid was placed; use --max to raise your maximum bid without raising the price");
 }
 
-/// A maximum bid normally raises the price by one increment. At or above the buy-now price, it buys the lot.
+/// At or above the buy-now price, any bid buys the lot, also a maximum bid.
 void confirm_buy_now(Context& context, OpenedSale& opened, const sale::Bid& bid) {
   const auto story = opened.calls.ask<sale::Story>(sale::AskStory{bid.lot});
   if (!story && story.error().kind == ErrorKind::not_found) return;  // the bid reports it
@@ -90,8 +90,9 @@ void confirm_buy_now(Context& context, OpenedSale& opened, const sale::Bid& bid)
   if (lot.terms.buy_now == 0 || bid.amount.currency != opened.currency() || bid.amount.minor < lot.terms.buy_now ||
       has_ended(lot.view.state))
     return;
-  if (!agrees(context, "a maximum bid of " + format(bid.amount) + " reaches the buy-now price; buy " + opened.id() +
-                           "/" + lot.view.number + " for " + opened.money(lot.terms.buy_now) +
+  if (!agrees(context, (bid.maximum ? "a maximum bid of " : "a bid of ") + format(bid.amount) +
+                           " reaches the buy-now price; buy " + opened.id() + "/" + lot.view.number + " for " +
+                           opened.money(lot.terms.buy_now) +
                            (lot.view.state == sale::State::planned ? " when it opens?" : " now?")))
     fail_with(Exit::rejected,
               "no bid was placed; to bid without buying, stay below " + opened.money(lot.terms.buy_now));
@@ -195,7 +196,7 @@ void bid_for_lot(Context& context, const BidOptions& options) {
                 is_own ? sale::Via::online : sale::Via::absentee};
   const bool asks = !options.meant && somebody_is_there(context);
   if (asks && is_own && !bid.maximum) ask_who_leads(context, opened, bid);
-  if (asks && bid.maximum) confirm_buy_now(context, opened, bid);
+  if (asks) confirm_buy_now(context, opened, bid);
   auto reply = need(opened.calls.bid(bid));
   if (asks && reply.verdict == sale::Verdict::far_above) {
     if (!agrees(context, harmless(reply.message) + "; bid " + format(bid.amount) + " anyway?"))

@@ -67,7 +67,7 @@ void verify_receipt(Context& context, const TypedWords& typed) {
       "this key is not verified. Compare it with the signer in gavel sale show, or pass the cluster's public key with "
       "--key cluster.pub";
   if (typed.has("--signer")) {
-    if (typed["--signer"] != signer)
+    if (typed["--signer"] != signer && typed["--signer"] != in_hex(receipt.signer))
       fail_with(Exit::rejected, "the receipt is signed by " + signer + ", not by the key in --signer");
     whose = "it matches --signer";
   } else if (key) {

@@ -173,8 +173,8 @@ SaleRow lot_row(const std::string& sale, const sale::LotEntry& lot, WallTime now
 }
 
 SaleRow bid_row(const sale::Offer& bid, const sale::Bids& among, Currency currency) {
-  return SaleRow(currency)
-      .count("ordinal", bid.ordinal)
+  SaleRow out(currency);
+  out.count("ordinal", bid.ordinal)
       .time("time", bid.time)
       .number("paddle", bid.paddle)
       .money_if_any("amount", bid.amount)
@@ -186,6 +186,8 @@ SaleRow bid_row(const sale::Offer& bid, const sale::Bids& among, Currency curren
       .count("slot", bid.slot.value)
       .count("session", bid.session.value)
       .count("number", bid.request.value);
+  if (among.at_prices) out.text("maximum", {});  // Whether it was a maximum bid is private.
+  return out;
 }
 
 sale::LotView view_at(const sale::LotEntry& lot, WallTime now) {

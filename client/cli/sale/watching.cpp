@@ -158,6 +158,7 @@ Section history_of_lot(Context& context, const std::string& typed, const std::st
   Section section =
       sale_section("bids", "ordinal time paddle amount maximum via voided", "the lot has no public bids yet");
   const auto bids = need(opened.calls.bids(address.lot, false));
+  if (bids.at_prices) section.columns.push_back(sale_section("", "outbid").columns.front());
   if (bids.at_prices && !bids.bids.empty() && context.output().for_people())
     std::cerr << "gavel: each amount is the lot's price after that bid. Maximum bids are private\n";
   for (const auto& one : bids.bids) section.rows.push_back(bid_row(one, bids, opened.currency()).row);
