@@ -85,7 +85,8 @@ class Accounts(keys_test.KeyedClusterTest):
             self.assertIn(b"Lamp", recording)
             self.assertNotIn(b"\xce" + (87654321).to_bytes(4, "big"), recording)
         self.typed("office", "lot end winter/1 --reason late")
-        self.assertIn("876543.21", self.typed("eve", "audit winter/1"))
+        self.assertNotIn("876543.21", self.typed("eve", "audit winter/1", NOT_AUTHORISED))
+        self.assertIn("876543.21", self.typed("office", "audit winter/1"))
 
     def test_roles(self) -> None:
         """where accounts are required each does what the role allows, under the own name, through a node's death"""
@@ -147,7 +148,7 @@ class Accounts(keys_test.KeyedClusterTest):
         self.typed("ann", "account password", stdin=f"{PASSWORD}\n{NEXT_PASSWORD}")
         self.typed("eve", "login ann", NOT_AUTHORISED)
         self.typed("ops", "account reset sue", stdin=NEXT_PASSWORD)
-        self.assertIn("not logged in", self.typed("sue", "whoami"))
+        self.assertIn("your login has expired", self.typed("sue", "whoami"))
         self.typed("sue", "login sue", stdin=NEXT_PASSWORD)
         for line in ("items add lamp --start 20 --id lamp", "start lamp --for 5m", "seller register vase --category vases --price 5"):
             self.typed("sue", line)

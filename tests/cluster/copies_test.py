@@ -175,7 +175,7 @@ class PutBackWhole(ClusterTest):
             return "its data are newer" in told and "serves, though its data are stale" in told
         wait_until("both sides say how it is, or a node ends", lambda: len(self.cluster.live()) < 3 or both_say_it(), 20)
         self.assertEqual(self.cluster.live(), nodes)
-        self.assertNotIn("restart", self.client.run("health", "--timeout", "1")[1])
+        self.assertNotRegex(self.client.run("health", "--timeout", "1")[1], r"restart n\d", "a plain restart would not help")
         self.bids(load, 5)
         self.kill(stray)
         self.joins_anew(stray, empty=True)

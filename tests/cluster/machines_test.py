@@ -66,7 +66,8 @@ class OneName(MachinesTest):
         for number in (1, 2):
             self.machines.start(number, "--listen", self.at(number))
         for number in (1, 2):
-            self.machines.wait_for_log(number, f"node n{3 - number} at {self.at(3 - number)} is ignored because it belongs to a different cluster")
+            self.machines.wait_for_log(number,
+                                       f"node n{3 - number} at {self.at(3 - number)} is ignored because it belongs to a different cluster")
             self.machines.wait_for_members(self.at(number), number)
             self.assertEqual([item["title"] for item in clients(number).ask("items", "list")], [f"of n{number}"])
 
