@@ -664,8 +664,14 @@ void Client::on(TimePoint now, wire::Answer& answer) {
       --call->uncertain;
       again_after(answer.retry_after);
       // A local read is about this gateway's own state, so no other gateway can answer it.
+      // Every gateway reports a group that has lost its quorum. The client therefore stays long enough for its other
+      // requests and watches to make progress, and gives up its place when it goes.
       if (unavailable && call->kind != wire::CallKind::local && !options_.only_given &&
+          now - linked_since_ >=
+              options_.attempt_timeout + (kRoundTripsToConnect + kRoundTripsToRespond) * round_trip() &&
           gateways_.has_other(endpoint_, now)) {
+        send_gathered();
+        send(wire::Bye{});
         gateways_.failed(endpoint_, now);
         leave(now, NoteKind::gateway_slow, answer.message + "; trying another node");
       }

@@ -33,6 +33,12 @@ TEST_CASE("client: a gateway that sees no quorum is left for another, which may 
   Script script({kA, kB});
   const CallId read = script.client.query(script.now, kGroup, "price", 5s);
   script.welcome();
+  // It stays for 600 ms first. Otherwise a lost quorum would send every client from gateway to gateway.
+  for (int report = 1; report <= 6; ++report) {
+    report_no_quorum(script);
+    script.pass(101ms);
+    REQUIRE(script.connects.size() == 1);
+  }
   report_no_quorum(script);
   script.welcome();
   REQUIRE(script.connects.size() == 2);
