@@ -177,9 +177,6 @@ void SaleService::mark_restored(std::uint64_t identity, Slot slot, WallTime now)
   while (std::ranges::count(record.restores, series, &Restore::series) > 0) series = series_of(++identity);
   const auto invoices = static_cast<std::uint32_t>(book_->billing().invoices().size());
   record.restores.push_back({series, now, invoices});
-  if (record.notes.size() < kMaxNotes)
-    record.notes.push_back(
-        {slot, now, "restored from a backup", "new invoices are numbered from " + book_->invoice_name(invoices + 1)});
   digest_ = fold(digest_, {slot, now, {}, {}}, series, {});
 }
 

@@ -75,7 +75,8 @@ TEST_CASE("after a restore, invoices in the backup keep their numbers and keys, 
     const std::string key = key_of_payment(room, 2, "cleo");
     CHECK(payment::is_key(key));
     CHECK(keys.insert(key).second);
-    CHECK(std::ranges::count(room.question<SaleView>(AskSale{}).notes, "restored from a backup", &Note::what) == 1);
+    CHECK(room.question<SaleView>(AskSale{}).restores ==
+          std::vector<Restore>{{series_of(identity), room.now + -1h, 1}});
   }
 }
 

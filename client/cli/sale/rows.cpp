@@ -244,7 +244,8 @@ std::string signer_name(BytesView signer) { return in_hex(signer.substr(0, 16));
 std::string print_bands(const sale::Bands& bands, Currency currency) {
   std::vector<std::string> words;
   for (const auto& band : bands)
-    words.push_back(print_rate(band.rate) + (band.from == 0 ? "" : " above " + format_amount({band.from, currency})));
+    words.push_back(print_rate(band.rate) +
+                    (band.from == 0 ? "" : " of what is above " + format_amount({band.from, currency})));
   return joined(words);
 }
 

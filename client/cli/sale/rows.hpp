@@ -55,7 +55,7 @@ std::string describe_note(const sale::Note& note);
 /// "4m10s", "in 2h", "going once", "sold".
 std::string time_left(const sale::LotView& lot, WallTime now);
 
-/// "25%, 20% above 1000.00".
+/// "25%, 20% of what is above 1000.00".
 std::string print_bands(const sale::Bands& bands, Currency currency);
 /// As they are typed.
 std::string print_steps(const sale::Steps& steps, Currency currency);

@@ -4,6 +4,7 @@
 #include "client/cli/sale/rows.hpp"
 #include "client/remote/sale_board.hpp"
 #include "client/remote/shop_calls.hpp"
+#include "common/sale/charges.hpp"
 #include "common/sale/lot_number.hpp"
 #include "node/services/text.hpp"
 
@@ -28,6 +29,9 @@ void show_whole_sale(Context& context, OpenedSale& opened, WallTime now) {
       "disclosure signer");
   all["restores"] = restore_rows(opened.view);
   add_notes(opened.view.notes, all, text);
+  for (const auto& restore : opened.view.restores)
+    text += "\n" + moment(restore.time) + "  restored from a backup: new invoices are numbered from " +
+            harmless(sale::invoice_name(opened.id(), {restore}, restore.invoices + 1));
   if (context.output().for_people()) {
     context.output().list(lots);
     return context.output().text((lots.rows.empty() ? "" : "\n") + text);
