@@ -45,6 +45,8 @@ bool has_met(Context& context, Failure& failure) {
   const client::Client& client = context.made->connection().client();
   const auto reception =
       keys::ask_distant_nodes_for_key(context.settings.cluster, client.known_gateways(), client.round_trip());
+  // A node welcomed this client before it moved on to one that is down. A cluster with --key-optional names no key.
+  if (!client.gateway_name().empty() && !reception.key) return false;
   if (*ours && !reception.answered_at.empty() && !(reception.key && reception.key->open == (*ours)->open))
     failure = {Exit::not_authorised, wrong_key(context.settings, reception.key, **ours)};
   if (*ours || !reception.key) return false;
