@@ -156,7 +156,9 @@ void PurchaseAims::look_at_products(ClusterNode& node) {
 void PurchaseAims::at(PurchaseMoment moment, ClusterNode* node) {
   ++world_.statistics.purchase_moments[static_cast<std::size_t>(moment)];
   const bool first = met_.insert(moment).second;
-  if (allowed_ && !world_.healed() && random_.chance(first ? kFirstStrikes : kStrikes)) strike(moment, node);
+  if (!allowed_ || world_.healed()) return;
+  // Failing refunds delay most expiries until the faults are over, so the few earlier ones are always struck.
+  if (random_.chance(first ? kFirstStrikes : kStrikes) || moment == PurchaseMoment::expired) strike(moment, node);
 }
 
 void PurchaseAims::strike(PurchaseMoment moment, ClusterNode* node) {
