@@ -251,7 +251,7 @@ void Client::on_gateway_lost(TimePoint now) {
   now_ = now;
   if (link_ == Link::none) return;
   if (link_ == Link::connecting && reached_ && patient_from_ == kLongAgo) {
-    // A gateway hangs up on a wrong key after three round trips. Whoever asks it for the right one needs the distance.
+    // A gateway hangs up on a wrong key after three round trips. A later request for its key needs the distance.
     round_trip_.at_least((now - linked_since_) / 3);
     calls_.set_round_trip(round_trip());
   }

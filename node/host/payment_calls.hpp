@@ -20,7 +20,7 @@
 namespace gavel::host {
 
 struct PaymentOptions {
-  /// Calls under way at once. Failed refunds do not count, or they could block all charges.
+  /// The number of pending calls. Failed refunds do not count, or they could block all charges.
   std::size_t most = 4'096;
   /// Until a call is made again; grows by half each time. Up to a fifth more at random, lest all come at once.
   Duration first_repeat = 1s;
