@@ -70,55 +70,7 @@ if(GAVEL_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND memory GREATER plent
   add_compile_options(--param=ggc-min-heapsize=${third})
 endif()
 
-# For targets whose files get along in one translation unit.
-function(gavel_unity)
-  if(GAVEL_UNITY)
-    set_target_properties(${ARGN} PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 16)
-  endif()
-endfunction()
-
-# The same with all files at once, where each unit would compile the same large templates again.
-function(gavel_one_unit target)
-  gavel_unity(${target})
-  set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
-endfunction()
-
-# For programs that people wait for, and not the other way round: they are compiled a fifth sooner.
-function(gavel_quick_to_build)
-  foreach(target IN LISTS ARGN)
-    if(NOT GAVEL_SANITIZE)
-      target_compile_options(${target} PRIVATE -O1)
-    endif()
-  endforeach()
-endfunction()
-
-# For what takes longer to compile than it ever runs: commands, and tests.
-function(gavel_quickest_to_build target)
-  target_compile_options(${target} PRIVATE -Og)
-endfunction()
-
-set(standard_headers
-    <algorithm> <array> <charconv> <chrono> <concepts> <cstdint> <deque> <functional> <limits> <map> <memory> <optional>
-    <set> <span> <sstream> <string> <string_view> <tl/expected.hpp> <type_traits> <unordered_map> <utility> <variant> <vector>)
-# Has every target below a directory begin with the standard headers, which are read once, unless it has headers of its own.
-# Sources include what they need all the same: the library alone is built without.
-function(gavel_precompile directory)
-  get_property(targets DIRECTORY ${directory} PROPERTY BUILDSYSTEM_TARGETS)
-  foreach(target IN LISTS targets)
-    get_target_property(type ${target} TYPE)
-    get_target_property(own ${target} PRECOMPILE_HEADERS)
-    get_target_property(reused ${target} PRECOMPILE_HEADERS_REUSE_FROM)
-    if(target STREQUAL "gavel_base")
-      target_precompile_headers(${target} PRIVATE ${standard_headers})
-    elseif(type MATCHES "EXECUTABLE|STATIC_LIBRARY|OBJECT_LIBRARY" AND NOT own AND NOT reused)
-      target_precompile_headers(${target} REUSE_FROM gavel_base)
-    endif()
-  endforeach()
-  get_property(directories DIRECTORY ${directory} PROPERTY SUBDIRECTORIES)
-  foreach(below IN LISTS directories)
-    gavel_precompile(${below})
-  endforeach()
-endfunction()
+include(tools/cmake/targets.cmake)
 
 # Links programs that allocate for each request with tcmalloc, which costs them less than glibc's malloc
 # (tools/bench/README.md); without it they are built all the same. The sanitizers bring an allocator of their own.

@@ -11,9 +11,9 @@
 #include "common/bus/processors.hpp"
 #include "common/bus/scheduling.hpp"
 #include "common/bus/standard_streams.hpp"
-#include "node/card.hpp"
-#include "node/node_name.hpp"
-#include "node/runtime.hpp"
+#include "node/process/disk/card.hpp"
+#include "node/process/node_name.hpp"
+#include "node/process/runtime.hpp"
 
 namespace gavel::node {
 namespace {

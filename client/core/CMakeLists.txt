@@ -1,5 +1,4 @@
 # The client as a library: no sockets, no clock. The programs in client/cli and the simulator stand on it.
-add_library(gavel_client STATIC client.cpp gateways.cpp sessions.cpp)
+gavel_library(gavel_client STATIC .)
 target_link_libraries(gavel_client PUBLIC gavel_wire)
 add_library(gavel::client ALIAS gavel_client)
-gavel_unity(gavel_client)

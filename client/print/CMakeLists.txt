@@ -3,7 +3,6 @@ find_package(CLI11 REQUIRED)
 find_package(date REQUIRED)
 find_package(nlohmann_json REQUIRED)
 
-add_library(gavel_print STATIC advice.cpp names.cpp options.cpp output.cpp paint.cpp rows.cpp times.cpp zones.cpp)
+gavel_library(gavel_print STATIC .)
 target_link_libraries(gavel_print PUBLIC gavel_wire CLI11::CLI11 nlohmann_json::nlohmann_json PRIVATE date::date-tz)
-gavel_unity(gavel_print)
 gavel_quick_to_build(gavel_print)

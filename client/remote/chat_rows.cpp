@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "node/services/room_rules.hpp"
+#include "common/text/room_rules.hpp"
 
 namespace gavel::cli {
 namespace {

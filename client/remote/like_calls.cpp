@@ -5,7 +5,7 @@
 #include "client/remote/auction_ids.hpp"
 #include "client/remote/sale_calls.hpp"
 #include "common/base/nearest.hpp"
-#include "node/services/text.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel::cli {
 namespace {

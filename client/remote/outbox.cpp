@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "common/bus/clock.hpp"
-#include "node/services/room_rules.hpp"
+#include "common/text/room_rules.hpp"
 
 namespace gavel::cli {
 namespace {

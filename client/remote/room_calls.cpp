@@ -2,8 +2,9 @@
 
 #include "client/remote/chat_secret.hpp"
 #include "client/remote/shop_calls.hpp"
-#include "node/services/room_rules.hpp"
-#include "node/services/text.hpp"
+#include "common/base/visit.hpp"
+#include "common/text/room_rules.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -89,7 +90,7 @@ ClusterError refusal_of(chat::Verdict verdict, const std::string& message) {
 }
 
 chat::Command to_room(chat::Command command, const std::string& room) {
-  std::visit(
+  visit_one(
       [&](auto& one) {
         if constexpr (requires { one.room; }) one.room = room;
       },

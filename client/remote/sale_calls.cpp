@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "common/bus/clock.hpp"
-#include "node/services/text.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel::cli {
 namespace {

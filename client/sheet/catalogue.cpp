@@ -9,7 +9,7 @@
 #include "client/sheet/text_file.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/sale/terms.hpp"
-#include "node/services/text.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel::sheet {
 namespace {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "client/sheet/text_file.hpp"
-#include "node/services/text.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel::sheet {
 namespace {

@@ -7,7 +7,7 @@
 #include <set>
 
 #include "client/sheet/text_file.hpp"
-#include "node/services/text.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel::sheet {
 namespace {

@@ -12,7 +12,7 @@
 #include "client/sheet/text_file.hpp"
 #include "common/sale/picture_type.hpp"
 #include "common/sale/proof.hpp"
-#include "node/services/text.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel::sheet {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "node/services/text.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel::sheet {
 namespace {

@@ -1,8 +1,6 @@
 # What everything stands on. Every other target gets the include root and the language level from here.
-file(GLOB sources CONFIGURE_DEPENDS *.cpp)
-add_library(gavel_base STATIC ${sources})
+gavel_library(gavel_base STATIC .)
 add_library(gavel::base ALIAS gavel_base)
 target_compile_features(gavel_base PUBLIC cxx_std_20)
 target_include_directories(gavel_base PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>
                                              $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}/gavel>)
-gavel_unity(gavel_base)

@@ -22,7 +22,8 @@ add_library(gavel_bus STATIC
 )
 add_library(gavel::bus ALIAS gavel_bus)
 target_link_libraries(gavel_bus PUBLIC gavel_base PRIVATE zmq)
-gavel_one_unit(gavel_bus)
+gavel_unity(gavel_bus)
+set_target_properties(gavel_bus PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 # They have names that others have too.
 set_source_files_properties(beacon.cpp listener.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 if(GAVEL_PROGRAMS)

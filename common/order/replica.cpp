@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/visit.hpp"
 #include "common/order/announcer.hpp"
 #include "common/order/carrier.hpp"
 #include "common/order/commitment.hpp"
@@ -67,7 +68,7 @@ struct Replica::Parts {
 
   void on(Received& received) {
     if (core.held) return;  // whatever matters is said again
-    std::visit(
+    visit_one(
         [&](auto& message) {
           if (is_plausible(message)) on_message(received.from, message);
         },
@@ -269,7 +270,7 @@ void Replica::step(Now now, Event event, Effects& effects) {
   if (!parts.core.unsaid.empty()) parts.core.say(NoteKind::diverged, std::exchange(parts.core.unsaid, {}));
   parts.leadership.wake(since);
   parts.stir(event);
-  std::visit([&](auto& happened) { parts.on(happened); }, event);
+  visit_one([&](auto& happened) { parts.on(happened); }, event);
   if (!parts.core.held) {
     const bool urgent = std::holds_alternative<Tick>(event) || std::holds_alternative<PeerLost>(event);
     if (urgent || now.at >= parts.core.alarms.next()) parts.on_time();

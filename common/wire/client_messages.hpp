@@ -99,6 +99,7 @@ constexpr bool is_known(CallKind kind) { return kind >= CallKind::open && kind <
 
 struct Call {
   static constexpr std::uint64_t kKind = 63;
+  static constexpr bool kHot = true;
   std::uint64_t id = 0;  ///< chosen by the client, repeated in the answer
   GroupId group;
   CallKind kind = CallKind::query;
@@ -144,6 +145,7 @@ constexpr bool is_known(AnswerStatus status) {
 
 struct Answer {
   static constexpr std::uint64_t kKind = 64;
+  static constexpr bool kHot = true;
   std::uint64_t id = 0;
   AnswerStatus status = AnswerStatus::ok;
   Slot slot;               ///< at which it was decided; for local reads, up to which the state was applied
@@ -157,12 +159,14 @@ struct Answer {
 /// Calls that a client had to make at the same time, in their order: as if each came by itself.
 struct Calls {
   static constexpr std::uint64_t kKind = 84;
+  static constexpr bool kHot = true;
   std::vector<Call> calls;
   GAVEL_FIELDS(calls);
 };
 /// The same for what a gateway has to answer to one client.
 struct Answers {
   static constexpr std::uint64_t kKind = 85;
+  static constexpr bool kHot = true;
   std::vector<Answer> answers;
   GAVEL_FIELDS(answers);
 };
@@ -194,6 +198,7 @@ struct Unwatch {
 /// topic whose events replace each other, some may be left out: the newest comes.
 struct Pushed {
   static constexpr std::uint64_t kKind = 67;
+  static constexpr bool kHot = true;
   GroupId group;
   Slot slot;
   std::uint32_t index = 0;

@@ -17,6 +17,45 @@ bool get_fields(Value v, std::span<const FieldReader> fields, std::size_t least,
   return true;
 }
 
+Bytes encode_alternative(const Alternative& one, Level level) {
+  Bytes out;
+  const auto write = [&one](Writer& writer) {
+    writer.array(2);
+    writer.number(one.kind);
+    put(writer, one.message);
+  };
+  Writer::append(out, write, level);
+  return out;
+}
+
+std::optional<Error> fill_kind(AnyVariant out, std::uint64_t kind, Value body, Level level) {
+  const Alternative one = out.emplace(kind, level, out.variant);
+  Fault fault(level);
+  if (one.message.value != nullptr && get(body, one.message, fault)) return {};
+  return refusal_of_kind(kind, one.name, fault);
+}
+
+std::optional<Error> fill_by_document(AnyVariant out, BytesView bytes, Level level) {
+  const auto document = Document::parse(bytes);
+  if (!document) return document.error();
+  const auto root = document->root();
+  if (root.elements() != 2) return Error{"[kind, body] expected, " + root.found() + " found"};
+  const auto kind = root[0].number();
+  if (!kind) return Error{"kind: a number of 0 or more expected, " + root[0].found() + " found"};
+  return fill_kind(out, *kind, root[1], level);
+}
+
+std::optional<Error> fill_any(AnyVariant out, BytesView bytes, Level level) {
+  Cursor cursor(bytes, {}, level);
+  std::size_t elements = 0;
+  std::uint64_t kind = 0;
+  if (cursor.array(elements) && elements == 2 && cursor.number(kind)) {
+    const Erased message = out.emplace(kind, level, out.variant).message;
+    if (message.value != nullptr && take(cursor, message) && cursor.done()) return {};
+  }
+  return fill_by_document(out, bytes, level);
+}
+
 Error refusal_of_kind(std::uint64_t kind, std::string_view name, Fault& fault) {
   if (name.empty()) return {"kind " + std::to_string(kind) + " is not known here"};
   fault.within(name);

@@ -3,7 +3,7 @@
 // defaults, and are refused where a lower feature level is spoken. Numbers are unsigned unless the field is signed;
 // byte strings are `bin`; an optional is nil or its value; an enum is refused unless `is_known` accepts it. Decoding
 // never throws, and keeps a pointer to its input only in a BytesView. It is tried the quick way first (take.hpp); what
-// that does not take is parsed into a document, which has the last word.
+// that does not take is parsed into a document, which has the last word. Variants are coded by tables (layout.hpp).
 #pragma once
 
 #include <algorithm>
@@ -85,11 +85,12 @@ void put(Writer& w, const std::optional<T>& value) {
   else
     w.nil();
 }
+/// From this length on, the writer makes room for a list as if all elements were as long as the first.
+inline constexpr std::size_t kManyElements = 8;
 template <class T>
 void put(Writer& w, const std::vector<T>& values) {
   w.array(values.size());
-  constexpr std::size_t kMany = 8;
-  bool guesses = values.size() >= kMany;  // that all are as long as the first
+  bool guesses = values.size() >= kManyElements;
   const std::size_t before = w.size();
   for (const auto& value : values) {
     put(w, value);
@@ -174,10 +175,6 @@ inline bool get(Value v, Rope& out, Fault& fault) {
 }
 /// Room that an array gets before its first element was read.
 inline constexpr std::size_t kReservedBytes = 4096;
-template <class T>
-bool get(Value v, std::optional<T>& out, Fault& fault);
-template <class T>
-bool get(Value v, std::vector<T>& out, Fault& fault);
 
 /// Strict: neither less than `least` nor more than `most` is accepted.
 bool has_arity(Value v, std::size_t least, std::size_t most, Fault& fault);
@@ -200,26 +197,15 @@ bool get_fields(Value v, std::span<const FieldReader> fields, std::size_t least,
 /// `out` is as it was made: fields that are absent keep their defaults.
 template <Fielded T>
 bool get(Value v, T& out, Fault& fault) {
-  return out.visit_fields([&]<class... Field>(Field&... field) {
-    const std::array<FieldReader, sizeof...(field)> readers{FieldReader{&field, &get_erased<Field>}...};
-    return get_fields(v, readers, fields_at<T>(kFirstLevel), fields_at<T>(fault.level()), T::kFieldNames, fault);
-  });
+  return get(v, erased(out), fault);
 }
 template <class T>
 bool get(Value v, std::optional<T>& out, Fault& fault) {
-  if (v.is_nil()) return out.reset(), true;
-  return get(v, out.emplace(), fault);
+  return get(v, erased(out), fault);
 }
 template <class T>
 bool get(Value v, std::vector<T>& out, Fault& fault) {
-  const auto elements = v.elements();
-  if (!elements) return fault.expected("an array", v);
-  // What the header claims is not paid for before the elements turn out to be what they should.
-  out.clear();
-  out.reserve(std::min(*elements, kReservedBytes / sizeof(T) + 1));
-  for (std::size_t i = 0; i < *elements; ++i)
-    if (!get(v[i], out.emplace_back(), fault)) return fault.within(i);
-  return true;
+  return get(v, erased(out), fault);
 }
 
 // ---- whole messages ---------------------------------------------------------------------------------------------
@@ -283,41 +269,39 @@ Result<T> decode(BytesView bytes) {
 /// Why a body was refused; `name`: of the message that has this kind, if one does.
 Error refusal_of_kind(std::uint64_t kind, std::string_view name, Fault& fault);
 
+/// The variant that a decoder fills, whatever its type.
+struct AnyVariant {
+  void* variant;
+  Alternative (*emplace)(std::uint64_t kind, Level level, void* variant);
+};
+template <class Variant>
+Alternative emplace_erased(std::uint64_t kind, Level level, void* variant) {
+  return emplace_kind(kind, level, *static_cast<Variant*>(variant));
+}
+/// The variant that `decode` fills, or the error that it returns.
+template <class Variant, class... Parameter, class... Argument>
+Result<Variant> filled_by(std::optional<Error> (*decode)(AnyVariant, Parameter...), const Argument&... argument) {
+  Result<Variant> out(tl::in_place);
+  if (auto error = decode({&*out, emplace_erased<Variant>}, argument...))
+    out = tl::unexpected<Error>(*std::move(error));
+  return out;
+}
+std::optional<Error> fill_kind(AnyVariant out, std::uint64_t kind, Value body, Level level);
+std::optional<Error> fill_by_document(AnyVariant out, BytesView bytes, Level level);
+std::optional<Error> fill_any(AnyVariant out, BytesView bytes, Level level);
+
 /// Decodes the body of kind `kind` into whichever alternative of `Variant` has that kind, as a program of that level
 /// does: with the same result, and the same words where it is refused.
 template <class Variant>
 Result<Variant> decode_kind(std::uint64_t kind, Value body, Level level = kLevel) {
-  std::optional<Variant> out;
-  std::string_view name;
-  Fault fault(level);
-  const auto attempt = [&]<class One>(std::in_place_type_t<One> alternative) {
-    if (One::kKind != kind || !exists_at<One>(level)) return false;
-    constexpr std::string_view kName = type_name<One>();
-    name = kName;
-    return get(body, std::get<One>(out.emplace(alternative)), fault);
-  };
-  const bool good = [&]<class... T>(std::in_place_type_t<std::variant<T...>> /*variant*/) {
-    return (attempt(std::in_place_type<T>) || ...);
-  }(std::in_place_type<Variant>);
-  if (good) return *std::move(out);
-  return tl::unexpected<Error>(refusal_of_kind(kind, name, fault));
+  return filled_by<Variant>(fill_kind, kind, body, level);
 }
 
+Bytes encode_alternative(const Alternative& one, Level level);
 /// Encodes [kind, body] for a reader of this feature level. Fields that the reader does not know are left out.
 template <class... T>
 Bytes encode_any_at(const std::variant<T...>& message, Level level) {
-  Bytes out;
-  const auto write = [&message](Writer& writer) {
-    std::visit(
-        [&writer](const auto& alternative) {
-          writer.array(2);
-          writer.number(std::remove_cvref_t<decltype(alternative)>::kKind);
-          put(writer, alternative);
-        },
-        message);
-  };
-  Writer::append(out, write, level);
-  return out;
+  return encode_alternative(alternative_in(message), level);
 }
 /// A message that may be any of several: [kind, body].
 template <class... T>
@@ -335,34 +319,22 @@ bool claims_to_be(BytesView bytes) {
 }
 template <class Variant>
 Result<Variant> decode_any_by_document(BytesView bytes, Level level = kLevel) {
-  const auto document = Document::parse(bytes);
-  if (!document) return tl::unexpected<Error>(document.error());
-  const auto root = document->root();
-  if (root.elements() != 2) return fail("[kind, body] expected, " + root.found() + " found");
-  const auto kind = root[0].number();
-  if (!kind) return fail("kind: a number of 0 or more expected, " + root[0].found() + " found");
-  return decode_kind<Variant>(*kind, root[1], level);
+  return filled_by<Variant>(fill_by_document, bytes, level);
 }
 /// `level`: what is to be understood. Replicas of a group must all understand the same.
 template <class Variant>
 Result<Variant> decode_any(BytesView bytes, Level level = kLevel) {
-  Cursor cursor(bytes, {}, level);
-  std::size_t elements = 0;
-  std::uint64_t kind = 0;
-  std::optional<Variant> out;
-  const bool taken = cursor.array(elements) && elements == 2 && cursor.number(kind) && take_kind(cursor, kind, out);
-  if (taken && cursor.done()) return *std::move(out);
-  return decode_any_by_document<Variant>(bytes, level);
+  return filled_by<Variant>(fill_any, bytes, level);
 }
 
 }  // namespace gavel::wire
 
 // To code a family of messages is much to compile, and the same in each file that does. So a family's header declares
 // its codecs (GAVEL_CODECS(extern, …)), and one source has them (GAVEL_CODECS(, …)). To stand outside of namespaces.
-#define GAVEL_CODECS(extern_or_nothing, Family)                                                                  \
-  extern_or_nothing template gavel::Bytes gavel::wire::encode_any_at(const Family&, gavel::Level);               \
-  extern_or_nothing template gavel::Result<Family> gavel::wire::decode_any_by_document<Family>(gavel::BytesView, \
-                                                                                               gavel::Level);    \
+#define GAVEL_CODECS(extern_or_nothing, Family)                                                                        \
+  extern_or_nothing template gavel::Bytes gavel::wire::encode_any_at(const Family&, gavel::Level);                     \
+  extern_or_nothing template gavel::wire::Alternative gavel::wire::emplace_erased<Family>(std::uint64_t, gavel::Level, \
+                                                                                          void*);                      \
   extern_or_nothing template gavel::Result<Family> gavel::wire::decode_any<Family>(gavel::BytesView, gavel::Level)
 
 // All that a service hears and says.

@@ -24,6 +24,31 @@ tl::unexpected<Refusal> refuse(RefusalKind kind, std::string message) {
 
 }  // namespace
 
+Bytes seal_alternative(const Envelope& envelope, const Alternative& one, Level level) {
+  const auto write = [&](Writer& writer) {
+    writer.array(7);
+    put(writer, kProtocolVersion);
+    put(writer, envelope.cluster);
+    put(writer, envelope.group);
+    put(writer, envelope.from);
+    put(writer, envelope.incarnation);
+    put(writer, one.kind);
+    put(writer, one.message);
+  };
+  Bytes out;
+  Writer::append(out, write, level);
+  return out;
+}
+
+std::optional<Error> Opened::fill(AnyVariant out, const Opened* opened) {
+  Cursor cursor = opened->body_;
+  const Erased message = out.emplace(opened->kind, cursor.level(), out.variant).message;
+  if (message.value != nullptr && take(cursor, message) && cursor.done()) return {};
+  const auto document = Document::parse(opened->frame_);
+  if (!document) return document.error();
+  return fill_kind(out, opened->kind, document->root()[6], kLevel);
+}
+
 /// A frame that is well-formed to its end, of this version and cluster.
 std::optional<Opened> Opened::quickly(BytesView frame, const std::string& cluster) {
   Opened opened(frame);

@@ -31,27 +31,16 @@ struct Refusal {
   std::string message;
 };
 
+Bytes seal_alternative(const Envelope& envelope, const Alternative& one, Level level);
 /// `level`: of the program that is to understand it. It must know the message; fields that it does not know are left
 /// out.
 template <Kinded T>
 Bytes seal(const Envelope& envelope, const T& message, Level level = kLevel) {
-  const auto write = [&](Writer& writer) {
-    writer.array(7);
-    put(writer, kProtocolVersion);
-    put(writer, envelope.cluster);
-    put(writer, envelope.group);
-    put(writer, envelope.from);
-    put(writer, envelope.incarnation);
-    put(writer, T::kKind);
-    put(writer, message);
-  };
-  Bytes out;
-  Writer::append(out, write, level);
-  return out;
+  return seal_alternative(envelope, {erased(message), T::kKind}, level);
 }
 template <class... T>
 Bytes seal(const Envelope& envelope, const std::variant<T...>& message, Level level = kLevel) {
-  return std::visit([&](const auto& alternative) { return seal(envelope, alternative, level); }, message);
+  return seal_alternative(envelope, alternative_in(message), level);
 }
 
 /// A frame whose envelope was accepted; the body waits to be decoded by whoever knows its kind.
@@ -62,16 +51,13 @@ class Opened {
 
   template <class Variant>
   Result<Variant> body() const {
-    std::optional<Variant> out;
-    if (auto cursor = body_; take_kind(cursor, kind, out) && cursor.done()) return *std::move(out);
-    const auto document = Document::parse(frame_);
-    if (!document) return tl::unexpected<Error>(document.error());
-    return decode_kind<Variant>(kind, document->root()[6]);
+    return filled_by<Variant>(fill, this);
   }
 
  private:
   friend tl::expected<Opened, Refusal> open(BytesView frame, const std::string& cluster);
   explicit Opened(BytesView frame) : frame_(frame), body_({}) {}
+  static std::optional<Error> fill(AnyVariant out, const Opened* opened);
   static std::optional<Opened> quickly(BytesView frame, const std::string& cluster);
 
   BytesView frame_;
@@ -91,7 +77,7 @@ Result<std::string> checked_cluster_name(std::string name);
 #define GAVEL_FRAME_CODECS(extern_or_nothing, Family)                           \
   extern_or_nothing template Bytes seal(const Envelope&, const Family&, Level); \
   extern_or_nothing template Result<Family> Opened::body<Family>() const;       \
-  extern_or_nothing template Result<Family> decode_kind<Family>(std::uint64_t, Value, Level)
+  extern_or_nothing template Alternative emplace_erased<Family>(std::uint64_t, Level, void*)
 GAVEL_FRAME_CODECS(extern, OrderMessage);
 GAVEL_FRAME_CODECS(extern, Discovery);
 GAVEL_FRAME_CODECS(extern, FromClient);

@@ -26,17 +26,25 @@
   constexpr decltype(auto) visit_fields(Visitor&& visitor) const { \
     return visitor(__VA_ARGS__);                                   \
   }                                                                \
-  template <class = void>                                          \
+  template <class Tie = ::gavel::wire::TieFields>                  \
   auto fields() {                                                  \
-    return std::tie(__VA_ARGS__);                                  \
+    return Tie()(__VA_ARGS__);                                     \
   }                                                                \
-  template <class = void>                                          \
+  template <class Tie = ::gavel::wire::TieFields>                  \
   auto fields() const {                                            \
-    return std::tie(__VA_ARGS__);                                  \
+    return Tie()(__VA_ARGS__);                                     \
   }                                                                \
   static constexpr std::string_view kFieldNames = #__VA_ARGS__
 
 namespace gavel::wire {
+
+/// Calls std::tie. As a template parameter of fields(), it keeps clang from instantiating a tuple for every message.
+struct TieFields {
+  template <class... Field>
+  std::tuple<Field&...> operator()(Field&... field) const {
+    return std::tie(field...);
+  }
+};
 
 /// Any aggregate that has a field list.
 template <class T>

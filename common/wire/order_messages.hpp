@@ -18,6 +18,7 @@ namespace gavel::wire {
 /// Lane `batch`: a publisher's requests, multicast once.
 struct Batch {
   static constexpr std::uint64_t kKind = 1;
+  static constexpr bool kHot = true;
   BatchRef ref;
   SharedBytes payload;
   GAVEL_FIELDS(ref, payload);
@@ -26,6 +27,7 @@ struct Batch {
 /// Lane `order`: the slot owner says which batches come after `previous`.
 struct Order {
   static constexpr std::uint64_t kKind = 2;
+  static constexpr bool kHot = true;
   Term term;           ///< the sender's, never an entry's
   Slot previous;       ///< the slot before the first of `entries`
   Term previous_term;  ///< the term of the entry there
@@ -37,6 +39,7 @@ struct Order {
 /// Lane `ack`: how far the sender's log is durable and known to match the log of `term`. Cumulative.
 struct Ack {
   static constexpr std::uint64_t kKind = 3;
+  static constexpr bool kHot = true;
   Term term;
   Slot durable;
   Slot applied;

@@ -10,7 +10,7 @@
 #include <unordered_map>
 
 #include "node/access/permissions.hpp"
-#include "node/services/directory_state.hpp"
+#include "node/directory/directory_state.hpp"
 
 namespace gavel::access {
 

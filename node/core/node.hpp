@@ -1,8 +1,8 @@
 // A node without its sockets, its disk and its clock: the replicas of the groups that live here, the gateway that
 // serves clients, and what follows from the directory. Every call is one event: it changes the state and
 // appends to `effects` what the world is to do. The node composes and decides nothing; replicas.hpp, placement.hpp,
-// leader_tasks.hpp, mesh.hpp and node/gateway do. The program (node/runtime.hpp) and the simulator drive the same
-// class.
+// leader_tasks.hpp, mesh.hpp and node/gateway do. The program (node/process/runtime.hpp) and the simulator drive the
+// same class.
 #pragma once
 
 #include <cstdint>

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "node/auction/floor.hpp"
 #include "node/host/database_machine.hpp"
 #include "node/host/payment_calls.hpp"
+#include "node/likes/likes_service.hpp"
+#include "node/rooms/rooms.hpp"
 #include "node/sale/sale_service.hpp"
-#include "node/services/floor.hpp"
-#include "node/services/likes_service.hpp"
-#include "node/services/rooms.hpp"
 #include "node/shop/customers.hpp"
 #include "node/shop/products.hpp"
 

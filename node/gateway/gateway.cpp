@@ -4,6 +4,7 @@
 #include <variant>
 
 #include "common/base/print.hpp"
+#include "common/base/visit.hpp"
 #include "common/order/sessions.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/limits.hpp"
@@ -128,7 +129,7 @@ void Gateway::on_frame(Now now, BytesView routing_id, BytesView frame, host::Nod
     return refuse(routing_id, wire::RefusedFor::unknown_client,
                   "this gateway does not know the client, or has dropped it; send Hello first", effects, level);
   client->heard = now.at;
-  std::visit(
+  visit_one(
       [&]<class Message>(Message& m) {
         if constexpr (RequestToGateway<Message>) {
           if (auto refusal = guard_.check(now.at, *client, Message::kKind, m.id))
@@ -393,7 +394,7 @@ void Gateway::send_answers(BytesView routing_id, const wire::ToClient& answers, 
 // ---- calls that are passed on -----------------------------------------------------------------------------------
 
 void Gateway::on_passed(Now now, const wire::Member& from, wire::Passed message, host::NodeEffects& effects) {
-  std::visit([&](auto& one) { on(now, from, one, effects); }, message);
+  visit_one([&](auto& one) { on(now, from, one, effects); }, message);
 }
 
 void Gateway::on(Now now, const wire::Member& from, wire::PassedCalls& passed, host::NodeEffects& effects) {

@@ -4,8 +4,8 @@
 
 #include "common/base/print.hpp"
 #include "common/wire/log_levels.hpp"
+#include "node/directory/directory_service.hpp"
 #include "node/host/node_setup.hpp"
-#include "node/services/directory_service.hpp"
 
 namespace gavel::gateway {
 namespace {

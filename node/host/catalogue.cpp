@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "node/services/directory_service.hpp"
+#include "node/directory/directory_service.hpp"
 
 namespace gavel::host {
 namespace {

@@ -5,9 +5,9 @@
 
 #include "common/base/digest.hpp"
 #include "common/base/print.hpp"
+#include "node/directory/directory_checks.hpp"
 #include "node/host/cut_off.hpp"
 #include "node/host/node_setup.hpp"
-#include "node/services/directory_checks.hpp"
 
 namespace gavel::host {
 

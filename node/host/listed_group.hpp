@@ -9,7 +9,7 @@
 
 #include "common/wire/order_types.hpp"
 #include "common/wire/services/kinds.hpp"
-#include "node/services/directory_service.hpp"
+#include "node/directory/directory_service.hpp"
 
 namespace gavel::host {
 

@@ -1,5 +1,5 @@
 // What was asked of the payment service and is not answered: said again, more and more seldom, until it is. A function
-// of (state, now, event); node/payment_client.hpp gives it a socket, a simulator another one.
+// of (state, now, event); node/process/network/payment_client.hpp gives it a socket, a simulator another one.
 #pragma once
 
 #include <cstddef>

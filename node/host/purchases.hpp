@@ -4,10 +4,10 @@
 
 #include <string>
 
+#include "node/directory/directory_service.hpp"
 #include "node/host/node_setup.hpp"
 #include "node/host/proposals.hpp"
 #include "node/host/purchase_steps.hpp"
-#include "node/services/directory_service.hpp"
 
 namespace gavel::host {
 

@@ -2,8 +2,8 @@
 // can do, and tells when the cluster does not want it (any more). Each is said again until the state shows it.
 #pragma once
 
+#include "node/directory/directory_service.hpp"
 #include "node/host/proposals.hpp"
-#include "node/services/directory_service.hpp"
 
 namespace gavel::host {
 

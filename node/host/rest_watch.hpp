@@ -5,8 +5,8 @@
 
 #include <map>
 
+#include "node/directory/directory_service.hpp"
 #include "node/host/replicas.hpp"
-#include "node/services/directory_service.hpp"
 
 namespace gavel::host {
 

@@ -7,8 +7,8 @@
 #include "common/base/print.hpp"
 #include "common/sale/charges.hpp"
 #include "common/sale/mistakes.hpp"
+#include "common/text/text.hpp"
 #include "node/sale/sale_book.hpp"
-#include "node/services/text.hpp"
 
 namespace gavel::sale {
 namespace {

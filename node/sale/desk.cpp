@@ -3,8 +3,8 @@
 #include <string>
 #include <utility>
 
+#include "common/text/text.hpp"
 #include "node/sale/sale_service.hpp"
-#include "node/services/text.hpp"
 
 namespace gavel::sale {
 namespace {

@@ -8,8 +8,8 @@
 
 #include "common/base/check.hpp"
 #include "common/sale/charges.hpp"
+#include "common/text/text.hpp"
 #include "node/sale/sale_service.hpp"
-#include "node/services/text.hpp"
 
 namespace gavel::sale {
 namespace {

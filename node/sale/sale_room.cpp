@@ -4,6 +4,8 @@
 #include <utility>
 #include <variant>
 
+#include "common/base/visit.hpp"
+
 namespace gavel::sale {
 namespace {
 
@@ -21,7 +23,7 @@ SaleRoom::SaleRoom(const std::string& sale) : room_(room_of_sale(sale)) {}
 chat::Reply SaleRoom::execute(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<chat::Command>(bytes, context.level);
   if (!command) return chat::Refused{"not a command of the chat: " + command.error().message};
-  return std::visit(
+  return visit_one(
       [&](const auto& one) -> chat::Reply {
         if constexpr (requires { room_.on(context, one, events); })
           if (is_here(one.room)) return room_.on(context, one, events);

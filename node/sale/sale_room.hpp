@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
+#include "node/rooms/room.hpp"
 #include "node/services/records.hpp"
-#include "node/services/room.hpp"
 
 namespace gavel::sale {
 

@@ -6,12 +6,13 @@
 #include <variant>
 
 #include "common/base/digest.hpp"
+#include "common/base/visit.hpp"
 #include "common/sale/charges.hpp"
 #include "common/sale/mistakes.hpp"
+#include "common/text/text.hpp"
+#include "node/auction/auctioneer.hpp"
 #include "node/sale/privacy.hpp"
-#include "node/services/auctioneer.hpp"
 #include "node/services/serving.hpp"
-#include "node/services/text.hpp"
 
 namespace gavel::sale {
 namespace {
@@ -124,7 +125,7 @@ Reply SaleService::execute(const Context& context, BytesView bytes, Events& even
   if (!command) return Refused{"not a command of a sale: " + command.error().message};
   if (book_->record().archived != WallTime{} && !std::holds_alternative<Bid>(*command))
     return refused("the sale is archived", Verdict::closed);
-  return std::visit(
+  return visit_one(
       [&](const auto& one) -> Reply {
         if constexpr (requires { one.vouched; })
           if (one.vouched && book_->has_no_account(one.bidder))

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "common/text/room_rules.hpp"
 #include "common/wire/codec.hpp"
-#include "node/services/room_rules.hpp"
 
 namespace gavel {
 namespace {

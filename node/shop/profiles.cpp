@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "node/services/text.hpp"
+#include "common/text/text.hpp"
 #include "node/shop/purchase_book.hpp"
 
 namespace gavel::shop {

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/text.hpp"
 #include "common/wire/payment.hpp"
 #include "common/wire/services/auction.hpp"
-#include "node/services/text.hpp"
 
 namespace gavel::shop {
 namespace {

@@ -4,7 +4,7 @@
 #include <limits>
 #include <utility>
 
-#include "node/services/text.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel::shop {
 namespace {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "common/text/text.hpp"
 #include "common/wire/shop/purchase.hpp"
-#include "node/services/text.hpp"
 
 namespace gavel::shop {
 namespace {

@@ -45,8 +45,8 @@ if(GAVEL_FUZZ)
   foreach(part IN ITEMS client/sheet/catalogue client/sheet/csv client/sheet/lot_fields client/sheet/text_file client/sheet/xlsx
           client/sheet/catalogue_file client/sheet/column_names client/sheet/columns client/sheet/empty_rows
           client/sheet/lot_label client/sheet/markup client/sheet/number_format
-          client/print/output client/print/paint client/print/times client/print/zones node/services/text
-          tools/web/api/operations tools/web/api/shape tools/web/http/exchange)
+          client/print/output client/print/paint client/print/times client/print/zones common/text/text
+          client/web/api/operations client/web/api/shape client/web/http/exchange)
     target_sources(text_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)
   endforeach()
   find_package(date REQUIRED)
@@ -57,7 +57,7 @@ if(GAVEL_FUZZ)
   endforeach()
   target_link_libraries(files_fuzz PRIVATE gavel_store archive)
   gavel_unity(files_fuzz reader_fuzz)
-  gavel_one_unit(text_fuzz)
+  gavel_unity(text_fuzz)
 else()
   target_link_libraries(files_fuzz PRIVATE gavel_sniffer gavel_store)
   target_link_libraries(text_fuzz PRIVATE gavel_sheet gavel_web gavel_store zip)

@@ -10,10 +10,10 @@
 #include "client/print/times.hpp"
 #include "client/print/zones.hpp"
 #include "client/sheet/catalogue.hpp"
+#include "client/web/api/operations.hpp"
 #include "common/base/check.hpp"
 #include "common/store/committed.hpp"
 #include "common/store/node_id.hpp"
-#include "tools/web/api/operations.hpp"
 
 namespace gavel {
 namespace {

@@ -25,11 +25,14 @@ SALE_RULES, SALE = "common/sale", "node/sale"  # what a sale is, for all who sho
 ACCESS = "node/access"  # who may send which message, and under which name
 SURVIVOR = "node/survivor"  # what a stopped node held: for clients, as a node would read it
 CORE, PRINT, REMOTE, CLI = "client/core", "client/print", "client/remote", "client/cli"
-SIM, TOOLS = "tools/sim", "tools"
+SIM, TOOLS, WEB = "tools/sim", "tools", "client/web"
+TEXT = "common/text"  # rules for text and rooms, which clients check too
+DIRECTORY, AUCTION, ROOMS, LIKES = "node/directory", "node/auction", "node/rooms", "node/likes"
+SMALL_SERVICES = [DIRECTORY, AUCTION, ROOMS, LIKES]
 
 NODE = [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, ORDER, STORE, HOSTING, SERVICES, SALE_RULES, SALE,
-        SHOP, ACCESS, HOST, GATEWAY, WHOLE]
-EVERYTHING = NODE + [BUS, KEYS, DATABASE, GROUP, SURVIVOR, MAIN, CORE, PRINT, REMOTE, SHEET, CLI, TOOLS]
+        SHOP, ACCESS, HOST, GATEWAY, WHOLE, TEXT, *SMALL_SERVICES]
+EVERYTHING = NODE + [BUS, KEYS, DATABASE, GROUP, SURVIVOR, MAIN, CORE, PRINT, REMOTE, SHEET, CLI, WEB, TOOLS]
 
 # Directory: what it may include, itself apart. The longest name that fits a file is the file's.
 MAY_INCLUDE = {
@@ -46,23 +49,29 @@ MAY_INCLUDE = {
     HOSTING: [BASE, WIRE, ORDER, STORE],
     GROUP: [BASE, WIRE, ORDER, STORE, BUS, HOSTING],
     EXAMPLES: [BASE, WIRE, ORDER, GROUP],
-    SERVICES: [BASE, WIRE, MESSAGES, SALE_RULES],
-    SHOP: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SERVICES],
+    TEXT: [BASE, MESSAGES],
+    SERVICES: [BASE, WIRE, MESSAGES, TEXT],
+    DIRECTORY: [BASE, WIRE, MESSAGES, TEXT, SERVICES, SALE_RULES],
+    ROOMS: [BASE, WIRE, MESSAGES, TEXT, SERVICES],
+    AUCTION: [BASE, WIRE, MESSAGES, TEXT, SERVICES, ROOMS],
+    LIKES: [BASE, WIRE, MESSAGES, TEXT, SERVICES, SALE_RULES],
+    SHOP: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, TEXT, SERVICES],
     SALE_RULES: [BASE, WIRE, SALE_MESSAGES],
-    SALE: [BASE, WIRE, SALE_MESSAGES, SERVICES, SALE_RULES],
-    HOST: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, DATABASE, HOSTING, SERVICES, ACCESS],
-    ACCESS: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_RULES, SERVICES],
-    GATEWAY: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, ORDER, STORE, HOSTING, SERVICES, ACCESS, HOST],
+    SALE: [BASE, WIRE, SALE_MESSAGES, TEXT, SERVICES, ROOMS, AUCTION, SALE_RULES],
+    HOST: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, DATABASE, HOSTING, TEXT, SERVICES, DIRECTORY, ACCESS],
+    ACCESS: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_RULES, TEXT, SERVICES, DIRECTORY],
+    GATEWAY: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, ORDER, STORE, HOSTING, TEXT, SERVICES, DIRECTORY, ACCESS, HOST],
     WHOLE: NODE,
-    SURVIVOR: [BASE, WIRE, ORDER, STORE, HOSTING, HOST, WHOLE],
+    SURVIVOR: [BASE, WIRE, MESSAGES, ORDER, STORE, HOSTING, SERVICES, *SMALL_SERVICES, SALE, HOST, WHOLE],
     MAIN: NODE + [BUS, KEYS, DATABASE, SURVIVOR],
     CORE: [BASE, WIRE, MESSAGES],
     # Those after BUS read backups and the data of stopped nodes, as a replica would.
     PRINT: [BASE, WIRE, MESSAGES],
-    SHEET: [BASE, SALE_MESSAGES, SALE_RULES, SERVICES, PRINT],
-    REMOTE: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, BUS, KEYS, SERVICES, CORE, PRINT],
-    CLI: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, CORE, BUS, KEYS, ORDER, SERVICES, STORE, SURVIVOR, PRINT, REMOTE,
-          SALE_MESSAGES, SALE_RULES, SALE, SHEET],
+    SHEET: [BASE, SALE_MESSAGES, SALE_RULES, TEXT, PRINT],
+    REMOTE: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, BUS, KEYS, TEXT, CORE, PRINT],
+    CLI: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, CORE, BUS, KEYS, ORDER, TEXT, STORE, SURVIVOR, PRINT, REMOTE,
+          SALE_MESSAGES, SALE_RULES, SHEET],
+    WEB: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, CORE, PRINT, REMOTE, BUS, KEYS, TOOLS],
     SIM: NODE + [CORE, "tests/sim"],
     TOOLS: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, ORDER, STORE, CORE, PRINT, REMOTE, BUS, KEYS],
     "tests/sim": NODE + [CORE, SIM, TOOLS],
@@ -73,7 +82,7 @@ MAY_INCLUDE = {
 
 # A function of (state, now, event): no socket, no clock, no thread, no randomness of their own.
 PURE = [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, HOSTING, SERVICES, SALE_RULES, SALE, SHOP, ACCESS, HOST, GATEWAY, WHOLE,
-        SALE_MESSAGES, SURVIVOR, CORE]
+        SALE_MESSAGES, SURVIVOR, CORE, TEXT, *SMALL_SERVICES]
 BANNED_IN_PURE = {
     "thread": (r"#\s*include\s*<(thread|mutex|shared_mutex|condition_variable|future|semaphore)>|\bsleep_(for|until)\b",
                "the program has the threads; a core has none"),
@@ -84,7 +93,7 @@ BANNED_IN_PURE = {
 
 # What a node does for every group is the same whatever service the group runs: only the registration names them all. The
 # directory alone is known everywhere, for by it the host places groups.
-SERVICE = re.compile(r"(node|common/wire)/services/")
+SERVICE = re.compile(r"(node|common/wire)/services/|node/(auction|rooms|likes)/")
 REGISTRATION = ("node/core/services.hpp", "node/core/services.cpp")
 KNOWN_TO_HOSTS = re.compile(r".*/services/(directory\w*|catalogue|kinds|service|records|text|mistakes)\.hpp$")
 

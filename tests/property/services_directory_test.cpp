@@ -1,7 +1,7 @@
 #include <catch2/catch.hpp>
 #include <set>
 
-#include "node/services/directory_staff.hpp"
+#include "node/directory/directory_staff.hpp"
 #include "tests/property/services_plays.hpp"
 
 namespace gavel {

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/base/visit.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "common/wire/shop/products.hpp"
 
@@ -21,7 +22,7 @@ class PaperProducts {
   std::vector<Purchase> purchases;  ///< the first has number 1
 
   products::Reply apply(WallTime now, const products::Command& command) {
-    return std::visit([&](const auto& one) { return on(now, one); }, command);
+    return visit_one([&](const auto& one) { return on(now, one); }, command);
   }
   Purchase* find(const std::string& key) {
     const auto it = std::find_if(purchases.begin(), purchases.end(), [&](const Purchase& p) { return p.key == key; });
@@ -198,7 +199,7 @@ class PaperCustomers {
   std::map<std::pair<std::string, std::uint64_t>, Bought> bought;
 
   customers::Reply apply(WallTime now, const customers::Command& command) {
-    return std::visit(
+    return visit_one(
         [&]<class T>(const T& one) -> customers::Reply {
           if constexpr (std::same_as<T, customers::TakeAlias> || std::same_as<T, customers::SetRights> ||
                         std::same_as<T, customers::ReplacePassword>) {

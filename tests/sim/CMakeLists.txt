@@ -27,10 +27,9 @@ target_link_libraries(gavel_simulator PUBLIC gavel_host gavel_services gavel_cli
 
 # The ordering core, the services and the host once more, with their mistakes in.
 set(mutated_sources "")
-foreach(library gavel_order gavel_hosting gavel_services gavel_shop gavel_database gavel_host gavel_sale gavel_sale_service)
-  get_target_property(directory ${library} SOURCE_DIR)
+foreach(library gavel_order gavel_hosting gavel_service gavel_directory gavel_rooms gavel_auction gavel_likes gavel_shop
+                gavel_database gavel_host gavel_sale gavel_sale_service)
   get_target_property(sources ${library} SOURCES)
-  list(TRANSFORM sources PREPEND "${directory}/")
   list(APPEND mutated_sources ${sources})
   set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${library})
 endforeach()
@@ -38,7 +37,7 @@ add_library(gavel_mutants STATIC ${mutated_sources})
 # Their messages have the same names.
 set_source_files_properties(${PROJECT_SOURCE_DIR}/node/shop/customers.cpp ${PROJECT_SOURCE_DIR}/node/shop/products.cpp
                             PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-target_link_libraries(gavel_mutants PUBLIC gavel_wire gavel_store gavel_base SQLiteCpp PRIVATE sodium sqlite3 icui18n icuuc)
+target_link_libraries(gavel_mutants PUBLIC gavel_text gavel_wire gavel_store gavel_base SQLiteCpp PRIVATE sodium sqlite3 icui18n icuuc)
 target_compile_definitions(gavel_mutants PUBLIC GAVEL_MUTANTS)
 gavel_unity(gavel_mutants)
 set_target_properties(gavel_mutants PROPERTIES UNITY_BUILD_MODE GROUP)

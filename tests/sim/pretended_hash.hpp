@@ -1,5 +1,5 @@
-// What the program's thread for passwords does (node/password_hashing.hpp), for worlds in which a processor's time is
-// not spent: a digest stands for Argon2id.
+// What the program's thread for passwords does (node/process/password_hashing.hpp), for worlds in which a processor's
+// time is not spent: a digest stands for Argon2id.
 #pragma once
 
 #include <string>

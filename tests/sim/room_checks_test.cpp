@@ -4,8 +4,8 @@
 
 #include <catch2/catch.hpp>
 
-#include "node/services/auctioneer.hpp"
-#include "node/services/directory_service.hpp"
+#include "node/auction/auctioneer.hpp"
+#include "node/directory/directory_service.hpp"
 #include "tests/sim/checkers/violation.hpp"
 #include "tests/sim/cluster/cluster_checks.hpp"
 #include "tests/sim/cluster/floor_checks.hpp"

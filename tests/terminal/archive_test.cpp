@@ -7,13 +7,13 @@
 #include <iostream>
 #include <sstream>
 
-#include "client/cli/archive_file.hpp"
-#include "client/cli/unpacked_group.hpp"
+#include "client/cli/backup/archive_file.hpp"
+#include "client/cli/backup/unpacked_group.hpp"
 #include "client/print/failure.hpp"
 #include "common/order/applier.hpp"
-#include "node/services/floor.hpp"
-#include "node/services/likes_service.hpp"
-#include "node/services/rooms.hpp"
+#include "node/auction/floor.hpp"
+#include "node/likes/likes_service.hpp"
+#include "node/rooms/rooms.hpp"
 #include "tests/terminal/scripted_gateway.hpp"
 
 namespace gavel::cli {

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "client/cli/chat_commands.hpp"
+#include "client/cli/room/chat_commands.hpp"
 #include "client/remote/chat_rows.hpp"
 #include "client/remote/chat_secret.hpp"
 #include "client/remote/room_calls.hpp"

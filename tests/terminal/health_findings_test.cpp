@@ -1,10 +1,10 @@
 // What is found to be wrong with a cluster, from what its nodes say.
-#include "client/cli/health_findings.hpp"
+#include "client/cli/cluster/health_findings.hpp"
 
 #include <catch2/catch.hpp>
 #include <sstream>
 
-#include "client/cli/status_rows.hpp"
+#include "client/cli/cluster/status_rows.hpp"
 #include "common/wire/standstill.hpp"
 
 namespace gavel::cli {

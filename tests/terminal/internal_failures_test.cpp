@@ -8,7 +8,7 @@
 #include <iostream>
 #include <sstream>
 
-#include "client/cli/archive_file.hpp"
+#include "client/cli/backup/archive_file.hpp"
 #include "client/cli/commands.hpp"
 #include "client/remote/chat_secret.hpp"
 #include "client/remote/pass.hpp"

@@ -1,8 +1,8 @@
 // What a backup says of groups whose state is a database.
 #include <catch2/catch.hpp>
 
-#include "client/cli/archive_file.hpp"
-#include "client/cli/unpacked_group.hpp"
+#include "client/cli/backup/archive_file.hpp"
+#include "client/cli/backup/unpacked_group.hpp"
 #include "common/order/applier.hpp"
 #include "common/wire/services/kinds.hpp"
 

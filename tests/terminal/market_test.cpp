@@ -11,7 +11,7 @@
 #include <sstream>
 
 #include "client/cli/commands.hpp"
-#include "client/cli/shell.hpp"
+#include "client/cli/terminal/shell.hpp"
 #include "client/remote/shop_calls.hpp"
 #include "client/remote/shop_memory.hpp"
 #include "client/remote/shop_rows.hpp"

@@ -2,7 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "client/cli/commands.hpp"
-#include "client/cli/shell.hpp"
+#include "client/cli/terminal/shell.hpp"
 #include "client/print/options.hpp"
 #include "client/print/rows.hpp"
 

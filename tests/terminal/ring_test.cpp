@@ -1,5 +1,5 @@
 // How a ring is drawn, for every number of members and at every width that terminals have.
-#include "client/cli/ring.hpp"
+#include "client/cli/cluster/ring.hpp"
 
 #include <catch2/catch.hpp>
 #include <sstream>

@@ -1,5 +1,5 @@
 // What is said of a stopped node's data that do not make a whole cluster.
-#include "client/cli/survivor.hpp"
+#include "client/cli/backup/survivor.hpp"
 
 #include <catch2/catch.hpp>
 #include <filesystem>
@@ -8,7 +8,7 @@
 #include "client/print/failure.hpp"
 #include "common/order/applier.hpp"
 #include "common/store/durable_store.hpp"
-#include "node/services/floor.hpp"
+#include "node/auction/floor.hpp"
 #include "tests/unit/services_directory.hpp"
 #include "tests/unit/store_directory.hpp"
 

@@ -14,9 +14,9 @@
 #include "common/store/memory_store.hpp"
 #include "common/wire/client_messages.hpp"
 #include "common/wire/envelope.hpp"
+#include "node/auction/auction_service.hpp"
 #include "node/core/node.hpp"
-#include "node/services/auction_service.hpp"
-#include "node/services/directory_service.hpp"
+#include "node/directory/directory_service.hpp"
 
 namespace gavel::host {
 

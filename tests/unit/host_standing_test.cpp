@@ -3,8 +3,8 @@
 #include "common/wire/services/chat.hpp"
 #include "common/wire/services/likes.hpp"
 #include "node/core/services.hpp"
-#include "node/services/likes_service.hpp"
-#include "node/services/rooms.hpp"
+#include "node/likes/likes_service.hpp"
+#include "node/rooms/rooms.hpp"
 #include "tests/unit/host_cluster.hpp"
 
 namespace gavel::host {

@@ -1,7 +1,7 @@
 // What a node's tap tells of the client lane: enough to tell one request from another.
 #include <catch2/catch.hpp>
 
-#include "node/tap_identity.hpp"
+#include "node/process/network/tap_identity.hpp"
 
 namespace gavel::node {
 namespace {

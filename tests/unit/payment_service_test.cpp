@@ -8,7 +8,7 @@
 #include "common/bus/client_socket.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/envelope.hpp"
-#include "node/payment_client.hpp"
+#include "node/process/network/payment_client.hpp"
 #include "tests/unit/store_directory.hpp"
 #include "tools/payment/service.hpp"
 

@@ -4,7 +4,7 @@
 #include "common/wire/client_messages.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/key_messages.hpp"
-#include "node/proofs.hpp"
+#include "node/process/network/proofs.hpp"
 
 namespace gavel::node {
 

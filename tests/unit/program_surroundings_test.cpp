@@ -9,12 +9,12 @@
 #include <fstream>
 #include <thread>
 
-#include "node/card.hpp"
-#include "node/descriptors.hpp"
-#include "node/isolation.hpp"
-#include "node/node_name.hpp"
-#include "node/password_hashing.hpp"
-#include "node/process_faults.hpp"
+#include "node/process/descriptors.hpp"
+#include "node/process/disk/card.hpp"
+#include "node/process/network/isolation.hpp"
+#include "node/process/node_name.hpp"
+#include "node/process/password_hashing.hpp"
+#include "node/process/process_faults.hpp"
 
 namespace gavel::node {
 namespace {

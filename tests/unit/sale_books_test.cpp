@@ -1,7 +1,7 @@
 #include "common/sale/charges.hpp"
 #include "common/sale/proof.hpp"
 #include "common/sale/receipt.hpp"
-#include "node/services/directory_service.hpp"
+#include "node/directory/directory_service.hpp"
 #include "tests/unit/sale_driver.hpp"
 
 namespace gavel::sale {

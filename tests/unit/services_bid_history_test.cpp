@@ -1,7 +1,7 @@
 #include <catch2/catch.hpp>
 
 #include "common/wire/services/auction_chain.hpp"
-#include "node/services/bid_history.hpp"
+#include "node/auction/bid_history.hpp"
 #include "tests/unit/services_driver.hpp"
 
 namespace gavel {

@@ -12,11 +12,11 @@
 #include "common/wire/services/chat.hpp"
 #include "common/wire/services/directory.hpp"
 #include "common/wire/services/likes.hpp"
-#include "node/services/auction_service.hpp"
-#include "node/services/directory_service.hpp"
-#include "node/services/floor.hpp"
-#include "node/services/likes_service.hpp"
-#include "node/services/rooms.hpp"
+#include "node/auction/auction_service.hpp"
+#include "node/auction/floor.hpp"
+#include "node/directory/directory_service.hpp"
+#include "node/likes/likes_service.hpp"
+#include "node/rooms/rooms.hpp"
 #include "node/services/service.hpp"
 
 namespace gavel {

@@ -3,7 +3,7 @@
 #include <catch2/catch.hpp>
 #include <set>
 
-#include "node/services/directory_staff.hpp"
+#include "node/directory/directory_staff.hpp"
 #include "tests/unit/services_directory.hpp"
 
 namespace gavel {

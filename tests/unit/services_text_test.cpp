@@ -1,6 +1,6 @@
 #include <catch2/catch.hpp>
 
-#include "node/services/text.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel {
 namespace {

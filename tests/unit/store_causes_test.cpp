@@ -4,8 +4,8 @@
 
 #include "common/store/file.hpp"
 #include "common/store/stopped_node.hpp"
-#include "node/data_directory.hpp"
-#include "node/settings.hpp"
+#include "node/process/disk/data_directory.hpp"
+#include "node/process/settings/settings.hpp"
 #include "tests/unit/store_directory.hpp"
 
 namespace gavel::store {

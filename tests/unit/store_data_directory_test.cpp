@@ -12,10 +12,10 @@
 #include "common/store/stopped_node.hpp"
 #include "common/wire/archive.hpp"
 #include "node/core/services.hpp"
-#include "node/data_directory.hpp"
+#include "node/directory/directory_service.hpp"
 #include "node/host/service_machine.hpp"
-#include "node/services/directory_service.hpp"
-#include "node/settings.hpp"
+#include "node/process/disk/data_directory.hpp"
+#include "node/process/settings/settings.hpp"
 #include "tests/unit/store_directory.hpp"
 
 namespace gavel::node {

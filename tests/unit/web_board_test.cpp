@@ -1,11 +1,11 @@
 // The parts of gavel-web that need no socket. The rest is tried on real processes, in tests/web.
 #include <catch2/catch.hpp>
 
+#include "client/web/api/shape.hpp"
+#include "client/web/feed/board.hpp"
+#include "client/web/house/bid_account.hpp"
 #include "common/base/random.hpp"
 #include "common/wire/sale/messages.hpp"
-#include "tools/web/api/shape.hpp"
-#include "tools/web/feed/board.hpp"
-#include "tools/web/house/bid_account.hpp"
 
 namespace gavel::web {
 

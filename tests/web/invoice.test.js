@@ -1,6 +1,6 @@
 // An invoice keeps its name and its heading through restores and changes of the sale's terms.
 import assert from 'node:assert/strict';
-import { headOf, nameOf } from '../../tools/web/pages/results/invoice.js';
+import { headOf, nameOf } from '../../client/web/pages/results/invoice.js';
 
 const terms = { sale: 'winter', title: 'Renamed sale', letterhead: 'New Ltd', zone: '' };
 const names = (restores, numbers) => numbers.map(number => nameOf({ terms, restores }, number));

@@ -1,6 +1,6 @@
 // The steps of an election become the sentences that tell it.
 import assert from 'node:assert/strict';
-import { phasesOf, sceneOf, scenesOf } from '../../tools/web/pages/house/story.js';
+import { phasesOf, sceneOf, scenesOf } from '../../client/web/pages/house/story.js';
 
 const voters = ['n1', 'n2', 'n3'];
 const group = { name: 'winter', leader: 'n3', order: 'sequencer', members: voters.map(name => ({ name, last: '7', hears: [] })) };

@@ -1,10 +1,10 @@
 // Each sentence of the pages is there in German, and an amount is read as its writer means it, or not at all.
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import german from '../../tools/web/pages/all/german.js';
+import german from '../../client/web/pages/all/german.js';
 import { root } from './house.js';
 
-const pages = `${root}tools/web/pages`;
+const pages = `${root}client/web/pages`;
 const used = readdirSync(pages).filter(page => page !== 'house').flatMap(page => readdirSync(`${pages}/${page}`).flatMap(file =>
   [...String(readFileSync(`${pages}/${page}/${file}`)).matchAll(file.endsWith('.html') ? /(?:>|aria-label="|placeholder=")([^<>"]+)/g : /\bt\('([^']+)'/g)]));
 assert.deepEqual(Object.keys(german).sort(), [...new Set(used.map(([, words]) => words.trim()).filter(words => words.length > 1))].sort());

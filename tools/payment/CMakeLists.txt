@@ -1,9 +1,8 @@
 # The program `gavel-payment`. Everything but main() is a library, so that its parts can be tested without a process.
 find_package(SQLiteCpp REQUIRED)
 
-add_library(gavel_payment STATIC cashier.cpp journal.cpp options.cpp order_faults.cpp service.cpp)
+gavel_library(gavel_payment STATIC .)
 target_link_libraries(gavel_payment PUBLIC gavel_print gavel_bus gavel_keys gavel_store gavel_wire PRIVATE SQLiteCpp)
-gavel_unity(gavel_payment)
 gavel_quick_to_build(gavel_payment)
 add_executable(gavel-payment main.cpp)
 target_link_libraries(gavel-payment PRIVATE gavel_payment)

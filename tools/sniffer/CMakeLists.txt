@@ -3,12 +3,9 @@ find_package(CLI11 REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(LibArchive REQUIRED)  # reads recordings that were compressed
 
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
-list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
-add_library(gavel_sniffer STATIC ${sources})
+gavel_library(gavel_sniffer STATIC .+capture+message+stories+view+watch)
 target_link_libraries(gavel_sniffer PUBLIC gavel_remote gavel_bus gavel_wire CLI11::CLI11 nlohmann_json::nlohmann_json
                                     PRIVATE LibArchive::LibArchive)
-gavel_one_unit(gavel_sniffer)
 gavel_quick_to_build(gavel_sniffer)
 add_executable(gavel-sniff main.cpp)
 target_link_libraries(gavel-sniff PRIVATE gavel_sniffer)

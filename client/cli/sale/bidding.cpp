@@ -1,13 +1,13 @@
 // Taking part: sale register, bid, mine.
-#include "client/cli/question.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/lots.hpp"
 #include "client/cli/sale/receipts.hpp"
 #include "client/cli/sale/rows.hpp"
+#include "client/cli/terminal/question.hpp"
 #include "client/remote/shop_calls.hpp"
 #include "common/sale/charges.hpp"
 #include "common/sale/lot_number.hpp"
-#include "node/services/text.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel::cli {
 namespace {

@@ -6,9 +6,9 @@
 #include <array>
 #include <set>
 
-#include "client/cli/question.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/rows.hpp"
+#include "client/cli/terminal/question.hpp"
 #include "client/sheet/questions.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/sale/terms.hpp"

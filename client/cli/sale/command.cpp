@@ -6,11 +6,11 @@
 #include <filesystem>
 #include <sstream>
 
-#include "client/cli/archive_file.hpp"
+#include "client/cli/backup/archive_file.hpp"
 #include "client/cli/sale/lots.hpp"
 #include "client/remote/private_file.hpp"
 #include "client/remote/shop_calls.hpp"
-#include "node/services/text.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel::cli {
 namespace {

@@ -1,7 +1,7 @@
 // What the house puts right: sale pause, resume, end; lot pause, resume, end, withdraw, reopen, offer, void.
-#include "client/cli/question.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/rows.hpp"
+#include "client/cli/terminal/question.hpp"
 
 namespace gavel::cli {
 namespace {

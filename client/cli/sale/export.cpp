@@ -6,11 +6,11 @@
 #include <filesystem>
 #include <set>
 
-#include "client/cli/archive_file.hpp"
-#include "client/cli/question.hpp"
+#include "client/cli/backup/archive_file.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/printed_page.hpp"
 #include "client/cli/sale/rows.hpp"
+#include "client/cli/terminal/question.hpp"
 #include "client/print/zones.hpp"
 #include "client/sheet/lot_fields.hpp"
 #include "common/bus/clock.hpp"

@@ -3,7 +3,7 @@
 #include "client/cli/sale/rows.hpp"
 #include "common/bus/clock.hpp"
 #include "common/sale/charges.hpp"
-#include "node/services/text.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel::cli {
 namespace {

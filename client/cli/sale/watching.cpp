@@ -6,7 +6,7 @@
 #include "client/remote/shop_calls.hpp"
 #include "common/sale/charges.hpp"
 #include "common/sale/lot_number.hpp"
-#include "node/services/text.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel::cli {
 namespace {

@@ -113,6 +113,7 @@ struct Schedule {
 /// Before a lot opens it takes maxima, and sealed bids not yet.
 struct Bid {
   static constexpr std::uint64_t kKind = 503;
+  static constexpr bool kHot = true;
   static constexpr Level kSince = 2;
   std::string lot;
   std::string bidder;  ///< empty: somebody on the floor, whose paddle is asked at the hammer
@@ -297,6 +298,7 @@ struct Refused {
 };
 struct BidReply {
   static constexpr std::uint64_t kKind = 526;
+  static constexpr bool kHot = true;
   static constexpr Level kSince = 2;
   Verdict verdict = Verdict::accepted;
   /// Where in the order the bid was judged.
@@ -328,6 +330,7 @@ using Reply = std::variant<Refused, BidReply, Done>;
 /// A lot is no longer as it was.
 struct LotNews {
   static constexpr std::uint64_t kKind = 530;
+  static constexpr bool kHot = true;
   static constexpr Level kSince = 2;
   LotView lot;
   std::optional<Note> note;

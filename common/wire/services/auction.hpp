@@ -114,6 +114,7 @@ struct Leave {
 };
 struct Bid {
   static constexpr std::uint64_t kKind = 152;
+  static constexpr bool kHot = true;
   std::string bidder;
   Money amount;
   GAVEL_FIELDS(bidder, amount);
@@ -135,6 +136,7 @@ struct Refused {
 };
 struct BidReply {
   static constexpr std::uint64_t kKind = 161;
+  static constexpr bool kHot = true;
   Verdict verdict = Verdict::accepted;
   /// The least amount that this auction would take next, when it takes bids at all.
   std::optional<Money> enough;
@@ -173,6 +175,7 @@ using Reply = std::variant<Refused, BidReply, Presence, CloseReply>;
 /// A bid was accepted, and everybody may see it.
 struct NewHighest {
   static constexpr std::uint64_t kKind = 170;
+  static constexpr bool kHot = true;
   std::string auction;
   BidRecord bid;
   GAVEL_FIELDS(auction, bid);

@@ -45,6 +45,7 @@ constexpr std::string_view words_for(Verdict verdict) {
 /// So many likes of the thing: 1 to kMostAtOnce.
 struct Like {
   static constexpr std::uint64_t kKind = 260;
+  static constexpr bool kHot = true;
   std::string thing;
   std::uint32_t count = 1;
   GAVEL_FIELDS(thing, count);
@@ -61,6 +62,7 @@ struct Refused {
 };
 struct Liked {
   static constexpr std::uint64_t kKind = 266;
+  static constexpr bool kHot = true;
   Verdict verdict = Verdict::counted;
   /// The thing's likes after this command.
   std::uint64_t total = 0;

@@ -11,6 +11,7 @@
 
 #include "common/base/bytes.hpp"
 #include "common/base/money.hpp"
+#include "common/base/visit.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/money_field.hpp"
 
@@ -53,7 +54,7 @@ struct Caller {
 /// The caller of a message that has one (`by`); null for all others.
 template <class... T>
 Caller* caller_of(std::variant<T...>& message) {
-  return std::visit(
+  return visit_one(
       [](auto& one) -> Caller* {
         if constexpr (requires { one.by; })
           return &one.by;

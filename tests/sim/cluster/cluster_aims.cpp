@@ -5,7 +5,7 @@
 
 #include "common/wire/client_messages.hpp"
 #include "common/wire/envelope.hpp"
-#include "node/services/directory_service.hpp"
+#include "node/directory/directory_service.hpp"
 
 namespace gavel::sim {
 namespace {

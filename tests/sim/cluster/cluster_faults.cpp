@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "node/services/directory_service.hpp"
+#include "node/directory/directory_service.hpp"
 
 namespace gavel::sim {
 

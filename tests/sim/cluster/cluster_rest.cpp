@@ -2,10 +2,10 @@
 // say what is so, the auctions that are not served as they should be or have not ended as they should have.
 #include <algorithm>
 
+#include "node/auction/floor.hpp"
 #include "node/core/services.hpp"
-#include "node/services/directory_service.hpp"
-#include "node/services/floor.hpp"
-#include "node/services/rooms.hpp"
+#include "node/directory/directory_service.hpp"
+#include "node/rooms/rooms.hpp"
 #include "tests/sim/checkers/violation.hpp"
 #include "tests/sim/cluster/cluster_world.hpp"
 

@@ -1,7 +1,7 @@
 // What of a cluster is lost for good, with the disks that it was on, and what is not.
 #include <algorithm>
 
-#include "node/services/directory_service.hpp"
+#include "node/directory/directory_service.hpp"
 #include "tests/sim/cluster/cluster_world.hpp"
 
 namespace gavel::sim {

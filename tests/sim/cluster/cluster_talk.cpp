@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "node/services/room_rules.hpp"
+#include "common/text/room_rules.hpp"
 #include "tests/sim/print.hpp"
 
 namespace gavel::sim {

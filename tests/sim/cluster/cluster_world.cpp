@@ -4,7 +4,7 @@
 #include <numeric>
 
 #include "common/wire/envelope.hpp"
-#include "node/services/directory_service.hpp"
+#include "node/directory/directory_service.hpp"
 #include "tests/sim/checkers/violation.hpp"
 #include "tests/sim/cluster/market_machine.hpp"
 

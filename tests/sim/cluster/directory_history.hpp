@@ -8,7 +8,7 @@
 #include <set>
 #include <string>
 
-#include "node/services/directory_state.hpp"
+#include "node/directory/directory_state.hpp"
 
 namespace gavel::sim {
 

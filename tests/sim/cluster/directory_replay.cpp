@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "common/wire/codec.hpp"
-#include "node/services/directory_service.hpp"
+#include "node/directory/directory_service.hpp"
 #include "tests/sim/checkers/violation.hpp"
 #include "tests/sim/print.hpp"
 

@@ -1,6 +1,6 @@
 #include "tests/sim/cluster/floor_checks.hpp"
 
-#include "node/services/auctioneer.hpp"
+#include "node/auction/auctioneer.hpp"
 #include "tests/sim/checkers/violation.hpp"
 #include "tests/sim/print.hpp"
 

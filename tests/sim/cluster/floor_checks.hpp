@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "common/wire/services/auction.hpp"
-#include "node/services/room_book.hpp"
+#include "node/rooms/room_book.hpp"
 #include "tests/sim/cluster/room_checks.hpp"
 
 namespace gavel::sim {

@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "common/store/log_store.hpp"
-#include "node/services/directory_service.hpp"
+#include "node/directory/directory_service.hpp"
 
 namespace gavel::sim {
 

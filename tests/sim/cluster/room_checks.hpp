@@ -10,7 +10,7 @@
 #include <set>
 #include <string>
 
-#include "node/services/room_book.hpp"
+#include "node/rooms/room_book.hpp"
 #include "tests/sim/checkers/linearizability.hpp"
 
 namespace gavel::sim {

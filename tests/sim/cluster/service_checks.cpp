@@ -1,10 +1,10 @@
 // What the replicas of rooms, floors and likes hold, handed to the checkers of each.
 #include <algorithm>
 
+#include "node/auction/floor.hpp"
 #include "node/core/services.hpp"
-#include "node/services/floor.hpp"
-#include "node/services/likes_service.hpp"
-#include "node/services/rooms.hpp"
+#include "node/likes/likes_service.hpp"
+#include "node/rooms/rooms.hpp"
 #include "tests/sim/checkers/violation.hpp"
 #include "tests/sim/cluster/cluster_checks.hpp"
 #include "tests/sim/cluster/floor_checks.hpp"

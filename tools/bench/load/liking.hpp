@@ -1,5 +1,5 @@
 // Likes of one thing, as work for a load: each client gathers what its user does while its last command is under way,
-// as client/cli/likers.cpp does, so that a command brings all likes that fell due since the one before.
+// as client/cli/load/likers.cpp does, so that a command brings all likes that fell due since the one before.
 #pragma once
 
 #include <set>

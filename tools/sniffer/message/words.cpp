@@ -4,6 +4,7 @@
 
 #include "client/print/output.hpp"
 #include "client/print/rows.hpp"
+#include "common/base/visit.hpp"
 #include "common/wire/describe.hpp"
 
 namespace gavel::sniffer {
@@ -157,7 +158,7 @@ std::string told(const Message& /*message*/, const Names& /*names*/) {
 
 template <class... T>
 std::string told_any(const std::variant<T...>& any, const Names& names) {
-  return std::visit([&names](const auto& message) { return told(message, names); }, any);
+  return visit_one([&names](const auto& message) { return told(message, names); }, any);
 }
 
 }  // namespace
@@ -165,7 +166,7 @@ std::string told_any(const std::variant<T...>& any, const Names& names) {
 std::string words_for(const Seen& seen, const Names& names) {
   if (!seen.fault.empty()) return "not understood: " + cli::harmless(seen.fault);
   if (std::holds_alternative<std::monostate>(seen.body)) return "body left out";
-  return cli::harmless(std::visit(
+  return cli::harmless(visit_one(
       [&names]<class Body>(const Body& body) -> std::string {
         if constexpr (std::is_same_v<Body, std::monostate>)
           return {};

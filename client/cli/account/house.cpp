@@ -1,0 +1,180 @@
+// What the house decides: its rules (house), and who has which role and limit (account add, set, list, reset).
+#include "client/cli/shop/shopping.hpp"
+#include "client/cli/terminal/password.hpp"
+#include "client/print/times.hpp"
+#include "client/print/zones.hpp"
+#include "client/remote/shop_rows.hpp"
+
+namespace gavel::cli {
+namespace {
+
+struct HouseOptions {
+  std::string name, role, limit, accounts, bidders, zone;
+};
+
+/// Nothing if none was typed; 0 for the word that takes a limit away.
+std::optional<Money> typed_limit(const std::string& text, const std::string& none) {
+  if (text.empty()) return {};
+  if (text == none) return Money{};
+  if (text.find_first_of("123456789") == std::string::npos)
+    fail_with(Exit::usage, "--limit must be an amount above 0, or '" + none +
+                               "'; to stop an account from bidding, set --role guest");
+  return read_amount(text, {}, {});
+}
+
+std::optional<shop::AccountRole> typed_role(const std::string& text) {
+  for (std::uint8_t i = 0; is_known(shop::AccountRole{i}); ++i)
+    if (words_for(shop::AccountRole{i}) == text) return shop::AccountRole{i};
+  return {};
+}
+
+void house_rules(Context& context, const HouseOptions& options) {
+  directory::SetHouseRules change{.limit = typed_limit(options.limit, "none")};
+  if (!options.accounts.empty()) change.accounts_required = options.accounts == "required";
+  if (!options.bidders.empty()) change.bidders_approved = options.bidders == "approved";
+  if (!options.zone.empty()) {
+    if (const auto known = check_zone(options.zone); !known) fail_with(Exit::usage, "--zone: " + known.error().message);
+    change.zone = options.zone;
+  }
+  const bool changes = change.accounts_required || change.bidders_approved || change.limit || change.zone;
+  const auto rules = need(changes ? context.cluster().set(change) : context.cluster().house_rules());
+  Row all{{"accounts", rules.accounts_required ? "required" : "free"},
+          {"bidders", rules.bidders_approved ? "approved" : "everybody"}};
+  all.update(limit_row(rules.limit));
+  std::string text = rules.accounts_required
+                         ? "accounts  required: users must log in to bid, chat and like"
+                         : "accounts  free: authentication is off, and the other settings apply only in the web UI";
+  text += rules.bidders_approved ? "\nbidders   approved: an account is a guest until an admin gives it a role"
+                                 : "\nbidders   everybody: every account may bid";
+  text += "\nlimit     " +
+          (rules.limit.minor == 0
+               ? "none"
+               : format(rules.limit) + " for each bid in an auction, and for all lots together in a sale") +
+          ", unless an account has its own";
+  all["zone"] = rules.zone.empty() ? Row() : Row(rules.zone);
+  if (!rules.zone.empty()) text += "\nzone      " + harmless(rules.zone);
+  context.output().record(all, text);
+}
+
+Row account_row(const customers::Account& account, const directory::HouseRules& rules) {
+  Row all{{"account", account.name}};
+  all.update(profile_row(shop::in_effect(account.profile, rules)));
+  all["aliases"] = account.aliases;
+  all["made"] = iso(account.made);
+  return all;
+}
+
+void add_account(Context& context, const HouseOptions& options) {
+  const auto role = typed_role(options.role).value();
+  need(ShopCalls(context.cluster()).add(desk::AddAccount{options.name, ask_new_password(context, options.name), role}));
+  const std::string name = harmless(options.name);
+  context.output().record(
+      {{"account", options.name}, {"role", options.role}},
+      name + " has an account now, with the role " + options.role + "; log in with: gavel login " + name);
+}
+
+void set_rights(Context& context, const HouseOptions& options) {
+  const customers::SetRights rights{options.name, typed_role(options.role), typed_limit(options.limit, "usual")};
+  if (!rights.role && !rights.limit) fail_with(Exit::usage, "nothing to change; give --role, --limit or both");
+  const auto rules = need(context.cluster().house_rules());
+  const auto account = need(ShopCalls(context.cluster()).set(rights));
+  context.output().record(account_row(account, rules),
+                          harmless(account.name) + ": " + describe_profile(shop::in_effect(account.profile, rules)));
+  if (!rules.accounts_required)
+    std::cerr
+        << "gavel: this applies to bids only in the web UI until you run: gavel cluster settings --accounts required\n";
+}
+
+void list_accounts(Context& context, const HouseOptions& options) {
+  const auto rules = need(context.cluster().house_rules());
+  const auto names = [](const Row& all) { return harmless(joined(all.get<std::vector<std::string>>())); };
+  Section section{"accounts",
+                  {{"account", "ACCOUNT"}, {"role", "ROLE"}, {"limit", "LIMIT"}, {"aliases", "ALIASES", names}},
+                  {},
+                  options.role.empty() ? "there is no account yet" : "no account has that role"};
+  const auto wanted = typed_role(options.role);
+  for (const auto& account : need(ShopCalls(context.cluster()).accounts()))
+    if (!wanted || wanted == account.profile.role || wanted == shop::in_effect(account.profile, rules).role)
+      section.rows.push_back(account_row(account, rules));
+  context.output().list(section);
+}
+
+void reset_password(Context& context, const HouseOptions& options) {
+  const auto ended = need(ShopCalls(context.cluster()).reset({options.name, ask_new_password(context, options.name)}));
+  context.output().record({{"account", options.name}, {"sessions", ended}},
+                          harmless(options.name) + " has a new password, and is logged out everywhere");
+}
+
+struct HouseCommand {
+  HouseCommand(CLI::App& under, Context& context, void (*run)(Context&, const HouseOptions&), const std::string& name,
+               const std::string& about)
+      : app(under.add_subcommand(name, about)) {
+    app->callback(
+        [&context, run, typed = options] { context.action = [&context, run, typed] { run(context, *typed); }; });
+  }
+  void takes_name() const { app->add_option("NAME", options->name, "The account")->required()->check(given); }
+  CLI::Option* takes_role(const std::string& about) const {
+    return app->add_option("--role", options->role, about)
+        ->check(CLI::IsMember({"guest", "bidder", "seller", "house", "usual"}));
+  }
+  void takes_limit(const std::string& about) const {
+    app->add_option("--limit", options->limit, about)->check(given)->type_name("AMOUNT");
+  }
+
+  CLI::App* app;
+  std::shared_ptr<HouseOptions> options = std::make_shared<HouseOptions>();
+};
+
+}  // namespace
+
+void add_house_command(CLI::App& app, Context& context) {
+  const HouseCommand house(app, context, house_rules, "house",
+                           "Show or change who may bid, and how much\n\n"
+                           "Examples:\n"
+                           "  gavel cluster settings\n"
+                           "  gavel cluster settings --accounts required --bidders approved");
+  house.app->add_option("--accounts", house.options->accounts, "Set whether users must log in to bid, chat and like")
+      ->check(CLI::IsMember({"required", "free"}));
+  house.app->add_option("--bidders", house.options->bidders, "Set which accounts may bid")
+      ->check(CLI::IsMember({"everybody", "approved"}));
+  house.app->add_option("--zone", house.options->zone, "Set the time zone of new sales, such as Europe/Berlin")
+      ->check(given);
+  house.takes_limit("Set the default bidding limit, or 'none'");
+}
+
+void add_account_management(CLI::App& account, Context& context) {
+  const std::string roles =
+      "Set the role. Each role includes those before it; house is the admin role, and usual follows the cluster "
+      "settings";
+  const HouseCommand add(account, context, add_account, "add",
+                         "Create an account with a role (admin)\n\n"
+                         "Examples:\n"
+                         "  gavel account add office --role house --key ops.key\n"
+                         "  gavel account add sue --role seller < password.txt");
+  add.takes_name();
+  add.takes_role(roles)->required();
+
+  const HouseCommand set(account, context, set_rights, "set",
+                         "Change an account's role or limit (admin)\n\n"
+                         "Examples:\n"
+                         "  gavel account set ann --role bidder --limit 5000\n"
+                         "  gavel account set eve --role guest");
+  set.takes_name();
+  set.takes_role(roles);
+  set.takes_limit("Set the bidding limit, or 'usual' for the cluster's default");
+
+  HouseCommand(account, context, list_accounts, "list",
+               "List accounts, roles, limits and aliases (admin)\n\n"
+               "Examples:\n"
+               "  gavel account list\n"
+               "  gavel account list --role usual     accounts with no assigned role")
+      .takes_role("List only accounts with this role");
+
+  HouseCommand(account, context, reset_password, "reset",
+               "Reset an account's password (operator)\n\n"
+               "Examples:\n"
+               "  gavel account reset ann --key ops.key")
+      .takes_name();
+}
+
+}  // namespace gavel::cli

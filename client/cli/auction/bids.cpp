@@ -1,0 +1,224 @@
+// bid, join, leave, watch.
+#include "client/cli/commands.hpp"
+#include "client/cli/sale/lots.hpp"
+#include "client/cli/terminal/question.hpp"
+#include "client/print/rows.hpp"
+#include "client/remote/follower.hpp"
+#include "client/remote/shop_calls.hpp"
+
+namespace gavel::cli {
+namespace {
+
+/// A bid of more than this many times the minimum bid may be a slip. It is also the default of a sale.
+constexpr std::int64_t kFarAboveFactor = 10;
+
+/// Prompts if the bid is far above the price, or if the high bidder would only raise their own price.
+void confirm_bid(Context& context, const directory::Auction& auction, const std::string& bidder, const Money& amount) {
+  const auto summary = need(context.cluster().show(auction)).value;
+  if (summary.outcome) return;
+  if (amount.currency != summary.enough.currency || amount.minor < summary.enough.minor) return;  // which is refused
+  std::vector<std::string> doubts;
+  if (summary.leading && summary.leading->bidder == bidder)
+    doubts.push_back("you are already the high bidder in " + harmless(auction.id) + ", at " +
+                     format(summary.leading->amount));
+  if ((amount.minor - 1) / kFarAboveFactor >= std::max(summary.enough.minor, auction.terms.increment.minor))
+    doubts.push_back("this is far above the minimum bid of " + format(summary.enough) +
+                     ", and the winner pays the full amount");
+  if (!doubts.empty() && !agrees(context, joined(doubts, "; ") + "; bid " + format(amount) + " anyway?"))
+    fail_with(Exit::rejected, "no bid was placed");
+}
+
+/// `gavel bid 30 lot-7`. An ID may be a number too, so this applies only if the amount is invalid.
+void refuse_swapped_arguments(const BidOptions& options) {
+  if (options.amount.empty() || !parse_money(options.auction, {})) return;
+  try {
+    check_amount(options.amount, options.currency);
+  } catch (const Failure&) {
+    if (options.amount.front() < 'a' || options.amount.front() > 'z') throw;
+    fail_with(Exit::usage, "the auction or lot comes before the amount; run: gavel bid " +
+                               harmless(options.amount.substr(0, directory::kMaxText)) + " " + options.auction);
+  }
+}
+
+/// And told after it, elsewhere.
+void tell_leader(Context& context, const directory::Auction& auction, const std::string& bidder,
+                 std::uint64_t ordinal) {
+  if (ordinal < 2) return;
+  const auto told = context.cluster().history(auction, ordinal - 1);
+  if (!told || told->value.empty()) return;  // the bid counts, whatever becomes of this question
+  const auto& former = told->value.front();
+  if (former.ordinal == ordinal - 1 && former.bidder == bidder)
+    std::cerr << "gavel: " << harmless(bidder) << " was already the high bidder, at " << format(former.amount) << '\n';
+}
+
+void bid(Context& context, const BidOptions& options) {
+  refuse_swapped_arguments(options);
+  if (names_lot(options.auction)) return bid_for_lot(context, options);
+  if (!options.maximum.empty() || !options.absentee.empty())
+    fail_with(Exit::usage, "--max and --bidder apply only to a lot of a sale, such as winter/12A");
+  check_amount(options.amount, options.currency);
+  const auto auction = need(context.cluster().running(options.auction));
+  const Money amount = read_amount(options.amount, options.currency, auction.terms.start_price.currency);
+  if (context.follower) need(context.follower->follow(auction, false));
+  const auto own = need(own_names(context.cluster()));
+  const std::string& bidder = own.bidder;
+  if (context.settings.as_given && own.name != context.settings.as)
+    std::cerr << "gavel: this cluster requires accounts, so --as is ignored; you bid as " << harmless(own.name) << '\n';
+  const bool asks = !options.meant && somebody_is_there(context);
+  if (asks) confirm_bid(context, auction, bidder, amount);
+  const auto told = need(context.cluster().bid(auction, {bidder, amount}));
+  const auto& reply = told.value;
+  const bool accepted = reply.verdict == auction::Verdict::accepted;
+  Row all{{"auction", auction.id},
+          {"bidder", bidder},
+          {"amount", format(amount)},
+          {"verdict", words_for(reply.verdict)},
+          {"ordinal", accepted ? Row(reply.ordinal) : Row()},
+          {"slot", reply.slot.value},
+          {"session", told.outcome.session.value},
+          {"number", told.outcome.number.value},
+          {"leader", reply.leader ? Row(*reply.leader) : Row()},
+          {"price", format(reply.price)},
+          {"enough", reply.enough ? Row(format(*reply.enough)) : Row()},
+          {"message", reply.message}};
+  all = with_minor_units(std::move(all), {{"amount", amount}});
+  if (reply.price.currency == amount.currency) {  // in another one the bid was refused
+    all = with_minor_units(std::move(all), {{"price", reply.price}});
+    if (reply.enough) all = with_minor_units(std::move(all), {{"enough", *reply.enough}});
+  }
+  if (accepted || !context.output().for_people())
+    context.output().record(all, "accepted: " + format(amount) + " leads " + auction.id + " (bid " +
+                                     std::to_string(reply.ordinal) + ", slot " + std::to_string(reply.slot.value) +
+                                     ")");
+  if (!accepted)
+    fail_with(reply.verdict == auction::Verdict::unknown_auction ? Exit::not_found : Exit::rejected,
+              std::string(words_for(reply.verdict)) + ": " + harmless(reply.message));
+  if (!asks) tell_leader(context, auction, bidder, reply.ordinal);
+}
+
+void tell_presence(Context& context, const directory::Auction& auction, const auction::Presence& presence) {
+  if (presence.verdict != auction::Verdict::accepted)
+    fail_with(Exit::rejected, std::string(words_for(presence.verdict)) + ": " + harmless(presence.message));
+  context.output().record({{"auction", auction.id},
+                           {"name", presence.name},
+                           {"present", presence.present},
+                           {"participants", presence.participants}},
+                          harmless(presence.name) + (presence.present ? " has joined " : " has left ") + auction.id +
+                              " (" + std::to_string(presence.participants) +
+                              (presence.participants == 1 ? " participant)" : " participants)"));
+}
+
+struct WatchOptions {
+  std::string auction;
+  bool go_on = false;
+  bool no_chat = false;
+  bool mine = false;
+};
+
+void watch(Context& context, const WatchOptions& options) {
+  const std::string& id = options.auction;
+  const bool go_on = options.go_on || id.empty();
+  if (options.mine) return watch_mine(context, id);
+  if (!context.follower) context.settings.stays = go_on;
+  if (is_of_sale(context, id)) return watch_sale(context, id, go_on);
+  if (context.follower) {
+    if (!id.empty()) need(context.follower->follow(need(context.cluster().running(id)), true, !options.no_chat));
+    return;
+  }
+  Output output = context.output();
+  Follower follower(
+      context.cluster(), [&output](const Telling& telling) { output.line(telling.row, telling.sentence); },
+      go_on && !options.no_chat);
+  std::string auction;
+  if (id.empty()) {
+    need(follower.follow_directory(true));
+  } else {
+    const auto found = need(context.cluster().running(id));
+    auction = found.id;
+    need(follower.follow(found, true));
+    if (go_on && !options.no_chat && follower.is_open(auction)) need(follower.follow_directory_silently());
+  }
+  if (!go_on && follower.is_open(auction)) {
+    const auto summary = need(context.cluster().show(need(context.cluster().running(auction)))).value;
+    Row state{{"event", "state"}};
+    state.update(row(summary));
+    output.line(state, describe(summary, need(context.cluster().now())));
+  }
+  while (go_on && (id.empty() || follower.is_open(auction))) {
+    if (interrupted()) fail_with(Exit::interrupted, "");
+    context.cluster().connection().turn(kNever);
+    need(follower.catch_up());
+  }
+}
+
+}  // namespace
+
+void add_bid_commands(CLI::App& app, Context& context) {
+  auto* make = app.add_subcommand("bid",
+                                  "Bid in an auction, or on a lot of a sale\n\n"
+                                  "Examples:\n"
+                                  "  gavel bid lot-7 120.00\n"
+                                  "  gavel bid lot-7 \"120.00 USD\" --as ann\n"
+                                  "  gavel bid winter/12A --max 400");
+  auto options = std::make_shared<BidOptions>();
+  make->add_option("AUCTION", options->auction, "An auction ID such as lot-7, or a lot such as winter/12A")->required();
+  auto* amount =
+      make->add_option("AMOUNT", options->amount, "The amount to bid, such as 120.00; omit it with --max")->required();
+  make->add_option("--max", options->maximum,
+                   "Leave a maximum (proxy) bid on a lot. Gavel bids for you up to this amount")
+      ->type_name("AMOUNT")
+      ->check(given)
+      ->excludes(amount)
+      ->each([amount](const std::string& /*maximum*/) { amount->required(false); });
+  make->add_option("--for", options->absentee, "Place an absentee bid for this bidder (admin)")
+      ->type_name("NAME")
+      ->check(given);
+  make->add_flag("--yes", options->meant,
+                 "Do not prompt, even if the bid is far above the price or you are the high bidder");
+  make->add_option("--currency", options->currency,
+                   "Use this currency if the amount has none (default: the auction's)");
+  make->callback([&context, options] { context.action = [&context, options] { bid(context, *options); }; });
+
+  auto id = std::make_shared<std::string>();
+  auto* join = app.add_subcommand("join",
+                                  "Join an auction as a participant\n\n"
+                                  "Examples:\n"
+                                  "  gavel auction join lot-7 --as ann");
+  join->add_option("AUCTION", *id, "The auction ID, such as lot-7")->required();
+  join->callback([&context, id] {
+    context.action = [&context, id] {
+      const auto auction = need(context.cluster().running(*id));
+      if (context.follower) need(context.follower->follow(auction, false));
+      tell_presence(context, auction, need(context.cluster().join(auction)));
+    };
+  });
+  auto* leave = app.add_subcommand("leave",
+                                   "Leave an auction; your bids remain valid\n\n"
+                                   "Examples:\n"
+                                   "  gavel auction leave lot-7 --as ann");
+  leave->add_option("AUCTION", *id, "The auction ID, such as lot-7")->required();
+  leave->callback([&context, id] {
+    context.action = [&context, id] {
+      const auto auction = need(context.cluster().running(*id));
+      tell_presence(context, auction, need(context.cluster().leave(auction)));
+      if (context.follower) context.follower->unfollow(auction.id);
+    };
+  });
+
+  auto* look = app.add_subcommand("watch",
+                                  "Show the events of an auction, a sale or the whole cluster\n\n"
+                                  "Examples:\n"
+                                  "  gavel watch lot-7        show the bids so far and the status\n"
+                                  "  gavel watch lot-7 -f     follow bids, chat and likes until the close\n"
+                                  "  gavel watch -f           follow changes to nodes, items and auctions\n"
+                                  "  gavel watch winter -f    follow all lots of a sale\n"
+                                  "  gavel watch --mine       follow your notices, such as outbid and won");
+  auto watched = std::make_shared<WatchOptions>();
+  look->add_option("AUCTION", watched->auction, "An auction, a sale or a lot (default: the whole cluster)");
+  look->add_flag("-f,--follow", watched->go_on, "Keep printing events until the close");
+  look->add_flag("--no-chat", watched->no_chat, "Omit chat messages and likes");
+  look->add_flag("--mine", watched->mine, "Follow your notices in one sale, or in all sales");
+  look->callback([&context, watched] { context.action = [&context, watched] { watch(context, *watched); }; });
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,133 @@
+#include "client/cli/backup/unpacked_group.hpp"
+
+#include <iomanip>
+#include <map>
+#include <set>
+#include <sstream>
+
+#include "client/print/rows.hpp"
+#include "client/remote/auction_ids.hpp"
+#include "common/base/print.hpp"
+#include "common/wire/services/auction_chain.hpp"
+
+namespace gavel::cli {
+namespace {
+
+std::string counted_things(std::uint64_t n, const std::string& one, const std::string& many = "") {
+  return std::to_string(n) + " " + (n == 1 ? one : many.empty() ? one + "s" : many);
+}
+
+}  // namespace
+
+std::string in_megabytes(std::uint64_t bytes) {
+  std::ostringstream out;
+  out << std::fixed << std::setprecision(1) << static_cast<double>(bytes) / 1e6 << " MB";
+  return out.str();
+}
+
+Row row(const UnpackedGroup& one) {
+  Row all{{"group", one.title()},
+          {"id", one.group.value},
+          {"slot", one.slot.value},
+          {"time", iso(one.stamp)},
+          {"digest", gavel::print(one.digest)},
+          {"chain", Row()},
+          {"bids", Row()},
+          {"what", ""}};
+  if (one.directory) {
+    all["what"] = counted_things(one.directory->nodes.size(), "node") + ", " +
+                  counted_things(one.directory->items.size(), "item") + ", " +
+                  counted_things(one.directory->auctions.size(), "auction");
+  } else if (one.rooms) {
+    all["what"] = counted_things(one.rooms->rooms, "room") + ", " +
+                  counted_things(one.rooms->present, "person", "people") + ", " +
+                  counted_things(one.rooms->lines, "line");
+  } else if (one.likes) {
+    all["what"] = counted_things(one.likes->things, "thing") + ", " + counted_things(one.likes->total, "like");
+  } else if (one.database) {
+    all["bytes"] = one.database->size;
+    all["what"] = one.database->size > 0 ? "a database of " + in_megabytes(one.database->size)
+                                         : "a database (not included; it is in each replica's data directory)";
+  } else if (one.sale) {
+    const auto& book = one.sale->book();
+    all["bids"] = book.offers();
+    all["what"] = "a sale: " + counted_things(book.size(), "lot") + ", " + counted_things(book.bidders(), "bidder") +
+                  ", " + counted_things(book.billing().invoices().size(), "invoice");
+  } else if (one.auction) {
+    const auto& a = *one.auction;
+    all["bids"] = a.bids.size();
+    all["chain"] = gavel::print(a.bids.empty() ? auction::chain_start(a.terms) : a.bids.back().chain);
+    all["what"] = a.outcome        ? describe(a.terms.auction, *a.outcome)
+                  : a.bids.empty() ? std::string("runs, no bid yet")
+                                   : "runs, " + describe(a.bids.back());
+  }
+  return all;
+}
+
+Section unpacked_section() {
+  return {"groups",
+          {{"group", "GROUP"},
+           {"slot", "SLOT"},
+           {"time", "TIME", moment_in},
+           {"digest", "DIGEST", all_digits_in},
+           {"chain", "CHAIN", all_digits_in},
+           {"bids", "BIDS"},
+           {"what", "WHAT"}},
+          {},
+          "no groups"};
+}
+
+void verify_file(Context& context, const std::string& file) {
+  const auto archive = read_archive(file);
+  Section section = unpacked_section();
+  section.columns.push_back({"verdict", "VERDICT"});
+  std::string wrong;
+  for (const auto& group : archive.groups) {
+    const auto parts = take_apart(group);
+    Row all =
+        parts ? row(*parts) : Row{{"group", "group " + std::to_string(group.group.value)}, {"slot", group.slot.value}};
+    all["verdict"] = parts ? "holds" : parts.error().message;
+    if (!parts) wrong += (wrong.empty() ? "" : ", ") + parts.error().message;
+    section.rows.push_back(std::move(all));
+  }
+  context.output().list(section);
+  if (!wrong.empty()) fail_with(Exit::internal, file + " failed verification: " + wrong + "; use another backup");
+  context.output().text(file + " is intact: cluster " + harmless(archive.cluster) + ", created " +
+                        moment(archive.made));
+}
+
+UnpackedAuction auction_in(const std::string& file, const std::string& typed) {
+  const auto archive = read_archive(file);
+  std::vector<UnpackedGroup> groups;
+  std::set<std::string> ids;
+  for (const auto& group : archive.groups) {
+    if (group.group == kDirectoryGroup) continue;
+    auto parts = take_apart(group);
+    if (!parts) fail_with(Exit::internal, file + ": " + parts.error().message);
+    if (parts->auction) ids.insert(parts->title());
+    groups.push_back(*std::move(parts));
+  }
+  return *auction_among(groups, file, auction_meant(typed, ids).value_or(typed)).auction;
+}
+
+const UnpackedGroup& auction_among(const std::vector<UnpackedGroup>& groups, const std::string& place,
+                                   const std::string& wanted) {
+  std::map<std::string, const UnpackedGroup*> auctions;  // of several groups of one, the last: it was restored
+  for (const UnpackedGroup& one : groups)
+    if (one.auction) auctions[one.title()] = &one;
+  if (wanted.empty() && auctions.size() == 1) return *auctions.begin()->second;
+  if (const auto found = auctions.find(wanted); found != auctions.end()) return *found->second;
+  if (std::ranges::any_of(groups, [&](const UnpackedGroup& one) { return one.sale && one.title() == wanted; }))
+    fail_with(Exit::not_found,
+              harmless(wanted) + " is a sale; specify one of its lots, e.g. " + harmless(wanted) + "/1");
+  std::string ids;
+  for (const auto& [id, one] : auctions) ids += (ids.empty() ? "" : ", ") + harmless(id);
+  if (wanted.empty() && !auctions.empty())
+    fail_with(Exit::usage, place + " contains several auctions; specify one of: " + ids);
+  fail_with(Exit::not_found,
+            place + " contains " +
+                (wanted.empty() ? "no auction" : "no auction '" + harmless(wanted.substr(0, 64)) + "'") +
+                (ids.empty() ? "" : "; it contains " + ids));
+}
+
+}  // namespace gavel::cli

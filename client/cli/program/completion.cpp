@@ -1,0 +1,233 @@
+// completion: a script that completes what is typed after `gavel`.
+#include "client/cli/commands.hpp"
+#include "client/cli/program/grammar.hpp"
+
+namespace gavel::cli {
+namespace {
+
+std::string top_level_names(const CLI::App& app, bool hidden) {
+  std::vector<std::string> names;
+  for (const CLI::App* command : app.get_subcommands({}))
+    if (command->get_group().empty() == hidden) names.push_back(command->get_name());
+  return joined(names, " ");
+}
+
+/// Branches that set `whole` to the released spelling, by which the script decides what an argument may be.
+std::string cases_of_spellings() {
+  std::string cases = "    \"lot list\") whole=view ;;\n";
+  for (const auto& [current, released] : spellings()) {
+    cases.append("    \"").append(current).append("\"|\"").append(current).append(" \"*) whole=\"").append(released);
+    cases.append("${whole#\"").append(current).append("\"}\" ;;\n");
+  }
+  return cases;
+}
+
+std::vector<std::string> options_of(const CLI::App& app) {
+  std::vector<std::string> names;
+  for (const CLI::Option* option : app.get_options())
+    for (const std::string& name : option->get_lnames())
+      if (name != kHiddenOptionName) names.push_back("--" + name);
+  return names;
+}
+
+/// "-o|--output": as a pattern of `case`.
+std::string pattern_of(const CLI::Option& option) {
+  std::vector<std::string> names;
+  for (const std::string& name : option.get_snames()) names.push_back("-" + name);
+  for (const std::string& name : option.get_lnames()) names.push_back("--" + name);
+  return joined(names, "|");
+}
+
+/// For each option of which the words are known that it takes: a branch that sets `values`.
+std::string cases_of_values(const CLI::App& app) {
+  std::string cases;
+  for (const CLI::Option* option : app.get_options())
+    if (const auto words = choices_of(*option); !words.empty() && !option->get_positional())
+      cases += "        " + pattern_of(*option) + ") values=\"" + joined(words, " ") + "\" ;;\n";
+  return cases;
+}
+
+/// The program's options that are followed by a value, which is no command.
+std::string options_with_value(const CLI::App& app) {
+  std::vector<std::string> patterns;
+  for (const CLI::Option* option : app.get_options())
+    if (option->get_items_expected_max() > 0) patterns.push_back(pattern_of(*option));
+  return joined(patterns, "|");
+}
+
+/// What a command takes, by its whole name: "buyer cart add".
+struct Known {
+  std::string commands;  ///< all names with a blank in them, as a pattern of `case`
+  std::string words;     ///< branches that set `words`: options, and the commands under it
+  std::string values;    ///< branches that set `values`, by the option before
+};
+
+void learn(const CLI::App& command, const std::string& name, Known& out) {
+  if (name.find(' ') != std::string::npos) out.commands += (out.commands.empty() ? "\"" : "|\"") + name + "\"";
+  if (const auto known = cases_of_values(command); !known.empty())
+    out.values += "    \"" + name + "\")\n      case $before in\n" + known + "      esac ;;\n";
+  auto words = options_of(command);
+  for (const CLI::Option* option : command.get_options())
+    if (option->get_positional())
+      for (const std::string& word : choices_of(*option)) words.push_back(word);
+  const auto under = command.get_subcommands([](const CLI::App* /*any*/) { return true; });
+  for (const CLI::App* one : under) {
+    words.push_back(one->get_name());
+    learn(*one, name + " " + one->get_name(), out);
+  }
+  out.words += "    \"" + name + "\") words=\"" + joined(words, " ") + "\" ;;\n";
+}
+
+/// The groups that every cluster has, or may have.
+std::string standing_groups(bool with_databases) {
+  std::string names = "directory";
+  for (const auto& service : kStandingServices)
+    if (with_databases || !is_database(service.name)) names += " " + std::string(service.name);
+  return names;
+}
+
+/// Sales, their lots once there is a slash, and files where a command about sales takes one.
+constexpr const char* kWordsOfSales = R"bash(  case $whole in
+    "sale pay"|"sale paid")
+      for i in $(gavel --timeout 1 sale list -o jsonl 2>/dev/null | cut -d'"' -f4); do
+        [[ $i == "$word"* || $word == "$i"* ]] && words+=" $(gavel --timeout 1 sale invoices "$i" -o jsonl 2>/dev/null | cut -d'"' -f4)"
+      done ;;
+    "sale "*|"lot "*|"receipt get"|view|clerk|mine|audit|bid|show|history|watch|result|bidders|members|verify|backup|transfer-leader|ring)
+      if [[ $word == */* ]]; then
+        words+=" $(gavel --timeout 1 lot list "${word%%/*}" -o jsonl 2>/dev/null | sed -n 's|^{"sale":"\([^"]*\)","lot":"\([^"]*\)".*|\1/\2|p')"
+      elif [[ $command != sale && $command != lot || $before == "${whole#* }" ]]; then
+        local slash=; case $command in lot|receipt|bid|history) slash=/ ;; esac
+        values=$(gavel --timeout 1 sale list -o jsonl 2>/dev/null | sed -n 's|^{"sale":"\([^"]*\)".*|\1'$slash'|p')
+        [[ -n $slash && -n $(compgen -W "$values" -- "$word") ]] && compopt -o nospace 2>/dev/null
+        words+=" $values"
+      fi ;;
+  esac
+  case $command in sale|lot|receipt|audit) compopt -o default 2>/dev/null ;; esac
+)bash";
+
+/// Commands and options from their declarations; ids of items and auctions from the cluster, if one answers quickly.
+std::string bash_completion(CLI::App& app) {
+  Known known;
+  for (const CLI::App* command : app.get_subcommands({})) learn(*command, command->get_name(), known);
+  return "# bash completion for gavel: source <(gavel completion bash)\n"
+         "_gavel() {\n"
+         "  local word=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD-1]}\n"
+         "  local command= whole= words= values= i\n"
+         "  if [[ $word == = ]]; then word=; elif [[ $before == = ]]; then before=${COMP_WORDS[COMP_CWORD-2]}; fi\n"
+         "  for ((i = 1; i < COMP_CWORD; i++)); do\n"
+         "    case ${COMP_WORDS[i]} in\n"
+         "      " +
+         options_with_value(app) +
+         ") if [[ ${COMP_WORDS[i+1]} == = ]]; then ((i += 2)); else ((i++)); fi ;;\n"
+         "      -*) ;;\n"
+         "      *) if [[ -z $command ]]; then command=${COMP_WORDS[i]} whole=$command; continue; fi\n"
+         "         case \"$whole ${COMP_WORDS[i]}\" in " +
+         known.commands +
+         ") whole+=\" ${COMP_WORDS[i]}\" ;; *) break ;; esac ;;\n"
+         "    esac\n"
+         "  done\n"
+         "  case $before in\n"
+         "        --key) COMPREPLY=($(compgen -f -- \"$word\")); return ;;\n" +
+         cases_of_values(app) +
+         "  esac\n"
+         "  case $whole in\n" +
+         known.values +
+         "  esac\n"
+         "  if [[ -n $values ]]; then COMPREPLY=($(compgen -W \"$values\" -- \"$word\")); return; fi\n"
+         "  case $whole in\n"
+         "    '') words=\"" +
+         top_level_names(app, false) + " " + joined(options_of(app), " ") +
+         "\"\n"
+         "      [[ -n $(compgen -W \"$words\" -- \"$word\") ]] || words=\"" +
+         top_level_names(app, true) + "\" ;;\n" + known.words +
+         "  esac\n"
+         "  case $whole in\n" +
+         cases_of_spellings() +
+         "  esac\n"
+         "  command=${whole%% *}\n"
+         "  case $command in\n"
+         "    start) words+=\" $(gavel --timeout 1 auction item list -o jsonl 2>/dev/null | grep -E "
+         "'\"state\":\"(on offer|unsold)\"' | sed -n 's/^{\"id\":\"\\([^\"]*\\)\".*/\\1/p')\" ;;\n"
+         "    "
+         "bid|join|leave|show|history|watch|result|replicas|bidders|members|verify|backup|transfer-leader|ring|like|"
+         "likes|"
+         "likers)\n"
+         "      words+=\" $(gavel --timeout 1 auction list -o jsonl 2>/dev/null | sed -n "
+         "'s/^{\"id\":\"\\([^\"]*\\)\".*/\\1/p')\" ;;\n"
+         "  esac\n"
+         "  case $command in\n"
+         "    members|verify|transfer-leader|ring) words+=\" " +
+         standing_groups(true) +
+         "\" ;;\n"
+         "    backup) words+=\" " +
+         standing_groups(false) +
+         "\" ;;\n"
+         "  esac\n"
+         "  case $command in\n"
+         "    chat|say|who|room|talkers)\n"
+         "      words+=\" $(gavel --timeout 1 room list -o jsonl 2>/dev/null | sed -n "
+         "'s/^{\"room\":\"\\([^\"]*\\)\".*/\\1/p')\" ;;\n"
+         "  esac\n"
+         "  case $command in\n"
+         "    drain|undrain|remove|clients|transfer-leader|log-level)\n"
+         "      words+=\" $(gavel --timeout 1 cluster nodes -o jsonl 2>/dev/null | sed -n "
+         "'s/^{\"node\":\"\\([^\"]*\\)\".*/\\1/p')\" ;;\n"
+         "  esac\n"
+         "  case $command in log-level) words+=\" all trace debug info warn error\" ;; esac\n" +
+         kWordsOfSales +
+         "  COMPREPLY=($(compgen -W \"$words\" -- \"$word\"))\n"
+         "}\n"
+         "complete -F _gavel gavel\n";
+}
+
+/// Other shells ask that script, so that all complete the same. It gets the words so far, and prints what may come.
+constexpr std::string_view kAskBash =
+    R"sh(bash -c 'source <(gavel completion bash); COMP_WORDS=("$@") COMP_CWORD=$(($# - 1)); _gavel; printf "%s\n" "${COMPREPLY[@]}"' -)sh";
+
+std::string zsh_completion() {
+  return "#compdef gavel\n"
+         "# zsh completion for gavel: source <(gavel completion zsh)\n"
+         "_gavel() {\n"
+         "  local -a found=($(" +
+         std::string(kAskBash) + R"zsh( "${(@)words[1,CURRENT]}"))
+  compadd -S '' -- ${(M)found:#*/}
+  compadd -- ${found:#*/}
+  (( $#found )) || _files
+}
+if [[ $funcstack[1] == _gavel ]]; then _gavel; else compdef _gavel gavel; fi
+)zsh";
+}
+
+std::string fish_completion() {
+  return "# fish completion for gavel: gavel completion fish | source\n"
+         "function __gavel\n"
+         "  set -l word (commandline -ct)\n"
+         "  " +
+         std::string(kAskBash) + R"fish( (commandline -opc) "$word" | string match -r '.+'
+  or __fish_complete_path "$word"
+end
+complete -c gavel -f -a '(__gavel)'
+)fish";
+}
+
+}  // namespace
+
+void add_completion_command(CLI::App& app, Context& context) {
+  auto* command = app.add_subcommand("completion",
+                                     "Print a completion script for bash, zsh or fish\n\n"
+                                     "Examples:\n"
+                                     "  source <(gavel completion bash)\n"
+                                     "  source <(gavel completion zsh)\n"
+                                     "  gavel completion fish | source");
+  auto shell = std::make_shared<std::string>();
+  command->add_option("SHELL", *shell, "bash, zsh or fish")
+      ->required()
+      ->check(CLI::IsMember({"bash", "zsh", "fish"}).description(""));
+  command->callback([&app, &context, shell] {
+    context.action = [&app, shell] {
+      std::cout << (*shell == "zsh" ? zsh_completion() : *shell == "fish" ? fish_completion() : bash_completion(app));
+    };
+  });
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,81 @@
+#include "client/cli/program/confirmations.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "client/cli/program/grammar.hpp"
+#include "client/cli/terminal/question.hpp"
+#include "client/print/times.hpp"
+
+namespace gavel::cli {
+namespace {
+
+struct Confirmation {
+  std::string_view command;
+  /// {} stands for the first argument. Empty: the command prompts by itself, or only for a duration without a unit.
+  std::string_view question = {};
+};
+constexpr auto kConfirmations = std::to_array<Confirmation>({
+    {"load bids",
+     "This is a load generator. It places real bids in {} under made-up names and drives prices up.\n"
+     "To list the bidders of a sale, run: gavel sale bidders SALE\nstart bidding?"},
+    {"load chat", "This is a load generator. It floods {} with messages that everyone there sees.\nstart sending?"},
+    {"load likes", "This is a load generator. It adds likes to {} that cannot be removed.\nstart liking?"},
+    {"sale end", "end every lot of {} now, and pass the lots that have not opened?"},
+    {"sale archive", "archive {} permanently?"},
+    {"lot end", "end {} now, at its current price?"},
+    {"lot withdraw", "withdraw {} and cancel all its bids?"},
+    {"lot decline", "decline the offer of {}?"},
+    {"cluster remove", "remove node {} from the cluster permanently?"},
+    {"sale start"},
+    {"lot reopen"},
+    {"lot offer"},
+    {"lot accept"},
+    {"shop buy"},
+    {"shop price"},
+});
+
+const Confirmation* confirmation_for(const CLI::App& command) {
+  const auto* found = std::ranges::find(kConfirmations, current_spelling(path_of(command)), &Confirmation::command);
+  return found == kConfirmations.end() ? nullptr : found;
+}
+
+/// `--duration 2` is two seconds. A user who meant hours would close the lots before anyone could bid.
+std::string question_about_unit(const CLI::App& command) {
+  const CLI::Option* option = command.get_option_no_throw("--duration");
+  if (option == nullptr || option->results().empty()) return {};
+  const std::string& typed = option->results().front();
+  const auto length = parse_duration(typed);
+  if (!length || *length == Duration{} || *length > 2min || typed.find_first_of("smhd") != std::string::npos) return {};
+  return "--duration " + typed + " has no unit, so it means " + typed + " seconds; continue?";
+}
+
+std::string question_for(const CLI::App& command) {
+  const Confirmation* confirmation = confirmation_for(command);
+  if (confirmation == nullptr) return {};
+  if (confirmation->question.empty()) return question_about_unit(command);
+  std::string question(confirmation->question);
+  return question.replace(question.find("{}"), 2, harmless(first_argument(command)));
+}
+
+}  // namespace
+
+void offer_yes(CLI::App& command, Context& context) {
+  if (confirmation_for(command) == nullptr) return;
+  command.add_flag("--yes", context.assume_yes, "Do not prompt for confirmation");
+}
+
+void confirm_before_running(CLI::App& app, Context& context) {
+  context.assume_yes = false;  // a shell keeps its context from line to line
+  // CLI11 calls this after the callback of the command, which has set the action.
+  app.callback([&app, &context] {
+    const std::string question = question_for(parsed_command(app));
+    if (question.empty() || !context.action) return;
+    context.action = [&context, question, action = std::move(context.action)] {
+      confirm(context, question);
+      action();
+    };
+  });
+}
+
+}  // namespace gavel::cli

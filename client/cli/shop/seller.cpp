@@ -1,0 +1,167 @@
+// seller: what is for sale at a fixed price, and what became of it.
+#include <charconv>
+
+#include "client/cli/shop/shopping.hpp"
+#include "client/cli/terminal/question.hpp"
+#include "client/remote/shop_rows.hpp"
+
+namespace gavel::cli {
+namespace {
+
+struct RegisterOptions {
+  std::string name, category, price, currency;
+  std::vector<std::string> keywords;
+  std::uint32_t units = 1;
+  bool used = false;
+};
+
+void show_own_item(Context& context, const products::ShopItem& item) {
+  context.output().record(row(item), describe(item));
+}
+
+void register_item(Context& context, const RegisterOptions& options) {
+  const Money price = read_amount(options.price, options.currency, Currency{});
+  Shopping shopping(context);
+  const auto condition = options.used ? products::Condition::used : products::Condition::as_new;
+  show_own_item(context, shopping.done(shopping.calls().add({shopping.by(), options.name, options.category,
+                                                             options.keywords, condition, price, options.units})));
+}
+
+void change_price(Context& context, std::uint64_t item, const std::string& typed) {
+  check_amount(typed, {});
+  Shopping shopping(context);
+  const auto& by = shopping.by();
+  const auto now = need(shopping.calls().item(item));
+  const Money price = read_amount(typed, {}, now.price.currency);
+  // Buyers can take the item at once, so a misplaced decimal point cannot be corrected.
+  if (price.currency == now.price.currency && price.minor <= now.price.minor / 10)
+    confirm(context, "lower the price of item " + std::to_string(item) + " (" + harmless(now.name) + ") from " +
+                         format(now.price) + " to " + format(price) + "?");
+  show_own_item(context, shopping.done(shopping.calls().change(products::ChangePrice{by, item, price})));
+}
+
+/// "+5", "-2", or "10": so many are there now.
+struct Units {
+  std::int64_t number = 0;
+  bool is_difference = false;
+};
+Units read_units(const std::string& typed) {
+  const bool is_difference = typed.starts_with('+') || typed.starts_with('-');
+  const char* const begin = typed.data() + (typed.starts_with('+') ? 1 : 0);
+  const char* const end = typed.data() + typed.size();
+  std::int64_t number = 0;
+  const auto [rest, error] = std::from_chars(begin, end, number);
+  const auto most = std::int64_t{shop::kMaxUnits};
+  if (error != std::errc() || rest != end || number > most || number < -most || typed.starts_with("+-"))
+    fail_with(Exit::usage, "'" + harmless(typed.substr(0, 40)) +
+                               "' is not a number of units; write 10 for ten, +5 for five more, or -2 for two fewer");
+  return {number, is_difference};
+}
+
+void change_units(Context& context, std::uint64_t item, const std::string& typed) {
+  const auto units = read_units(typed);
+  Shopping shopping(context);
+  const auto& by = shopping.by();
+  std::int64_t difference = units.number;
+  if (!units.is_difference) difference -= static_cast<std::int64_t>(need(shopping.calls().item(item)).units);
+  show_own_item(context, shopping.done(shopping.calls().change(products::ChangeUnits{by, item, difference})));
+}
+
+void list_offers(Context& context) {
+  Shopping shopping(context);
+  Section section = shop_items_section(
+      "you have no items for sale; add one with: gavel shop add \"A lamp\" --category Lamps --price 25");
+  for (const auto& item : need(shopping.calls().items_of(shopping.by().account))) section.rows.push_back(row(item));
+  context.output().list(section);
+}
+
+void list_sold(Context& context) {
+  Shopping shopping(context);
+  const auto& by = shopping.by();
+  const auto sales = shopping.done(shopping.calls().sales(by));
+  context.output().list(sales_section(sales, by.account));
+  if (const auto payout = payout_of(sales, by.account); !payout.empty())
+    context.output().text("paid to you: " + payout);
+}
+
+void show_rating(Context& context, const std::string& seller) {
+  Shopping shopping(context);
+  const auto rating = need(shopping.calls().rating(seller.empty() ? shopping.by().account : seller));
+  context.output().record(row(rating), describe(rating));
+}
+
+void add_register(CLI::App& seller, Context& context) {
+  auto* add = seller.add_subcommand("register",
+                                    "Put an item up for sale at a fixed price\n\n"
+                                    "Examples:\n"
+                                    "  gavel shop add \"A lamp\" --category Lamps --price 25\n"
+                                    "  gavel shop add \"A lamp\" --category Lamps --price 25 --keywords red,brass");
+  auto options = std::make_shared<RegisterOptions>();
+  add->add_option("NAME", options->name, "The item's name, up to 32 characters")->required();
+  add->add_option("--category", options->category, "List the item in this category")->required()->check(given);
+  add->add_option("--price", options->price, "Set the unit price, such as 25.00 or \"25.00 USD\"")->required();
+  add->add_option("--units", options->units, "Set the number of units in stock")->capture_default_str();
+  add->add_option("--keywords", options->keywords, "Set up to 5 comma-separated keywords of up to 8 characters each")
+      ->delimiter(',');
+  add->add_flag("--used", options->used, "Mark the item as used");
+  add->add_option("--currency", options->currency, "Use this currency if the price has none (default: EUR)");
+  add->callback([&context, options] { context.action = [&context, options] { register_item(context, *options); }; });
+}
+
+/// `seller price` and `seller units`.
+void add_change(CLI::App& seller, Context& context, const std::string& name, const std::string& about,
+                const std::string& what, const std::string& about_it,
+                void (*run)(Context&, std::uint64_t, const std::string&)) {
+  auto* command = seller.add_subcommand(name, about);
+  auto item = std::make_shared<std::uint64_t>(0);
+  auto typed = std::make_shared<std::string>();
+  command->add_option("ITEM", *item, "The item number, from gavel shop list")->required()->check(shop_item_number);
+  command->add_option(what, *typed, about_it)->required();
+  command->callback(
+      [&context, item, typed, run] { context.action = [&context, item, typed, run] { run(context, *item, *typed); }; });
+}
+
+}  // namespace
+
+void add_seller_commands(CLI::App& app, Context& context) {
+  auto* seller = app.add_subcommand("seller",
+                                    "Sell at fixed prices\n\n"
+                                    "Examples:\n"
+                                    "  gavel login sue\n"
+                                    "  gavel shop add \"A lamp\" --category Lamps --price 25 --units 3\n"
+                                    "  gavel shop price 7 20.00\n"
+                                    "  gavel shop units 7 +5\n"
+                                    "  gavel shop sales");
+  seller->require_subcommand(1);
+  add_log_in_commands(*seller, context, "create-account");
+  add_register(*seller, context);
+  add_change(*seller, context, "price", "Change an item's price\n\nExamples:\n  gavel shop price 7 20.00", "PRICE",
+             "The new unit price", change_price);
+  add_change(*seller, context, "units",
+             "Change an item's stock\n\nExamples:\n"
+             "  gavel shop units 7 +5     add five units\n"
+             "  gavel shop units 7 -2     remove two units\n"
+             "  gavel shop units 7 10     set the stock to ten",
+             "UNITS", "The new stock (10), or a change (+5, -2)", change_units);
+  seller->add_subcommand("items", "List the items that you sell\n\nExamples:\n  gavel shop list -o json")
+      ->callback([&context] { context.action = [&context] { list_offers(context); }; });
+  auto* sales = seller->add_subcommand("sales",
+                                       "List your sales, their payments and your payout\n\n"
+                                       "Examples:\n"
+                                       "  gavel shop sales");
+  sales->alias("payout");
+  sales->callback([&context] { context.action = [&context] { list_sold(context); }; });
+  add_rating_command(*seller, context);
+}
+
+void add_rating_command(CLI::App& under, Context& context) {
+  const bool of_buyer = under.get_name() == "buyer";
+  auto* rating = under.add_subcommand("rating", "Show a seller's rating\n\nExamples:\n  gavel shop rating sue");
+  auto name = std::make_shared<std::string>();
+  rating->add_option("SELLER", *name, of_buyer ? "The seller's account" : "The seller's account (default: yours)")
+      ->required(of_buyer)
+      ->check(given);
+  rating->callback([&context, name] { context.action = [&context, name] { show_rating(context, *name); }; });
+}
+
+}  // namespace gavel::cli

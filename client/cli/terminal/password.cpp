@@ -1,0 +1,77 @@
+#include "client/cli/terminal/password.hpp"
+
+#include <termios.h>
+#include <unistd.h>
+
+#include <iostream>
+
+#include "client/cli/terminal/piped_line.hpp"
+#include "client/remote/shop_calls.hpp"
+
+namespace gavel::cli {
+namespace {
+
+/// What is typed does not show for as long as this lives.
+class Unseen {
+ public:
+  Unseen() {
+    if (::tcgetattr(STDIN_FILENO, &before_) != 0) return;
+    termios now = before_;
+    now.c_lflag &= ~static_cast<tcflag_t>(ECHO);
+    now.c_lflag |= ICANON | ISIG;
+    changed_ = ::tcsetattr(STDIN_FILENO, TCSADRAIN, &now) == 0;
+  }
+  ~Unseen() {
+    if (changed_) ::tcsetattr(STDIN_FILENO, TCSADRAIN, &before_);
+  }
+  Unseen(const Unseen&) = delete;
+  Unseen& operator=(const Unseen&) = delete;
+  explicit operator bool() const { return changed_; }
+
+ private:
+  termios before_{};
+  bool changed_ = false;
+};
+
+/// Byte by byte, for the next line may be another program's.
+std::string line_of_input(Context& context) {
+  std::string line;
+  for (;;) {
+    if (interrupted()) fail_with(Exit::interrupted, "");
+    if (!context.cluster().connection().turn(kNever, STDIN_FILENO)) continue;
+    char byte = 0;
+    if (::read(STDIN_FILENO, &byte, 1) <= 0 || byte == '\n') return line;
+    line += byte;
+  }
+}
+
+std::string typed_unseen(Context& context, const std::string& prompt) {
+  const Unseen unseen;
+  if (!unseen)
+    fail_with(Exit::internal, "cannot hide the password on this terminal; pass it on standard input instead");
+  std::cerr << prompt << std::flush;
+  const auto end_line = std::shared_ptr<void>(nullptr, [](void*) { std::cerr << '\n'; });
+  return line_of_input(context);
+}
+
+}  // namespace
+
+desk::Password ask_password(Context& context, const std::string& prompt) {
+  std::string typed = context.next_line             ? context.next_line().value_or("")
+                      : ::isatty(STDIN_FILENO) != 0 ? typed_unseen(context, prompt)
+                                                    : piped_line(line_of_input(context));
+  if (typed.empty())
+    fail_with(Exit::usage, "no password was given; type it at the prompt, or pass it on standard input");
+  return {std::move(typed)};
+}
+
+desk::Password ask_new_password(Context& context, const std::string& name) {
+  auto password = ask_password(context, "new password for " + harmless(name) + ": ");
+  need(check_password(password));
+  const bool is_typed = !context.next_line && ::isatty(STDIN_FILENO) != 0;
+  if (is_typed && ask_password(context, "repeat the password: ").bytes != password.bytes)
+    fail_with(Exit::usage, "the passwords do not match; nothing was changed");
+  return password;
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,34 @@
+#include "client/cli/terminal/question.hpp"
+
+#include <unistd.h>
+
+#include <iostream>
+
+namespace gavel::cli {
+
+bool somebody_is_there(const Context& context) {
+  return context.output().for_people() && ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0;
+}
+
+bool agrees(Context& context, const std::string& question) {
+  std::cerr << question << " [y/N] " << std::flush;
+  std::string answer;
+  while (answer.find('\n') == std::string::npos) {
+    if (interrupted()) fail_with(Exit::interrupted, "");
+    if (!context.cluster().connection().turn(kNever, STDIN_FILENO)) continue;
+    char buffer[256];
+    const auto count = ::read(STDIN_FILENO, buffer, sizeof buffer);
+    if (count <= 0) break;
+    answer.append(buffer, static_cast<std::size_t>(count));
+  }
+  return answer.starts_with('y') || answer.starts_with('Y');
+}
+
+bool needs_confirmation(const Context& context) { return !context.assume_yes && somebody_is_there(context); }
+
+void confirm(Context& context, const std::string& question) {
+  if (needs_confirmation(context) && !agrees(context, question))
+    fail_with(Exit::rejected, "cancelled; nothing was changed");
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,24 @@
+# The program `gavel-web`, with its pages inside.
+find_package(OpenSSL REQUIRED)
+find_package(ZLIB REQUIRED)
+
+file(GLOB_RECURSE embedded CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} pages/* api/*.json ../../client/js/src/*.js)
+list(TRANSFORM embedded PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/ OUTPUT_VARIABLE paths)
+add_custom_command(OUTPUT embedded.cpp DEPENDS embed.cmake ${paths} WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR} VERBATIM
+                   COMMAND ${CMAKE_COMMAND} "-DFILES=${embedded}" -DOUT=${CMAKE_CURRENT_BINARY_DIR}/embedded.cpp -P embed.cmake)
+# Apart, for a target with a generated source is compiled only after all that it links.
+add_library(gavel_pages OBJECT ${CMAKE_CURRENT_BINARY_DIR}/embedded.cpp)
+target_link_libraries(gavel_pages PRIVATE gavel_base)
+
+gavel_library(gavel_http STATIC http)
+target_link_libraries(gavel_http PRIVATE gavel_bus gavel_print OpenSSL::SSL ZLIB::ZLIB)
+
+gavel_library(gavel_web STATIC .+api+feed+house)
+target_link_libraries(gavel_web PUBLIC gavel_http gavel_sniffer gavel_remote sodium PRIVATE gavel_pages ZLIB::ZLIB)
+
+add_executable(gavel-web main.cpp)
+target_link_libraries(gavel-web PRIVATE gavel_web)
+gavel_quick_to_build(gavel_http)
+gavel_quickest_to_build(gavel_web)
+gavel_quickest_to_build(gavel-web)
+install(TARGETS gavel-web)

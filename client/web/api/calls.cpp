@@ -1,0 +1,216 @@
+#include "client/web/api/calls.hpp"
+
+#include <algorithm>
+
+#include "client/print/output.hpp"
+#include "client/web/api/log_in.hpp"
+#include "common/wire/sale/messages.hpp"
+#include "common/wire/shop/customers.hpp"
+#include "common/wire/shop/desk.hpp"
+
+namespace gavel::web {
+namespace {
+
+/// Of an answer that is the same for everybody.
+constexpr Duration kFresh = 250ms;
+
+Response without_log_in() { return refusal(401, "no_session", "login required: log in with POST /api/account/login"); }
+
+/// What the visitor says, in the body or the query.
+Result<Json> fields_given(const Operation& operation, const Request& request) {
+  const bool in_body = operation.method() == "POST";
+  if (in_body && !request.query.empty())
+    return fail("a POST request cannot have query parameters; send the fields in the JSON body");
+  auto json = in_body ? body_of(request) : Result<Json>(Json(request.query));
+  if (!json) return json;
+  const Shape given = operation.given();
+  for (auto one = json->begin(); one != json->end(); ++one) {
+    const auto part = std::ranges::find(given.parts, one.key(), &Shape::field);
+    if (part == given.parts.end()) {
+      std::vector<std::string> fields;
+      for (const Shape& known : given.parts) fields.emplace_back(known.field);
+      return fail("unknown field '" + one.key().substr(0, 40) + "'; " +
+                  (fields.empty() ? "this endpoint has no fields" : "valid fields: " + cli::joined(fields)));
+    }
+    if (!in_body) *one = from_parameter(*part, one->get<std::string>());
+  }
+  return json;
+}
+
+Result<Bytes> message_for(const Operation& operation, Fields named, const Request& request, const LogIn& log_in) {
+  auto json = fields_given(operation, request);
+  if (!json) return tl::unexpected(json.error());
+  const Json own{{"by", {{"account", log_in.account}, {"session", in_hex(log_in.id)}}},
+                 {"session", in_hex(log_in.id)},
+                 {"bidder", log_in.account},
+                 {"thing", named["sale"] + "/" + named["lot"]}};
+  for (const Shape& part : operation.request.parts) {
+    const std::string field(part.field);
+    if (operation.is_in_path(field)) (*json)[field] = from_parameter(part, named[field]);
+    if (own.contains(field) && (*json)[field].is_null()) (*json)[field] = own[field];
+  }
+  Bytes message;
+  wire::Writer writer(message);
+  writer.array(2);
+  writer.number(operation.kind);
+  if (auto written = write_as(operation.request, *json, writer); !written) return tl::unexpected(written.error());
+  return message;
+}
+
+unsigned status_of(const std::string& verdict) {
+  static const std::map<std::string, unsigned> kStatus{
+      {"accepted", 200},      {"outbid", 200},     {"done", 200},           {"counted", 200},   {"malformed", 400},
+      {"bad_field", 400},     {"no_session", 401}, {"wrong_password", 401}, {"forbidden", 403}, {"not_yours", 403},
+      {"not_moderator", 403}, {"wait", 429},       {"too_fast", 429}};
+  const auto known = kStatus.find(verdict);
+  return known != kStatus.end() ? known->second : verdict.starts_with("unknown_") ? 404 : 409;
+}
+
+/// A service's reply of another kind than the expected one.
+Response refusal_in(const Operation& operation, std::uint64_t kind, wire::Value body) {
+  const auto fields = body.elements().value_or(0);
+  if (fields == 1) {
+    const auto message = body[0].bin().value_or("");
+    return operation.method() == "GET" ? refusal(404, "not_found", message) : refusal(409, "refused", message);
+  }
+  const Json said = read_as(kind == sale::Done::kKind ? shape_of(sale::Done{}) : shape_of(customers::Refused{}), body);
+  const auto verdict = said.front().get<std::string>();
+  return refusal(status_of(verdict), verdict, said["message"].get<std::string>());
+}
+
+Response response_to(const Operation& operation, const Request& request, LogIn log_in, const client::Outcome& outcome) {
+  const auto document = wire::Document::parse(outcome.body);
+  const auto kind = wire::claimed_kind(outcome.body);
+  if (!document || !kind) return refusal_for(outcome);
+  if (kind != operation.reply_kind) return refusal_in(operation, *kind, document->root()[1]);
+  Json reply = read_as(operation.reply, document->root()[1]);
+  std::string verdict = reply.value("verdict", "done");
+  const unsigned status = status_of(verdict);
+  std::ranges::replace(verdict, '_', ' ');
+  if (status != 200 && reply["message"] == "") reply["message"] = verdict;
+  Fields headers;
+  if (operation.kind == desk::Enter::kKind) {
+    log_in.account = reply["account"].get<std::string>();
+    // No script of the site's own pages is to see it.
+    if (request.header("gavel-token").empty())
+      headers["Set-Cookie"] = cookie_with(request, log_in.token());
+    else
+      reply["token"] = log_in.token();
+  }
+  if (operation.kind == customers::LogOut::kKind) headers["Set-Cookie"] = cookie_with(request, {});
+  return {status, {kJson, share(text_of(reply))}, std::move(headers)};
+}
+
+void in_group(Link& link, const Scope& scope, const Fields& named, const Visit& visit,
+              std::function<void(GroupId)> go_on) {
+  const auto found = [visit, go_on = std::move(go_on)](const auto& group) {
+    group ? go_on(*group) : visit->answer(group.error());
+  };
+  if (scope.standing.empty()) return link.find_sale(named.at("sale"), found);
+  link.find_standing(std::string(scope.standing), visit->request.method == "POST", found);
+}
+
+void open_for(Link& link, const wire::Visitor& visitor, GroupId group, Link::Done done) {
+  link.connection().begin_for({visitor, {0, group, wire::CallKind::open, {}, {}, {}}}, Link::kTimeout, std::move(done));
+}
+
+/// A command without a session gets one for itself alone.
+void call(Link& link, wire::VisitorCall visit, const Link::Done& done) {
+  if (visit.call.kind != wire::CallKind::command || visit.call.session) {
+    link.connection().begin_for(std::move(visit), Link::kTimeout, done);
+    return;
+  }
+  open_for(link, visit.who, visit.call.group, [&link, visit, done](const client::Outcome& opened) mutable {
+    if (!opened.session) return done(opened);
+    visit.call.session = opened.session;
+    visit.call.number = {1};
+    call(link, std::move(visit), done);
+  });
+}
+
+/// False: the header is there, and names none.
+bool take_request_name(const Request& request, wire::Call& call) {
+  const auto parts = split(request.header("gavel-request"), '/');
+  if (parts.size() != 2) return parts.empty();
+  call.session = {number_in(parts[0]).value_or(0)};
+  call.number = {number_in(parts[1]).value_or(0)};
+  return call.session && call.number;
+}
+
+}  // namespace
+
+Result<Json> body_of(const Request& request) {
+  // Copies of JSON recurse, and an object finds its keys one by one.
+  constexpr std::ptrdiff_t kMostMarks = 1024;
+  if (std::ranges::count_if(request.body, [](char c) { return c == '[' || c == ':'; }) > kMostMarks)
+    return fail("request body too complex: it may contain at most " + std::to_string(kMostMarks) + " arrays and keys");
+  Json json = request.body.empty() ? Json::object() : Json::parse(request.body, nullptr, false);
+  if (!json.is_object()) return fail("invalid body: expected a JSON object in UTF-8");
+  return Result<Json>(tl::in_place, std::move(json));
+}
+
+void carry_out(Link& link, const Operation& operation, const Fields& named, const Visit& visit) {
+  const Request& request = visit->request;
+  const auto log_in = operation.manner == Manner::password ? LogIn::draw()
+                      : operation.manner == Manner::look   ? LogIn()
+                                                           : LogIn::of(request);
+  if (!log_in) return visit->answer(without_log_in());
+  auto message = message_for(operation, named, request, *log_in);
+  if (!message) return visit->answer(refusal(400, "malformed", message.error().message));
+  wire::Call made{0,  {}, operation.manner <= Manner::ask ? wire::CallKind::query : wire::CallKind::command,
+                  {}, {}, *std::move(message)};
+  if (operation.manner == Manner::command && !take_request_name(request, made))
+    return visit->answer(
+        refusal(400, "malformed", "invalid Gavel-Request header: expected SESSION/NUMBER, both 1 or greater"));
+  in_group(link, operation.scope, named, visit, [&link, &operation, visit, log_in, made](GroupId group) mutable {
+    const auto done = [&operation, visit, log_in](const client::Outcome& outcome) {
+      visit->answer(response_to(operation, visit->request, *log_in, outcome));
+    };
+    if (operation.manner == Manner::look) return link.look(group, made.body, kFresh, done);
+    made.group = group;
+    call(link, {log_in->visitor(visit->request), std::move(made)}, done);
+  });
+}
+
+void like_lot(Link& link, const Operation& operation, const Fields& named, const Visit& visit) {
+  in_group(link, kSaleScope, named, visit, [&link, &operation, named, visit](GroupId group) {
+    link.look(group, wire::encode_any(sale::Question(sale::AskStory{named.at("lot")})), kFresh,
+              [&link, &operation, named, visit](const client::Outcome& outcome) {
+                if (const auto story = answer_in<sale::Story, sale::Answer>(outcome))
+                  return carry_out(link, operation, {{"sale", named.at("sale")}, {"lot", story->number}}, visit);
+                visit->answer(outcome.kind == client::OutcomeKind::ok
+                                  ? refusal(404, "unknown_lot", "lot not found in this sale")
+                                  : refusal_for(outcome));
+              });
+  });
+}
+
+void open_session(Link& link, const Scope& scope, const Fields& named, const Visit& visit) {
+  const auto log_in = LogIn::of(visit->request);
+  if (!log_in) return visit->answer(without_log_in());
+  in_group(link, scope, named, visit, [&link, visit, log_in](GroupId group) {
+    open_for(link, log_in->visitor(visit->request), group, [visit](const client::Outcome& opened) {
+      visit->answer(opened.session ? json_response(text_of({{"session", std::to_string(opened.session.value)}}))
+                                   : refusal_for(opened));
+    });
+  });
+}
+
+void if_of_house(Link& link, const Visit& visit, const Task& go_on) {
+  const auto log_in = LogIn::of(visit->request);
+  if (!log_in) return visit->answer(without_log_in());
+  in_group(link, kAccountScope, {}, visit, [&link, visit, log_in, go_on](GroupId group) {
+    const customers::Question who = customers::AskSession{{log_in->account, {log_in->id}}};
+    // The gateway's own word, for the page is wanted most when there is no majority.
+    call(link, {log_in->visitor(visit->request), {0, group, wire::CallKind::local, {}, {}, wire::encode_any(who)}},
+         [visit, go_on](const client::Outcome& outcome) {
+           const auto session = answer_in<customers::SessionNow, customers::Answer>(outcome);
+           if (!session)
+             return visit->answer(outcome.kind == client::OutcomeKind::ok ? without_log_in() : refusal_for(outcome));
+           if (session->profile.role == shop::AccountRole::house) return go_on();
+           visit->answer(refusal(403, "forbidden", "this request needs the role house; log in with a staff account"));
+         });
+  });
+}
+
+}  // namespace gavel::web

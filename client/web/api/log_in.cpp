@@ -1,0 +1,42 @@
+#include "client/web/api/log_in.hpp"
+
+#include "client/web/api/json.hpp"
+#include "common/bus/clock.hpp"
+#include "common/wire/shop/account.hpp"
+
+namespace gavel::web {
+namespace {
+
+/// Browsers let no other host set one with that prefix, but want TLS for it.
+std::string cookie_name(const Request& request) { return request.secure ? "__Host-gavel=" : "gavel="; }
+
+std::string_view token_in(const Request& request) {
+  constexpr std::string_view kBearer = "Bearer ";
+  if (const auto given = request.header("authorization"); given.starts_with(kBearer))
+    return given.substr(kBearer.size());
+  const std::string name = cookie_name(request);
+  for (const auto cookie : split(request.header("cookie"), ';'))
+    if (cookie.starts_with(name)) return cookie.substr(name.size());
+  return {};
+}
+
+}  // namespace
+
+std::optional<LogIn> LogIn::of(const Request& request) {
+  const auto bytes = from_hex(token_in(request));
+  if (!bytes || bytes->size() <= shop::kSessionKeyBytes ||
+      bytes->size() > shop::kSessionKeyBytes + shop::kMaxAccountBytes)
+    return {};
+  return LogIn{bytes->substr(shop::kSessionKeyBytes), bytes->substr(0, shop::kSessionKeyBytes)};
+}
+
+LogIn LogIn::draw() { return {{}, bus::random_bytes(shop::kSessionKeyBytes)}; }
+
+std::string LogIn::token() const { return in_hex(id + account); }
+
+std::string cookie_with(const Request& request, const std::string& token) {
+  return cookie_name(request) + token + "; Path=/; HttpOnly; SameSite=Lax" + (request.secure ? "; Secure" : "") +
+         (token.empty() ? "; Max-Age=0" : "");
+}
+
+}  // namespace gavel::web

@@ -1,0 +1,28 @@
+// A visitor's log-in. The visitor keeps it, as a cookie or a token, and the cluster judges it: no server remembers any.
+#pragma once
+
+#include <optional>
+
+#include "client/web/http/exchange.hpp"
+#include "common/wire/client_messages.hpp"
+
+namespace gavel::web {
+
+struct LogIn {
+  std::string account;
+  Bytes id;
+
+  /// From `Authorization: Bearer`, or else from the cookie.
+  static std::optional<LogIn> of(const Request& request);
+  /// Of somebody who is about to log in.
+  static LogIn draw();
+
+  std::string token() const;
+  /// Sessions belong to the log-in, so that they hold at every server.
+  wire::Visitor visitor(const Request& request) const { return {{id, account, id}, request.address}; }
+};
+
+/// For Set-Cookie; without a token it removes the cookie.
+std::string cookie_with(const Request& request, const std::string& token);
+
+}  // namespace gavel::web

@@ -1,0 +1,127 @@
+#include "client/web/api/openapi.hpp"
+
+#include "client/web/api/operations.hpp"
+#include "client/web/files.hpp"
+#include "common/base/check.hpp"
+#include "common/base/version.hpp"
+#include "common/wire/sale/messages.hpp"
+#include "common/wire/services/chat.hpp"
+#include "common/wire/shop/desk.hpp"
+
+namespace gavel::web {
+namespace {
+
+Json reference(const std::string& to) { return {{"$ref", "#/components/" + to}}; }
+Json holding(const Json& schema) { return {{"application/json", {{"schema", schema}}}}; }
+
+class OpenApi {
+ public:
+  OpenApi() : document_(Json::parse(embedded_file("api/openapi.base.json"))) {
+    document_["info"]["version"] = kVersion;
+  }
+
+  Json schema_of(const Shape& shape) {
+    switch (shape.form) {
+      case Form::boolean:
+        return {{"type", "boolean"}};
+      case Form::number:
+        return {{"type", "integer"}};
+      case Form::id:
+        return reference("schemas/Id");
+      case Form::time:
+        return reference("schemas/Time");
+      case Form::duration:
+        return reference("schemas/Duration");
+      case Form::text:
+        return {{"type", "string"}};
+      case Form::bytes:
+        return reference("schemas/Bytes");
+      case Form::word:
+        return {{"type", "string"}, {"enum", shape.words}};
+      case Form::optional:
+        return {{"oneOf", Json::array({schema_of(shape.parts.front()), {{"type", "null"}}})}};
+      case Form::wrapper:
+        return schema_of(shape.parts.front());
+      case Form::list:
+        return {{"type", "array"}, {"items", schema_of(shape.parts.front())}};
+      case Form::record:
+        break;
+    }
+    Json record = object_of(shape);
+    for (const Shape& part : shape.parts) record["required"].push_back(part.field);
+    // Services have messages of the same name: the later one is told apart by its scope.
+    Json& schemas = document_["components"]["schemas"];
+    std::string name(shape.type);
+    if (schemas.contains(name) && schemas[name] != record) name.insert(0, tag_);
+    GAVEL_CHECK(!schemas.contains(name) || schemas[name] == record, "a name in a scope stands for one shape");
+    schemas[name] = record;
+    return reference("schemas/" + name);
+  }
+
+  void add(const Operation& operation) {
+    enter(operation.scope);
+    Json reply = schema_of(operation.reply);
+    if (operation.kind == desk::Enter::kKind) reply = reference("schemas/LoggedIn");
+    Json about = begin(operation.path, operation.summary, reply);
+    if (operation.manner == Manner::look || operation.manner == Manner::password) about["security"] = Json::array();
+    if (operation.manner == Manner::command) about["parameters"].push_back(reference("parameters/Request"));
+    if (operation.kind == desk::Enter::kKind) about["parameters"].push_back(reference("parameters/Token"));
+    const Shape given = operation.given();
+    const bool posts = operation.method() == "POST";
+    if (posts) about["requestBody"]["content"] = holding(object_of(given));
+    for (const Shape& part : given.parts)
+      if (!posts)
+        about["parameters"].push_back(
+            {{"name", part.field}, {"in", "query"}, {"explode", false}, {"schema", schema_of(part)}});
+    document_["paths"][operation.path][posts ? "post" : "get"] = about;
+  }
+
+  void add_sessions(const Scope& scope) {
+    enter(scope);
+    const std::string path = std::string(scope.path) + "/sessions";
+    document_["paths"][path]["post"] =
+        begin(path, "Open a session to use in the Gavel-Request header", reference("schemas/Session"));
+  }
+
+  std::string text() const { return text_of(document_, 1); }
+
+ private:
+  void enter(const Scope& scope) {
+    tag_ = split(scope.path, '/')[1];
+    tag_.front() = static_cast<char>(tag_.front() - 'a' + 'A');
+  }
+
+  Json begin(std::string_view path, std::string_view summary, const Json& reply) const {
+    Json about{{"tags", Json::array({tag_})}, {"summary", summary}};
+    for (const auto segment : split(path, '/'))
+      if (segment.starts_with('{'))
+        about["parameters"].push_back({{"name", segment.substr(1, segment.size() - 2)},
+                                       {"in", "path"},
+                                       {"required", true},
+                                       {"schema", {{"type", "string"}}}});
+    about["responses"] = {{"200", {{"description", "Success"}, {"content", holding(reply)}}},
+                          {"default", reference("responses/Refused")}};
+    return about;
+  }
+
+  Json object_of(const Shape& record) {
+    Json properties = Json::object();
+    for (const Shape& part : record.parts) properties[std::string(part.field)] = schema_of(part);
+    return {{"type", "object"}, {"properties", properties}};
+  }
+
+  Json document_;
+  std::string tag_;
+};
+
+}  // namespace
+
+std::string openapi_document() {
+  OpenApi api;
+  for (const Shape& of_boards : {shape_of(sale::SaleView{}), shape_of(chat::Line{})}) api.schema_of(of_boards);
+  for (const Operation& operation : operations()) api.add(operation);
+  for (const Scope& scope : kScopes) api.add_sessions(scope);
+  return api.text();
+}
+
+}  // namespace gavel::web

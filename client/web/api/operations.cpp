@@ -1,0 +1,129 @@
+#include "client/web/api/operations.hpp"
+
+#include <algorithm>
+
+#include "common/wire/sale/messages.hpp"
+#include "common/wire/services/chat.hpp"
+#include "common/wire/services/likes.hpp"
+#include "common/wire/shop/customers.hpp"
+#include "common/wire/shop/desk.hpp"
+#include "common/wire/shop/products.hpp"
+
+namespace gavel::web {
+namespace {
+
+struct Table {
+  template <class Message, class Reply>
+  void add(Manner manner, std::string_view path, std::string_view summary) {
+    rows.push_back({manner, scope, std::string(scope.path).append(path), summary, Message::kKind, shape_of(Message{}),
+                    Reply::kKind, shape_of(Reply{})});
+  }
+  Scope scope;
+  std::vector<Operation> rows;
+};
+
+void add_sales(Table& table) {
+  using namespace sale;
+  using enum Manner;
+  table.scope = kSaleScope;
+  table.add<AskStory, Story>(look, "/lots/{lot}", "Get a lot with its description and events");
+  table.add<AskBids, Bids>(look, "/lots/{lot}/bids", "List a lot's public bids");
+  table.add<AskChain, Chain>(look, "/lots/{lot}/chain",
+                             "Get the hash chain's value after a bid, to compare with a receipt");
+  table.add<Enrol, Done>(command, "/register", "Accept the terms and get a paddle");
+  table.add<Bid, BidReply>(command, "/lots/{lot}/bids", "Place a bid; staff can bid for another bidder");
+  table.add<Respond, Done>(command, "/lots/{lot}/respond", "Accept or decline a second-chance offer");
+  table.add<AskReceipt, Receipt>(ask, "/lots/{lot}/receipt", "Get the signed receipt for one of your bids");
+  table.add<AskMine, Mine>(ask, "/mine", "Get your paddle, bidding limit and lots");
+  table.add<AskNotices, Notices>(ask, "/notices", "List your notices; staff can list all with an empty bidder");
+  table.add<AskInvoices, Invoices>(ask, "/invoices", "List your invoices; staff can list all with an empty bidder");
+  table.add<Pay, Done>(command, "/invoices/{invoice}/pay", "Pay an invoice through the payment service");
+  table.add<chat::Enter, chat::RoomReply>(command, "/room/enter", "Join the sale's chat");
+  table.add<chat::Say, chat::RoomReply>(command, "/room/say", "Send a chat message");
+  table.add<chat::Mute, chat::RoomReply>(command, "/room/mute", "Mute a chat user (staff only)");
+  table.add<Desk, Done>(command, "/desk", "Perform a clerk's action (staff only)");
+  table.add<Intervene, Done>(command, "/intervene", "Pause, resume, end, withdraw, reopen or offer (staff only)");
+  table.add<AskBook, Bids>(ask, "/lots/{lot}/book", "List all bids, including maximum bids (staff only)");
+  table.add<VoidBid, Done>(command, "/lots/{lot}/void", "Void a bid (staff only)");
+  table.add<AskBidders, Bidders>(ask, "/bidders", "List bidders and their paddles (staff only)");
+  table.scope = kLikesScope;
+  table.add<likes::Like, likes::Liked>(command, "/{sale}/{lot}", "Like a lot");
+}
+
+void add_accounts(Table& table) {
+  using namespace customers;
+  using enum Manner;
+  table.scope = kAccountScope;
+  table.add<desk::Enrol, Done>(password, "/create", "Create an account");
+  table.add<desk::Enter, SessionNow>(password, "/login", "Log in; set `next` to change the password");
+  table.add<LogOut, LoggedOut>(command, "/logout", "Log out");
+  table.add<AskSession, SessionNow>(ask, "", "Get the logged-in account");
+  table.add<Stay, SessionNow>(command, "/stay", "Extend the login by five minutes");
+  table.add<AskCart, CartNow>(ask, "/cart", "Get your cart");
+  table.add<AddToCart, CartNow>(command, "/cart/add", "Add units of an item to your cart");
+  table.add<RemoveFromCart, CartNow>(command, "/cart/remove", "Remove units of an item from your cart");
+  table.add<ClearCart, CartNow>(command, "/cart/clear", "Empty your cart");
+  table.add<SaveCart, CartNow>(command, "/cart/save", "Save your cart for your next login");
+  table.add<GiveFeedback, Done>(command, "/feedback", "Rate an item that you bought");
+  table.add<AskRating, Rating>(look, "/ratings/{seller}", "Get a seller's rating");
+}
+
+void add_shop(Table& table) {
+  using namespace products;
+  using enum Manner;
+  table.scope = kShopScope;
+  table.add<AskCategories, Categories>(look, "/categories", "List the categories that have items for sale");
+  table.add<Search, Found>(look, "/search", "Search a category by keywords");
+  table.add<AskItems, Items>(look, "/items", "Get items by ID");
+  table.add<AskItemsOf, Items>(look, "/sellers/{seller}", "List a seller's items");
+  table.add<RegisterItem, ItemNow>(command, "/items", "Add an item for sale");
+  table.add<ChangePrice, ItemNow>(command, "/items/{item}/price", "Change an item's price");
+  table.add<ChangeUnits, ItemNow>(command, "/items/{item}/units", "Change an item's stock");
+  table.add<Buy, PurchaseNow>(command, "/purchases", "Buy items; `key` is an idempotency key that you generate");
+  table.add<AskPurchases, Purchases>(ask, "/purchases", "List your purchases");
+  table.add<AskPurchase, PurchaseNow>(ask, "/purchases/{key}", "Get the status of a purchase");
+  table.add<Pay, PurchaseNow>(command, "/purchases/{key}/pay", "Pay for an item that you won in an auction");
+  table.add<AskDeclines, Declines>(ask, "/declines", "Get the reasons why your purchases were declined");
+  table.add<AskSales, Purchases>(ask, "/sold", "List the purchases of items that you sell");
+}
+
+}  // namespace
+
+bool Operation::is_in_path(std::string_view field) const {
+  return path.find("{" + std::string(field) + "}") != std::string::npos;
+}
+
+Shape Operation::given() const {
+  // This server or the gateway fills them in.
+  constexpr std::array<std::string_view, 8> kFilled{"by",      "count", "cover",   "room",
+                                                    "session", "thing", "vouched", "who"};
+  Shape shape = request;
+  std::erase_if(shape.parts, [&](const Shape& part) {
+    return std::ranges::binary_search(kFilled, part.field) || is_in_path(part.field);
+  });
+  return shape;
+}
+
+const std::vector<Operation>& operations() {
+  static const std::vector<Operation> kAll = [] {
+    Table table;
+    for (const auto add : {add_sales, add_accounts, add_shop}) add(table);
+    return table.rows;
+  }();
+  return kAll;
+}
+
+std::optional<Fields> match(std::string_view pattern, const std::vector<std::string>& path) {
+  const auto wanted = split(pattern, '/');
+  if (wanted.size() != path.size()) return {};
+  Fields named;
+  for (std::size_t i = 0; i < path.size(); ++i) {
+    if (wanted[i].starts_with('{'))
+      named.emplace(wanted[i].substr(1, wanted[i].size() - 2), path[i]);
+    else if (wanted[i] != path[i])
+      return {};
+  }
+  return named;
+}
+
+}  // namespace gavel::web

@@ -1,0 +1,48 @@
+// The addresses that stand for one message to a service each. Who may send it is for the gateway to say.
+#pragma once
+
+#include "client/web/api/shape.hpp"
+#include "client/web/http/exchange.hpp"
+
+namespace gavel::web {
+
+/// The addresses of one group.
+struct Scope {
+  std::string_view path;
+  std::string_view standing;  ///< the group's name; empty: it is the sale's
+};
+inline constexpr Scope kSaleScope{"/api/sales/{sale}", {}};
+inline constexpr Scope kAccountScope{"/api/account", "shop/customers"};
+inline constexpr Scope kShopScope{"/api/shop", "shop/products"};
+inline constexpr Scope kLikesScope{"/api/likes", "likes"};
+inline constexpr std::array<Scope, 4> kScopes{kSaleScope, kAccountScope, kShopScope, kLikesScope};
+
+enum class Manner : std::uint8_t {
+  look,      ///< a question whose answer is the same for everybody
+  ask,       ///< a question of who is logged in
+  command,   ///< a command of who is logged in
+  password,  ///< a command of who is not
+};
+
+struct Operation {
+  Manner manner;
+  Scope scope;
+  std::string path;  ///< "/api/sales/{sale}/lots/{lot}"
+  std::string_view summary;
+  std::uint64_t kind = 0;
+  Shape request;
+  std::uint64_t reply_kind = 0;
+  Shape reply;
+
+  std::string_view method() const { return manner <= Manner::ask ? "GET" : "POST"; }
+  bool is_in_path(std::string_view field) const;
+  /// The request's fields that stand in the query or the body.
+  Shape given() const;
+};
+
+const std::vector<Operation>& operations();
+
+/// What stands in the braces, if the path is of that pattern.
+std::optional<Fields> match(std::string_view pattern, const std::vector<std::string>& path);
+
+}  // namespace gavel::web

@@ -1,0 +1,171 @@
+#include "client/web/api/shape.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "client/print/output.hpp"
+#include "client/web/http/exchange.hpp"
+
+namespace gavel::web {
+namespace {
+
+constexpr std::int64_t kMicrosInMilli = 1000;
+
+tl::unexpected<Error> expects(const Shape& shape, const std::string& what) {
+  return fail("invalid " + std::string(shape.field.empty() ? "body" : shape.field) + ": expected " + what);
+}
+
+Result<void> write_number(const Shape& shape, const Json& json, wire::Writer& out) {
+  const bool fits = json.is_number_integer() && json.get<double>() >= static_cast<double>(shape.least) &&
+                    json.get<double>() <= static_cast<double>(shape.most);
+  if (!json.is_null() && !fits)
+    return expects(shape, "a whole number from " + std::to_string(shape.least) + " to " + std::to_string(shape.most));
+  out.signed_number(fits ? json.get<std::int64_t>() * (shape.form == Form::number ? 1 : kMicrosInMilli)
+                         : shape.initial);
+  return {};
+}
+
+Result<void> write_string(const Shape& shape, const Json& json, wire::Writer& out) {
+  if (!json.is_null() && !json.is_string()) return expects(shape, "a string");
+  const std::string text = json.is_null() ? std::string(shape.initial_text) : json.get<std::string>();
+  if (shape.form == Form::word) {
+    const auto word = std::ranges::find(shape.words, text);
+    if (!json.is_null() && word == shape.words.end()) return expects(shape, "one of " + cli::joined(shape.words));
+    out.signed_number(json.is_null() ? shape.initial : word - shape.words.begin());
+  } else if (shape.form == Form::id) {
+    if (!json.is_null() && !number_in(text)) return expects(shape, "a string of digits");
+    out.number(number_in(text).value_or(0));
+  } else {
+    const auto bytes = shape.form == Form::bytes ? from_hex(text) : text;
+    if (!bytes) return expects(shape, "a string of hexadecimal digits");
+    out.bin(*bytes);
+  }
+  return {};
+}
+
+Result<void> write_record(const Shape& shape, const Json& json, wire::Writer& out) {
+  const auto is_field = [&](const auto& given) {
+    return std::ranges::count(shape.parts, given.key(), &Shape::field) > 0;
+  };
+  const auto given = json.items();
+  if (!json.is_null() && !(json.is_object() && std::all_of(given.begin(), given.end(), is_field))) {
+    std::vector<std::string> fields;
+    for (const Shape& part : shape.parts) fields.emplace_back(part.field);
+    return expects(shape, "an object with only these keys: " + cli::joined(fields));
+  }
+  static const Json kAbsent;
+  out.array(shape.parts.size());
+  for (const Shape& part : shape.parts) {
+    const auto found = json.find(std::string(part.field));
+    if (auto written = write_as(part, found == json.end() ? kAbsent : *found, out); !written) return written;
+  }
+  return {};
+}
+
+}  // namespace
+
+Shape shape_of(const std::string& /*initial*/, std::string_view field) {
+  constexpr std::array<std::string_view, 14> kBinary{"chain",     "endorsement",  "hash",  "keys",   "outcome",
+                                                     "person",    "picture_hash", "piece", "secret", "session",
+                                                     "signature", "signer",       "topic", "value"};
+  return {std::ranges::binary_search(kBinary, field) ? Form::bytes : Form::text, field};
+}
+
+Shape shape_of(const Money& /*initial*/, std::string_view field) {
+  return {
+      Form::record, field, "Money", {shape_of(std::int64_t{}, "minor"), {.field = "currency", .initial_text = "EUR"}}};
+}
+
+Shape shape_around(Form form, Shape part) { return {form, part.field, {}, {std::move(part)}}; }
+
+Result<void> write_as(const Shape& shape, const Json& json, wire::Writer& out) {
+  switch (shape.form) {
+    case Form::boolean:
+      if (!json.is_null() && !json.is_boolean()) return expects(shape, "true or false");
+      out.boolean(json.is_null() ? shape.initial != 0 : json.get<bool>());
+      return {};
+    case Form::number:
+    case Form::time:
+    case Form::duration:
+      return write_number(shape, json, out);
+    case Form::optional:
+      if (!json.is_null()) return write_as(shape.parts.front(), json, out);
+      out.nil();
+      return {};
+    case Form::wrapper:
+      out.array(1);
+      return write_as(shape.parts.front(), json, out);
+    case Form::list:
+      if (!json.is_null() && !json.is_array()) return expects(shape, "an array");
+      out.array(json.size());
+      for (const Json& element : json)
+        if (auto written = write_as(shape.parts.front(), element, out); !written) return written;
+      return {};
+    case Form::record:
+      return write_record(shape, json, out);
+    default:
+      return write_string(shape, json, out);
+  }
+}
+
+Json from_parameter(const Shape& shape, const std::string& text) {
+  if (shape.form == Form::optional) return from_parameter(shape.parts.front(), text);
+  if (shape.form == Form::boolean && (text == "true" || text == "false")) return text == "true";
+  if (const auto number = number_in<std::int64_t>(text); number && shape.form == Form::number) return *number;
+  const auto words = split(text, ',');
+  Json json = shape.form == Form::list                              ? Json::array()
+              : shape.form == Form::record && words.size() % 2 == 0 ? Json::object()
+                                                                    : Json(text);
+  // As OpenAPI's style "form" has them: "a,b", and "key,value,key,value".
+  for (std::size_t i = 0; i < words.size() && json.is_structured(); ++i) {
+    const std::string word(words[i]);
+    const auto part = json.is_array() ? shape.parts.begin() : std::ranges::find(shape.parts, word, &Shape::field);
+    if (part == shape.parts.end()) return text;
+    if (json.is_array())
+      json.push_back(from_parameter(*part, word));
+    else
+      json[word] = from_parameter(*part, std::string(words[++i]));
+  }
+  return json;
+}
+
+Json read_as(const Shape& shape, std::optional<wire::Value> value) {
+  const std::size_t elements = value ? value->elements().value_or(0) : 0;
+  const auto element = [&](std::size_t i) { return i < elements ? std::optional((*value)[i]) : std::nullopt; };
+  const std::int64_t number = value ? value->signed_number().value_or(shape.initial) : shape.initial;
+  const BytesView bytes = value ? value->bin().value_or(BytesView()) : shape.initial_text;
+  Json json;
+  switch (shape.form) {
+    case Form::boolean:
+      return value ? value->boolean().value_or(false) : shape.initial != 0;
+    case Form::number:
+      return number;
+    case Form::id:
+      return std::to_string(value ? value->number().value_or(0) : 0);
+    case Form::time:
+    case Form::duration:
+      return number / kMicrosInMilli;
+    case Form::text:
+      return bytes;
+    case Form::bytes:
+      return in_hex(bytes);
+    case Form::word:
+      return static_cast<std::size_t>(number) < shape.words.size() ? shape.words[static_cast<std::size_t>(number)]
+                                                                   : "unknown";
+    case Form::optional:
+      return value && !value->is_nil() ? read_as(shape.parts.front(), value) : json;
+    case Form::wrapper:
+      return read_as(shape.parts.front(), element(0));
+    case Form::list:
+      json = Json::array();
+      for (std::size_t i = 0; i < elements; ++i) json.push_back(read_as(shape.parts.front(), element(i)));
+      break;
+    case Form::record:
+      for (std::size_t i = 0; i < shape.parts.size(); ++i)
+        json[std::string(shape.parts[i].field)] = read_as(shape.parts[i], element(i));
+      break;
+  }
+  return json;
+}
+
+}  // namespace gavel::web

@@ -1,0 +1,126 @@
+#include "client/web/door.hpp"
+
+#include <arpa/inet.h>
+
+#include <algorithm>
+#include <array>
+
+namespace gavel::web {
+namespace {
+
+std::string unmapped(std::string_view address) {
+  constexpr std::string_view kMapped = "::ffff:";
+  return std::string(address.substr(address.starts_with(kMapped) ? kMapped.size() : 0));
+}
+
+/// Under which limits count: in IPv6 everybody has a network of 64 bits.
+std::string counted_as(std::string_view given) {
+  std::string address = unmapped(given);
+  const auto parsed = bus::parse_address(address);  // some proxies add a port
+  if (parsed) address = parsed->host;
+  std::array<unsigned char, 16> bits{};
+  if (bus::is_loopback(address) || inet_pton(AF_INET6, address.c_str(), bits.data()) != 1)
+    return parsed || address == "::1" ? address : "unknown";
+  std::fill(bits.begin() + 8, bits.end(), 0);
+  std::array<char, INET6_ADDRSTRLEN> text{};
+  return inet_ntop(AF_INET6, bits.data(), text.data(), text.size());
+}
+
+}  // namespace
+
+bool Door::is_proxy(const std::string& peer) const { return std::ranges::count(options_.proxies, unmapped(peer)) > 0; }
+
+Door::Place& Door::place_of(TimePoint now, const std::string& address) {
+  if (now >= sweep_at_) {
+    sweep_at_ = now + 10s;
+    std::erase_if(places_, [now](const auto& each) {
+      return each.second.seat.use_count() == 1 && each.second.allowance.is_whole(now);
+    });
+  }
+  return places_[address];
+}
+
+tl::expected<Seat, Response> Door::seat_for(TimePoint now, const std::string& address) {
+  if (bus::is_loopback(address)) return Seat();
+  const Seat& seat = place_of(now, address).seat;
+  if (seat.use_count() <= options_.per_address) return seat;
+  return tl::unexpected(refusal(429, "busy",
+                                "too many connections from your address (limit: " +
+                                    std::to_string(options_.per_address) + "); close some and retry"));
+}
+
+tl::expected<Seat, Response> Door::admit(TimePoint now, const std::string& peer) {
+  if (all_.use_count() > options_.connections)
+    return tl::unexpected(refusal(503, "busy",
+                                  "this server has reached its limit of " + std::to_string(options_.connections) +
+                                      " connections; retry in a moment"));
+  if (is_proxy(peer)) return all_;
+  return seat_for(now, counted_as(peer)).map([this](const Seat& own) -> Seat {
+    return std::make_shared<std::pair<Seat, Seat>>(all_, own);
+  });
+}
+
+std::optional<Response> Door::charge(TimePoint now, const Request& request, std::size_t weight) {
+  if (bus::is_loopback(request.address)) return {};
+  Allowance& allowance = place_of(now, request.address).allowance;
+  if (allowance.is_spent(now))
+    return refusal(429, "busy",
+                   "rate limit exceeded: your address is limited to " + std::to_string(options_.rate) +
+                       " requests per second; retry in a moment");
+  allowance.spend(now, std::min<std::size_t>(weight, options_.rate), options_.rate);
+  return {};
+}
+
+std::optional<Response> Door::check(TimePoint now, Exchange& exchange) {
+  Request& request = exchange.request;
+  const bool proxied = is_proxy(request.address);
+  if (proxied) request.secure = request.secure || request.header("x-forwarded-proto") == "https";
+  // Each proxy adds whom it heard at the end; what stands before the first one's word is the visitor's own.
+  for (auto heard = split(request.header("x-forwarded-for"), ','); !heard.empty() && is_proxy(request.address);
+       heard.pop_back())
+    request.address = heard.back();
+  request.address = counted_as(request.address);
+  exchange.headers = {
+      {"Cache-Control", "no-store"},
+      {"Content-Security-Policy",
+       "default-src 'self'; img-src 'self' https:; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"},
+      {"Referrer-Policy", "same-origin"},
+      {"Vary", "Accept-Encoding, Origin"},
+      {"X-Content-Type-Options", "nosniff"}};
+  if (auto refused = check_origin(exchange)) return refused;
+  if (!proxied || !request.upgrades) return {};
+  auto seat = seat_for(now, request.address);
+  if (!seat) return seat.error();
+  exchange.seats.push_back(*seat);
+  return {};
+}
+
+std::optional<Response> Door::check_origin(Exchange& exchange) const {
+  const Request& request = exchange.request;
+  const std::string host(request.header("host"));
+  // Any site can give its own name this machine's address.
+  const bool for_this_machine = bus::is_loopback(options_.listen.host) && options_.proxies.empty() && !request.secure;
+  if (for_this_machine && !host.empty() && host.substr(0, host.find(':')) != "localhost" && !bus::parse_address(host))
+    return refusal(421, "forbidden",
+                   "unexpected Host header: this server accepts only local requests; use localhost, or restart "
+                   "gavel-web with --proxy");
+  const std::string origin(request.header("origin"));
+  if (std::ranges::count(options_.origins, origin) > 0) {
+    exchange.headers["Access-Control-Allow-Origin"] = origin;
+    if (request.method == "OPTIONS")
+      return Response{204,
+                      {},
+                      {{"Access-Control-Allow-Headers", "Authorization, Content-Type, Gavel-Request, Gavel-Token"},
+                       {"Access-Control-Max-Age", "3600"}}};
+  } else if (const std::string own = (request.secure ? "https://" : "http://") + host;
+             !origin.empty() && origin != own) {
+    return refusal(403, "forbidden",
+                   "cross-origin request refused: only " + own + " and sites listed with --origin are allowed");
+  }
+  // No form of another site can send that.
+  if (request.method == "POST" && !request.header("content-type").starts_with(kJson))
+    return refusal(415, "malformed", "a POST request must have Content-Type: application/json");
+  return {};
+}
+
+}  // namespace gavel::web

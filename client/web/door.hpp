@@ -1,0 +1,39 @@
+// What a public site checks before it looks at a request: who sends it, from which page, and how much they have sent. A
+// connection from this machine itself has no limit of its own.
+#pragma once
+
+#include "client/web/http/exchange.hpp"
+#include "client/web/options.hpp"
+#include "common/base/allowance.hpp"
+
+namespace gavel::web {
+
+class Door {
+ public:
+  explicit Door(const WebOptions& options) : options_(options) {}
+
+  /// For a new connection.
+  tl::expected<Seat, Response> admit(TimePoint now, const std::string& peer);
+  /// Puts the visitor's address into the request, and the site's headers into the response. Nothing: it may go on.
+  std::optional<Response> check(TimePoint now, Exchange& exchange);
+  /// As so many calls.
+  std::optional<Response> charge(TimePoint now, const Request& request, std::size_t weight);
+
+ private:
+  struct Place {
+    Seat seat = std::make_shared<int>();  ///< has one more holder for each connection
+    Allowance allowance;
+  };
+
+  Place& place_of(TimePoint now, const std::string& address);
+  tl::expected<Seat, Response> seat_for(TimePoint now, const std::string& address);
+  bool is_proxy(const std::string& peer) const;
+  std::optional<Response> check_origin(Exchange& exchange) const;
+
+  const WebOptions& options_;
+  Seat all_ = std::make_shared<int>();
+  std::map<std::string, Place> places_;
+  TimePoint sweep_at_ = kLongAgo;
+};
+
+}  // namespace gavel::web

@@ -1,0 +1,12 @@
+# Writes OUT, a source that holds the text files FILES (files.hpp).
+set(rows)
+foreach(file IN LISTS FILES)
+  file(READ ${file} content)
+  string(REPLACE "../" "" name ${file})
+  string(APPEND rows "{\"${name}\", R\"embedded(${content})embedded\"},\n")
+endforeach()
+file(WRITE ${OUT} "#include \"client/web/files.hpp\"
+std::span<const gavel::web::EmbeddedFile> gavel::web::embedded_files() {
+static const EmbeddedFile kFiles[] = {\n${rows}};
+return kFiles;
+}\n")

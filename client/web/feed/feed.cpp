@@ -1,0 +1,92 @@
+#include "client/web/feed/feed.hpp"
+
+#include <algorithm>
+
+#include "client/web/api/json.hpp"
+#include "common/bus/clock.hpp"
+
+namespace gavel::web {
+
+Feed::Feed(Loop& loop, std::function<WallTime()> clock)
+    : clock_(std::move(clock)), slice_(loop, [this] { send_slice(); }) {}
+
+Feed::~Feed() {
+  for (const Watcher& watcher : watchers_)
+    if (const auto channel = watcher.channel.lock()) channel->close();
+}
+
+void Feed::serve(const Visit& visit) {
+  if (!visit->request.upgrades) return visit->answer({200, whole()});
+  const Slot from{number_in(visit->request.query["from"]).value_or(0)};
+  visit->upgrade(
+      [self = shared_from_this(), from](const std::shared_ptr<Channel>& channel) { self->join(channel, from); });
+}
+
+void Feed::join(const std::shared_ptr<Channel>& channel, Slot from) {
+  constexpr std::size_t kMostOwnPieces = 512;  // who has missed more shares the whole with others
+  const Slot place = settle();
+  const bool all = !from || board_.count_from(from) > kMostOwnPieces;
+  channel->send(all ? whole().plain : message(place, board_.from(from)));
+  watchers_.push_back({channel, all ? whole_version_ : board_.version()});
+  send_soon();
+}
+
+const Content& Feed::whole() {
+  const TimePoint begun = bus::steady_now();
+  if (begun < whole_until_) return whole_;
+  const Slot place = settle();
+  whole_ = compressed(kJson, message(place, board_.since(0)));
+  whole_version_ = board_.version();
+  whole_until_ = begun + 20 * (bus::steady_now() - begun);
+  return whole_;
+}
+
+SharedBytes Feed::message(Slot place, const std::string& members) const {
+  return share(R"({"place":")" + std::to_string(place.value) + R"(","now":)" + std::to_string(clock_().micros / 1000) +
+               members + '}');
+}
+
+void Feed::put(const std::string& section, const std::string& key, std::string json, Slot slot) {
+  if (board_.put(section, key, std::move(json), slot)) send_soon();
+}
+
+void Feed::send_soon() {
+  more_ = true;
+  if (!watchers_.empty()) slice_.within(std::max(rests_until_ - bus::steady_now(), Duration()));
+}
+
+void Feed::send_slice() {
+  constexpr std::size_t kSlice = 128;
+  const TimePoint now = bus::steady_now();
+  if (now < rests_until_) return send_soon();
+  const Slot place = settle();
+  if (next_ == 0) {
+    begun_ = now;
+    more_ = behind_ = false;
+  }
+  std::map<Board::Version, SharedBytes> messages;
+  for (const auto end = std::min(next_ + kSlice, watchers_.size()); next_ < end; ++next_) {
+    Watcher& watcher = watchers_[next_];
+    const auto channel = watcher.seen < board_.version() || begun_ >= beat_at_ ? watcher.channel.lock() : nullptr;
+    behind_ = behind_ || (channel && !channel->is_ready());
+    if (!channel || !channel->is_ready()) continue;
+    SharedBytes& text = messages[watcher.seen];
+    if (!text) text = message(place, board_.since(watcher.seen));
+    channel->send(text);
+    watcher.seen = board_.version();
+  }
+  next_ < watchers_.size() ? slice_.within({}) : end_round();
+}
+
+void Feed::end_round() {
+  constexpr Duration kRest = 10ms;
+  constexpr Duration kForTheSlow = 100ms;
+  const TimePoint now = bus::steady_now();
+  next_ = 0;
+  std::erase_if(watchers_, [](const Watcher& watcher) { return watcher.channel.expired(); });
+  if (begun_ >= beat_at_) beat_at_ = begun_ + kHeartbeat;
+  rests_until_ = now + kRest;
+  if (!watchers_.empty()) slice_.within(more_ ? kRest : behind_ ? kForTheSlow : beat_at_ - now);
+}
+
+}  // namespace gavel::web

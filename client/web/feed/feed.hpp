@@ -1,0 +1,64 @@
+// A board and who watches it. A change begins a round over the watchers, in slices: between two the thread does
+// whatever else waits, and each slice gets the newest board. So a price is at most one round late. Who cannot keep up
+// skips rounds.
+#pragma once
+
+#include "client/web/feed/board.hpp"
+#include "client/web/http/exchange.hpp"
+#include "client/web/http/loop.hpp"
+
+namespace gavel::web {
+
+class Feed : public std::enable_shared_from_this<Feed> {
+ public:
+  /// Watchers hear something so often at least, and so know a dead connection.
+  static constexpr Duration kHeartbeat = 5s;
+
+  Feed(Loop& loop, std::function<WallTime()> clock);
+  virtual ~Feed();
+
+  /// The whole board; or, over a WebSocket, all that changes from the place `?from=` on.
+  void serve(const Visit& visit);
+  void put(const std::string& section, const std::string& key, std::string json, Slot slot = Board::kUnplaced);
+  void drop(const std::string& section, const std::string& key) { board_.drop(section, key); }
+  std::size_t watchers() const { return watchers_.size(); }
+
+ protected:
+  /// Before the board is read. Returns the first slot of which it may lack something; 0: it has no order.
+  virtual Slot settle() { return {}; }
+  void send_soon();
+  /// As put(), from within settle(): a round is on its way already.
+  void settled(const std::string& section, const std::string& key, std::string json, Slot slot) {
+    board_.put(section, key, std::move(json), slot);
+  }
+
+ private:
+  struct Watcher {
+    std::weak_ptr<Channel> channel;
+    Board::Version seen = 0;
+  };
+
+  void join(const std::shared_ptr<Channel>& channel, Slot from);
+  void send_slice();
+  void end_round();
+  SharedBytes message(Slot place, const std::string& members) const;
+  const Content& whole();
+
+  std::function<WallTime()> clock_;
+  Board board_;
+  std::vector<Watcher> watchers_;
+  Timer slice_;
+  // Of the round that is under way:
+  std::size_t next_ = 0;
+  TimePoint begun_;
+  bool more_ = false;    ///< the board has changed since it began
+  bool behind_ = false;  ///< somebody was not ready
+
+  TimePoint rests_until_ = kLongAgo;
+  TimePoint beat_at_ = kLongAgo;
+  Content whole_;
+  Board::Version whole_version_ = 0;
+  TimePoint whole_until_ = kLongAgo;
+};
+
+}  // namespace gavel::web

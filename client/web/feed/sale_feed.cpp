@@ -1,0 +1,168 @@
+#include "client/web/feed/sale_feed.hpp"
+
+#include <algorithm>
+
+#include "client/web/api/shape.hpp"
+#include "common/bus/clock.hpp"
+#include "common/wire/services/likes.hpp"
+
+namespace gavel::web {
+
+SaleFeed::SaleFeed(Loop& loop, Link& link, std::string id, GroupId group)
+    : Feed(loop, [&link] { return link.now(); }), link_(link), id_(std::move(id)), group_(group) {}
+
+SaleFeed::~SaleFeed() {
+  for (const auto& [topic, watch] : watches_) link_.connection().unwatch(watch);
+}
+
+void SaleFeed::serve_when_read(const Visit& visit) {
+  wanted_at_ = bus::steady_now();
+  if (place_) return serve(visit);
+  waiting_.push_back(visit);
+  read();
+}
+
+bool SaleFeed::is_wanted() const { return watchers() > 0 || bus::steady_now() < wanted_at_ + 1min; }
+
+Link::Done SaleFeed::while_here(Link::Done done) {
+  return [weak = weak_from_this(), done = std::move(done)](const client::Outcome& outcome) {
+    if (const auto self = weak.lock()) done(outcome);
+  };
+}
+
+void SaleFeed::ask(const Bytes& question, Link::Done done) {
+  link_.connection().begin_query(group_, question, Link::kTimeout, while_here(std::move(done)));
+}
+
+void SaleFeed::watch(Slot after, const Bytes& topic) {
+  if (watches_.contains(topic)) return;
+  // From the beginning of that slot: the question may have stood in its middle.
+  watches_[topic] = link_.connection().watch(group_, after, 0, topic,
+                                             {[this](const client::Event& event) { on_event(event); },
+                                              [this](const client::Resync& /*gap*/) { stale_ = true; }});
+}
+
+// ---- reading ----------------------------------------------------------------------------------------------------
+
+void SaleFeed::read() {
+  if (!stale_ || std::exchange(reading_, true)) return;
+  stale_ = false;
+  ask(wire::encode_any(sale::Question(sale::AskSale{})), [this](const client::Outcome& outcome) {
+    const auto view = answer_in<sale::SaleView, sale::Answer>(outcome);
+    if (!view) return end_reading(&outcome);
+    edition_ = view->edition;
+    put("sale", {}, json_of(*view));
+    put("decimals", {}, std::to_string(view->terms.limit.currency.exponent()));
+    watch(outcome.slot, {});
+    read_lots(outcome.slot, {});
+  });
+}
+
+/// What has changed since the reading has `begun` comes as an event too, with its own slot.
+void SaleFeed::read_lots(Slot begun, std::vector<std::string> order) {
+  const Bytes question = wire::encode_any(sale::Question(sale::AskLots{order.empty() ? "" : order.back()}));
+  ask(question, [this, begun, order = std::move(order)](const client::Outcome& outcome) mutable {
+    const auto page = answer_in<sale::Lots, sale::Answer>(outcome);
+    if (!page) return end_reading(&outcome);
+    if (order.empty()) heard_ = std::max(heard_, outcome.slot);
+    for (const auto& lot : page->lots) {
+      order.push_back(lot.terms.number);
+      put("lots", lot.terms.number, json_of(lot.terms), begun);
+      if (slots_[lot.terms.number] < outcome.slot) take(lot.view, begun);
+    }
+    if (page->lots.size() == sale::kMaxList) return read_lots(begun, std::move(order));
+    put("order", {}, text_of(order), begun);
+    read_room();
+  });
+}
+
+void SaleFeed::read_room() {
+  ask(wire::encode_any(chat::Question(chat::AskRoom{{}, {}, kLines})), [this](const client::Outcome& outcome) {
+    const auto room = answer_in<chat::RoomState, chat::Answer>(outcome);
+    if (!room) return end_reading(&outcome);
+    for (const auto& line : room->lines) take(line);
+    watch(outcome.slot, room->topic);
+    end_reading(nullptr);
+  });
+}
+
+void SaleFeed::end_reading(const client::Outcome* failure) {
+  reading_ = false;
+  if (failure) stale_ = true;
+  put("available", {}, failure ? "false" : "true");
+  if (!failure && !place_) place_ = {1};
+  for (const Visit& visit : std::exchange(waiting_, {})) failure ? visit->answer(refusal_for(*failure)) : serve(visit);
+  if (!failure) read();
+}
+
+void SaleFeed::refresh() {
+  put("visitors", {}, std::to_string(watchers()));
+  read();
+  if (reading_ || std::exchange(asking_, true)) return;
+  ask(wire::encode_any(sale::Question(sale::AskSale{})), [this](const client::Outcome& outcome) {
+    asking_ = false;
+    const auto view = answer_in<sale::SaleView, sale::Answer>(outcome);
+    put("available", {}, view ? "true" : "false");
+    if (!view) return;
+    put("sale", {}, json_of(*view));
+    stale_ = stale_ || view->edition != edition_;
+    read();
+  });
+  link_.find_standing("likes", false, [this, weak = weak_from_this()](const auto& group) {
+    if (group && !weak.expired()) read_likes(*group, id_ + '/');
+  });
+}
+
+void SaleFeed::read_likes(GroupId group, const std::string& from) {
+  link_.connection().begin_local(group, wire::encode_any(likes::Question(likes::AskCounts{from})), 1s,
+                                 while_here([this, group, prefix = id_ + '/'](const client::Outcome& outcome) {
+                                   const auto page = answer_in<likes::Counts, likes::Answer>(outcome);
+                                   if (!page) return;
+                                   for (const auto& [thing, total] : page->counts)
+                                     if (thing.starts_with(prefix) && slots_.contains(thing.substr(prefix.size())))
+                                       put("likes", thing.substr(prefix.size()), std::to_string(total));
+                                   if (page->next && page->next->starts_with(prefix)) read_likes(group, *page->next);
+                                 }));
+}
+
+// ---- following --------------------------------------------------------------------------------------------------
+
+void SaleFeed::on_event(const client::Event& event) {
+  if (!event.topic.empty()) {
+    const auto talk = wire::decode_any<chat::Event>(event.body);
+    if (const auto* said = talk ? std::get_if<chat::Said>(&*talk) : nullptr) take(said->line);
+    return;
+  }
+  const auto any = wire::decode_any<sale::Event>(event.body);
+  const auto* news = any ? std::get_if<sale::LotNews>(&*any) : nullptr;
+  // What the house does to a lot has a reason, and may have changed its terms.
+  if (!news || !slots_.contains(news->lot.number) || (news->note && !news->note->reason.empty())) stale_ = true;
+  if (news && news->note) put("notes", news->lot.number, json_of(*news->note), event.slot);
+  if (news) take(news->lot, event.slot);
+  heard_ = std::max(heard_, event.slot);
+  read();
+}
+
+void SaleFeed::take(const sale::LotView& view, Slot slot) {
+  Slot& known = slots_[view.number];
+  known = std::max(known, slot);
+  if (unsettled_.empty()) send_soon();
+  unsettled_[view.number] = view;
+}
+
+void SaleFeed::take(const chat::Line& line) {
+  if (line.kind != chat::LineKind::said && line.kind != chat::LineKind::notice) return;
+  put("lines", std::to_string(line.number), json_of(line));
+  lines_.insert(line.number);
+  if (lines_.size() > kLines) drop("lines", std::to_string(lines_.extract(lines_.begin()).value()));
+}
+
+/// Of a thousand bids for a lot in one round only the last becomes JSON.
+Slot SaleFeed::settle() {
+  for (const auto& [number, view] : std::exchange(unsettled_, {}))
+    settled("views", number, json_of(view), slots_[number]);
+  if (!stale_ && !reading_) place_ = heard_;
+  return place_;
+}
+
+}  // namespace gavel::web

@@ -1,0 +1,62 @@
+// The board of one sale: its terms, lots, prices, talk and likes. It is read once and then follows the sale's events,
+// so the cluster has one watcher of it however many visitors there are.
+#pragma once
+
+#include <set>
+
+#include "client/web/feed/feed.hpp"
+#include "client/web/link.hpp"
+#include "common/wire/sale/messages.hpp"
+#include "common/wire/services/chat.hpp"
+
+namespace gavel::web {
+
+class SaleFeed final : public Feed {
+ public:
+  SaleFeed(Loop& loop, Link& link, std::string id, GroupId group);
+  ~SaleFeed() override;
+
+  /// As serve(), once the sale has been read.
+  void serve_when_read(const Visit& visit);
+  /// Once a second: asks for what no event tells.
+  void refresh();
+  GroupId group() const { return group_; }
+  bool is_wanted() const;
+
+ private:
+  static constexpr std::uint32_t kLines = 50;
+
+  Slot settle() override;
+  /// Calls nobody once the feed is gone.
+  Link::Done while_here(Link::Done done);
+  void ask(const Bytes& question, Link::Done done);
+  void watch(Slot after, const Bytes& topic);
+
+  void read();
+  void read_lots(Slot begun, std::vector<std::string> order);
+  void read_room();
+  void end_reading(const client::Outcome* failure);
+  void read_likes(GroupId group, const std::string& from);
+
+  void on_event(const client::Event& event);
+  void take(const sale::LotView& view, Slot slot);
+  void take(const chat::Line& line);
+
+  Link& link_;
+  const std::string id_;
+  const GroupId group_;
+  std::map<Bytes, std::uint64_t> watches_;
+  std::vector<Visit> waiting_;
+  TimePoint wanted_at_;
+  bool stale_ = true;
+  bool reading_ = false;
+  bool asking_ = false;
+  std::uint64_t edition_ = 0;
+  Slot heard_;                         ///< all events before it have come
+  Slot place_;                         ///< the same, but it waits while the lots are read anew
+  std::map<std::string, Slot> slots_;  ///< in which each lot changed last
+  std::map<std::string, sale::LotView> unsettled_;
+  std::set<std::uint64_t> lines_;
+};
+
+}  // namespace gavel::web

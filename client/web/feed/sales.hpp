@@ -1,0 +1,26 @@
+// The sales of the house as everybody sees them: the list, a feed for each that is looked at, and the pictures.
+#pragma once
+
+#include "client/web/feed/sale_feed.hpp"
+
+namespace gavel::web {
+
+class Sales {
+ public:
+  Sales(Loop& loop, Link& link) : loop_(loop), link_(link), upkeep_(loop, [this] { keep_up(); }) {}
+
+  void list(const Visit& visit);
+  void board(const std::string& sale, const Visit& visit);
+  void picture(const std::string& sale, const std::string& hash, const Visit& visit);
+
+ private:
+  void keep_up();
+
+  Loop& loop_;
+  Link& link_;
+  Timer upkeep_;
+  std::map<std::string, std::shared_ptr<SaleFeed>> feeds_;
+  std::map<Bytes, std::weak_ptr<const Bytes>> leaving_;  ///< pictures: one copy, however many are being sent it
+};
+
+}  // namespace gavel::web

@@ -1,0 +1,87 @@
+#include "client/web/http/exchange.hpp"
+
+#include <zlib.h>
+
+#include <algorithm>
+#include <charconv>
+#include <optional>
+
+#include "client/web/api/json.hpp"
+#include "common/base/check.hpp"
+
+namespace gavel::web {
+namespace {
+
+std::optional<std::string> unescaped(std::string_view text, char plus) {
+  std::string out;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    out += text[i] == '+' ? plus : text[i];
+    if (text[i] != '%') continue;
+    const auto byte = from_hex(text.substr(i + 1, 2));
+    if (!byte || byte->empty()) return {};
+    out.back() = byte->front();
+    i += 2;
+  }
+  return out;
+}
+
+}  // namespace
+
+std::vector<std::string_view> split(std::string_view text, char at) {
+  std::vector<std::string_view> parts;
+  while (!text.empty()) {
+    auto part = text.substr(0, text.find(at));
+    text.remove_prefix(std::min(text.size(), part.size() + 1));
+    while (part.starts_with(' ')) part.remove_prefix(1);
+    while (part.ends_with(' ')) part.remove_suffix(1);
+    if (!part.empty()) parts.push_back(part);
+  }
+  return parts;
+}
+
+std::string_view Request::header(std::string_view name) const {
+  const auto found = headers.find(name);
+  return found == headers.end() ? std::string_view() : found->second;
+}
+
+bool Request::read_target(std::string_view target) {
+  const auto mark = std::min(target.find('?'), target.size());
+  for (const auto part : split(target.substr(0, mark), '/')) {
+    auto segment = unescaped(part, '+');
+    if (!segment) return false;
+    path.push_back(*std::move(segment));
+  }
+  for (const auto part : split(target.substr(std::min(mark + 1, target.size())), '&')) {
+    const auto equals = std::min(part.find('='), part.size());
+    const auto name = unescaped(part.substr(0, equals), ' ');
+    const auto value = unescaped(part.substr(std::min(equals + 1, part.size())), ' ');
+    if (!name || !value) return false;
+    query[*name] = *value;
+  }
+  return target.starts_with('/');
+}
+
+Content compressed(std::string_view type, SharedBytes plain) {
+  constexpr int kWithGzipHeader = MAX_WBITS + 16;
+  z_stream stream{};
+  GAVEL_CHECK(deflateInit2(&stream, 4, Z_DEFLATED, kWithGzipHeader, 8, Z_DEFAULT_STRATEGY) == Z_OK, "zlib has memory");
+  Bytes gzip(deflateBound(&stream, plain->size()), '\0');
+  stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(plain->data()));
+  stream.avail_in = static_cast<uInt>(plain->size());
+  stream.next_out = reinterpret_cast<Bytef*>(gzip.data());
+  stream.avail_out = static_cast<uInt>(gzip.size());
+  GAVEL_CHECK(deflate(&stream, Z_FINISH) == Z_STREAM_END, "deflateBound is enough");
+  deflateEnd(&stream);
+  return {type, std::move(plain), share(gzip.substr(0, stream.total_out))};
+}
+
+Response json_response(std::string json, unsigned status) { return {status, {kJson, share(std::move(json))}}; }
+
+Response refusal(unsigned status, std::string_view verdict, std::string_view message) {
+  Response response = json_response(text_of({{"verdict", verdict}, {"message", message}}), status);
+  if (status == 429 || status == 503) response.headers["Retry-After"] = "1";
+  if (status == 401) response.headers["WWW-Authenticate"] = "Bearer";
+  return response;
+}
+
+}  // namespace gavel::web

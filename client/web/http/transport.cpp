@@ -1,0 +1,80 @@
+#include "client/web/http/transport.hpp"
+
+#include <openssl/err.h>
+
+#include <cstring>
+
+namespace gavel::web {
+
+Result<TlsContext> read_certificate(const std::string& certificate, const std::string& key) {
+  const auto unreadable = [](const std::string& file, const std::string& what) {
+    const auto error = ERR_get_error();
+    const char* reason =
+        ERR_SYSTEM_ERROR(error) ? std::strerror(ERR_GET_REASON(error)) : ERR_reason_error_string(error);
+    return fail("cannot read " + what + " from PEM file " + file + (reason ? std::string(": ") + reason : ""));
+  };
+  ERR_clear_error();
+  TlsContext context(SSL_CTX_new(TLS_server_method()), SSL_CTX_free);
+  SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);
+  SSL_CTX_set_options(context.get(), SSL_OP_NO_RENEGOTIATION);
+  SSL_CTX_set_mode(context.get(), SSL_MODE_RELEASE_BUFFERS | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
+  if (SSL_CTX_use_certificate_chain_file(context.get(), certificate.c_str()) != 1)
+    return unreadable(certificate, "a certificate");
+  if (SSL_CTX_use_PrivateKey_file(context.get(), key.c_str(), SSL_FILETYPE_PEM) != 1 ||
+      SSL_CTX_check_private_key(context.get()) != 1)
+    return unreadable(key, "the certificate's private key");
+  return context;
+}
+
+Transport::Transport(Socket socket, SSL_CTX* tls) : socket_(std::move(socket)) {
+  ErrorCode ignored;
+  socket_.set_option(Tcp::no_delay(true), ignored);
+  if (!tls) return;
+  socket_.non_blocking(true, ignored);
+  ssl_.reset(SSL_new(tls));
+  SSL_set_fd(ssl_.get(), socket_.native_handle());
+  SSL_set_accept_state(ssl_.get());
+}
+
+void Transport::shut_down() {
+  if (ssl_ && socket_.is_open()) SSL_shutdown(ssl_.get());
+  ErrorCode ignored;
+  socket_.shutdown(Socket::shutdown_send, ignored);
+}
+
+void Transport::close() {
+  ErrorCode ignored;
+  socket_.close(ignored);
+}
+
+void Transport::read(asio::mutable_buffer into, Done done) {
+  if (!ssl_ || into.size() == 0) return socket_.async_read_some(into, std::move(done));
+  attempt([this, into](std::size_t* size) { return SSL_read_ex(ssl_.get(), into.data(), into.size(), size); },
+          std::move(done));
+}
+
+void Transport::write(const std::vector<asio::const_buffer>& from, Done done) {
+  if (!ssl_ || asio::buffer_size(from) == 0) return socket_.async_write_some(from, std::move(done));
+  std::string record(std::min<std::size_t>(asio::buffer_size(from), SSL3_RT_MAX_PLAIN_LENGTH), '\0');
+  asio::buffer_copy(asio::buffer(record), from);
+  attempt([this, record = std::move(record)](
+              std::size_t* size) { return SSL_write_ex(ssl_.get(), record.data(), record.size(), size); },
+          std::move(done));
+}
+
+void Transport::attempt(std::function<int(std::size_t*)> operation, Done done) {
+  std::size_t size = 0;
+  ERR_clear_error();
+  // Once it is closed, the descriptor that OpenSSL has may be somebody else's.
+  const int wants = socket_.is_open() ? SSL_get_error(ssl_.get(), operation(&size)) : SSL_ERROR_SYSCALL;
+  if (wants != SSL_ERROR_WANT_READ && wants != SSL_ERROR_WANT_WRITE) {
+    const ErrorCode error = wants == SSL_ERROR_NONE ? ErrorCode() : asio::error::eof;
+    return asio::post(get_executor(), [done = std::move(done), error, size] { done(error, size); });
+  }
+  socket_.async_wait(wants == SSL_ERROR_WANT_READ ? Socket::wait_read : Socket::wait_write,
+                     [this, operation = std::move(operation), done = std::move(done)](ErrorCode error) mutable {
+                       error ? done(error, 0) : attempt(std::move(operation), std::move(done));
+                     });
+}
+
+}  // namespace gavel::web

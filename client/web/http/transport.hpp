@@ -1,0 +1,70 @@
+// A connection, with TLS or without, as one type of stream for Beast. OpenSSL reads and writes the socket itself:
+// Asio's own TLS stream keeps 68 KB of buffers for each connection, which is more than a visitor may cost.
+#pragma once
+
+#include <openssl/ssl.h>
+
+#include <memory>
+#include <vector>
+
+#include "client/web/http/asio.hpp"
+#include "common/base/result.hpp"
+
+namespace gavel::web {
+
+using TlsContext = std::shared_ptr<SSL_CTX>;
+/// From files in PEM; the certificate's may go on with its chain.
+Result<TlsContext> read_certificate(const std::string& certificate, const std::string& key);
+
+class Transport {
+ public:
+  /// `tls`: null for none. Its handshake is part of the first read.
+  Transport(Socket socket, SSL_CTX* tls);
+
+  using executor_type = Socket::executor_type;
+  executor_type get_executor() { return socket_.get_executor(); }
+  bool is_secure() const { return ssl_ != nullptr; }
+  /// Nothing more is written.
+  void shut_down();
+  void close();
+
+  template <class Buffers, class Handler>
+  void async_read_some(const Buffers& buffers, Handler&& handler) {
+    asio::mutable_buffer first;
+    for (auto at = asio::buffer_sequence_begin(buffers); first.size() == 0 && at != asio::buffer_sequence_end(buffers);
+         ++at)
+      first = *at;
+    read(first, erased(std::forward<Handler>(handler)));
+  }
+  template <class Buffers, class Handler>
+  void async_write_some(const Buffers& buffers, Handler&& handler) {
+    write({asio::buffer_sequence_begin(buffers), asio::buffer_sequence_end(buffers)},
+          erased(std::forward<Handler>(handler)));
+  }
+
+ private:
+  using Done = std::function<void(ErrorCode, std::size_t)>;
+  template <class Handler>
+  static Done erased(Handler handler) {
+    return [kept = std::make_shared<Handler>(std::move(handler))](ErrorCode error, std::size_t size) {
+      (*kept)(error, size);
+    };
+  }
+  void read(asio::mutable_buffer into, Done done);
+  void write(const std::vector<asio::const_buffer>& from, Done done);
+  /// A read or a write of OpenSSL, again whenever the socket is ready for it.
+  void attempt(std::function<int(std::size_t*)> operation, Done done);
+
+  Socket socket_;
+  std::unique_ptr<SSL, void (*)(SSL*)> ssl_{nullptr, SSL_free};
+};
+
+// How Beast ends a WebSocket over it.
+inline void beast_close_socket(Transport& transport) { transport.close(); }
+template <class Handler>
+void async_teardown(boost::beast::role_type /*role*/, Transport& transport, Handler&& handler) {
+  transport.shut_down();
+  asio::post(transport.get_executor(), [done = std::forward<Handler>(handler)]() mutable { done(ErrorCode()); });
+}
+
+}  // namespace gavel::web

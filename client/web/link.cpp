@@ -1,0 +1,170 @@
+#include "client/web/link.hpp"
+
+#include <algorithm>
+#include <iostream>
+
+#include "common/bus/clock.hpp"
+
+namespace gavel::web {
+namespace {
+
+/// What is not in the directory may have been added a moment ago.
+constexpr Duration kJustNow = 50ms;
+
+std::size_t weight_of(const Bytes& question, const client::Outcome& outcome) {
+  return 512 + question.size() + outcome.body.size();
+}
+
+}  // namespace
+
+Response refusal_for(const client::Outcome& outcome) {
+  switch (outcome.kind) {
+    case client::OutcomeKind::ok:
+      return refusal(503, "unavailable", "the cluster cannot handle this request now; retry in a moment");
+    case client::OutcomeKind::unknown:
+      return refusal(504, "unknown", outcome.message);
+    case client::OutcomeKind::forbidden:
+      return outcome.needs_log_in ? refusal(401, "no_session", outcome.message)
+                                  : refusal(403, "forbidden", outcome.message);
+    case client::OutcomeKind::malformed:
+      return refusal(400, "malformed", outcome.message);
+    case client::OutcomeKind::too_large:
+      return refusal(413, "too_large", outcome.message);
+    case client::OutcomeKind::busy:
+      return refusal(429, "busy", outcome.message);
+    default:
+      return outcome.session_over ? refusal(410, "session_over", outcome.message)
+                                  : refusal(503, "unavailable", outcome.message);
+  }
+}
+
+Link::Link(Loop& loop, std::unique_ptr<cli::Connection> connection)
+    : connection_(std::move(connection)),
+      turn_(loop, [this] { turn(); }),
+      upkeep_(loop,
+              [this] {
+                sweep();
+                set_clock();
+              }),
+      time_(bus::wall_now()),
+      time_at_(bus::steady_now()) {
+  loop.when_readable(connection_->fd(), [this] { turn(); });
+  set_clock();
+}
+
+cli::Connection& Link::connection() {
+  turn_.within({});
+  return *connection_;
+}
+
+void Link::turn() {
+  if (connection_->turn_without_waiting()) return turn_.within({});
+  const TimePoint at = bus::steady_now();
+  turn_.within(std::clamp(connection_->client().next_deadline(), at + 1ms, at + 1s) - at);
+}
+
+WallTime Link::now() const { return time_ + (bus::steady_now() - time_at_); }
+
+void Link::set_clock() {
+  connection().begin_status(kTimeout, [this](const client::Outcome& outcome) {
+    const auto report = wire::decode<wire::StatusReport>(outcome.body);
+    const bool knows = report && report->time != WallTime{};
+    if (knows) {
+      time_ = report->time;
+      time_at_ = bus::steady_now();
+    }
+    if (std::exchange(trouble_, outcome.message) != outcome.message)
+      std::cerr << "gavel-web: " << (report ? "reconnected to the cluster" : "cannot reach the cluster: " + trouble_)
+                << '\n';
+    upkeep_.within(knows ? 5s : 1s);
+  });
+}
+
+// ---- answers for everybody --------------------------------------------------------------------------------------
+
+void Link::look(GroupId group, const Bytes& question, Duration age, Done done) {
+  const TimePoint at = bus::steady_now();
+  Kept& kept = kept_[{group, question}];
+  kept.used = at;
+  if (const auto outcome = kept.outcome; outcome && at < kept.asked + age) return done(*outcome);
+  kept.waiting.push_back(std::move(done));
+  if (kept.waiting.size() > 1) return;
+  const auto keep = [this, group, question, at, age](const client::Outcome& outcome) {
+    Kept& place = kept_[{group, question}];
+    const auto waiting = std::exchange(place.waiting, {});
+    if (outcome.kind == client::OutcomeKind::ok)
+      place = {at, at + age, at, std::make_shared<client::Outcome>(outcome), {}};
+    kept_bytes_ += weight_of(question, outcome);
+    if (kept_bytes_ > kMostKeptBytes) sweep();
+    for (const Done& one : waiting) one(outcome);
+  };
+  // Sales go on while the directory has no majority.
+  if (group == kDirectoryGroup)
+    connection().begin_local(group, question, kTimeout, keep);
+  else
+    connection().begin_query(group, question, kTimeout, keep);
+}
+
+void Link::forget(GroupId group, const Bytes& question) {
+  if (const auto kept = kept_.find({group, question}); kept != kept_.end()) kept->second.outcome.reset();
+}
+
+void Link::sweep() {
+  const TimePoint at = bus::steady_now();
+  std::multimap<TimePoint, decltype(kept_)::iterator, std::greater<>> by_use;
+  for (auto each = kept_.begin(); each != kept_.end(); ++each) by_use.emplace(each->second.used, each);
+  kept_bytes_ = 0;
+  for (const auto& [used, each] : by_use) {
+    const Kept& kept = each->second;
+    if (kept.outcome && at < kept.until && kept_bytes_ < kMostKeptBytes / 4 * 3)
+      kept_bytes_ += weight_of(each->first.second, *kept.outcome);
+    else if (kept.waiting.empty())
+      kept_.erase(each);
+  }
+}
+
+// ---- where groups are -------------------------------------------------------------------------------------------
+
+void Link::sales(const Found<std::vector<directory::Sale>>& found, Duration age) {
+  look(kDirectoryGroup, wire::encode_any(directory::Question(directory::AskSales{})), age,
+       [found](const client::Outcome& outcome) {
+         auto listed = answer_in<directory::Sales, directory::Answer>(outcome);
+         if (!listed) return found(tl::unexpected(refusal_for(outcome)));
+         std::erase_if(listed->sales, [](const directory::Sale& sale) { return sale.archived.has_value(); });
+         found(std::move(listed->sales));
+       });
+}
+
+void Link::find_sale(const std::string& id, const Found<GroupId>& found, Duration age) {
+  sales(
+      [this, id, found, age](const auto& listed) {
+        if (!listed) return found(tl::unexpected(listed.error()));
+        const auto sale = std::ranges::find(*listed, id, &directory::Sale::id);
+        if (sale != listed->end()) return found(sale->group);
+        if (age > kJustNow) return find_sale(id, found, kJustNow);
+        found(tl::unexpected(
+            refusal(404, "unknown_sale", "sale not found or archived; GET /api/sales lists the current sales")));
+      },
+      age);
+}
+
+void Link::find_standing(const std::string& name, bool opens, const Found<GroupId>& found) {
+  const Bytes question = wire::encode_any(directory::Question(directory::AskStanding{}));
+  look(kDirectoryGroup, question, 1s, [this, name, opens, found, question](const client::Outcome& outcome) {
+    const auto standing = answer_in<directory::Standing, directory::Answer>(outcome);
+    if (!standing) return found(tl::unexpected(refusal_for(outcome)));
+    const auto group = std::ranges::find(standing->groups, name, &directory::StandingGroup::name);
+    if (group != standing->groups.end()) return found(group->group);
+    if (!opens)
+      return found(tl::unexpected(
+          refusal(404, "not_open", "group " + name + " does not exist yet; the first write creates it")));
+    connection().begin_command(kDirectoryGroup, wire::encode_any(directory::Command(directory::OpenStanding{name})),
+                               kTimeout, [this, found, question](const client::Outcome& opening) {
+                                 forget(kDirectoryGroup, question);
+                                 const auto opened = answer_in<directory::StandingOpened, directory::Reply>(opening);
+                                 opened ? found(opened->standing.group) : found(tl::unexpected(refusal_for(opening)));
+                               });
+  });
+}
+
+}  // namespace gavel::web

@@ -1,0 +1,73 @@
+// The one connection to the cluster, driven by the loop; with the cluster's clock, where its groups are, and the
+// answers that are the same for everybody, which are asked for once however many want them.
+#pragma once
+
+#include <map>
+
+#include "client/remote/connection.hpp"
+#include "client/web/http/exchange.hpp"
+#include "client/web/http/loop.hpp"
+#include "common/wire/services/directory.hpp"
+
+namespace gavel::web {
+
+/// Of an outcome that is not ok.
+Response refusal_for(const client::Outcome& outcome);
+
+/// Nothing if the call failed, or was answered otherwise.
+template <class Wanted, class Family>
+std::optional<Wanted> answer_in(const client::Outcome& outcome) {
+  auto answer = wire::decode_any<Family>(outcome.body);
+  auto* wanted = answer ? std::get_if<Wanted>(&*answer) : nullptr;
+  return wanted ? std::optional(std::move(*wanted)) : std::nullopt;
+}
+
+class Link {
+ public:
+  using Done = cli::Connection::Done;
+  static constexpr Duration kTimeout = 5s;
+
+  Link(Loop& loop, std::unique_ptr<cli::Connection> connection);
+
+  /// To begin something with, at once.
+  cli::Connection& connection();
+  WallTime now() const;
+
+  /// With an answer that was asked for at most `age` ago, or is on its way.
+  void look(GroupId group, const Bytes& question, Duration age, Done done);
+  void forget(GroupId group, const Bytes& question);
+
+  /// What a visitor is to be told, if there is none.
+  template <class T>
+  using Found = std::function<void(tl::expected<T, Response>)>;
+  void sales(const Found<std::vector<directory::Sale>>& found, Duration age = 1s);
+  void find_sale(const std::string& id, const Found<GroupId>& found, Duration age = 1s);
+  /// `opens` it if it is not there yet.
+  void find_standing(const std::string& name, bool opens, const Found<GroupId>& found);
+
+ private:
+  static constexpr std::size_t kMostKeptBytes = std::size_t{256} << 20U;
+
+  struct Kept {
+    TimePoint asked = kLongAgo;
+    TimePoint until = kLongAgo;
+    TimePoint used = kLongAgo;
+    std::shared_ptr<const client::Outcome> outcome;
+    std::vector<Done> waiting;
+  };
+
+  void turn();
+  void set_clock();
+  void sweep();
+
+  std::unique_ptr<cli::Connection> connection_;
+  Timer turn_;
+  Timer upkeep_;
+  WallTime time_;
+  TimePoint time_at_;
+  std::string trouble_;  ///< that was last told
+  std::map<std::pair<GroupId, Bytes>, Kept> kept_;
+  std::size_t kept_bytes_ = 0;
+};
+
+}  // namespace gavel::web

@@ -1,0 +1,120 @@
+#include "client/web/options.hpp"
+
+#include <iostream>
+
+#include "client/print/options.hpp"
+#include "client/web/api/openapi.hpp"
+#include "common/base/typed_words.hpp"
+#include "common/base/version.hpp"
+#include "common/wire/envelope.hpp"
+
+namespace gavel::web {
+namespace {
+
+constexpr const char* kAbout =
+    "Serve Gavel's web UI and HTTP API.\nThe server is stateless, so you can run several behind a load balancer.\n\n"
+    "Examples:\n"
+    "  gavel-web                                      serve at http://127.0.0.1:7480\n"
+    "  gavel-web --house everybody --allow-faults     add the cluster page and fault injection\n"
+    "  gavel-web --key web.key --listen 0.0.0.0:443 --certificate cert.pem --certificate-key key.pem\n"
+    "  gavel-web --key web.key --proxy 127.0.0.1      run behind a local reverse proxy\n"
+    "  gavel-web --recording bus.gsniff               replay a gavel-sniff recording";
+
+std::string is_address(const std::string& text) {
+  const auto address = bus::parse_address(text);
+  return address ? "" : address.error().message;
+}
+
+std::string is_origin(const std::string& text) {
+  const bool good = (text.starts_with("https://") || text.starts_with("http://")) && std::ranges::count(text, '/') == 2;
+  return good ? "" : "invalid origin '" + text + "': expected a URL without a path, such as https://shop.example";
+}
+
+void declare(CLI::App& app, WebOptions& options, std::string& listen) {
+  const auto option = [&app](const char* group, const char* name, auto& value, const char* about, const char* type) {
+    return app.add_option(name, value, about)->type_name(type)->group(group)->allow_extra_args(false);
+  };
+  const char* where = "Network";
+  option(where, "--listen", listen, "Listen on this address; port 0 picks a free port", "ADDRESS:PORT")
+      ->check(is_address)
+      ->capture_default_str();
+  option(where, "--certificate", options.certificate, "Enable TLS with this PEM certificate chain; SIGHUP reloads it",
+         "FILE");
+  option(where, "--certificate-key", options.certificate_key,
+         "Read the TLS private key from this file (default: the certificate file)", "FILE");
+  option(where, "--proxy", options.proxies, "Trust X-Forwarded-For and X-Forwarded-Proto from this proxy (repeatable)",
+         "ADDRESS")
+      ->check(is_address);
+  option(where, "--origin", options.origins, "Allow cross-origin requests from this site (repeatable)", "URL")
+      ->check(is_origin);
+  for (auto* limit :
+       {option("Limits", "--connections", options.connections, "Accept at most N concurrent connections", "N"),
+        option("Limits", "--per-address", options.per_address, "Accept at most N connections per client address", "N"),
+        option("Limits", "--rate", options.rate, "Accept at most N requests per second per client address", "N")})
+    limit->check(CLI::Range(1, 1'000'000).description(""))->capture_default_str();
+  const char* house = "Cluster page (/house)";
+  option(house, "--house", options.house, "Choose who can view the page; staff means accounts with the role house",
+         "WHO")
+      ->check(CLI::IsMember({"nobody", "staff", "everybody"}))
+      ->capture_default_str();
+  option(house, "--operator-key", options.operators_key, "Monitor an encrypted cluster with this operator key", "FILE");
+  app.add_flag("--allow-faults", options.allows_faults,
+               "Let viewers kill, freeze, isolate and slow nodes that run with --allow-faults")
+      ->group(house);
+  option(house, "--recording", options.recording, "Serve only a replay of this gavel-sniff recording, without a login",
+         "FILE");
+  cli::add_global_options(app, options.settings);
+  for (const char* of_people : {"--as", "--timeout"}) app.remove_option(app.get_option(of_people));
+  app.get_option("--key")->description(
+      "Connect to an encrypted cluster with this web key (gavel cluster keygen --web)");
+  app.add_flag("--openapi")->description("Print the OpenAPI document of the HTTP API and exit");
+  app.set_version_flag("--version", std::string("gavel-web ") + kVersion);
+  app.footer("Exit codes: 0 stopped by SIGTERM or Ctrl-C, 1 failed to start, 2 usage, 7 wrong or missing key.");
+}
+
+/// Empty if nothing is.
+std::string wrong_with(const WebOptions& options) {
+  if (options.certificate.empty() && !options.certificate_key.empty())
+    return "--certificate-key requires --certificate";
+  if (!options.recording.empty() && (options.allows_faults || options.house == "staff"))
+    return "--recording cannot be combined with --allow-faults or --house staff";
+  if (options.recording == "-") return "--recording requires a file; it cannot read standard input";
+  if (options.allows_faults && options.house == "nobody")
+    return "--allow-faults requires --house staff or --house everybody";
+  const auto cluster = wire::checked_cluster_name(options.settings.cluster);
+  return cluster ? "" : "--cluster: " + cluster.error().message;
+}
+
+int refuse_line(const std::string& what) {
+  std::cerr << "gavel-web: " << what << "; see gavel-web --help\n";
+  return static_cast<int>(cli::Exit::usage);
+}
+
+}  // namespace
+
+std::variant<WebOptions, int> parse_options(int argc, char** argv) {
+  WebOptions options;
+  std::string listen = bus::to_text(options.listen);
+  CLI::App app(kAbout, "gavel-web");
+  declare(app, options, listen);
+  try {
+    take_words_as_typed(app);
+    app.parse(argc, argv);
+  } catch (const CLI::ParseError& error) {
+    return error.get_exit_code() == 0 ? app.exit(error, std::cout, std::cout)
+                                      : refuse_line(cli::what_is_wrong(app, error));
+  }
+  if (app.count("--openapi") > 0) {
+    std::cout << openapi_document() << '\n';
+    return 0;
+  }
+  if (const auto wrong = wrong_with(options); !wrong.empty()) return refuse_line(wrong);
+  const auto given = *bus::parse_address(listen);
+  options.listen = {given.host, given.port != 0 || listen.ends_with(":0") ? given.port : options.listen.port};
+  for (auto& proxy : options.proxies) proxy = bus::parse_address(proxy)->host;
+  if (options.certificate_key.empty()) options.certificate_key = options.certificate;
+  if (!options.recording.empty()) options.house = "everybody";
+  return options;
+}
+
+}  // namespace gavel::web

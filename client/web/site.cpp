@@ -1,0 +1,91 @@
+#include "client/web/site.hpp"
+
+#include "client/web/api/calls.hpp"
+#include "client/web/api/openapi.hpp"
+#include "client/web/files.hpp"
+#include "common/bus/clock.hpp"
+
+namespace gavel::web {
+namespace {
+
+/// A password takes a node long to hash, a board is large, and a session is kept for long.
+constexpr std::size_t kWeightOfPassword = 100;
+constexpr std::size_t kWeightOfBoard = 5;
+
+}  // namespace
+
+Site::Site(const WebOptions& options, Loop& loop, Door& door, Link* link, House* house) : door_(door) {
+  routes_.push_back({"GET", "/api/openapi.json",
+                     [document = compressed(kJson, share(openapi_document()))](const Fields&, const Visit& visit) {
+                       visit->answer({200, document});
+                     }});
+  routes_.push_back({"GET", "/api/health", [link, sees = options.house](const Fields&, const Visit& visit) {
+                       const bool linked = !link || link->connection().client().welcomed();
+                       visit->answer(linked ? json_response(text_of({{"house", sees}}))
+                                            : refusal(503, "unavailable", "this web server cannot reach any node"));
+                     }});
+  if (link) add_cluster(loop, *link);
+  add_house(house, options.house == "staff" ? link : nullptr);
+}
+
+void Site::add_cluster(Loop& loop, Link& link) {
+  Sales& sales = sales_.emplace(loop, link);
+  routes_.push_back(
+      {"GET", "/api/sales", [&](const Fields&, const Visit& visit) { sales.list(visit); }, kWeightOfBoard});
+  routes_.push_back({"GET", "/api/sales/{sale}",
+                     [&](const Fields& named, const Visit& visit) { sales.board(named.at("sale"), visit); },
+                     kWeightOfBoard});
+  routes_.push_back({"GET", "/api/sales/{sale}/pictures/{hash}", [&](const Fields& named, const Visit& visit) {
+                       sales.picture(named.at("sale"), named.at("hash"), visit);
+                     }});
+  for (const Scope& scope : kScopes)
+    routes_.push_back({"POST", std::string(scope.path) + "/sessions",
+                       [&](const Fields& named, const Visit& visit) { open_session(link, scope, named, visit); },
+                       kWeightOfBoard});
+  for (const Operation& operation : operations())
+    routes_.push_back({operation.method(), operation.path,
+                       [&](const Fields& named, const Visit& visit) {
+                         (operation.scope.path == kLikesScope.path ? like_lot : carry_out)(link, operation, named,
+                                                                                           visit);
+                       },
+                       operation.manner == Manner::password ? kWeightOfPassword : 1});
+}
+
+void Site::add_house(House* house, Link* of_staff) {
+  const auto guarded = [house, of_staff](void (House::*answer)(const Visit&)) {
+    return [=](const Fields&, const Visit& visit) {
+      if (!house)
+        return visit->answer(
+            refusal(404, "not_found", "the cluster page is disabled; restart gavel-web with --house staff"));
+      const Task go_on = [=] { (house->*answer)(visit); };
+      of_staff ? if_of_house(*of_staff, visit, go_on) : go_on();
+    };
+  };
+  routes_.push_back({"GET", "/api/house", guarded(&House::board), kWeightOfBoard});
+  routes_.push_back({"POST", "/api/house/faults", guarded(&House::fault)});
+}
+
+void Site::handle(const Visit& visit) {
+  const TimePoint now = bus::steady_now();
+  const Request& request = visit->request;
+  if (auto refused = door_.check(now, *visit)) return visit->answer(*std::move(refused));
+  if (!sales_ && request.path.empty()) return visit->answer({302, {}, {{"Location", "/house"}}});
+  if (auto page = page_for(request)) return visit->answer(*std::move(page));
+  std::string allowed;
+  for (const Route& route : routes_) {
+    const auto named = match(route.path, request.path);
+    if (!named) continue;
+    allowed.append(allowed.empty() ? "" : ", ").append(route.method);
+    if (route.method != request.method) continue;
+    if (auto refused = door_.charge(now, request, route.weight + request.body.size() / 1024))
+      return visit->answer(*std::move(refused));
+    return route.answer(*named, visit);
+  }
+  if (allowed.empty())
+    return visit->answer(
+        refusal(404, "not_found", "path not found; the web UI is at /, and /api/openapi.json lists the API endpoints"));
+  visit->headers["Allow"] = allowed;
+  visit->answer(refusal(405, "malformed", "method not allowed; use " + allowed));
+}
+
+}  // namespace gavel::web

@@ -1,0 +1,3 @@
+# What text from outside may be, for services and clients alike.
+gavel_library(gavel_text STATIC .)
+target_link_libraries(gavel_text PUBLIC gavel_wire)

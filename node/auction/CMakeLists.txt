@@ -1,0 +1,3 @@
+# A single auction with its chat room.
+gavel_library(gavel_auction STATIC .)
+target_link_libraries(gavel_auction PUBLIC gavel_rooms)

@@ -1,0 +1,476 @@
+#include "node/directory/directory_service.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/check.hpp"
+#include "common/base/visit.hpp"
+#include "common/sale/terms.hpp"
+#include "common/text/text.hpp"
+#include "node/directory/directory_checks.hpp"
+#include "node/directory/directory_staff.hpp"
+#include "node/services/mistakes.hpp"
+
+namespace gavel {
+namespace {
+
+using cluster::broken;
+using cluster::Mistake;
+using directory::Answer;
+using directory::Done;
+using directory::ItemState;
+using directory::Refusal;
+using directory::Refused;
+using directory::Reply;
+using directory::Which;
+
+void push(Events& events, const directory::Event& event) { events.push_back({wire::encode_any(event)}); }
+
+directory::Sale for_clients(directory::Sale sale) {
+  sale.terms.clear();
+  return sale;
+}
+
+template <wire::Fielded T>
+bool same(const T& a, const T& b) {
+  return wire::encode(a) == wire::encode(b);
+}
+
+}  // namespace
+
+Bytes DirectoryService::apply(const Context& context, BytesView command, Events& events) {
+  if (context.level > (state_.rises.empty() ? kFirstLevel : state_.rises.back().level)) {
+    state_.rises.push_back({context.level, state_.groups});
+    state_.count_seats();
+  }
+  Bytes reply = wire::encode_any(execute(context, command, events));
+  digest_ = fold(digest_, context, command, reply);
+  return reply;
+}
+
+Reply DirectoryService::execute(const Context& context, BytesView bytes, Events& events) {
+  const auto command = wire::decode_any<directory::Command>(bytes, context.level);
+  if (!command) return Refused{Refusal::malformed, "not a command to the directory: " + command.error().message};
+  // What has a session comes from a client; nodes propose without one.
+  if (context.session && !clients_may(*command))
+    return Refused{Refusal::not_for_clients,
+                   "only nodes tell the directory this: clients may add items, start auctions and open services"};
+  return visit_one([&](const auto& one) { return on(context, one, events); }, *command);
+}
+
+// ---- nodes ------------------------------------------------------------------------------------------------------
+
+Reply DirectoryService::on(const Context& context, const directory::RegisterNode& node, Events& events) {
+  if (auto objection = check_node(state_, node)) return *objection;
+  const auto at = state_.nodes.find(node.uid);
+  const auto* known = at == state_.nodes.end() ? nullptr : &at->second;
+  if (known && node.incarnation < known->incarnation) return Done{false};
+  // Others have taken the seats of one that was lost: it begins anew, behind them.
+  const bool anew = !known || known->life == directory::Life::lost;
+  const directory::NodeRecord record{node.uid,
+                                     node.incarnation,
+                                     node.name,
+                                     node.endpoints,
+                                     node.slots,
+                                     auctions_served_by(state_, node.uid),
+                                     node.version,
+                                     node.room,
+                                     directory::Life::up,
+                                     {},
+                                     known && known->draining && !broken(Mistake::forgets_drain),
+                                     anew ? state_.joined + 1 : known->joined};
+  if (known && same(*known, record)) return Done{false};
+  state_.joined = std::max(state_.joined, record.joined);
+  state_.nodes[node.uid] = record;
+  push(events, directory::NodeChanged{record, true});
+  if (anew && context.level >= 2 && !broken(Mistake::keeps_forerunner)) give_up_forerunners(context, record, events);
+  staff(events);
+  return Done{true};
+}
+
+Reply DirectoryService::on(const Context& context, const directory::NodeState& seen, Events& events) {
+  const auto known = state_.nodes.find(seen.uid);
+  if (known == state_.nodes.end()) return Refused{Refusal::unknown_node, "there is no such node"};
+  auto& node = known->second;
+  if (node.incarnation != seen.incarnation || node.life == seen.life) return Done{false};
+  if (node.life == directory::Life::lost) {
+    if (seen.life == directory::Life::down) return Done{false};  // it is that already, and more
+    node.joined = ++state_.joined;
+  }
+  node.life = seen.life;
+  if (seen.life == directory::Life::up)
+    node.down_since = {};
+  else if (!node.down_since.micros)
+    node.down_since = context.time;
+  push(events, directory::NodeChanged{node, true});
+  staff(events);
+  return Done{true};
+}
+
+Reply DirectoryService::on(const Context& /*context*/, const directory::LeaveNode& leave, Events& events) {
+  if (!state_.nodes.contains(leave.uid)) return Done{false};
+  forget(leave.uid, events);
+  staff(events);
+  return Done{true};
+}
+
+Reply DirectoryService::on(const Context& /*context*/, const directory::DrainNode& drain, Events& events) {
+  const auto known = state_.nodes.find(drain.uid);
+  if (known == state_.nodes.end()) return Refused{Refusal::unknown_node, "there is no such node"};
+  auto& node = known->second;
+  if (node.draining == drain.draining) return Done{false};
+  node.draining = drain.draining;
+  push(events, directory::NodeChanged{node, true});
+  staff(events);
+  return Done{true};
+}
+
+Reply DirectoryService::on(const Context& /*context*/, const directory::RemoveNode& remove, Events& events) {
+  if (auto objection = check_removal(state_, remove)) return *objection;
+  forget(remove.uid, events);
+  staff(events);
+  for (const auto& id : shrink(state_, remove.uid)) push(events, directory::AuctionChanged{state_.auctions.at(id)});
+  return Done{true};
+}
+
+/// One process listens at an address. Who was there before is lost at once, so that the newcomer takes its seats, and
+/// does not get further ones beside them.
+void DirectoryService::give_up_forerunners(const Context& context, const directory::NodeRecord& newcomer,
+                                           Events& events) {
+  for (auto& [uid, node] : state_.nodes) {
+    if (uid == newcomer.uid || node.endpoints != newcomer.endpoints || node.life == directory::Life::lost) continue;
+    node.life = directory::Life::lost;
+    if (!node.down_since.micros) node.down_since = context.time;
+    push(events, directory::NodeChanged{node, true});
+  }
+}
+
+void DirectoryService::forget(Uid uid, Events& events) {
+  auto gone = state_.nodes.extract(uid);
+  gone.mapped().life = directory::Life::lost;
+  push(events, directory::NodeChanged{std::move(gone.mapped()), false});
+}
+
+void DirectoryService::staff(Events& events) {
+  state_.count_seats();
+  for (const auto& id : gavel::staff(state_)) push(events, directory::AuctionChanged{state_.auctions.at(id)});
+}
+
+// ---- items ------------------------------------------------------------------------------------------------------
+
+std::string DirectoryService::next_lot() {
+  std::string id;
+  do {
+    id = "lot-" + std::to_string(++state_.lots);
+  } while (state_.items.contains(id) || state_.sales.contains(id));
+  return id;
+}
+
+Reply DirectoryService::on(const Context& /*context*/, const directory::AddItem& add, Events& events) {
+  if (auto objection = check_item(state_, add)) return *objection;
+  if (state_.items.size() >= directory::kMaxItems && !state_.forget_first_sold())
+    return Refused{Refusal::limit_exceeded, "the catalogue has " + std::to_string(directory::kMaxItems) +
+                                                " items that are not sold, more it does not take"};
+  const std::string id = add.id.empty() ? next_lot() : add.id;
+  const directory::Item item{id, add.title, add.seller, add.start_price, add.increment, ItemState::on_offer, 0};
+  state_.items.emplace(id, item);
+  push(events, directory::ItemChanged{item});
+  return directory::ItemAdded{id};
+}
+
+// ---- auctions ---------------------------------------------------------------------------------------------------
+
+Reply DirectoryService::on(const Context& context, const directory::StartAuction& start, Events& events) {
+  if (auto objection = check_start(state_, start)) return *objection;
+  const auto end = check_end(context, start);
+  if (end.objection) return *end.objection;
+  const auto members = pick_members(state_);
+  if (members.empty())
+    return Refused{Refusal::no_free_node,
+                   "no living node has a free slot for an auction; wait until one ends, or add a node"};
+
+  if (state_.auctions.size() >= directory::kMaxAuctions && !state_.forget_first_ended())
+    return Refused{Refusal::limit_exceeded, "the directory keeps " + std::to_string(directory::kMaxAuctions) +
+                                                " auctions, more it does not take"};
+
+  auto& item = state_.items.at(start.item);
+  item.state = ItemState::running;
+  const std::string id = auction_id(item.id, ++item.runs);
+  directory::Auction auction;
+  auction.id = id;
+  auction.group = GroupId{++state_.groups};
+  auction.terms = {
+      id,           item.id, item.title, item.seller, auction::Kind::english, item.start_price, item.increment,
+      context.time, end.at};
+  auction.genesis = members;
+  auction.members = members;
+  auction.active = members.back();
+  auction.starter = start.starter;
+  auction.order = start.order;
+  state_.open(auction);
+  push(events, directory::ItemChanged{item});
+  push(events, directory::AuctionChanged{auction});
+  return directory::AuctionStarted{auction, client_endpoints(state_, auction), failures_survived(members.size()),
+                                   safety_of(members.size())};
+}
+
+Reply DirectoryService::on(const Context& /*context*/, const directory::AuctionClosed& closed, Events& events) {
+  const auto known = state_.auctions.find(closed.auction);
+  if (known == state_.auctions.end())
+    return Refused{Refusal::unknown_auction, "there is no auction " + quoted(closed.auction)};
+  auto& auction = known->second;
+  if (closed.group && closed.group != auction.group) return Done{false};
+  if (auction.outcome) {
+    if (same(*auction.outcome, closed.outcome)) return Done{false};
+    return Refused{Refusal::conflict, "auction " + auction.id + " ended otherwise, and that is final"};
+  }
+  state_.close(auction, closed.outcome);
+  auto& item = state_.items.at(auction.terms.item);
+  item.state = closed.outcome.winner && !broken(Mistake::forgets_sold) ? ItemState::sold : ItemState::unsold;
+  push(events, directory::ItemChanged{item});
+  push(events, directory::AuctionChanged{auction});
+  staff(events);
+  return Done{true};
+}
+
+Reply DirectoryService::on(const Context& /*context*/, const directory::AuctionLed& led, Events& events) {
+  const auto known = state_.auctions.find(led.auction);
+  if (known == state_.auctions.end())
+    return Refused{Refusal::unknown_auction, "there is no auction " + quoted(led.auction)};
+  auto& auction = known->second;
+  if (led.group && led.group != auction.group) return Done{false};
+  // Its group's configuration follows behind: who has no seat any more may still lead it for a while.
+  const auto served = [&](const std::vector<Uid>& uids) {
+    return std::binary_search(uids.begin(), uids.end(), led.active);
+  };
+  if (!state_.nodes.contains(led.active) && !served(auction.members) && !served(auction.genesis))
+    return Refused{Refusal::unknown_node, "that node never served auction " + auction.id};
+  if (auction.outcome || led.since <= auction.active_since) return Done{false};
+  auction.active = led.active;
+  auction.active_since = led.since;
+  push(events, directory::AuctionChanged{auction});
+  return Done{true};
+}
+
+Reply DirectoryService::on(const Context& /*context*/, const directory::RestoreAuction& restore, Events& events) {
+  if (auto objection = check_restoration(state_, restore)) return *objection;
+  if (const auto sale = state_.sales.find(restore.auction); sale != state_.sales.end()) {
+    reseat(state_, sale->second, restore.uid);
+  } else {
+    reseat(state_, restore.auction, restore.uid);
+    push(events, directory::AuctionChanged{state_.auctions.at(restore.auction)});
+  }
+  staff(events);
+  return Done{true};
+}
+
+// ---- sales ------------------------------------------------------------------------------------------------------
+
+Reply DirectoryService::on(const Context& context, const directory::AddSale& add, Events& /*events*/) {
+  const auto terms = sale::read_terms(add.terms, context.level);
+  if (!terms) return Refused{Refusal::bad_text, terms.error().message};
+  if (auto objection = check_sale(state_, terms->sale)) return *objection;
+  const auto members = pick_members_of_sale(state_);
+  if (members.empty()) return Refused{Refusal::no_free_node, "no node is up and not drained that could serve a sale"};
+  const directory::Sale added{terms->sale, GroupId{++state_.groups}, add.terms, members, members, false, context.time};
+  state_.add(added);
+  return directory::Sales{{for_clients(added)}};
+}
+
+Reply DirectoryService::on(const Context& context, const directory::SaleArchived& archived, Events& /*events*/) {
+  const auto* known = sale_of(state_, archived.group);
+  if (!known || known->archived) return Done{false};
+  auto& sale = state_.sales.at(known->id);
+  sale.archived = context.time;
+  sale.terms.clear();
+  return Done{true};
+}
+
+// ---- standing services ------------------------------------------------------------------------------------------
+
+Reply DirectoryService::on(const Context& context, const directory::OpenStanding& open, Events& events) {
+  const auto* const service = standing_named(open.name);
+  if (service == nullptr || context.level < service->since)
+    return Refused{Refusal::unknown_service, "there is no standing service " + quoted(open.name)};
+  if (const auto known = state_.standing.find(open.name); known != state_.standing.end())
+    return directory::StandingOpened{known->second};
+  auto founders = voters_wanted();
+  std::erase_if(founders, [this](Uid uid) { return !state_.nodes.at(uid).is_fit(); });
+  if (founders.empty())
+    return Refused{Refusal::no_free_node, "no node is up and not drained that could serve " + open.name};
+  directory::StandingGroup standing{open.name, service->kind, GroupId{++state_.groups}, std::move(founders), false};
+  standing.order = service->order;
+  state_.standing.emplace(standing.name, standing);
+  push(events, directory::StandingChanged{standing});
+  return directory::StandingOpened{standing};
+}
+
+Reply DirectoryService::on(const Context& /*context*/, const directory::IdentifyCluster& identity, Events& /*events*/) {
+  if (state_.cluster || !identity.cluster) return Done{false};
+  state_.cluster = identity.cluster;
+  return Done{true};
+}
+
+Reply DirectoryService::on(const Context& /*context*/, const directory::SetHouseRules& set, Events& /*events*/) {
+  if (set.limit && (set.limit->minor < 0 || set.limit->minor > auction::kMaxAmount))
+    return Refused{Refusal::bad_price, "a limit is 0 (none) to " + format({auction::kMaxAmount, set.limit->currency})};
+  if (set.zone && !is_plain_text(*set.zone, 0, sale::kMaxName))
+    return Refused{Refusal::bad_text, "that is no name of a time zone"};
+  auto& rules = state_.rules;
+  rules = {set.accounts_required.value_or(rules.accounts_required),
+           set.bidders_approved.value_or(rules.bidders_approved), set.limit.value_or(rules.limit),
+           set.zone.value_or(rules.zone)};
+  return directory::HouseRulesNow{rules};
+}
+
+// ---- questions --------------------------------------------------------------------------------------------------
+
+namespace {
+
+Answer answer(const DirectoryState& state, const directory::AskNodes& /*ask*/) {
+  directory::Nodes nodes;
+  for (const auto& [uid, node] : state.nodes) nodes.nodes.push_back(node);
+  return nodes;
+}
+
+Answer answer(const DirectoryState& state, const directory::AskItems& ask) {
+  directory::Items page;
+  for (auto at = state.items.lower_bound(ask.from); at != state.items.end(); ++at) {
+    if (page.items.size() == directory::kPage) {
+      page.next = at->first;
+      break;
+    }
+    page.items.push_back(at->second);
+  }
+  return page;
+}
+
+/// The next auctions of a kind, from an id on, in either of the state's sorted containers.
+template <class At, class End, class Get>
+directory::Auctions page_of(At at, End end, Get&& get) {
+  directory::Auctions page;
+  for (; at != end; ++at) {
+    const directory::Auction* auction = get(*at);
+    if (!auction) continue;
+    if (page.auctions.size() == directory::kPage) {
+      page.next = auction->id;
+      break;
+    }
+    page.auctions.push_back(*auction);
+  }
+  return page;
+}
+
+Answer answer(const DirectoryState& state, const directory::AskAuctions& ask) {
+  if (ask.which == Which::running)
+    return page_of(state.running.lower_bound(ask.from), state.running.end(),
+                   [&](const std::string& id) { return &state.auctions.at(id); });
+  return page_of(state.auctions.lower_bound(ask.from), state.auctions.end(),
+                 [&](const auto& entry) -> const directory::Auction* {
+                   return ask.which == Which::all || entry.second.outcome ? &entry.second : nullptr;
+                 });
+}
+
+Answer answer(const DirectoryState& state, const directory::AskAuction& ask) {
+  if (const auto* auction = find_auction(state, ask.auction))
+    return directory::AuctionAnswer{*auction, client_endpoints(state, *auction)};
+  if (state.sales.contains(ask.auction))
+    return Refused{Refusal::unknown_auction,
+                   ask.auction + " is a sale, whose lots are named like " + ask.auction + "/12A"};
+  if (state.items.contains(ask.auction))
+    return Refused{Refusal::unknown_auction, "item " + ask.auction + " is on offer, its auction has not been started"};
+  return Refused{Refusal::unknown_auction, "there is no auction " + quoted(ask.auction)};
+}
+
+Answer answer(const DirectoryState& state, const directory::AskSales& ask) {
+  directory::Sales found;
+  for (const auto& [id, sale] : state.sales)
+    if (ask.sale.empty() || ask.sale == id) found.sales.push_back(for_clients(sale));
+  return found;
+}
+
+Answer answer(const DirectoryState& state, const directory::AskHouseRules& /*ask*/) {
+  return directory::HouseRulesNow{state.rules};
+}
+
+Answer answer(const DirectoryState& state, const directory::AskStanding& /*ask*/) {
+  directory::Standing standing;
+  for (const auto& [name, group] : state.standing) standing.groups.push_back(group);
+  return standing;
+}
+
+}  // namespace
+
+Bytes DirectoryService::query(BytesView question) const {
+  const auto asked = wire::decode_any<directory::Question>(question);
+  if (!asked)
+    return wire::encode_any(
+        Answer{Refused{Refusal::malformed, "not a question to the directory: " + asked.error().message}});
+  return wire::encode_any(visit_one([this](const auto& one) { return answer(state_, one); }, *asked));
+}
+
+// ---- backups ----------------------------------------------------------------------------------------------------
+
+std::vector<std::string> DirectoryService::found_anew(Uid self, const std::set<GroupId>& groups, ClusterId cluster) {
+  static constexpr std::uint64_t kGroupsSkipped = std::uint64_t{1} << 20U;
+  std::vector<std::string> put_back;
+  state_.nodes.clear();
+  state_.cluster = cluster;
+  state_.seats = 0;
+  state_.groups += kGroupsSkipped;
+  const auto running = state_.running;
+  for (const auto& id : running) {
+    auto& auction = state_.auctions.at(id);
+    if (groups.contains(auction.group)) {
+      auction.genesis = auction.members = {self};
+      auction.active = self;
+      auction.active_since = {};
+      auction.restored = true;
+      continue;
+    }
+    auto& item = state_.items.at(auction.terms.item);
+    item.state = ItemState::on_offer;
+    put_back.push_back(item.id);
+    state_.running.erase(id);
+    state_.by_group.erase(auction.group);
+    state_.auctions.erase(id);
+  }
+  std::erase_if(state_.standing, [&](const auto& entry) { return !groups.contains(entry.second.group); });
+  for (auto& [name, standing] : state_.standing) {
+    standing.genesis = {self};
+    standing.restored = true;
+  }
+  std::erase_if(state_.sales,
+                [&](const auto& entry) { return !entry.second.archived && !groups.contains(entry.second.group); });
+  std::erase_if(state_.sale_by_group, [&](const auto& entry) { return !state_.sales.contains(entry.second); });
+  for (auto& [id, sale] : state_.sales) {
+    if (sale.archived) continue;
+    sale.genesis = sale.members = {self};
+    sale.restored = true;
+  }
+  digest_ = digest_of(digest_, "founded anew");
+  return put_back;
+}
+
+// ---- snapshots --------------------------------------------------------------------------------------------------
+
+Bytes DirectoryService::snapshot() const {
+  Bytes snapshot;
+  append_record(snapshot, wire::encode(SnapshotHead{digest_}));
+  state_.append_to(snapshot);
+  return snapshot;
+}
+
+Result<void> DirectoryService::restore(BytesView snapshot) {
+  RecordReader reader(snapshot);
+  const auto head = reader.next_as<SnapshotHead>();
+  if (!head) return tl::unexpected<Error>(head.error());
+  auto state = DirectoryState::read_from(reader);
+  if (!state) return tl::unexpected<Error>(state.error());
+  if (!reader.done()) return fail("the snapshot goes on after its end");
+  state_ = *std::move(state);
+  digest_ = head->digest;
+  return {};
+}
+
+}  // namespace gavel

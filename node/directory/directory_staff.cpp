@@ -1,0 +1,228 @@
+#include "node/directory/directory_staff.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <iterator>
+#include <optional>
+#include <set>
+
+#include "common/base/check.hpp"
+#include "node/services/mistakes.hpp"
+
+namespace gavel {
+namespace {
+
+using cluster::broken;
+using cluster::Mistake;
+using directory::kMaxMembers;
+using directory::NodeRecord;
+
+void insert(std::vector<Uid>& uids, Uid uid) {
+  const auto at = std::lower_bound(uids.begin(), uids.end(), uid);
+  if (at == uids.end() || *at != uid) uids.insert(at, uid);
+}
+
+bool contains(const std::vector<Uid>& uids, Uid uid) { return std::binary_search(uids.begin(), uids.end(), uid); }
+
+enum class Served : std::uint8_t { auctions, sales };
+
+Seats seats_in(const DirectoryState& state, Served served) {
+  Seats seats;
+  if (served == Served::auctions) {
+    for (const auto& id : state.running) seats.emplace_hint(seats.end(), id, state.auctions.at(id).members);
+  } else {
+    for (const auto& [id, sale] : state.sales)
+      if (!sale.archived) seats.emplace_hint(seats.end(), id, sale.members);
+  }
+  return seats;
+}
+
+/// Fit nodes with a free slot, the one to be taken next first.
+class Pool {
+ public:
+  Pool(const DirectoryState& state, Uid gone, Served served) {
+    std::map<Uid, std::uint32_t> sales;
+    if (served == Served::sales)
+      for (const auto& [id, members] : seats_in(state, served))
+        for (const Uid uid : members) ++sales[uid];
+    for (const auto& [uid, node] : state.nodes) {
+      const Free one =
+          served == Served::sales ? Free{sales[uid], uid, directory::kMaxSales} : Free{node.used, uid, node.slots};
+      if (uid != gone && may_serve(node) && (one.used < one.slots || broken(Mistake::seats_twice))) free_.insert(one);
+    }
+  }
+
+  static bool may_serve(const NodeRecord& node) {
+    return node.is_fit() || (broken(Mistake::staffs_draining) && node.life == directory::Life::up);
+  }
+  bool empty() const { return free_.empty(); }
+  /// Takes a slot of the first node that is none of these.
+  std::optional<Uid> take(const std::vector<Uid>& members) {
+    const auto at = std::find_if(free_.begin(), free_.end(), [&](const Free& f) { return !contains(members, f.uid); });
+    if (at == free_.end()) return {};
+    Free taken = *at;
+    free_.erase(at);
+    if (++taken.used < taken.slots) free_.insert(taken);
+    return taken.uid;
+  }
+
+ private:
+  struct Free {
+    std::uint32_t used = 0;
+    Uid uid;
+    std::uint32_t slots = 0;
+    bool operator<(const Free& other) const { return used != other.used ? used < other.used : uid > other.uid; }
+  };
+  std::set<Free> free_;
+};
+
+/// A plan of seats: what stands in the state, and what is to be otherwise.
+class Plan {
+ public:
+  Plan(const DirectoryState& state, Uid gone, Served served)
+      : state_(state), gone_(gone), present_(seats_in(state, served)), pool_(state, gone, served) {}
+
+  Seats make() {
+    replace([this](Uid uid) { return is_lost(uid); });
+    replace([this](Uid uid) { return is_draining(uid); });
+    fill_up();
+    return std::move(due_);
+  }
+
+ private:
+  bool is_lost(Uid uid) const {
+    const auto node = state_.nodes.find(uid);
+    return uid == gone_ || node == state_.nodes.end() || node->second.life == directory::Life::lost;
+  }
+  bool is_draining(Uid uid) const { return !is_lost(uid) && state_.nodes.at(uid).is_leaving(); }
+
+  const std::vector<Uid>& members(const std::string& id) const {
+    const auto changed = due_.find(id);
+    return changed != due_.end() ? changed->second : present_.at(id);
+  }
+
+  void replace(const std::function<bool(Uid)>& unfit) {
+    for (const auto& [id, present] : present_) {
+      if (pool_.empty() && !broken(Mistake::shrinks_quietly)) return;
+      const auto before = members(id);
+      for (const Uid uid : before) {
+        if (!unfit(uid)) continue;
+        // Whoever had the seat is still among the members here, so it cannot be given to anyone twice.
+        const auto successor = pool_.take(members(id));
+        if (broken(Mistake::shrinks_quietly) && !successor && members(id).size() > 1)
+          std::erase(due_[id] = members(id), uid);
+        if (!successor) break;
+        auto after = members(id);
+        std::erase(after, uid);
+        insert(after, *successor);
+        due_[id] = std::move(after);
+      }
+    }
+  }
+
+  void fill_up() {
+    for (const auto& [id, present] : present_) {
+      while (members(id).size() < kMaxMembers) {
+        const auto another = pool_.take(members(id));
+        if (!another) break;
+        auto after = members(id);
+        insert(after, *another);
+        due_[id] = std::move(after);
+      }
+      if (pool_.empty()) return;
+    }
+  }
+
+  const DirectoryState& state_;
+  const Uid gone_;
+  const Seats present_;
+  Pool pool_;
+  Seats due_;
+};
+
+void change_used(DirectoryState& state, const std::vector<Uid>& from, const std::vector<Uid>& to) {
+  for (const Uid uid : from) {
+    const auto node = state.nodes.find(uid);
+    if (node == state.nodes.end() || contains(to, uid)) continue;
+    GAVEL_CHECK(node->second.used > 0, "a member of a running auction uses a slot");
+    --node->second.used;
+  }
+  for (const Uid uid : to)
+    if (!contains(from, uid)) ++state.nodes.at(uid).used;
+}
+
+std::vector<Uid> picked_for(const DirectoryState& state, Served served) {
+  Pool pool(state, {}, served);
+  std::vector<Uid> members;
+  while (members.size() < kMaxMembers) {
+    const auto next = pool.take(members);
+    if (!next) break;
+    insert(members, *next);
+  }
+  return members;
+}
+
+}  // namespace
+
+std::vector<Uid> pick_members(const DirectoryState& state) { return picked_for(state, Served::auctions); }
+std::vector<Uid> pick_members_of_sale(const DirectoryState& state) { return picked_for(state, Served::sales); }
+
+Seats seats_due(const DirectoryState& state, Uid gone) { return Plan(state, gone, Served::auctions).make(); }
+
+std::vector<std::string> seats_nobody_takes(const DirectoryState& state, Uid leaving) {
+  std::vector<std::string> kept;
+  for (const Served served : {Served::auctions, Served::sales}) {
+    Seats after = Plan(state, leaving, served).make();
+    after.merge(seats_in(state, served));
+    for (const auto& [id, members] : after)
+      if (contains(members, leaving)) kept.push_back(id);
+  }
+  return kept;
+}
+
+std::vector<std::string> staff(DirectoryState& state) {
+  for (auto& [id, members] : Plan(state, {}, Served::sales).make()) state.sales.at(id).members = std::move(members);
+  std::vector<std::string> changed;
+  for (auto& [id, members] : seats_due(state)) {
+    auto& auction = state.auctions.at(id);
+    change_used(state, auction.members, members);
+    auction.members = members;
+    changed.push_back(id);
+  }
+  return changed;
+}
+
+std::vector<std::string> shrink(DirectoryState& state, Uid gone) {
+  for (auto& [id, sale] : state.sales)
+    if (!sale.archived && sale.members.size() > 1) std::erase(sale.members, gone);
+  std::vector<std::string> changed;
+  for (const auto& id : state.running) {
+    auto& auction = state.auctions.at(id);
+    if (!contains(auction.members, gone) || auction.members.size() == 1) continue;
+    std::erase(auction.members, gone);
+    changed.push_back(id);
+  }
+  return changed;
+}
+
+void reseat(DirectoryState& state, directory::Sale& sale, Uid founder) {
+  state.sale_by_group.erase(sale.group);
+  sale.group = GroupId{++state.groups};
+  state.sale_by_group.emplace(sale.group, sale.id);
+  sale.genesis = sale.members = {founder};
+  sale.restored = true;
+}
+
+void reseat(DirectoryState& state, const std::string& id, Uid founder) {
+  auto& auction = state.auctions.at(id);
+  change_used(state, auction.members, {founder});
+  state.by_group.erase(auction.group);
+  auction.group = GroupId{++state.groups};
+  state.by_group.emplace(auction.group, id);
+  auction.genesis = auction.members = {founder};
+  auction.active = founder;
+  auction.active_since = {};
+  auction.restored = true;
+}
+
+}  // namespace gavel

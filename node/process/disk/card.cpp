@@ -1,0 +1,59 @@
+#include "node/process/disk/card.hpp"
+
+#include <unistd.h>
+
+#include <charconv>
+#include <nlohmann/json.hpp>
+
+#include "common/base/print.hpp"
+#include "common/base/version.hpp"
+#include "node/process/disk/whole_file.hpp"
+#include "node/process/node_name.hpp"
+
+namespace gavel::node {
+namespace {
+
+nlohmann::ordered_json as_object(const bus::Endpoints& at) {
+  return {{"client", at.client}, {"peer", at.peer}, {"pub", at.pub}};
+}
+
+}  // namespace
+
+std::string as_json(const Card& card) {
+  nlohmann::ordered_json out{
+      {"uid", hex(card.uid.value)},
+      {"name", card.name},
+      {"cluster", card.cluster},
+      {"pid", ::getpid()},
+      {"version", kVersion},
+      {"durability", card.durable ? "fsync" : "memory"},
+      {"endpoints", as_object(card.endpoints)},
+  };
+  if (card.bound != card.endpoints) out["listening"] = as_object(card.bound);
+  if (!card.metrics.empty()) out["metrics"] = card.metrics;
+  return out.dump(1) + "\n";
+}
+
+std::string former_name(const std::string& file) {
+  const auto card = nlohmann::json::parse(read_whole_file(file).value_or(Bytes()), nullptr, false);
+  if (!card.is_object() || !card.contains("name") || !card["name"].is_string()) return {};
+  auto name = card["name"].get<std::string>();
+  std::uint64_t uid = 0;
+  const auto text = card.contains("uid") && card["uid"].is_string() ? card["uid"].get<std::string>() : std::string();
+  std::from_chars(text.data(), text.data() + text.size(), uid, 16);
+  return is_node_name(name) && name != name_from({uid}) ? name : std::string();
+}
+
+std::uint16_t former_port(const std::string& file, Uid uid) {
+  const auto text = read_whole_file(file);
+  const auto card = nlohmann::json::parse(text.value_or(Bytes()), nullptr, false);
+  if (!card.is_object() || card.value("uid", nlohmann::json()) != hex(uid.value)) return 0;
+  const auto& at = card.contains("listening") ? card["listening"] : card.value("endpoints", nlohmann::json());
+  const auto client = at.is_object() ? at.value("client", nlohmann::json()) : nlohmann::json();
+  if (!client.is_string()) return 0;
+  const auto endpoint = client.get<std::string>();
+  const auto place = bus::parse_host(endpoint.substr(endpoint.rfind('/') + 1));
+  return place ? place->port : 0;
+}
+
+}  // namespace gavel::node

@@ -1,0 +1,136 @@
+#include "node/process/lookout.hpp"
+
+#include <sys/statvfs.h>
+
+#include <algorithm>
+#include <system_error>
+#include <thread>
+#include <utility>
+
+#include "node/process/settings/settings.hpp"
+
+namespace gavel::node {
+namespace {
+
+constexpr Duration kLookAgain = 1s;
+constexpr int kLooksADisk = 5;  // one look at the disk for so many others
+/// A node that starts, or a network that heals, needs a moment.
+constexpr Duration kPatience = 5s;
+constexpr std::size_t kMostObjections = 16;
+/// Nodes send a beacon a second.
+constexpr Duration kObjectionGone = 5s;
+/// Longer than it takes to say that it is over.
+constexpr Duration kOverAgain = 15s;
+constexpr std::size_t kScheme = 6;  // "tcp://"
+
+Lookout::Space space_of(const std::string& path) {
+  struct statvfs found {};
+  if (::statvfs(path.c_str(), &found) != 0) return {};
+  return {std::uint64_t{found.f_bavail} * found.f_frsize, std::uint64_t{found.f_blocks} * found.f_frsize};
+}
+
+std::string megabytes(std::uint64_t bytes) { return std::to_string(bytes >> 20U) + " MiB"; }
+
+}  // namespace
+
+void Conditions::update(TimePoint now, const std::string& what, std::string text) {
+  const auto said = said_.find(what);
+  if (!text.empty()) {
+    if (said == said_.end()) log_.warn(text);
+    said_[what] = {std::move(text), now};
+  } else if (said != said_.end()) {
+    said->second.text.clear();
+    if (now < said->second.held + kOver) return;
+    log_.info("resolved: " + what);
+    said_.erase(said);
+  }
+}
+
+void Conditions::add_to(std::vector<std::string>& alarms) const {
+  for (const auto& [what, condition] : said_)
+    if (!condition.text.empty()) alarms.push_back(condition.text);
+}
+
+bool is_little(const Lookout::Space& space) {
+  constexpr std::uint64_t kLeast = 64U << 20U;
+  constexpr std::uint64_t kMost = 1U << 30U;
+  return space.size > 0 && space.free < std::clamp(space.size / 20, kLeast, kMost);
+}
+
+Lookout::Lookout(const Settings& settings, Log& log)
+    : settings_(settings),
+      door_(settings.keys.empty() ? 0 : keys::lock_of(settings.keys.front()).door),
+      log_(log),
+      conditions_(log),
+      space_(space_of(settings.data_directory)) {}
+
+void Lookout::look(Now now, const host::Node& node, const bus::Bus& bus) {
+  next_ = now.at + kLookAgain;
+  look_for_company(now, node, bus);
+  look_at_disk(now);
+  look_at_objections(now.at);
+  const auto doors = bus.doors();
+  conditions_.update(now.at, "connection limit reached",
+                     !doors.clients_wait
+                         ? ""
+                         : "new clients must wait for a connection: " + std::to_string(doors.client_connections) +
+                               " are open, " + std::to_string(node.overview(now).clients) +
+                               " of them by clients, and the open-file limit allows no more; raise it (ulimit -n, or "
+                               "LimitNOFILE= in systemd)");
+}
+
+bool Lookout::is_alone(TimePoint now) const { return alone_since_ != kNever && now >= alone_since_ + kPatience; }
+
+void Lookout::on_objection(TimePoint now, const std::string& node, std::string why) {
+  if (objections_.size() < kMostObjections || objections_.contains(node)) objections_[node] = {std::move(why), now};
+}
+
+void Lookout::look_at_objections(TimePoint now) {
+  std::erase_if(objections_, [&](auto& entry) {
+    auto& [node, objection] = entry;
+    const bool gone = now > objection.heard + kObjectionGone;
+    conditions_.update(now, "the keys of " + node + " and this node differ", gone ? std::string() : objection.why);
+    return now > objection.heard + 2 * kObjectionGone + kOverAgain;
+  });
+}
+
+void Lookout::look_for_company(Now now, const host::Node& node, const bus::Bus& bus) {
+  const Reach reach{settings_.cluster, bus.endpoints().client.substr(kScheme), bus.beacon_address(), settings_.seeds,
+                    door_};
+  const auto company = node.company(now);
+  std::string why = isolation(company, reach);
+  const bool uninvited = company.member && company.known == 0 && !invited_;
+  if (why.empty() && !uninvited) {
+    alone_since_ = kNever;
+  } else if (alone_since_ == kNever) {
+    alone_since_ = now.at;
+  }
+  const bool long_enough = is_alone(now.at);
+  conditions_.update(now.at, "this node is isolated", long_enough ? std::move(why) : std::string());
+  if (!long_enough || !uninvited) return;
+  invited_ = true;
+  log_.info(invitation(reach));
+}
+
+void Lookout::look_at_disk(Now now) {
+  if (answer_.valid() && answer_.wait_for(0s) == std::future_status::ready) space_ = answer_.get();
+  if (!answer_.valid() && looks_++ % kLooksADisk == 0) {
+    std::promise<Space> promise;
+    auto answer = promise.get_future();
+    try {
+      std::thread([promise = std::move(promise), path = settings_.data_directory]() mutable {
+        promise.set_value(space_of(path));
+      }).detach();
+      answer_ = std::move(answer);
+    } catch (const std::system_error&) {  // no more threads: the next time, perhaps
+    }
+  }
+  conditions_.update(now.at, "low disk space",
+                     !is_little(space_) || !settings_.durable
+                         ? ""
+                         : settings_.data_directory + " has " + megabytes(space_.free) + " of " +
+                               megabytes(space_.size) +
+                               " left; free some space, because a node with a full disk stops acknowledging writes");
+}
+
+}  // namespace gavel::node

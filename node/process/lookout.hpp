@@ -1,0 +1,86 @@
+// Watches what surrounds the node, about once a second, and tells people before it hurts: whether it hears anybody,
+// whether there is room for clients to connect, and whether the disk has space left.
+#pragma once
+
+#include <cstdint>
+#include <future>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "common/bus/bus.hpp"
+#include "node/process/log.hpp"
+#include "node/process/network/isolation.hpp"
+
+namespace gavel::node {
+
+struct Settings;
+
+/// What is wrong around the node for as long as it is: each stands among the alarms of the status, and is said in the
+/// log when it begins and when it is over. One that comes and goes is one to the log.
+class Conditions {
+ public:
+  explicit Conditions(Log& log) : log_(log) {}
+
+  /// `what`: its name in few words ("little space"). `text`: all that the operator has to know; empty: it does not
+  /// hold.
+  void update(TimePoint now, const std::string& what, std::string text);
+  void add_to(std::vector<std::string>& alarms) const;
+
+ private:
+  static constexpr Duration kOver = 10s;
+  struct Condition {
+    std::string text;  ///< empty: not now
+    TimePoint held;    ///< the last time that it did
+  };
+
+  Log& log_;
+  std::map<std::string, Condition> said_;
+};
+
+class Lookout {
+ public:
+  struct Space {
+    std::uint64_t free = 0;
+    std::uint64_t size = 0;  ///< 0: it does not say
+  };
+
+  Lookout(const Settings& settings, Log& log);
+
+  bool is_time(TimePoint now) const { return now >= next_; }
+  void look(Now now, const host::Node& node, const bus::Bus& bus);
+  /// For some seconds now.
+  bool is_alone(TimePoint now) const;
+  /// A node is not heeded, and that for a reason that people can end.
+  void on_objection(TimePoint now, const std::string& node, std::string why);
+  void add_alarms(std::vector<std::string>& alarms) const { conditions_.add_to(alarms); }
+  /// Of the data directory's disk, as it was last said.
+  Space space() const { return space_; }
+
+ private:
+  void look_for_company(Now now, const host::Node& node, const bus::Bus& bus);
+  void look_at_disk(Now now);
+  void look_at_objections(TimePoint now);
+
+  const Settings& settings_;
+  const int door_;  ///< Reach::door
+  Log& log_;
+  Conditions conditions_;
+  TimePoint next_ = kLongAgo;
+  /// A disk that hangs may take for ever to answer, and nobody waits for it.
+  std::future<Space> answer_;
+  Space space_;
+  int looks_ = 0;
+  struct Objection {
+    std::string why;
+    TimePoint heard;
+  };
+  std::map<std::string, Objection> objections_;  ///< by the node's name
+  TimePoint alone_since_ = kNever;
+  bool invited_ = false;
+};
+
+/// So little that people should know: a twentieth of the disk, 1 GiB at most, 64 MiB (a few files of the log) at least.
+bool is_little(const Lookout::Space& space);
+
+}  // namespace gavel::node

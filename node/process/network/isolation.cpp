@@ -1,0 +1,60 @@
+#include "node/process/network/isolation.hpp"
+
+#include <charconv>
+
+namespace gavel::node {
+namespace {
+
+bool only_this_machine(const Reach& reach) {
+  return reach.clients.starts_with("127.") || reach.clients.starts_with("[::1]");
+}
+
+/// "7401 and 7402", of "10.0.0.5:7400".
+std::string ports_for_nodes(const std::string& clients, int door) {
+  const auto colon = clients.rfind(':') + 1;
+  int port = 0;
+  std::from_chars(clients.data() + colon, clients.data() + clients.size(), port);
+  return std::to_string(port + door + 1) + " and " + std::to_string(port + door + 2);
+}
+
+std::string sought(const Reach& reach) {
+  std::string out = reach.beacons.empty() ? "beacons are off (--no-beacon, or a network without broadcast)"
+                                          : "no beacon received on UDP " + reach.beacons;
+  for (const auto& seed : reach.seeds) out += ", no response from --join " + seed;
+  return out;
+}
+
+}  // namespace
+
+std::string isolation(const host::Company& company, const Reach& reach) {
+  if (company.spoken > 0 || (company.member && company.heard > 0) || (company.member && company.known == 0)) return {};
+  if (company.heard > 0)
+    return "receives beacons from " + company.unreached +
+           ", but cannot connect to it. Open these TCP ports in the firewall, in both directions: " +
+           ports_for_nodes(reach.clients, reach.door) + " on this node, and " +
+           (reach.door == 0 ? "the two ports after the client port"
+                            : "the ports at the same offsets from the client port") +
+           " on the other node";
+  const std::string alone = "cannot reach " +
+                            std::string(company.known > 0 ? "any of the other nodes" : "any other node") +
+                            " of cluster " + reach.cluster;
+  if (only_this_machine(reach))
+    return alone + ": it listens at " + reach.clients +
+           ", which other machines cannot reach. Set a reachable address with --listen ADDRESS (" + sought(reach) + ")";
+  return alone + ": " + sought(reach) +
+         ". If beacons cannot cross your network, name a running node with --join HOST:PORT, and open the three "
+         "consecutive TCP ports of both nodes";
+}
+
+std::string invitation(const Reach& reach) {
+  const std::string alone = "no other node has joined yet: ";
+  if (only_this_machine(reach))
+    return alone + "this node listens at " + reach.clients +
+           ", which other machines cannot reach; to let them join, restart it with --listen ADDRESS";
+  return alone +
+         (reach.beacons.empty() ? ""
+                                : "new nodes discover this one through its beacons on UDP " + reach.beacons + ", or ") +
+         "start them with --join " + reach.clients;
+}
+
+}  // namespace gavel::node

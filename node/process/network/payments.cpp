@@ -1,0 +1,94 @@
+#include "node/process/network/payments.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/bus/clock.hpp"
+#include "common/bus/endpoint.hpp"
+
+namespace gavel::node {
+
+Payments::Payments(std::string place, std::string cluster, std::vector<std::optional<bus::Pass>> ways, Log& log)
+    : place_(std::move(place)), cluster_(std::move(cluster)), ways_(std::move(ways)), log_(log) {}
+
+void Payments::begin(bus::Bus& bus, Uid self) {
+  if (place_.empty()) return;
+  const auto place = bus::parse_host(place_);
+  if (!place) return;  // it was checked where it was typed
+  bus_ = &bus;
+  self_ = self;
+  port_ = place->port;
+  resolver_.emplace(std::vector{place->host});
+  bus.watch_fd(resolver_->fd());
+}
+
+bool Payments::on_fd(int fd) {
+  const bool is_mine = (resolver_ && fd == resolver_->fd()) || (client_ && fd == client_->fd());
+  came_ = came_ || is_mine;
+  return is_mine;
+}
+
+TimePoint Payments::next() const {
+  if (came_) return kLongAgo;
+  return client_ ? client_->next() : kNever;
+}
+
+/// What finds no room, or no service yet, is wanted again soon.
+void Payments::ask(TimePoint now, std::vector<PaymentClient::Call> calls) {
+  if (!client_) return;
+  for (auto& call : calls)
+    if (!client_->ask(std::move(call), now)) return;
+}
+
+void Payments::turn(Now now, host::Node& node, host::NodeEffects& effects) {
+  if (std::exchange(came_, false)) find();
+  if (!client_) return;
+  for (const auto& outcome : client_->turn(now.at)) {
+    const auto* charged = std::get_if<payment::Charged>(&outcome);
+    const auto* refunded = std::get_if<payment::Refunded>(&outcome);
+    if (charged && charged->verdict == payment::Verdict::other_charge)
+      log_.warn("payment key " + charged->key +
+                " was already used for a different charge, probably before a restore (" +
+                host::plain_reason(charged->message) + "). Check that charge at your payment provider");
+    if (refunded && logged_refunds_.erase(refunded->key) > 0)
+      log_.info("refund of payment " + refunded->key + " succeeded");
+    node.on_payment(now, outcome, effects);
+  }
+  log_refunds();
+  const bool is_out = client_->waits() && !client_->trouble().empty();
+  if (is_out == std::exchange(was_out_, is_out)) return;
+  is_out ? log_.warn("payments are pending: " + client_->trouble())
+         : log_.info("the payment service is responding again");
+}
+
+void Payments::add_alarms(std::vector<std::string>& alarms) const {
+  if (!client_) return;
+  if (client_->waits() && !client_->trouble().empty()) alarms.push_back("payments are pending: " + client_->trouble());
+  client_->calls().add_alarms(alarms);
+}
+
+/// Logs each failed refund once. The logged keys are a subset of the failed ones, so equal sizes mean no news.
+void Payments::log_refunds() {
+  const auto& failed = client_->calls().failed_refunds();
+  if (failed.size() == logged_refunds_.size()) return;
+  for (const auto& [key, reason] : failed)
+    if (logged_refunds_.insert(key).second) log_.warn(host::failed_refund_alarm(key, reason));
+}
+
+void Payments::find() {
+  for (const auto& news : resolver_->take()) {
+    if (news.addresses.empty()) {
+      log_.warn("--payment " + place_ + ": " + news.trouble + "; retrying until the name resolves");
+      continue;
+    }
+    if (std::find(news.addresses.begin(), news.addresses.end(), address_) != news.addresses.end()) continue;
+    address_ = news.addresses.front();
+    if (client_) bus_->unwatch_fd(client_->fd());
+    client_.emplace(PaymentService{bus::to_endpoint({address_, port_}), cluster_, self_, ways_}, bus::random_seed());
+    logged_refunds_.clear();
+    bus_->watch_fd(client_->fd());
+    log_.info("using the payment service at " + bus::to_text({address_, port_}));
+  }
+}
+
+}  // namespace gavel::node

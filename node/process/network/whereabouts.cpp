@@ -1,0 +1,191 @@
+#include "node/process/network/whereabouts.hpp"
+
+#include <netdb.h>
+#include <poll.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <vector>
+
+#include "common/bus/interfaces.hpp"
+#include "common/bus/resolver.hpp"
+#include "node/process/settings/settings.hpp"
+
+namespace gavel::node {
+namespace {
+
+constexpr int kLookAgainMs = 200;
+
+bool is_numeric(const std::string& host) { return bus::parse_address(host).has_value(); }
+
+/// Whether a socket can have this address. Asked of the kernel, which knows of more than interfaces.
+bool is_here(const std::string& address) {
+  addrinfo wanted{};
+  wanted.ai_flags = AI_NUMERICHOST;
+  wanted.ai_socktype = SOCK_STREAM;
+  addrinfo* found = nullptr;
+  if (::getaddrinfo(address.c_str(), nullptr, &wanted, &found) != 0) return false;
+  const std::unique_ptr<addrinfo, void (*)(addrinfo*)> at(found, ::freeaddrinfo);
+  const int probe = ::socket(at->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  const bool here = probe >= 0 && ::bind(probe, at->ai_addr, at->ai_addrlen) == 0;
+  if (probe >= 0) ::close(probe);
+  return here;
+}
+
+/// Those that other machines could reach.
+std::vector<std::string> outside_of(const std::vector<bus::Interface>& all) {
+  std::vector<std::string> out;
+  for (const auto& each : all)
+    if (!each.loopback) out.push_back(each.address);
+  return out;
+}
+
+/// Beacons go by IPv4, whatever they tell.
+std::string sender_of_beacons(const std::string& address, const std::vector<bus::Interface>& all) {
+  const auto outside = outside_of(all);
+  if (!bus::is_ipv6(address)) return address;
+  return address == "::1" || outside.empty() ? "127.0.0.1" : outside.front();
+}
+
+std::string joined(const std::vector<std::string>& words) {
+  std::string out;
+  for (const auto& word : words) out += (out.empty() ? "" : ", ") + word;
+  return out;
+}
+
+std::string not_here(const std::string& address, const std::vector<bus::Interface>& all) {
+  const auto there = joined(outside_of(all));
+  return "no network interface has the address " + address + " (" +
+         (there.empty() ? "no interface has an address yet" : "available: " + there) + ")";
+}
+
+/// One look at the machine: everything was found, or `missing` says what is not there yet.
+struct Look {
+  Whereabouts found;
+  std::string missing;
+  bool asking = false;  ///< the resolver has not answered yet
+};
+
+class Search {
+ public:
+  explicit Search(const Settings& settings)
+      : listen_(*bus::parse_host(settings.listen)),
+        advertise_(settings.advertise.empty() ? bus::HostAndPort{} : *bus::parse_host(settings.advertise)),
+        metrics_(settings.metrics.empty() ? std::string() : bus::parse_address(settings.metrics)->host) {
+    for (const auto& host : {listen_.host, advertise_.host})
+      if (!host.empty() && !is_numeric(host)) names_.push_back(host);
+  }
+
+  Result<Look> look();
+  /// Until something may have changed. False: a signal came.
+  bool wait(const Signals& signals);
+
+ private:
+  Result<Look> look_everywhere(const std::vector<bus::Interface>& all) const;
+  std::string address_of(const std::string& host, const std::vector<bus::Interface>& all, Look& look);
+
+  const bus::HostAndPort listen_;
+  const bus::HostAndPort advertise_;
+  const std::string metrics_;
+  std::vector<std::string> names_;  ///< among those
+  std::optional<bus::Resolver> resolver_;
+  std::map<std::string, bus::Resolver::News> resolved_;
+};
+
+/// Empty, and a reason in `look`, if that is not known yet. An interface goes before a name.
+std::string Search::address_of(const std::string& host, const std::vector<bus::Interface>& all, Look& look) {
+  if (is_numeric(host)) return host;
+  const auto named = std::find_if(all.begin(), all.end(), [&](const auto& each) { return each.name == host; });
+  if (named != all.end()) return named->address;
+  if (!resolver_) resolver_.emplace(names_);
+  for (auto& news : resolver_->take()) resolved_[news.host] = news;
+  const auto known = resolved_.find(host);
+  if (known != resolved_.end() && !known->second.addresses.empty()) {
+    const auto& addresses = known->second.addresses;
+    const auto own = std::find_if(addresses.begin(), addresses.end(), is_here);
+    return own != addresses.end() ? *own : addresses.front();
+  }
+  look.asking = known == resolved_.end();
+  look.missing = look.asking ? "the DNS lookup of '" + host + "' has not returned yet" : known->second.trouble;
+  return {};
+}
+
+/// All interfaces: others are told the only address that the machine has, or the one that the operator names.
+Result<Look> Search::look_everywhere(const std::vector<bus::Interface>& all) const {
+  const auto outside = outside_of(all);
+  Look out;
+  out.found.listen = {listen_.host, listen_.port};
+  if (bus::is_ipv6(listen_.host)) {
+    if (advertise_.host.empty())
+      return fail("--listen " + listen_.host +
+                  ": use --advertise to set the address at which other nodes reach this machine");
+    out.found.own = sender_of_beacons(listen_.host, all);
+  } else if (outside.empty()) {
+    out.missing =
+        "this machine has only a loopback address so far (use --listen 127.0.0.1 to serve local clients only)";
+  } else if (outside.size() > 1 && advertise_.host.empty()) {
+    return fail("--listen 0.0.0.0: this machine has several addresses (" + joined(outside) +
+                "); use --advertise to choose the one at which other nodes reach it");
+  } else {
+    out.found.own = outside.front();
+    out.found.advertise = outside.front();
+  }
+  return out;
+}
+
+Result<Look> Search::look() {
+  const auto all = bus::interfaces();
+  if (!all) return tl::make_unexpected(all.error());
+  Look out;
+  if (bus::is_any(listen_.host)) {
+    auto everywhere = look_everywhere(*all);
+    if (!everywhere || !everywhere->missing.empty()) return everywhere;
+    out = *std::move(everywhere);
+  } else {
+    const std::string address = address_of(listen_.host, *all, out);
+    if (address.empty()) return out;
+    if (!is_here(address)) out.missing = not_here(address, *all);
+    out.found = {{address, listen_.port}, {}, sender_of_beacons(address, *all)};
+  }
+  if (!advertise_.host.empty() && out.missing.empty()) {
+    const std::string told = address_of(advertise_.host, *all, out);
+    out.found.advertise = told.empty() ? told : bus::to_text({told, advertise_.port});
+    const bool own = std::any_of(all->begin(), all->end(), [&](const auto& each) { return each.address == told; });
+    if (bus::is_any(listen_.host) && own) out.found.own = told;
+  }
+  if (!metrics_.empty() && out.missing.empty() && !is_here(metrics_))
+    out.missing = "for --metrics, " + not_here(metrics_, *all);
+  return out;
+}
+
+bool Search::wait(const Signals& signals) {
+  pollfd fds[] = {{signals.fd(), POLLIN, 0}, {resolver_ ? resolver_->fd() : -1, POLLIN, 0}};
+  ::poll(fds, 2, kLookAgainMs);
+  return (fds[0].revents & POLLIN) == 0;
+}
+
+}  // namespace
+
+Result<std::optional<Whereabouts>> find_whereabouts(const Settings& settings, const Signals& signals, Log& log) {
+  constexpr int kLooksBeforeAnswer = 10;
+  Search search(settings);
+  std::string said;
+  for (int looks = 0;; ++looks) {
+    auto look = search.look();
+    if (!look) return tl::make_unexpected(look.error());
+    if (look->missing.empty()) {
+      if (!said.empty()) log.info("the network is up: listening at " + look->found.listen.host);
+      return std::optional(std::move(look->found));
+    }
+    if (said.empty() && (!look->asking || looks >= kLooksBeforeAnswer)) {
+      said = look->missing;
+      log.warn("waiting to listen at " + settings.listen + ": " + said);
+    }
+    if (!search.wait(signals)) return std::optional<Whereabouts>();
+  }
+}
+
+}  // namespace gavel::node

@@ -1,0 +1,482 @@
+#include "node/process/runtime.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "common/base/check.hpp"
+#include "common/base/print.hpp"
+#include "common/base/version.hpp"
+#include "common/bus/interfaces.hpp"
+#include "common/wire/key_messages.hpp"
+#include "common/wire/limits.hpp"
+#include "node/core/services.hpp"
+#include "node/process/descriptors.hpp"
+#include "node/process/disk/backup_file.hpp"
+#include "node/process/disk/card.hpp"
+#include "node/process/process_usage.hpp"
+
+namespace gavel::node {
+namespace {
+
+/// With each key that the payment service may have; without one, if it may have none yet.
+std::vector<std::optional<bus::Pass>> ways_to_payments(const Settings& settings) {
+  std::vector<std::optional<bus::Pass>> ways;
+  for (const auto& key : settings.keys) ways.emplace_back(keys::pass_to_payments(key));
+  if (!settings.key_required) ways.emplace_back();
+  return ways;
+}
+
+std::string host_of(const std::string& endpoint) { return bus::parse_endpoint(endpoint).value_or(bus::Address{}).host; }
+
+bool is_of_this_machine(const std::string& address, const std::string& own_endpoint) {
+  if (bus::is_loopback(address) || address == host_of(own_endpoint)) return true;
+  const auto all = bus::interfaces();
+  return all && std::any_of(all->begin(), all->end(), [&](const auto& one) { return one.address == address; });
+}
+
+}  // namespace
+
+// ---- life -------------------------------------------------------------------------------------------------------
+
+Result<std::unique_ptr<Runtime>> Runtime::open(const Settings& settings, const Whereabouts& place,
+                                               DataDirectory directory, const Signals& signals, Log& log) {
+  std::unique_ptr<Runtime> runtime(new Runtime(settings, std::move(directory), signals, log));
+  if (auto started = runtime->start(place); !started) {
+    runtime->storage_.reset();
+    runtime->directory_.take_back();
+    return tl::unexpected<Error>(started.error());
+  }
+  return runtime;
+}
+
+Runtime::Runtime(const Settings& settings, DataDirectory directory, const Signals& signals, Log& log)
+    : settings_(settings),
+      directory_(std::move(directory)),
+      signals_(signals),
+      log_(log),
+      name_(log.name()),
+      proofs_(settings.keys, settings.key_required, settings.cluster),
+      neighbours_(directory_.path + "/neighbours"),
+      time_note_(directory_.path + "/time"),
+      seeds_(settings.seeds, neighbours_.former()),
+      lookout_(settings, log),
+      console_(settings.console),
+      payments_(settings.payment, settings.cluster, ways_to_payments(settings), log) {}
+
+Runtime::~Runtime() = default;
+
+Result<void> Runtime::open_bus(const Whereabouts& place) {
+  const std::uint64_t limit = raise_descriptor_limit();
+  const DescriptorShares shares = share_out(limit, settings_.room);
+  room_ = shares.clients;
+  if (room_ < settings_.room)
+    log_.warn("the open-file limit of " + std::to_string(limit) + " restricts this node to " + std::to_string(room_) +
+              " clients (not " + std::to_string(settings_.room) + ") and " + std::to_string(shares.peers) +
+              " other nodes; raise it with ulimit -Hn, or LimitNOFILE= in systemd");
+  bus::BusOptions options;
+  options.self = directory_.identity.uid();
+  options.incarnation = directory_.identity.incarnation();
+  options.listen = to_text(place.listen);
+  options.advertise = place.advertise;
+  options.preferred_port = former_port(directory_.card_file(), options.self);
+  options.most_client_connections = shares.client_connections;
+  options.most_mesh_connections = shares.mesh_connections;
+  options.most_peers = shares.peers;
+  options.max_message_bytes = static_cast<std::int64_t>(wire::kMaxFrameBytes);
+  options.reconnect_interval = 1ms;  // a part of each failover
+  options.locks = proofs_.locks();
+  options.plain = !proofs_.required();
+  options.beacon.enabled = settings_.beacon;
+  options.beacon.port = settings_.beacon_port;
+  options.beacon.address = settings_.beacon_address;
+  options.beacon_from = place.own;
+  auto opened = bus::Bus::open(options);
+  if (!opened) return tl::unexpected<Error>(opened.error());
+  bus_ = *std::move(opened);
+  tap_.emplace(wire::Envelope{settings_.cluster, {}, options.self, options.incarnation}, *bus_);
+  if (!bus_->beacon_trouble().empty())
+    log_.warn("cannot send or receive beacons: " + bus_->beacon_trouble() +
+              " (--beacon-address), or connect nodes with --join");
+  return {};
+}
+
+Result<void> Runtime::start(const Whereabouts& place) {
+  if (auto opened = open_bus(place); !opened) return opened;
+  for (const auto& note : directory_.notes) log_.warn(note);
+  for (const auto& note : directory_.store->take_notes()) log_.warn(note);
+
+  auto node_setup = setup();
+  if (!settings_.restore.empty()) {
+    auto backup =
+        read_backup(settings_.restore, node_setup.data_directory, [this](const auto& note) { log_.info(note); });
+    if (!backup) return tl::unexpected<Error>(backup.error());
+    log_.info("bootstrapping from a backup of cluster " + backup->cluster + ", " +
+              std::to_string(backup->groups.size()) + " groups");
+    node_setup.restore = *std::move(backup);
+  }
+  auto node = host::Node::start(std::move(node_setup), directory_.kept, bus::now(), effects_);
+  if (!node) return fail((settings_.restore.empty() ? "" : settings_.restore + ": ") + node.error().message);
+  node_ = *std::move(node);
+  directory_.kept.clear();
+
+  store::StorageOptions storage_options;
+  storage_options.sync_delay = settings_.sync_delay;
+  storage_ = std::make_unique<store::Storage>(std::move(directory_.store), storage_options);
+  bus_->watch_fd(storage_->readable_fd());
+  bus_->watch_fd(signals_.fd());
+  bus_->watch_fd(hashing_.fd());
+  if (seeds_.fd() >= 0) bus_->watch_fd(seeds_.fd());
+  if (console_.fd() >= 0) bus_->watch_fd(console_.fd());
+  payments_.begin(*bus_, directory_.identity.uid());
+  if (settings_.metrics.empty()) return {};
+  auto metrics = MetricsServer::open(settings_.metrics, [] { return host::metrics(process_usage()); });
+  if (!metrics) return tl::unexpected<Error>(metrics.error());
+  metrics_ = *std::move(metrics);
+  bus_->watch_fd(metrics_->asked_fd());
+  return {};
+}
+
+host::NodeSetup Runtime::setup() const {
+  host::NodeSetup out;
+  out.services = host::all_services();
+  if (settings_.durable) out.data_directory = directory_.path;
+  out.options.heartbeat = settings_.heartbeat;
+  out.options.beat_slack = settings_.heartbeat / 20;
+  out.options.suspicion = settings_.suspicion;
+  out.options.hold_down = settings_.hold_down;
+  out.log_level = log_level_of(settings_.log_level).value_or(LogLevel::info);
+  out.cluster = settings_.cluster;
+  out.name = name_;
+  out.version = kVersion;
+  out.self = {directory_.identity.uid(), directory_.identity.incarnation()};
+  out.lives = directory_.life.took_part;
+  const auto& at = bus_->endpoints();
+  out.endpoints = {at.pub, at.peer, at.client};
+  out.slots = settings_.slots;
+  out.room = room_;
+  out.allow_faults = settings_.allow_faults;
+  out.allow_restore = settings_.allow_restore;
+  out.takes_payments = !settings_.payment.empty();
+  out.replace_after = settings_.replace_after;
+  out.seeds = seeds_.names();
+  out.bootstrap = settings_.bootstrap;
+  // Names need a moment until it is known where they are.
+  out.found_wait = !settings_.seeds.empty() ? Duration(2s) : settings_.beacon ? Duration(300ms) : Duration(0);
+  out.retired = directory_.retired;
+  // Who kept nothing is new to whichever cluster takes it.
+  if (!settings_.bootstrap && !directory_.kept.empty()) out.belongs_to = directory_.cluster;
+  if (!directory_.kept.empty()) out.served = time_note_.former();
+  out.left = settings_.leave_cluster;
+  out.seed = bus::random_seed();
+  out.retain_closed = settings_.retain_closed;
+  out.more_counters = [this](std::vector<wire::Counter>& counters) {
+    const auto& bus = bus_->counters();
+    counters.push_back({"bus_published", bus.published});
+    counters.push_back({"bus_received", bus.received});
+    counters.push_back({"bus_unsent_peer", bus.unsent_peer});
+    counters.push_back({"bus_unsent_client", bus.unsent_client});
+    counters.push_back({"bus_malformed", bus.malformed});
+    counters.push_back({"disk_syncs", syncs_.count()});
+    counters.push_back({"disk_syncs_direct", direct_syncs_});
+    counters.push_back({std::string(wire::kOpenCounter), is_open_to_all() ? 1U : 0U});
+  };
+  out.client_address = [this] { return bus_->client_address(); };
+  out.client_is_local = [this] { return is_of_this_machine(bus_->client_address(), bus_->bound().client); };
+  if (!settings_.keys.empty()) out.client_key = [this] { return bus_->client_key(); };
+  for (const auto& key : settings_.keys) {
+    out.operators.push_back(keys::pass_of(key).own.open);
+    out.web_servers.push_back(keys::pass_of(keys::share_of(key, keys::Holder::web)).own.open);
+  }
+  out.draw_secret = [] { return bus::random_bytes(keys::kKeyBytes); };
+  if (!settings_.keys.empty()) out.sign = [this](BytesView words) { return keys::sign(settings_.keys.front(), words); };
+  out.key_required = settings_.key_required;
+  out.client_rate = settings_.client_rate.value_or(settings_.key_required ? kUsualClientRate : 0);
+  out.more_alarms = [this](std::vector<std::string>& alarms) {
+    lookout_.add_alarms(alarms);
+    payments_.add_alarms(alarms);
+  };
+  return out;
+}
+
+bool Runtime::is_open_to_all() const {
+  return !settings_.key_required && !bus::is_loopback(host_of(bus_->bound().client));
+}
+
+/// A founder serves from when what it founded is on the disk; everybody else at once.
+void Runtime::begin_to_serve() {
+  if (settings_.bootstrap && !something_durable_) return;
+  serving_ = true;
+  if (auto published = publish_card(); !published) exit_ = host::Exit{1, published.error().message};
+}
+
+Result<void> Runtime::publish_card() const {
+  const auto& at = bus_->endpoints();
+  const std::string metrics = metrics_ ? metrics_->url() : std::string();
+  const Card card{.uid = directory_.identity.uid(),
+                  .name = name_,
+                  .cluster = settings_.cluster,
+                  .durable = settings_.durable,
+                  .endpoints = at,
+                  .bound = bus_->bound(),
+                  .metrics = metrics};
+  if (auto written = directory_.publish(as_json(card)); !written) return written;
+  log_.info("ready: uid " + hex(card.uid.value) + ", clients and --join at " + at.client.substr(6) + ", cluster " +
+            settings_.cluster + (settings_.durable ? "" : ", durability memory") +
+            (metrics.empty() ? "" : ", metrics at " + metrics) +
+            (settings_.keys.empty() ? "" : ", key " + keys::fingerprint(settings_.keys.front().open)));
+  if (is_open_to_all()) log_.info("this node runs without a cluster key: " + std::string(wire::kOpenWords));
+  return {};
+}
+
+host::Exit Runtime::run() {
+  carry_out();
+  while (!exit_) {
+    if (!serving_) begin_to_serve();
+    TimePoint deadline =
+        std::min({node_->next_deadline(), tap_->next_deadline(), process_faults_.next_deadline(), payments_.next()});
+    if (!unsubmitted_.empty()) deadline = std::min(deadline, bus::steady_now() + 1ms);
+    bus_->poll(deadline, *this);
+    if (!lost_.empty()) tell_of_lost_peers();
+    if (const Now now = bus::now(); node_->next_deadline() <= now.at) node_->on_tick(now, effects_);
+    if (const Now now = bus::now(); payments_.next() <= now.at) payments_.turn(now, *node_, effects_);
+    carry_out();
+    if (serving_ && lookout_.is_time(bus::steady_now())) look_around();
+    const TimePoint woken = bus::steady_now();
+    tap_->tick(woken);
+    process_faults_.tick(woken);
+  }
+  return finish();
+}
+
+void Runtime::look_around() {
+  const Now now = bus::now();
+  lookout_.look(now, *node_, *bus_);
+  if (lookout_.is_alone(now.at))
+    if (auto objection = proofs_.ask_seeds(seeds_.gateways(bus_->endpoints().client)); !objection.why.empty())
+      lookout_.on_objection(now.at, objection.node, std::move(objection.why));
+  if (const auto time = node_->time(now.at); time && settings_.durable && node_->leaderless(now).empty())
+    time_note_.keep(*time);
+  if (!node_->ailment(now).empty()) return;
+  neighbours_.keep(node_->neighbours());
+  seeds_.forget_former(*bus_);
+}
+
+/// What a dead peer said last may still wait in the sockets; heard after the hint, it would count as a sign of life.
+void Runtime::tell_of_lost_peers() {
+  bus_->poll(kLongAgo, *this);
+  for (const Uid peer : std::exchange(lost_, {})) node_->on_peer_lost(bus::now(), peer, effects_);
+}
+
+/// What was asked of the disk gets there before the process ends.
+host::Exit Runtime::finish() {
+  if (!exit_->reason.empty()) exit_->code == 0 ? log_.info(exit_->reason) : log_.error(exit_->reason);
+  submit_writes();
+  if (const auto time = node_->time(bus::steady_now())) time_note_.end(*time);
+  storage_->stop();
+  if (!serving_ && !something_durable_)
+    directory_.take_back();
+  else if (settings_.durable && !storage_failed_)
+    keep_committed();
+  return *std::move(exit_);
+}
+
+void Runtime::keep_committed() {
+  std::map<GroupId, Slot> upto;
+  for (const GroupId group : node_->groups())
+    if (const Slot slot = node_->replica(group)->commit(); slot && !node_->observes(group)) upto[group] = slot;
+  if (auto kept = directory_.keep_committed(std::move(upto)); !kept) log_.warn(kept.error().message);
+}
+
+// ---- events -----------------------------------------------------------------------------------------------------
+
+void Runtime::on_published(BytesView /*topic*/, BytesView payload) {
+  node_->on_peer_frame(bus::now(), payload, effects_);
+}
+
+void Runtime::on_subscribed(BytesView prefix, bool wanted) { tap_->on_subscribed(bus::steady_now(), prefix, wanted); }
+
+void Runtime::on_peer(BytesView payload) { node_->on_peer_frame(bus::now(), payload, effects_); }
+
+void Runtime::on_client(BytesView routing_id, BytesView payload) {
+  if (proofs_.required() && bus_->client_key().empty()) {
+    bus_->send_client(routing_id, proofs_.refusal(payload));
+    return;
+  }
+  tap_->from_client(routing_id, payload);
+  node_->on_client_frame(bus::now(), routing_id, payload, effects_);
+}
+
+void Runtime::on_client_left(BytesView routing_id) { node_->on_client_unreachable(bus::now(), routing_id, effects_); }
+
+void Runtime::on_peer_lost(Uid peer) { lost_.push_back(peer); }
+
+void Runtime::on_beacon(BytesView datagram, const std::string& /*from*/) {
+  if (auto objection = proofs_.objection(datagram); !objection.why.empty())
+    return lookout_.on_objection(bus::steady_now(), objection.node, std::move(objection.why));
+  node_->on_datagram(bus::now(), datagram, effects_);
+}
+
+void Runtime::on_fd(int fd) {
+  if (fd == signals_.fd()) return on_signal();
+  if (fd == seeds_.fd()) return seeds_.take_news(*bus_, log_);
+  if (fd == hashing_.fd()) return on_hashed();
+  if (metrics_ && fd == metrics_->asked_fd()) return on_metrics_wanted();
+  if (payments_.on_fd(fd)) return;
+  if (fd != console_.fd()) return on_storage();
+  console_.on_readable(*node_, bus::now(), effects_);
+  if (console_.fd() < 0) bus_->unwatch_fd(fd);
+}
+
+void Runtime::on_storage() {
+  const auto report = storage_->collect();
+  syncs_ += report.syncs;
+  direct_syncs_ += report.direct;
+  bytes_written_ += report.bytes;
+  for (const auto& note : report.notes) node_->on_storage_note(bus::now(), note, effects_);
+  something_durable_ = something_durable_ || !report.durable.empty();
+  if (!report.durable.empty()) node_->on_durable(bus::now(), report.durable.back(), effects_);
+  if (!report.failure || storage_failed_) return;
+  storage_failed_ = true;
+  unsubmitted_.clear();
+  node_->on_storage_failed(bus::now(), report.failure->message, effects_);
+}
+
+void Runtime::on_hashed() {
+  for (auto& one : hashing_.take()) node_->on_hashed(bus::now(), std::move(one), effects_);
+}
+
+void Runtime::on_metrics_wanted() {
+  if (!metrics_->take_question()) return;
+  const auto& bus = bus_->counters();
+  const auto queue = storage_->queue();
+  const auto space = lookout_.space();
+  const host::Surroundings around{
+      .published = bus.published,
+      .unsent_peer = bus.unsent_peer,
+      .unsent_client = bus.unsent_client,
+      .wrong_frames = bus.malformed,
+      .tapped = tap_->wanted(),
+      .syncs = syncs_,
+      .bytes_written = bytes_written_,
+      .unsubmitted = unsubmitted_.size(),
+      .storage_batches = queue.batches,
+      .storage_bytes = queue.bytes,
+      .disk_free = space.free,
+      .disk_size = space.size,
+      .connections = bus_->doors().client_connections,
+  };
+  const Now now = bus::now();
+  metrics_->answer({host::metrics(*node_, now, around), node_->ailment(now)});
+}
+
+void Runtime::on_signal() {
+  static bool asked = false;
+  while (const int signal = signals_.take()) {
+    if (asked) ::_exit(128 + signal);
+    asked = true;
+    node_->on_drain(bus::now(), effects_);
+  }
+}
+
+// ---- effects ----------------------------------------------------------------------------------------------------
+
+void Runtime::carry_out() {
+  node_->end_turn(bus::now(), effects_);
+  submit_writes();
+  while (storage_->has_news()) {  // what the store has done already, one in memory always: what follows leaves with it
+    on_storage();
+    node_->end_turn(bus::now(), effects_);
+    submit_writes();
+  }
+  carry_out_links();
+  carry_out_sends();
+  if (!effects_.payments.empty()) payments_.ask(bus::steady_now(), std::exchange(effects_.payments, {}));
+  tell_people();
+  if (effects_.exit) exit_ = std::move(effects_.exit);
+  effects_.clear();
+  for (const auto& client : std::exchange(unreachable_, {})) node_->on_client_unreachable(bus::now(), client, effects_);
+}
+
+void Runtime::carry_out_links() {
+  for (const auto& link : effects_.links) {
+    if (!link.endpoints) {
+      bus_->disconnect(link.peer);
+      continue;
+    }
+    const auto& at = *link.endpoints;
+    const auto connected = bus_->connect(link.peer, {.client = at.client, .peer = at.peer, .pub = at.pub});
+    if (!connected) log_.warn("cannot connect to node " + hex(link.peer.value) + ": " + connected.error().message);
+  }
+  for (const auto& subscription : effects_.subscriptions) {
+    if (subscription.wanted)
+      bus_->subscribe(subscription.prefix);
+    else
+      bus_->unsubscribe(subscription.prefix);
+  }
+}
+
+/// Before the node's first word to its groups, or first write for them, it stands on the disk which life said that.
+void Runtime::keep_life() {
+  if (effects_.overtaken) {
+    if (auto kept = directory_.keep_verdict(*effects_.overtaken); !kept) log_.error(kept.error().message);
+    effects_.overtaken.reset();
+  }
+  if (!std::exchange(effects_.takes_part, false)) return;
+  if (auto kept = directory_.keep_life(); !kept) {
+    exit_ = host::Exit{1, kept.error().message};
+    effects_.clear();
+  }
+}
+
+void Runtime::submit_writes() {
+  keep_life();
+  if (storage_failed_) return;
+  std::move(effects_.writes.begin(), effects_.writes.end(), std::back_inserter(unsubmitted_));
+  effects_.writes.clear();
+  if (unsubmitted_.empty()) return;
+  std::vector<store::Operation> operations;
+  operations.reserve(unsubmitted_.size());
+  for (const auto& write : unsubmitted_) operations.push_back(write.operation);
+  if (storage_->submit(unsubmitted_.back().ticket, std::move(operations))) unsubmitted_.clear();
+}
+
+/// Answers first: they end a wait, and an ack that leaves with them seldom does.
+void Runtime::carry_out_sends() {
+  for (const auto& send : effects_.clients) {
+    if (!bus_->send_client(send.routing_id, send.frame)) unreachable_.push_back(send.routing_id);
+    tap_->to_client(send.routing_id, send.frame);
+  }
+  for (const auto& publish : effects_.publishes)
+    bus_->publish(BytesView(publish.topic.data(), publish.topic.size()), publish.frame);
+  for (const auto& send : effects_.peers) {
+    bus_->send(send.to, send.frame);
+    tap_->sent(send.to, send.frame);
+  }
+  for (const auto& seed : effects_.seeds) {
+    seeds_.send(*bus_, seed.endpoint, seed.frame);
+    tap_->sent({}, seed.frame);
+  }
+  for (auto& password : effects_.hashing) hashing_.give(std::move(password));
+  if (effects_.beacon) bus_->announce(proofs_.sign(*std::move(effects_.beacon)));
+  if (effects_.beacon_now) bus_->send_beacon_now();
+}
+
+void Runtime::tell_people() {
+  if (effects_.log_level) log_.set_level(*effects_.log_level);
+  if (effects_.belongs_to)
+    if (auto kept = directory_.keep_cluster(*effects_.belongs_to); !kept) log_.warn(kept.error().message);
+  if (effects_.kill || effects_.freeze > Duration{}) process_faults_.take(bus::steady_now(), effects_);
+  if (effects_.sync_delay) storage_->set_sync_delay(*effects_.sync_delay);
+  for (auto& note : effects_.notes) {
+    const auto* replica = note.term ? nullptr : node_->replica(note.group);
+    if (replica) note.term = replica->promised();
+    log_.note(note, note.group ? node_->name_of(note.group) : std::string());
+  }
+  for (const auto& alarm : effects_.alarms)
+    if (!effects_.exit || alarm != effects_.exit->reason) log_.error(alarm);  // that is its last line
+}
+
+}  // namespace gavel::node

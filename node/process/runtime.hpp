@@ -1,0 +1,112 @@
+// The node in the real world: it maps what arrives at the sockets and from the disk to the node's events, and the
+// node's effects to sockets, disk and log (the reactor thread; the storage is common/store's). It decides
+// nothing about the protocol. Effects are carried out once for each turn of the loop, so one sync covers all that a
+// turn brought.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "common/bus/bus.hpp"
+#include "common/store/storage.hpp"
+#include "node/core/metrics.hpp"
+#include "node/core/node.hpp"
+#include "node/process/console.hpp"
+#include "node/process/disk/data_directory.hpp"
+#include "node/process/disk/neighbours.hpp"
+#include "node/process/disk/time_note.hpp"
+#include "node/process/log.hpp"
+#include "node/process/lookout.hpp"
+#include "node/process/metrics/metrics_server.hpp"
+#include "node/process/network/payments.hpp"
+#include "node/process/network/proofs.hpp"
+#include "node/process/network/seeds.hpp"
+#include "node/process/network/tap.hpp"
+#include "node/process/network/whereabouts.hpp"
+#include "node/process/password_hashing.hpp"
+#include "node/process/process_faults.hpp"
+#include "node/process/settings/settings.hpp"
+#include "node/process/signals.hpp"
+
+namespace gavel::node {
+
+class Runtime final : private bus::Sink {
+ public:
+  /// Binds the sockets, starts the storage and the node. An error's message is for the operator.
+  static Result<std::unique_ptr<Runtime>> open(const Settings& settings, const Whereabouts& place,
+                                               DataDirectory directory, const Signals& signals, Log& log);
+  ~Runtime() override;
+
+  /// Until the node is to end.
+  host::Exit run();
+
+ private:
+  Runtime(const Settings& settings, DataDirectory directory, const Signals& signals, Log& log);
+  Result<void> start(const Whereabouts& place);
+  Result<void> open_bus(const Whereabouts& place);
+  host::NodeSetup setup() const;
+  bool is_open_to_all() const;
+  void begin_to_serve();
+  Result<void> publish_card() const;
+
+  void on_published(BytesView topic, BytesView payload) override;
+  void on_subscribed(BytesView prefix, bool wanted) override;
+  void on_peer(BytesView payload) override;
+  void on_client(BytesView routing_id, BytesView payload) override;
+  void on_client_left(BytesView routing_id) override;
+  void on_peer_lost(Uid peer) override;
+  void on_beacon(BytesView datagram, const std::string& from) override;
+  void on_fd(int fd) override;
+  void on_storage();
+  void on_hashed();
+  void on_metrics_wanted();
+  void on_signal();
+  void tell_of_lost_peers();
+  void look_around();
+
+  /// Carries out what the node asked for.
+  void carry_out();
+  void carry_out_links();
+  void carry_out_sends();
+  void keep_life();
+  void submit_writes();
+  void tell_people();
+  host::Exit finish();
+  void keep_committed();
+
+  const Settings& settings_;
+  DataDirectory directory_;
+  const Signals& signals_;
+  Log& log_;
+  const std::string name_;
+  Proofs proofs_;
+  std::uint32_t room_ = 0;  ///< clients at most
+  std::unique_ptr<bus::Bus> bus_;
+  Neighbours neighbours_;
+  TimeNote time_note_;
+  Seeds seeds_;
+  Lookout lookout_;
+  std::optional<Tap> tap_;
+  ProcessFaults process_faults_;
+  std::unique_ptr<store::Storage> storage_;
+  std::unique_ptr<host::Node> node_;
+
+  host::NodeEffects effects_;
+  std::vector<host::WriteDisk> unsubmitted_;  ///< the storage's queue was full
+  std::vector<Bytes> unreachable_;
+  std::vector<Uid> lost_;
+  Histogram syncs_;
+  std::uint64_t direct_syncs_ = 0;
+  std::uint64_t bytes_written_ = 0;
+  bool serving_ = false;
+  bool something_durable_ = false;
+  bool storage_failed_ = false;
+  std::optional<host::Exit> exit_;
+  Console console_;
+  PasswordHashing hashing_;
+  std::unique_ptr<MetricsServer> metrics_;  ///< null: nobody wants them
+  Payments payments_;
+};
+
+}  // namespace gavel::node

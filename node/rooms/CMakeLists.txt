@@ -1,0 +1,3 @@
+# Chat rooms.
+gavel_library(gavel_rooms STATIC .)
+target_link_libraries(gavel_rooms PUBLIC gavel_service)

@@ -1,0 +1,63 @@
+# Functions that declare targets so that they build quickly.
+
+# gavel_library(<name> <type> <unit>...) adds a library of all sources in some folders. Each <unit> is a list of folders,
+# joined by '+', that GAVEL_UNITY compiles as one translation unit. Every unit instantiates its templates anew, so keep
+# units few.
+function(gavel_library name type)
+  add_library(${name} ${type})
+  foreach(unit IN LISTS ARGN)
+    string(REPLACE "+" ";" folders ${unit})
+    list(TRANSFORM folders APPEND /*.cpp)
+    file(GLOB sources CONFIGURE_DEPENDS ${folders})
+    list(TRANSFORM sources REPLACE "/\\./" "/")
+    list(TRANSFORM sources REPLACE "/[^/]+/\\.\\./" "/")
+    list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
+    target_sources(${name} PRIVATE ${sources})
+    string(MAKE_C_IDENTIFIER ${name}_${unit} group)
+    set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${group})
+  endforeach()
+  set_target_properties(${name} PROPERTIES UNITY_BUILD ${GAVEL_UNITY} UNITY_BUILD_MODE GROUP)
+endfunction()
+
+# For targets that list their sources: compiles 16 of them at a time.
+function(gavel_unity)
+  set_target_properties(${ARGN} PROPERTIES UNITY_BUILD ${GAVEL_UNITY} UNITY_BUILD_BATCH_SIZE 16)
+endfunction()
+
+# For programs that people wait for, and not the other way round: they are compiled a fifth sooner.
+function(gavel_quick_to_build)
+  foreach(target IN LISTS ARGN)
+    if(NOT GAVEL_SANITIZE)
+      target_compile_options(${target} PRIVATE -O1)
+    endif()
+  endforeach()
+endfunction()
+
+# For what takes longer to compile than it ever runs: commands, and tests.
+function(gavel_quickest_to_build target)
+  target_compile_options(${target} PRIVATE -Og)
+endfunction()
+
+set(standard_headers
+    <algorithm> <array> <charconv> <chrono> <concepts> <cstdint> <deque> <functional> <limits> <map> <memory> <optional>
+    <set> <span> <sstream> <string> <string_view> <tl/expected.hpp> <type_traits> <unordered_map> <utility> <variant> <vector>)
+
+# Has every target below a directory begin with precompiled headers, unless it has headers of its own.
+# Sources include what they need all the same: the library alone is built without.
+function(gavel_precompile directory)
+  get_property(targets DIRECTORY ${directory} PROPERTY BUILDSYSTEM_TARGETS)
+  foreach(target IN LISTS targets)
+    get_target_property(type ${target} TYPE)
+    get_target_property(own ${target} PRECOMPILE_HEADERS)
+    get_target_property(reused ${target} PRECOMPILE_HEADERS_REUSE_FROM)
+    if(target STREQUAL "gavel_base")
+      target_precompile_headers(${target} PRIVATE ${standard_headers})
+    elseif(type MATCHES "EXECUTABLE|STATIC_LIBRARY|OBJECT_LIBRARY" AND NOT own AND NOT reused)
+      target_precompile_headers(${target} REUSE_FROM gavel_base)
+    endif()
+  endforeach()
+  get_property(directories DIRECTORY ${directory} PROPERTY SUBDIRECTORIES)
+  foreach(below IN LISTS directories)
+    gavel_precompile(${below})
+  endforeach()
+endfunction()
