@@ -2,7 +2,7 @@
 find_package(OpenSSL REQUIRED)
 find_package(ZLIB REQUIRED)
 
-file(GLOB_RECURSE embedded CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} pages/* api/*.json ../../client/js/src/*.js)
+file(GLOB_RECURSE embedded CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} pages/* api/*.json ../js/src/*.js)
 list(TRANSFORM embedded PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/ OUTPUT_VARIABLE paths)
 add_custom_command(OUTPUT embedded.cpp DEPENDS embed.cmake ${paths} WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR} VERBATIM
                    COMMAND ${CMAKE_COMMAND} "-DFILES=${embedded}" -DOUT=${CMAKE_CURRENT_BINARY_DIR}/embedded.cpp -P embed.cmake)

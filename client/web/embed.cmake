@@ -2,7 +2,7 @@
 set(rows)
 foreach(file IN LISTS FILES)
   file(READ ${file} content)
-  string(REPLACE "../" "" name ${file})
+  string(REPLACE "../js/" "client/js/" name ${file})  # the pages import it by its path in the source tree
   string(APPEND rows "{\"${name}\", R\"embedded(${content})embedded\"},\n")
 endforeach()
 file(WRITE ${OUT} "#include \"client/web/files.hpp\"
