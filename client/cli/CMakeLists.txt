@@ -6,7 +6,7 @@ find_package(Threads REQUIRED)
 pkg_check_modules(EDIT REQUIRED IMPORTED_TARGET libedit)
 
 # Everything but main(), so that tests can print and parse without a process.
-gavel_library(gavel_cli STATIC program+terminal+auction+account+room+shop+load+sale+cluster+backup)
+gavel_library(gavel_cli program terminal auction account room shop load sale cluster backup)
 target_link_libraries(gavel_cli PUBLIC gavel_remote gavel_sheet gavel_order gavel_survivor PkgConfig::EDIT PRIVATE sodium)
 gavel_quickest_to_build(gavel_cli)
 add_executable(gavel main.cpp)

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/base/visit.hpp"
 #include "common/wire/archive.hpp"
 #include "common/wire/limits.hpp"
 #include "common/wire/msgpack.hpp"
@@ -436,7 +435,7 @@ void Client::transmit(TimePoint now, Call& call) {
   patience = std::min(patience, options_.attempt_timeout_max);
   call.attempt_deadline = now + (has_password(call.body) ? std::max(patience, options_.password_timeout) : patience);
   if (call.operation)
-    visit_one(
+    std::visit(
         [&](auto& operation) {
           if constexpr (requires { operation.id = call.wire_id(); }) operation.id = call.wire_id();
           send(operation);
@@ -531,7 +530,7 @@ void Client::on_frame(TimePoint now, BytesView frame) {
   heard_ = now;
   unanswered_since_ = kNever;
   if (link_ == Link::connecting) on_first_frame(now);
-  visit_one([&](auto& m) { on(now, m); }, *message);
+  std::visit([&](auto& m) { on(now, m); }, *message);
   calls_.set_round_trip(round_trip());
   pump(now);
 }

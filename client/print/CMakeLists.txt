@@ -3,6 +3,6 @@ find_package(CLI11 REQUIRED)
 find_package(date REQUIRED)
 find_package(nlohmann_json REQUIRED)
 
-gavel_library(gavel_print STATIC .)
+gavel_library(gavel_print .)
 target_link_libraries(gavel_print PUBLIC gavel_wire CLI11::CLI11 nlohmann_json::nlohmann_json PRIVATE date::date-tz)
 gavel_quick_to_build(gavel_print)

@@ -2,7 +2,6 @@
 
 #include "client/remote/chat_secret.hpp"
 #include "client/remote/shop_calls.hpp"
-#include "common/base/visit.hpp"
 #include "common/text/room_rules.hpp"
 #include "common/text/text.hpp"
 
@@ -90,7 +89,7 @@ ClusterError refusal_of(chat::Verdict verdict, const std::string& message) {
 }
 
 chat::Command to_room(chat::Command command, const std::string& room) {
-  visit_one(
+  std::visit(
       [&](auto& one) {
         if constexpr (requires { one.room; }) one.room = room;
       },

@@ -10,10 +10,10 @@ add_custom_command(OUTPUT embedded.cpp DEPENDS embed.cmake ${paths} WORKING_DIRE
 add_library(gavel_pages OBJECT ${CMAKE_CURRENT_BINARY_DIR}/embedded.cpp)
 target_link_libraries(gavel_pages PRIVATE gavel_base)
 
-gavel_library(gavel_http STATIC http)
+gavel_library(gavel_http http)
 target_link_libraries(gavel_http PRIVATE gavel_bus gavel_print OpenSSL::SSL ZLIB::ZLIB)
 
-gavel_library(gavel_web STATIC .+api+feed+house)
+gavel_library(gavel_web . api feed house)
 target_link_libraries(gavel_web PUBLIC gavel_http gavel_sniffer gavel_remote sodium PRIVATE gavel_pages ZLIB::ZLIB)
 
 add_executable(gavel-web main.cpp)

@@ -1,5 +1,5 @@
 # What everything stands on. Every other target gets the include root and the language level from here.
-gavel_library(gavel_base STATIC .)
+gavel_library(gavel_base .)
 add_library(gavel::base ALIAS gavel_base)
 target_compile_features(gavel_base PUBLIC cxx_std_20)
 target_include_directories(gavel_base PUBLIC $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>

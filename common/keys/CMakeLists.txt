@@ -1,2 +1,2 @@
-gavel_library(gavel_keys STATIC .)
+gavel_library(gavel_keys .)
 target_link_libraries(gavel_keys PUBLIC gavel_base PRIVATE gavel_bus gavel_wire sodium)

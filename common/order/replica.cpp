@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "common/base/visit.hpp"
 #include "common/order/announcer.hpp"
 #include "common/order/carrier.hpp"
 #include "common/order/commitment.hpp"
@@ -68,7 +67,7 @@ struct Replica::Parts {
 
   void on(Received& received) {
     if (core.held) return;  // whatever matters is said again
-    visit_one(
+    std::visit(
         [&](auto& message) {
           if (is_plausible(message)) on_message(received.from, message);
         },
@@ -270,7 +269,7 @@ void Replica::step(Now now, Event event, Effects& effects) {
   if (!parts.core.unsaid.empty()) parts.core.say(NoteKind::diverged, std::exchange(parts.core.unsaid, {}));
   parts.leadership.wake(since);
   parts.stir(event);
-  visit_one([&](auto& happened) { parts.on(happened); }, event);
+  std::visit([&](auto& happened) { parts.on(happened); }, event);
   if (!parts.core.held) {
     const bool urgent = std::holds_alternative<Tick>(event) || std::holds_alternative<PeerLost>(event);
     if (urgent || now.at >= parts.core.alarms.next()) parts.on_time();

@@ -1,3 +1,3 @@
 # What text from outside may be, for services and clients alike.
-gavel_library(gavel_text STATIC .)
+gavel_library(gavel_text .)
 target_link_libraries(gavel_text PUBLIC gavel_wire)

@@ -175,6 +175,10 @@ inline bool get(Value v, Rope& out, Fault& fault) {
 }
 /// Room that an array gets before its first element was read.
 inline constexpr std::size_t kReservedBytes = 4096;
+template <class T>
+bool get(Value v, std::optional<T>& out, Fault& fault);
+template <class T>
+bool get(Value v, std::vector<T>& out, Fault& fault);
 
 /// Strict: neither less than `least` nor more than `most` is accepted.
 bool has_arity(Value v, std::size_t least, std::size_t most, Fault& fault);
@@ -197,15 +201,26 @@ bool get_fields(Value v, std::span<const FieldReader> fields, std::size_t least,
 /// `out` is as it was made: fields that are absent keep their defaults.
 template <Fielded T>
 bool get(Value v, T& out, Fault& fault) {
-  return get(v, erased(out), fault);
+  return out.visit_fields([&]<class... Field>(Field&... field) {
+    const std::array<FieldReader, sizeof...(field)> readers{FieldReader{&field, &get_erased<Field>}...};
+    return get_fields(v, readers, fields_at<T>(kFirstLevel), fields_at<T>(fault.level()), T::kFieldNames, fault);
+  });
 }
 template <class T>
 bool get(Value v, std::optional<T>& out, Fault& fault) {
-  return get(v, erased(out), fault);
+  if (v.is_nil()) return out.reset(), true;
+  return get(v, out.emplace(), fault);
 }
 template <class T>
 bool get(Value v, std::vector<T>& out, Fault& fault) {
-  return get(v, erased(out), fault);
+  const auto elements = v.elements();
+  if (!elements) return fault.expected("an array", v);
+  // What the header claims is not paid for before the elements turn out to be what they should.
+  out.clear();
+  out.reserve(std::min(*elements, kReservedBytes / sizeof(T) + 1));
+  for (std::size_t i = 0; i < *elements; ++i)
+    if (!get(v[i], out.emplace_back(), fault)) return fault.within(i);
+  return true;
 }
 
 // ---- whole messages ---------------------------------------------------------------------------------------------

@@ -22,7 +22,6 @@
 #include "common/base/print.hpp"
 #include "common/base/rope.hpp"
 #include "common/base/time.hpp"
-#include "common/base/visit.hpp"
 #include "common/wire/fields.hpp"
 #include "common/wire/order_types.hpp"
 
@@ -141,7 +140,7 @@ std::string describe(const T& message) {
 }
 template <class... T>
 std::string describe(const std::variant<T...>& message) {
-  return visit_one([](const auto& alternative) { return describe(alternative); }, message);
+  return std::visit([](const auto& alternative) { return describe(alternative); }, message);
 }
 
 }  // namespace gavel::wire

@@ -1,8 +1,8 @@
-// The layout of a type is a table that tells one shared codec (layout.cpp) how to encode and decode it. A message then
-// costs the compiler one small function, where the templates of codec.hpp and take.hpp cost a dozen larger ones.
+// The layout of a type is a table that tells one shared codec (layout.cpp) how to encode and decode it. A table
+// compiles faster than the templates of codec.hpp and take.hpp, and gives the same bytes.
 //
-// A message on the path of a bid declares `static constexpr bool kHot = true`, and its layout leads to those templates.
-// Both ways produce and accept the same bytes.
+// Two kinds of message still use those templates. The busiest ones, such as bids, declare `kHot` for speed. Messages
+// outside namespace gavel belong to users of the library, who may have overloads of their own for them.
 #pragma once
 
 #include <cstddef>
@@ -25,7 +25,7 @@ struct Erased {
   const Layout* layout;
 };
 
-/// The most fields that one record can have.
+/// The most fields that a record's table can list.
 inline constexpr std::size_t kMostFields = 64;
 
 struct Layout {
@@ -83,8 +83,13 @@ struct ListFields {
   }
 };
 
+template <class T>
+constexpr bool is_in_gavel() {
+  return std::string_view(__PRETTY_FUNCTION__).find("T = gavel::") != std::string_view::npos;
+}
+
 template <Fielded T>
-struct Of<T> {
+requires(is_in_gavel<T>()) struct Of<T> {
   static std::size_t fields(void* record, Erased* out) {
     return static_cast<T*>(record)->visit_fields(ListFields{out});
   }

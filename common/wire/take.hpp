@@ -14,9 +14,9 @@
 #include "common/base/ids.hpp"
 #include "common/base/rope.hpp"
 #include "common/base/time.hpp"
+#include "common/wire/alternative.hpp"
 #include "common/wire/cursor.hpp"
 #include "common/wire/fields.hpp"
-#include "common/wire/layout.hpp"
 
 namespace gavel::wire {
 
@@ -123,53 +123,11 @@ bool take(Cursor& from, std::vector<T>& out) {
   return true;
 }
 
-/// A message in a variant. Without a value, there is no such message.
-struct Alternative {
-  Erased message{};
-  std::uint64_t kind = 0;
-  std::string_view name = {};
-};
-template <Kinded T>
-inline constexpr std::string_view kNameOf = type_name<T>();
-
-/// Makes `out` hold a new message of this kind, if that feature level has one. Decoders fill a variant in place,
-/// because each constructor of a variant is costly to compile.
-template <class... T>
-Alternative emplace_kind(std::uint64_t kind, Level level, std::variant<T...>& out) {
-  Alternative made;
-  [&]<std::size_t... kIndex>(std::index_sequence<kIndex...> /*indices*/) {
-    static_cast<void>(
-        ((T::kKind == kind && exists_at<T>(level) &&
-          (made = {{&out.template emplace<kIndex>(), &layouts::Of<T>::kLayout}, kind, kNameOf<T>}, true)) ||
-         ...));
-  }
-  (std::index_sequence_for<T...>{});
-  return made;
-}
-
-/// The message that a variant holds.
-template <class... T>
-Alternative alternative_in(const std::variant<T...>& any) {
-  Alternative held;
-  auto* const plain = const_cast<std::variant<T...>*>(&any);  // shares the accessors of emplace_kind()
-  [&]<std::size_t... kIndex>(std::index_sequence<kIndex...> /*indices*/) {
-    static_cast<void>(((any.index() == kIndex &&
-                        (held = {{&std::get<kIndex>(*plain), &layouts::Of<T>::kLayout}, T::kKind, kNameOf<T>}, true)) ||
-                       ...));
-  }
-  (std::index_sequence_for<T...>{});
-  return held;
-}
-
 /// The body of kind `kind`, into whichever alternative of the variant has that kind.
 template <class... T>
-bool take_kind(Cursor& from, std::uint64_t kind, std::variant<T...>& out) {
-  const Erased message = emplace_kind(kind, from.level(), out).message;
-  return message.value != nullptr && take(from, message);
-}
-template <class... T>
 bool take_kind(Cursor& from, std::uint64_t kind, std::optional<std::variant<T...>>& out) {
-  return take_kind(from, kind, out.emplace());
+  const Erased message = emplace_kind(kind, from.level(), out.emplace()).message;
+  return message.value != nullptr && take(from, message);
 }
 
 }  // namespace gavel::wire

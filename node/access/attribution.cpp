@@ -6,7 +6,6 @@
 
 #include "common/base/digest.hpp"
 #include "common/base/plain_text.hpp"
-#include "common/base/visit.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/services/auction.hpp"
 #include "common/wire/services/chat.hpp"
@@ -42,7 +41,7 @@ std::string of_room(Bytes& body, const Author& author, const directory::HouseRul
   auto message = wire::decode_any<Family>(body);
   if (!message) return {};
   std::string objection;
-  visit_one(
+  std::visit(
       [&]<class One>(One& one) {
         if (auto* who = speaker_in(one)) {
           *who = speaker_for(*who, author, rules);
@@ -103,7 +102,7 @@ std::string Attribution::of_auction(Bytes& body, GroupId group, const Author& au
   auto command = wire::decode_any<auction::Command>(body);
   if (!command) return {};
   auto* bid = std::get_if<auction::Bid>(&*command);
-  std::string& name = *visit_one([](auto& one) { return name_in(one); }, *command);
+  std::string& name = *std::visit([](auto& one) { return name_in(one); }, *command);
   if (bid && lot && are_one(author.log_in ? author.log_in->account : name, lot->terms.seller)) {
     name = lot->terms.seller;  // whom the auction refuses
   } else if (author.log_in) {

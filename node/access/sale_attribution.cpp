@@ -4,7 +4,6 @@
 #include <variant>
 
 #include "common/base/print.hpp"
-#include "common/base/visit.hpp"
 #include "common/sale/paddle_name.hpp"
 #include "common/sale/proof.hpp"
 #include "common/sale/receipt.hpp"
@@ -37,7 +36,7 @@ std::string attribute_among(Bytes& body, const customers::SessionNow* log_in, co
   auto message = wire::decode_any<Family>(body);
   if (!message) return {};
   std::string objection;
-  visit_one(
+  std::visit(
       [&](auto& one) {
         if (const auto* bidder = name_in(one)) objection = attribute_to_bidder(one, *bidder, log_in, rules);
       },
@@ -78,7 +77,7 @@ void complete_for_level_3(Bytes& body, Level client, const directory::HouseRules
   auto command = wire::decode_any<sale::Command>(body);
   if (!command) return;
   if (auto* issue = std::get_if<sale::IssueInvoices>(&*command)) issue->zone = rules.zone.empty() ? "UTC" : rules.zone;
-  visit_one(
+  std::visit(
       [client](auto& one) {
         if constexpr (requires { one.from_level_2; }) one.from_level_2 = client < 3;
       },

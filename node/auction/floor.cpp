@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "common/base/digest.hpp"
-#include "common/base/visit.hpp"
 #include "common/text/room_rules.hpp"
 #include "common/text/text.hpp"
 #include "node/auction/auctioneer.hpp"
@@ -67,7 +66,7 @@ Bytes FloorService::to_auction(const Context& context, BytesView command, Events
 chat::Reply FloorService::execute_chat(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<chat::Command>(bytes, context.level);
   if (!command) return chat::Refused{"not a command of the chat: " + command.error().message};
-  return visit_one([&](const auto& one) -> chat::Reply { return on(context, one, events); }, *command);
+  return std::visit([&](const auto& one) -> chat::Reply { return on(context, one, events); }, *command);
 }
 
 template <class Command>

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "common/base/check.hpp"
-#include "common/base/visit.hpp"
 #include "common/sale/terms.hpp"
 #include "common/text/text.hpp"
 #include "node/directory/directory_checks.hpp"
@@ -55,7 +54,7 @@ Reply DirectoryService::execute(const Context& context, BytesView bytes, Events&
   if (context.session && !clients_may(*command))
     return Refused{Refusal::not_for_clients,
                    "only nodes tell the directory this: clients may add items, start auctions and open services"};
-  return visit_one([&](const auto& one) { return on(context, one, events); }, *command);
+  return std::visit([&](const auto& one) { return on(context, one, events); }, *command);
 }
 
 // ---- nodes ------------------------------------------------------------------------------------------------------
@@ -406,7 +405,7 @@ Bytes DirectoryService::query(BytesView question) const {
   if (!asked)
     return wire::encode_any(
         Answer{Refused{Refusal::malformed, "not a question to the directory: " + asked.error().message}});
-  return wire::encode_any(visit_one([this](const auto& one) { return answer(state_, one); }, *asked));
+  return wire::encode_any(std::visit([this](const auto& one) { return answer(state_, one); }, *asked));
 }
 
 // ---- backups ----------------------------------------------------------------------------------------------------

@@ -5,7 +5,6 @@
 #include <variant>
 
 #include "common/base/digest.hpp"
-#include "common/base/visit.hpp"
 #include "common/wire/msgpack.hpp"
 #include "common/wire/shop/products.hpp"
 #include "common/wire/shop/rows.hpp"
@@ -49,7 +48,7 @@ bool is_question(const wire::Call& call) {
 }
 
 const Bytes& password_in(const desk::Request& request) {
-  return visit_one([](const auto& one) -> const Bytes& { return one.password.bytes; }, request);
+  return std::visit([](const auto& one) -> const Bytes& { return one.password.bytes; }, request);
 }
 
 std::string words_for_wait(Now now, WallTime until) {
@@ -58,7 +57,7 @@ std::string words_for_wait(Now now, WallTime until) {
 }
 
 const std::string& name_in(const desk::Request& request) {
-  return visit_one([](const auto& one) -> const std::string& { return one.name; }, request);
+  return std::visit([](const auto& one) -> const std::string& { return one.name; }, request);
 }
 
 constexpr const char* kReserved = "that name is reserved for the auctioneer; choose another";

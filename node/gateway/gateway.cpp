@@ -4,7 +4,6 @@
 #include <variant>
 
 #include "common/base/print.hpp"
-#include "common/base/visit.hpp"
 #include "common/order/sessions.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/limits.hpp"
@@ -129,7 +128,7 @@ void Gateway::on_frame(Now now, BytesView routing_id, BytesView frame, host::Nod
     return refuse(routing_id, wire::RefusedFor::unknown_client,
                   "this gateway does not know the client, or has dropped it; send Hello first", effects, level);
   client->heard = now.at;
-  visit_one(
+  std::visit(
       [&]<class Message>(Message& m) {
         if constexpr (RequestToGateway<Message>) {
           if (auto refusal = guard_.check(now.at, *client, Message::kKind, m.id))
@@ -394,7 +393,7 @@ void Gateway::send_answers(BytesView routing_id, const wire::ToClient& answers, 
 // ---- calls that are passed on -----------------------------------------------------------------------------------
 
 void Gateway::on_passed(Now now, const wire::Member& from, wire::Passed message, host::NodeEffects& effects) {
-  visit_one([&](auto& one) { on(now, from, one, effects); }, message);
+  std::visit([&](auto& one) { on(now, from, one, effects); }, message);
 }
 
 void Gateway::on(Now now, const wire::Member& from, wire::PassedCalls& passed, host::NodeEffects& effects) {

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "common/base/digest.hpp"
-#include "common/base/visit.hpp"
 
 namespace gavel::host {
 
@@ -14,7 +13,7 @@ void Charges::run(Now now, NodeEffects& effects) {
   for (const auto& [group, hosted] : replicas_.in_upkeep()) {
     if (hosted.observer || !leads_surely(*hosted.replica)) continue;
     for (auto& charge : hosted.machine().charges_due()) {
-      const std::string key = visit_one([](const auto& one) { return one.key; }, charge);
+      const std::string key = std::visit([](const auto& one) { return one.key; }, charge);
       Asked& asked = asked_[key] = {group, before[key].again};
       if (now.at < asked.again) continue;
       asked.again = now.at + kAskAgain;
@@ -24,7 +23,7 @@ void Charges::run(Now now, NodeEffects& effects) {
 }
 
 void Charges::on_payment(Now now, const payment::Outcome& outcome, NodeEffects& effects) {
-  const auto asked = asked_.find(visit_one([](const auto& one) { return one.key; }, outcome));
+  const auto asked = asked_.find(std::visit([](const auto& one) { return one.key; }, outcome));
   if (asked == asked_.end()) return;
   const auto* hosted = replicas_.find(asked->second.group);
   if (!hosted) return;

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "common/base/plain_text.hpp"
-#include "common/base/visit.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel::host {
@@ -58,7 +57,7 @@ std::string decline_reason(const payment::Charged& charged) {
 }
 
 PaymentCalls::Name PaymentCalls::name_of(const Call& call) {
-  return visit_one([](const auto& one) { return Name(one.kKind, one.key); }, call);
+  return std::visit([](const auto& one) { return Name(one.kKind, one.key); }, call);
 }
 
 bool PaymentCalls::ask(Call call, TimePoint now) {

@@ -4,7 +4,6 @@
 #include <limits>
 #include <utility>
 
-#include "common/base/visit.hpp"
 #include "node/access/likeness.hpp"
 #include "node/services/mistakes.hpp"
 
@@ -156,7 +155,7 @@ void PurchaseSteps::go_on(TimePoint now, Open& open, Due& due) {
 
 void PurchaseSteps::on_payment(TimePoint now, const PaymentCalls::Outcome& outcome, Level level,
                                const std::map<std::string, directory::Auction>& auctions, Due& due) {
-  const auto known = charges_.find(visit_one([](const auto& one) { return one.key; }, outcome));
+  const auto known = charges_.find(std::visit([](const auto& one) { return one.key; }, outcome));
   if (known == charges_.end()) return;
   Open& open = open_.at(known->second);
   // A purchase that is being cancelled waits for its refund, whatever a charge that was on its way came to.

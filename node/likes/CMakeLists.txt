@@ -1,3 +1,3 @@
 # The likes of items, auctions and lots.
-gavel_library(gavel_likes STATIC .)
+gavel_library(gavel_likes .)
 target_link_libraries(gavel_likes PUBLIC gavel_service)

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/base/visit.hpp"
 #include "common/text/room_rules.hpp"
 #include "common/text/text.hpp"
 
@@ -46,7 +45,7 @@ Bytes RoomsService::apply(const Context& context, BytesView command, Events& eve
 chat::Reply RoomsService::execute(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<chat::Command>(bytes, context.level);
   if (!command) return chat::Refused{"not a command of the chat: " + command.error().message};
-  return visit_one([&](const auto& one) { return on(context, one, events); }, *command);
+  return std::visit([&](const auto& one) { return on(context, one, events); }, *command);
 }
 
 template <class Command>
@@ -154,7 +153,7 @@ Bytes RoomsService::query(BytesView question) const {
   const auto asked = wire::decode_any<chat::Question>(question);
   if (!asked)
     return wire::encode_any(chat::Answer{chat::Refused{"not a question to the chat: " + asked.error().message}});
-  return wire::encode_any(visit_one([this](const auto& ask) { return answer(ask); }, *asked));
+  return wire::encode_any(std::visit([this](const auto& ask) { return answer(ask); }, *asked));
 }
 
 chat::Answer RoomsService::answer(const chat::AskRoom& ask) const {

@@ -6,7 +6,6 @@
 #include <utility>
 #include <variant>
 
-#include "common/base/visit.hpp"
 #include "common/sale/charges.hpp"
 #include "common/sale/paddle_name.hpp"
 #include "common/sale/public_fields.hpp"
@@ -282,7 +281,7 @@ Answer answer_to(const SaleBook& book, const Query& reader) {
   if (const Currency currency = book.terms().limit.currency; currency.since() > reader.level)
     return Refused{"sale " + book.terms().sale + " is in " + std::string(currency.code()) +
                    ", which this client does not know. Upgrade the client"};
-  return visit_one(
+  return std::visit(
       [&](auto& ask) {
         // A namesake is answered as somebody who is not registered: no name is a space.
         if constexpr (requires { ask.vouched; })

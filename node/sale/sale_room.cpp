@@ -4,8 +4,6 @@
 #include <utility>
 #include <variant>
 
-#include "common/base/visit.hpp"
-
 namespace gavel::sale {
 namespace {
 
@@ -23,7 +21,7 @@ SaleRoom::SaleRoom(const std::string& sale) : room_(room_of_sale(sale)) {}
 chat::Reply SaleRoom::execute(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<chat::Command>(bytes, context.level);
   if (!command) return chat::Refused{"not a command of the chat: " + command.error().message};
-  return visit_one(
+  return std::visit(
       [&](const auto& one) -> chat::Reply {
         if constexpr (requires { room_.on(context, one, events); })
           if (is_here(one.room)) return room_.on(context, one, events);

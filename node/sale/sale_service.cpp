@@ -6,7 +6,6 @@
 #include <variant>
 
 #include "common/base/digest.hpp"
-#include "common/base/visit.hpp"
 #include "common/sale/charges.hpp"
 #include "common/sale/mistakes.hpp"
 #include "common/text/text.hpp"
@@ -125,7 +124,7 @@ Reply SaleService::execute(const Context& context, BytesView bytes, Events& even
   if (!command) return Refused{"not a command of a sale: " + command.error().message};
   if (book_->record().archived != WallTime{} && !std::holds_alternative<Bid>(*command))
     return refused("the sale is archived", Verdict::closed);
-  return visit_one(
+  return std::visit(
       [&](const auto& one) -> Reply {
         if constexpr (requires { one.vouched; })
           if (one.vouched && book_->has_no_account(one.bidder))

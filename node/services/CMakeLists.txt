@@ -1,3 +1,3 @@
 # What all services share.
-gavel_library(gavel_service STATIC .)
+gavel_library(gavel_service .)
 target_link_libraries(gavel_service PUBLIC gavel_text gavel_sale gavel_wire)

@@ -1,6 +1,6 @@
 # The marketplace's services, whose state is a database.
 find_package(SQLiteCpp REQUIRED GLOBAL)
-gavel_library(gavel_shop STATIC .)
+gavel_library(gavel_shop .)
 add_library(gavel::shop ALIAS gavel_shop)
 target_link_libraries(gavel_shop PUBLIC gavel_service SQLiteCpp)
 # Their messages have the same names.

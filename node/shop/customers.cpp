@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "common/base/visit.hpp"
 #include "common/text/text.hpp"
 #include "node/shop/text.hpp"
 
@@ -46,7 +45,7 @@ Bytes CustomersService::apply(const Context& context, BytesView command, Events&
 Reply CustomersService::execute(const Context& context, BytesView bytes) {
   const auto command = wire::decode_any<Command>(bytes, context.level);
   if (!command) return Refused{Refusal::malformed, "not a command of the customers: " + command.error().message};
-  return visit_one(
+  return std::visit(
       [&]<class T>(const T& one) -> Reply {
         if constexpr (FromCaller<T>) {
           const auto session = sessions_.use(context, one.by);
@@ -179,7 +178,7 @@ Bytes CustomersService::query(BytesView question) const {
   if (!asked)
     return wire::encode_any(
         Answer{Refused{Refusal::malformed, "not a question to the customers: " + asked.error().message}});
-  return wire::encode_any(visit_one([this](const auto& one) { return on(one); }, *asked));
+  return wire::encode_any(std::visit([this](const auto& one) { return on(one); }, *asked));
 }
 
 Answer CustomersService::on(const AskSession& ask) const {

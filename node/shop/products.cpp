@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "common/base/visit.hpp"
 #include "node/shop/text.hpp"
 
 namespace gavel {
@@ -77,7 +76,7 @@ Bytes ProductsService::apply(const Context& context, BytesView command, Events& 
 Reply ProductsService::execute(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<Command>(bytes, context.level);
   if (!command) return Refused{Refusal::malformed, "not a command of the products: " + command.error().message};
-  return visit_one([&](const auto& one) { return on(context, one, events); }, *command);
+  return std::visit([&](const auto& one) { return on(context, one, events); }, *command);
 }
 
 Reply ProductsService::on(const Context& /*context*/, const RegisterItem& add, Events& /*events*/) {
@@ -142,7 +141,7 @@ Bytes ProductsService::query(BytesView question) const {
   if (!asked)
     return wire::encode_any(
         Answer{Refused{Refusal::malformed, "not a question to the products: " + asked.error().message}});
-  return wire::encode_any(visit_one([this](const auto& one) { return on(one); }, *asked));
+  return wire::encode_any(std::visit([this](const auto& one) { return on(one); }, *asked));
 }
 
 Answer ProductsService::on(const AskItem& ask) const {

@@ -10,7 +10,6 @@
 #include <utility>
 #include <vector>
 
-#include "common/base/visit.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "common/wire/shop/products.hpp"
 
@@ -22,7 +21,7 @@ class PaperProducts {
   std::vector<Purchase> purchases;  ///< the first has number 1
 
   products::Reply apply(WallTime now, const products::Command& command) {
-    return visit_one([&](const auto& one) { return on(now, one); }, command);
+    return std::visit([&](const auto& one) { return on(now, one); }, command);
   }
   Purchase* find(const std::string& key) {
     const auto it = std::find_if(purchases.begin(), purchases.end(), [&](const Purchase& p) { return p.key == key; });
@@ -199,7 +198,7 @@ class PaperCustomers {
   std::map<std::pair<std::string, std::uint64_t>, Bought> bought;
 
   customers::Reply apply(WallTime now, const customers::Command& command) {
-    return visit_one(
+    return std::visit(
         [&]<class T>(const T& one) -> customers::Reply {
           if constexpr (std::same_as<T, customers::TakeAlias> || std::same_as<T, customers::SetRights> ||
                         std::same_as<T, customers::ReplacePassword>) {

@@ -2,8 +2,6 @@
 
 #include <catch2/catch.hpp>
 
-#include "common/base/visit.hpp"
-
 namespace gavel::host {
 namespace {
 
@@ -21,7 +19,7 @@ struct Asker {
     std::vector<std::string> keys;
     calls.send_due(now, [&](const PaymentCalls::Call& call) {
       if (keys.size() == room) return false;
-      keys.push_back(visit_one([](const auto& one) { return one.key; }, call));
+      keys.push_back(std::visit([](const auto& one) { return one.key; }, call));
       return true;
     });
     return keys;

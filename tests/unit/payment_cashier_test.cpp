@@ -1,7 +1,6 @@
 #include <catch2/catch.hpp>
 #include <map>
 
-#include "common/base/visit.hpp"
 #include "tests/unit/store_directory.hpp"
 #include "tools/payment/cashier.hpp"
 
@@ -177,7 +176,7 @@ TEST_CASE("whatever is asked in whatever order over restarts, the journal agrees
       }
       const auto answers = desk.serve(requests);
       for (std::size_t i = 0; i < answers.size(); ++i)
-        CHECK(visit_one(
+        CHECK(std::visit(
                   [](const auto& one) -> std::optional<Verdict> {
                     if constexpr (requires { one.verdict; }) return one.verdict;
                     return {};

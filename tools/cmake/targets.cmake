@@ -1,22 +1,17 @@
 # Functions that declare targets so that they build quickly.
 
-# gavel_library(<name> <type> <unit>...) adds a library of all sources in some folders. Each <unit> is a list of folders,
-# joined by '+', that GAVEL_UNITY compiles as one translation unit. Every unit instantiates its templates anew, so keep
-# units few.
-function(gavel_library name type)
-  add_library(${name} ${type})
-  foreach(unit IN LISTS ARGN)
-    string(REPLACE "+" ";" folders ${unit})
-    list(TRANSFORM folders APPEND /*.cpp)
-    file(GLOB sources CONFIGURE_DEPENDS ${folders})
-    list(TRANSFORM sources REPLACE "/\\./" "/")
-    list(TRANSFORM sources REPLACE "/[^/]+/\\.\\./" "/")
-    list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
-    target_sources(${name} PRIVATE ${sources})
-    string(MAKE_C_IDENTIFIER ${name}_${unit} group)
-    set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${group})
+# gavel_library(<name> <folder>...) adds a static library of all sources in these folders, except main.cpp. GAVEL_UNITY
+# compiles them as one translation unit, because each unit instantiates its templates again.
+function(gavel_library name)
+  set(sources "")
+  foreach(folder IN LISTS ARGN)
+    get_filename_component(folder ${folder} ABSOLUTE)
+    file(GLOB found CONFIGURE_DEPENDS ${folder}/*.cpp)
+    list(APPEND sources ${found})
   endforeach()
-  set_target_properties(${name} PROPERTIES UNITY_BUILD ${GAVEL_UNITY} UNITY_BUILD_MODE GROUP)
+  list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
+  add_library(${name} STATIC ${sources})
+  set_target_properties(${name} PROPERTIES UNITY_BUILD ${GAVEL_UNITY} UNITY_BUILD_BATCH_SIZE 0)
 endfunction()
 
 # For targets that list their sources: compiles 16 of them at a time.

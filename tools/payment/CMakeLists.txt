@@ -1,7 +1,7 @@
 # The program `gavel-payment`. Everything but main() is a library, so that its parts can be tested without a process.
 find_package(SQLiteCpp REQUIRED)
 
-gavel_library(gavel_payment STATIC .)
+gavel_library(gavel_payment .)
 target_link_libraries(gavel_payment PUBLIC gavel_print gavel_bus gavel_keys gavel_store gavel_wire PRIVATE SQLiteCpp)
 gavel_quick_to_build(gavel_payment)
 add_executable(gavel-payment main.cpp)

@@ -4,7 +4,6 @@
 #include <filesystem>
 #include <system_error>
 
-#include "common/base/visit.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/describe.hpp"
 #include "common/wire/envelope.hpp"
@@ -110,7 +109,7 @@ Result<void> Service::serve() {
   const TimePoint now = bus::steady_now();
   const Duration delay = troubles_.delay(now);
   for (std::size_t i = 0; i < answers->size(); ++i) {
-    if (settings_.verbose) say(visit_one([](const auto& one) { return wire::describe(one); }, (*answers)[i]));
+    if (settings_.verbose) say(std::visit([](const auto& one) { return wire::describe(one); }, (*answers)[i]));
     if (delay == Duration{})
       answer(callers[i], (*answers)[i]);
     else if (late_.size() < kMostLate)

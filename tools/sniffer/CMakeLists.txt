@@ -3,7 +3,7 @@ find_package(CLI11 REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(LibArchive REQUIRED)  # reads recordings that were compressed
 
-gavel_library(gavel_sniffer STATIC .+capture+message+stories+view+watch)
+gavel_library(gavel_sniffer . capture message stories view watch)
 target_link_libraries(gavel_sniffer PUBLIC gavel_remote gavel_bus gavel_wire CLI11::CLI11 nlohmann_json::nlohmann_json
                                     PRIVATE LibArchive::LibArchive)
 gavel_quick_to_build(gavel_sniffer)

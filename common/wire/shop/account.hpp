@@ -11,7 +11,6 @@
 
 #include "common/base/bytes.hpp"
 #include "common/base/money.hpp"
-#include "common/base/visit.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/money_field.hpp"
 
@@ -54,7 +53,7 @@ struct Caller {
 /// The caller of a message that has one (`by`); null for all others.
 template <class... T>
 Caller* caller_of(std::variant<T...>& message) {
-  return visit_one(
+  return std::visit(
       [](auto& one) -> Caller* {
         if constexpr (requires { one.by; })
           return &one.by;

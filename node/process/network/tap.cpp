@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "common/base/visit.hpp"
 #include "node/process/network/tap_identity.hpp"
 
 namespace gavel::node {
@@ -70,9 +69,9 @@ void Tap::copy_client(BytesView routing_id, BytesView frame, bool incoming) {
     if (const auto known = clients_.find(routing_id); known != clients_.end()) tapped.client = known->second;
     const auto publish_each = [&](const auto& message) { publish_identities(message, tapped); };
     if (incoming) {
-      if (const auto message = opened->body<wire::FromClient>()) return visit_one(publish_each, *message);
+      if (const auto message = opened->body<wire::FromClient>()) return std::visit(publish_each, *message);
     } else if (const auto message = opened->body<wire::ToClient>()) {
-      return visit_one(publish_each, *message);
+      return std::visit(publish_each, *message);
     }
   }
   publish(std::move(tapped));

@@ -7,7 +7,6 @@
 #include <type_traits>
 #include <variant>
 
-#include "common/base/visit.hpp"
 #include "common/wire/services/catalogue.hpp"
 #include "common/wire/tap_messages.hpp"
 
@@ -31,7 +30,7 @@ inline std::string refusal_in(BytesView body) {
   const auto look = [&]<class Reply>(std::type_identity<Reply>) {
     if (!wire::claims_to_be<Reply>(body)) return;
     if (const auto reply = wire::decode_any<Reply>(body))
-      refusal = visit_one([](const auto& one) { return refusal_of(one); }, *reply);
+      refusal = std::visit([](const auto& one) { return refusal_of(one); }, *reply);
   };
   look(std::type_identity<directory::Reply>{});
   look(std::type_identity<auction::Reply>{});

@@ -4,8 +4,6 @@
 #include <array>
 #include <utility>
 
-#include "common/base/visit.hpp"
-
 namespace gavel::sim {
 namespace {
 
@@ -78,7 +76,7 @@ void PaymentHouse::take(ClusterNode& node, std::uint64_t starts, const Call& cal
       else
         return payment::Refunded{one.key, Verdict::unavailable, {}, {}};
     };
-    return answer(node, starts, visit_one(refuse, call));
+    return answer(node, starts, std::visit(refuse, call));
   }
   if (const auto* refund = std::get_if<payment::Refund>(&call);
       refund && !world_.healed() && refund_random_.chance(fails_refunds_)) {

@@ -1,7 +1,6 @@
 #include "tools/sniffer/message/body_json.hpp"
 
 #include "client/print/rows.hpp"
-#include "common/base/visit.hpp"
 #include "common/wire/describe.hpp"
 #include "tools/sniffer/message/words.hpp"
 
@@ -147,7 +146,7 @@ Row told_as_json(const Message& message, const Names& names) {
 }
 template <class... T>
 Row told_as_json(const std::variant<T...>& any, const Names& names) {
-  return visit_one([&names](const auto& message) { return told_as_json(message, names); }, any);
+  return std::visit([&names](const auto& message) { return told_as_json(message, names); }, any);
 }
 
 }  // namespace

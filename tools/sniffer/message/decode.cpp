@@ -4,7 +4,6 @@
 #include <array>
 #include <map>
 
-#include "common/base/visit.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/passed_messages.hpp"
 
@@ -89,7 +88,7 @@ void mark(Seen& seen) {
     seen.slots = marks.slots;
     seen.batch = marks.batch;
   };
-  if (const auto* order = std::get_if<wire::OrderMessage>(&seen.body)) visit_one(note, *order);
+  if (const auto* order = std::get_if<wire::OrderMessage>(&seen.body)) std::visit(note, *order);
 }
 
 }  // namespace

@@ -2,7 +2,6 @@
 // see words.hpp.
 #include "client/print/output.hpp"
 #include "client/print/rows.hpp"
-#include "common/base/visit.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/auction.hpp"
@@ -100,7 +99,7 @@ std::string in_words(const Bytes& body, const Names& names) {
   const auto attempt = [&]<class Variant>(std::type_identity<Variant> /*family*/) {
     if (!said.empty()) return;
     if (const auto message = wire::decode_any<Variant>(body))
-      said = visit_one([&names](const auto& m) { return wanted(m, names); }, *message);
+      said = std::visit([&names](const auto& m) { return wanted(m, names); }, *message);
   };
   (attempt(std::type_identity<Family>{}), ...);
   return said.empty() ? std::to_string(body.size()) + " bytes" : cli::harmless(std::move(said));

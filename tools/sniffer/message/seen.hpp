@@ -9,7 +9,6 @@
 #include <variant>
 #include <vector>
 
-#include "common/base/visit.hpp"
 #include "common/wire/client_messages.hpp"
 #include "common/wire/order_messages.hpp"
 #include "common/wire/tap_messages.hpp"
@@ -70,7 +69,7 @@ struct Seen {
       if constexpr (std::is_same_v<Alternative, Message>) found = &alternative;
       if constexpr (requires { std::variant_size<Alternative>::value; }) found = as_of<Message>(alternative);
     };
-    visit_one(look, any);
+    std::visit(look, any);
     return found;
   }
 };

@@ -4,7 +4,6 @@
 
 #include "client/print/output.hpp"
 #include "client/print/rows.hpp"
-#include "common/base/visit.hpp"
 #include "common/wire/describe.hpp"
 
 namespace gavel::sniffer {
@@ -158,7 +157,7 @@ std::string told(const Message& /*message*/, const Names& /*names*/) {
 
 template <class... T>
 std::string told_any(const std::variant<T...>& any, const Names& names) {
-  return visit_one([&names](const auto& message) { return told(message, names); }, any);
+  return std::visit([&names](const auto& message) { return told(message, names); }, any);
 }
 
 }  // namespace
@@ -166,7 +165,7 @@ std::string told_any(const std::variant<T...>& any, const Names& names) {
 std::string words_for(const Seen& seen, const Names& names) {
   if (!seen.fault.empty()) return "not understood: " + cli::harmless(seen.fault);
   if (std::holds_alternative<std::monostate>(seen.body)) return "body left out";
-  return cli::harmless(visit_one(
+  return cli::harmless(std::visit(
       [&names]<class Body>(const Body& body) -> std::string {
         if constexpr (std::is_same_v<Body, std::monostate>)
           return {};
