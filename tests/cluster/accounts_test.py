@@ -9,6 +9,7 @@ from contextlib import closing
 from typing import Any
 
 import keys_test
+from live_files import contents_under
 from processes import plain_environment, wait_until
 from zmtp import unpack
 
@@ -175,11 +176,11 @@ class Accounts(keys_test.KeyedClusterTest):
         self.assertGreaterEqual(len(kept), 4)
 
         self.path("printed").write_text(self.printed)
-        for file in self.directory.rglob("*"):
-            if not file.is_file() or file.suffix == ".key" or self.path("people") in file.parents:
+        for file, content in contents_under(self.directory).items():
+            if file.suffix == ".key" or self.path("people") in file.parents:
                 continue
             is_data = file.parent != self.directory or file.suffix == ".gavel"
-            self.assert_without(file, nowhere if is_data else nowhere + kept)
+            self.assert_without(file, content, nowhere if is_data else nowhere + kept)
 
     def keys_of_sessions(self) -> list[bytes]:
         for file in self.cluster.nodes[0].data.glob("group-*.db"):
@@ -188,6 +189,6 @@ class Accounts(keys_test.KeyedClusterTest):
                     return [row[0] for row in database.execute("SELECT session FROM sessions")]
         return []
 
-    def assert_without(self, file: pathlib.Path, secrets: list[bytes]) -> None:
-        content = file.read_bytes().rstrip(b"\0")
+    def assert_without(self, file: pathlib.Path, content: bytes, secrets: list[bytes]) -> None:
+        content = content.rstrip(b"\0")
         self.assertEqual([secret for secret in secrets if secret in content or secret.hex().encode() in content], [], file)

@@ -7,6 +7,7 @@ import random
 
 from client import DIRECTORY
 from harness import ClusterTest
+from live_files import contents_under
 from processes import Failure, wait_until
 
 
@@ -32,8 +33,7 @@ class Damage(ClusterTest):
     OPTIONS = ("--hold-down", "60000", "--replace-after", "600", "--retain-closed", "1", "--log-level", "warn")
 
     def files(self, node):
-        return sorted(path for path in node.data.rglob("*") if path.is_file() and path.stat().st_size > 0
-                      and ".damaged" not in str(path))
+        return [path for path, content in contents_under(node.data).items() if content and ".damaged" not in str(path)]
 
     def spoil(self, node, path, how, chance):
         how(path, chance)

@@ -4,6 +4,7 @@ import secrets
 import time
 
 from harness import ClusterTest
+from live_files import contents_under
 from zmtp import Gateway, pack, unpack
 
 CALL, ANSWER = 63, 64
@@ -71,10 +72,9 @@ class Desk(ClusterTest):
         self.assertEqual(second.tell(customers, ADD_TO_CART, by, [7, 2]), [CART_NOW, [[[7, 2]]]])
         self.assertEqual(second.ask(products, ASK_SALES, by, 0)[0], PURCHASES)
 
-        files = [path for path in self.directory.rglob("*") if path.is_file()]
-        self.assertTrue(any(b"$argon2id$" in path.read_bytes() for path in files), "the account is on the disks")
-        for path in files:
-            held = path.read_bytes()
+        files = contents_under(self.directory)
+        self.assertTrue(any(b"$argon2id$" in held for held in files.values()), "the account is on the disks")
+        for path, held in files.items():
             for secret in (password, session, session.hex().encode()):
                 self.assertNotIn(secret, held, path)
         self.say(f"{len(files)} files have neither the password nor the session's id")
