@@ -1,7 +1,7 @@
 #include "node/process/log.hpp"
 
+#include <spdlog/logger.h>
 #include <spdlog/sinks/stdout_sinks.h>
-#include <spdlog/spdlog.h>
 
 #include <array>
 #include <cstdio>
@@ -99,7 +99,8 @@ void Log::write(const Line& line) {
     if (line.term) out["term"] = {{"round", line.term.round}, {"uid", hex(line.term.uid.value)}};
     if (!line.kind.empty()) out["kind"] = line.kind;
     out["text"] = line.text;
-    logger_->log(level, spdlog::string_view_t(out.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)));
+    logger_->log(level,
+                 spdlog::string_view_t(out.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace)));
     return;
   }
   std::string out = time + " " + std::string(level_text) + " " + name_;

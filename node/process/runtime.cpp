@@ -374,7 +374,7 @@ void Runtime::on_metrics_wanted() {
 
 void Runtime::on_signal() {
   static bool asked = false;
-  while (const int signal = signals_.take()) {
+  while (const int signal = signals_.take(log_)) {
     if (asked) ::_exit(128 + signal);
     asked = true;
     node_->on_drain(bus::now(), effects_);

@@ -6,6 +6,7 @@
 #include <csignal>
 
 #include "common/base/check.hpp"
+#include "node/process/log.hpp"
 
 namespace gavel::node {
 
@@ -14,8 +15,7 @@ Signals::Signals() {
   for (const int ignored : {SIGPIPE, SIGXFSZ, SIGHUP}) std::signal(ignored, SIG_IGN);
   sigset_t set;
   sigemptyset(&set);
-  sigaddset(&set, SIGTERM);
-  sigaddset(&set, SIGINT);
+  for (const int heeded : {SIGTERM, SIGINT, SIGUSR1, SIGUSR2}) sigaddset(&set, heeded);
   pthread_sigmask(SIG_BLOCK, &set, nullptr);
   fd_ = ::signalfd(-1, &set, SFD_NONBLOCK | SFD_CLOEXEC);
   GAVEL_CHECK(fd_ >= 0, "the kernel gives a signalfd");
@@ -23,9 +23,13 @@ Signals::Signals() {
 
 Signals::~Signals() { ::close(fd_); }
 
-int Signals::take() const {
+int Signals::take(Log& log) const {
   signalfd_siginfo info{};
-  return ::read(fd_, &info, sizeof info) == sizeof info ? static_cast<int>(info.ssi_signo) : 0;
+  if (::read(fd_, &info, sizeof info) != sizeof info) return 0;
+  if (info.ssi_signo != SIGUSR1 && info.ssi_signo != SIGUSR2) return static_cast<int>(info.ssi_signo);
+  log.warn(std::string("ignored ") + (info.ssi_signo == SIGUSR1 ? "SIGUSR1" : "SIGUSR2") +
+           "; to stop the node, send SIGTERM");
+  return 0;
 }
 
 }  // namespace gavel::node

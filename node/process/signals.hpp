@@ -3,8 +3,10 @@
 
 namespace gavel::node {
 
-/// SIGTERM and SIGINT, to be read from a descriptor. To be made before any thread, so that all of them block these. A
-/// terminal that goes (SIGHUP) does not end a node.
+class Log;
+
+/// SIGTERM, SIGINT, SIGUSR1 and SIGUSR2, to be read from a descriptor. To be made before any thread, so that all of
+/// them block these. A terminal that goes (SIGHUP) does not end a node.
 class Signals {
  public:
   Signals();
@@ -13,8 +15,8 @@ class Signals {
   Signals& operator=(const Signals&) = delete;
 
   int fd() const { return fd_; }
-  /// The next signal that arrived; 0: none.
-  int take() const;
+  /// Reads one signal, and returns it if it stops the node. Otherwise logs that it is ignored, and returns 0.
+  int take(Log& log) const;
 
  private:
   int fd_ = -1;

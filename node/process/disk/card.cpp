@@ -35,7 +35,7 @@ std::string as_json(const Card& card) {
 }
 
 std::string former_name(const std::string& file) {
-  const auto card = nlohmann::json::parse(read_whole_file(file).value_or(Bytes()), nullptr, false);
+  const auto card = nlohmann::ordered_json::parse(read_whole_file(file).value_or(Bytes()), nullptr, false);
   if (!card.is_object() || !card.contains("name") || !card["name"].is_string()) return {};
   auto name = card["name"].get<std::string>();
   std::uint64_t uid = 0;
@@ -46,10 +46,10 @@ std::string former_name(const std::string& file) {
 
 std::uint16_t former_port(const std::string& file, Uid uid) {
   const auto text = read_whole_file(file);
-  const auto card = nlohmann::json::parse(text.value_or(Bytes()), nullptr, false);
-  if (!card.is_object() || card.value("uid", nlohmann::json()) != hex(uid.value)) return 0;
-  const auto& at = card.contains("listening") ? card["listening"] : card.value("endpoints", nlohmann::json());
-  const auto client = at.is_object() ? at.value("client", nlohmann::json()) : nlohmann::json();
+  const auto card = nlohmann::ordered_json::parse(text.value_or(Bytes()), nullptr, false);
+  if (!card.is_object() || card.value("uid", nlohmann::ordered_json()) != hex(uid.value)) return 0;
+  const auto& at = card.contains("listening") ? card["listening"] : card.value("endpoints", nlohmann::ordered_json());
+  const auto client = at.is_object() ? at.value("client", nlohmann::ordered_json()) : nlohmann::ordered_json();
   if (!client.is_string()) return 0;
   const auto endpoint = client.get<std::string>();
   const auto place = bus::parse_host(endpoint.substr(endpoint.rfind('/') + 1));

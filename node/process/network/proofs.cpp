@@ -61,7 +61,8 @@ Proofs::Objection Proofs::objection(BytesView datagram) const {
   const auto message = opened ? opened->body<wire::Discovery>() : fail(opened.error().message);
   if (!message || std::holds_alternative<wire::Probe>(*message)) return {};  // the node counts what it does not take
   const auto* beacon = std::get_if<wire::Beacon>(&*message);
-  if (beacon == nullptr) return {{}, required_ ? "only beacons are signed" : ""};
+  if (beacon == nullptr)
+    return {{}, required_ ? "ignored an unsigned discovery message, because this cluster requires a key" : ""};
   const auto introduction = wire::signed_introduction_in(*beacon);
   const Bytes signed_form = unsigned_form(Bytes(datagram), introduction.proofs);
   for (const auto& proof : introduction.proofs)

@@ -68,7 +68,7 @@ void Seeds::take_news(bus::Bus& bus, Log& log) {
     }
     std::string all;
     for (const auto& address : news.addresses) all += (all.empty() ? "" : ", ") + address;
-    log.info(news.host + " is at " + all);
+    log.info(news.host + " resolves to " + all);
     for (const auto& each : typed->second) {
       Seed& seed = seeds_.at(each);
       for (const auto& former : seed.addresses)

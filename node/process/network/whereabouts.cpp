@@ -80,8 +80,8 @@ class Search {
   }
 
   Result<Look> look();
-  /// Until something may have changed. False: a signal came.
-  bool wait(const Signals& signals);
+  /// Until something may have changed. False: a signal stops the node.
+  bool wait(const Signals& signals, Log& log);
 
  private:
   Result<Look> look_everywhere(const std::vector<bus::Interface>& all) const;
@@ -161,10 +161,10 @@ Result<Look> Search::look() {
   return out;
 }
 
-bool Search::wait(const Signals& signals) {
+bool Search::wait(const Signals& signals, Log& log) {
   pollfd fds[] = {{signals.fd(), POLLIN, 0}, {resolver_ ? resolver_->fd() : -1, POLLIN, 0}};
   ::poll(fds, 2, kLookAgainMs);
-  return (fds[0].revents & POLLIN) == 0;
+  return signals.take(log) == 0;
 }
 
 }  // namespace
@@ -184,7 +184,7 @@ Result<std::optional<Whereabouts>> find_whereabouts(const Settings& settings, co
       said = look->missing;
       log.warn("waiting to listen at " + settings.listen + ": " + said);
     }
-    if (!search.wait(signals)) return std::optional<Whereabouts>();
+    if (!search.wait(signals, log)) return std::optional<Whereabouts>();
   }
 }
 
