@@ -18,15 +18,16 @@ struct Served {
 
 const std::map<std::string, Served>& served_files() {
   static const auto kServed = [] {
-    const std::map<std::string_view, std::string_view> types{{".html", "text/html; charset=utf-8"},
-                                                             {".css", "text/css; charset=utf-8"},
-                                                             {".js", "text/javascript; charset=utf-8"},
-                                                             {".svg", "image/svg+xml"}};
+    constexpr std::pair<std::string_view, std::string_view> kTypes[]{{".html", "text/html; charset=utf-8"},
+                                                                     {".css", "text/css; charset=utf-8"},
+                                                                     {".js", "text/javascript; charset=utf-8"},
+                                                                     {".svg", "image/svg+xml"}};
     std::map<std::string, Served> served;
     for (const auto& [name, content] : embedded_files())
-      if (const auto type = types.find(name.substr(name.rfind('.'))); type != types.end())
-        served[std::string(name)] = {compressed(type->second, share(Bytes(content))),
-                                     "W/\"" + hex(digest_of(content).value) + '"'};
+      for (const auto& [extension, type] : kTypes)
+        if (name.ends_with(extension))
+          served[std::string(name)] = {compressed(type, share(Bytes(content))),
+                                       "W/\"" + hex(digest_of(content).value) + '"'};
     return served;
   }();
   return kServed;

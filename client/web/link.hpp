@@ -14,6 +14,12 @@ namespace gavel::web {
 /// Of an outcome that is not ok.
 Response refusal_for(const client::Outcome& outcome);
 
+/// The same bytes as wire::encode_any(), without the cost of compiling a variant of the message's whole family.
+template <wire::Kinded Message>
+Bytes encoded(const Message& message) {
+  return wire::encode_alternative({wire::erased(message), Message::kKind}, kLevel);
+}
+
 /// Nothing if the call failed, or was answered otherwise.
 template <class Wanted, class Family>
 std::optional<Wanted> answer_in(const client::Outcome& outcome) {

@@ -58,12 +58,13 @@ Result<Bytes> message_for(const Operation& operation, Fields named, const Reques
 }
 
 unsigned status_of(const std::string& verdict) {
-  static const std::map<std::string, unsigned> kStatus{
+  static constexpr std::pair<std::string_view, unsigned> kStatus[]{
       {"accepted", 200},      {"outbid", 200},     {"done", 200},           {"counted", 200},   {"malformed", 400},
       {"bad_field", 400},     {"no_session", 401}, {"wrong_password", 401}, {"forbidden", 403}, {"not_yours", 403},
       {"not_moderator", 403}, {"wait", 429},       {"too_fast", 429}};
-  const auto known = kStatus.find(verdict);
-  return known != kStatus.end() ? known->second : verdict.starts_with("unknown_") ? 404 : 409;
+  for (const auto& [known, status] : kStatus)
+    if (known == verdict) return status;
+  return verdict.starts_with("unknown_") ? 404 : 409;
 }
 
 /// A service's reply of another kind than the expected one.
@@ -144,7 +145,7 @@ Result<Json> body_of(const Request& request) {
   constexpr std::ptrdiff_t kMostMarks = 1024;
   if (std::ranges::count_if(request.body, [](char c) { return c == '[' || c == ':'; }) > kMostMarks)
     return fail("request body too complex: it may contain at most " + std::to_string(kMostMarks) + " arrays and keys");
-  Json json = request.body.empty() ? Json::object() : Json::parse(request.body, nullptr, false);
+  Json json = request.body.empty() ? Json::object() : Json::parse(std::string_view(request.body), nullptr, false);
   if (!json.is_object()) return fail("invalid body: expected a JSON object in UTF-8");
   return Result<Json>(tl::in_place, std::move(json));
 }
@@ -174,7 +175,7 @@ void carry_out(Link& link, const Operation& operation, const Fields& named, cons
 
 void like_lot(Link& link, const Operation& operation, const Fields& named, const Visit& visit) {
   in_group(link, kSaleScope, named, visit, [&link, &operation, named, visit](GroupId group) {
-    link.look(group, wire::encode_any(sale::Question(sale::AskStory{named.at("lot")})), kFresh,
+    link.look(group, encoded(sale::AskStory{named.at("lot")}), kFresh,
               [&link, &operation, named, visit](const client::Outcome& outcome) {
                 if (const auto story = answer_in<sale::Story, sale::Answer>(outcome))
                   return carry_out(link, operation, {{"sale", named.at("sale")}, {"lot", story->number}}, visit);
@@ -200,9 +201,9 @@ void if_of_house(Link& link, const Visit& visit, const Task& go_on) {
   const auto log_in = LogIn::of(visit->request);
   if (!log_in) return visit->answer(without_log_in());
   in_group(link, kAccountScope, {}, visit, [&link, visit, log_in, go_on](GroupId group) {
-    const customers::Question who = customers::AskSession{{log_in->account, {log_in->id}}};
+    const Bytes who = encoded(customers::AskSession{{log_in->account, {log_in->id}}});
     // The gateway's own word, for the page is wanted most when there is no majority.
-    call(link, {log_in->visitor(visit->request), {0, group, wire::CallKind::local, {}, {}, wire::encode_any(who)}},
+    call(link, {log_in->visitor(visit->request), {0, group, wire::CallKind::local, {}, {}, who}},
          [visit, go_on](const client::Outcome& outcome) {
            const auto session = answer_in<customers::SessionNow, customers::Answer>(outcome);
            if (!session)

@@ -12,11 +12,20 @@
 namespace gavel::web {
 namespace {
 
+template <class Message>
+Shape default_shape() {
+  return shape_of(Message{});
+}
+
 struct Table {
   template <class Message, class Reply>
   void add(Manner manner, std::string_view path, std::string_view summary) {
-    rows.push_back({manner, scope, std::string(scope.path).append(path), summary, Message::kKind, shape_of(Message{}),
-                    Reply::kKind, shape_of(Reply{})});
+    add_row(manner, path, summary, Message::kKind, default_shape<Message>, Reply::kKind, default_shape<Reply>);
+  }
+  void add_row(Manner manner, std::string_view path, std::string_view summary, std::uint64_t kind, Shape (*request)(),
+               std::uint64_t reply_kind, Shape (*reply)()) {
+    rows.push_back(
+        {manner, scope, std::string(scope.path).append(path), summary, kind, request(), reply_kind, reply()});
   }
   Scope scope;
   std::vector<Operation> rows;

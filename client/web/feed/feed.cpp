@@ -16,7 +16,7 @@ Feed::~Feed() {
 }
 
 void Feed::serve(const Visit& visit) {
-  if (!visit->request.upgrades) return visit->answer({200, whole()});
+  if (!visit->request.upgrades) return visit->answer({200, whole(true)});
   const Slot from{number_in(visit->request.query["from"]).value_or(0)};
   visit->upgrade(
       [self = shared_from_this(), from](const std::shared_ptr<Channel>& channel) { self->join(channel, from); });
@@ -26,18 +26,20 @@ void Feed::join(const std::shared_ptr<Channel>& channel, Slot from) {
   constexpr std::size_t kMostOwnPieces = 512;  // who has missed more shares the whole with others
   const Slot place = settle();
   const bool all = !from || board_.count_from(from) > kMostOwnPieces;
-  channel->send(all ? whole().plain : message(place, board_.from(from)));
+  channel->send(all ? whole(false).plain : message(place, board_.from(from)));
   watchers_.push_back({channel, all ? whole_version_ : board_.version()});
   send_soon();
 }
 
-const Content& Feed::whole() {
+const Content& Feed::whole(bool fresh) {
   const TimePoint begun = bus::steady_now();
-  if (begun < whole_until_) return whole_;
+  if (begun < whole_until_ && (!fresh || begun < whole_fresh_until_)) return whole_;
   const Slot place = settle();
   whole_ = compressed(kJson, message(place, board_.since(0)));
   whole_version_ = board_.version();
-  whole_until_ = begun + 20 * (bus::steady_now() - begun);
+  const TimePoint done = bus::steady_now();
+  whole_until_ = begun + 20 * (done - begun);
+  whole_fresh_until_ = done + kMostAge;
   return whole_;
 }
 

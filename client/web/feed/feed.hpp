@@ -13,6 +13,8 @@ class Feed : public std::enable_shared_from_this<Feed> {
  public:
   /// Watchers hear something so often at least, and so know a dead connection.
   static constexpr Duration kHeartbeat = 5s;
+  /// The promised limit for the age of a board that is fetched over HTTP.
+  static constexpr Duration kMostAge = 250ms;
 
   Feed(Loop& loop, std::function<WallTime()> clock);
   virtual ~Feed();
@@ -27,6 +29,8 @@ class Feed : public std::enable_shared_from_this<Feed> {
   /// Before the board is read. Returns the first slot of which it may lack something; 0: it has no order.
   virtual Slot settle() { return {}; }
   void send_soon();
+  /// The next HTTP request does not get a copy that was rendered before now.
+  void expire_whole() { whole_fresh_until_ = kLongAgo; }
   /// As put(), from within settle(): a round is on its way already.
   void settled(const std::string& section, const std::string& key, std::string json, Slot slot) {
     board_.put(section, key, std::move(json), slot);
@@ -42,7 +46,8 @@ class Feed : public std::enable_shared_from_this<Feed> {
   void send_slice();
   void end_round();
   SharedBytes message(Slot place, const std::string& members) const;
-  const Content& whole();
+  /// Rendering is rationed to a twentieth of the time, unless the copy must be `fresh`.
+  const Content& whole(bool fresh);
 
   std::function<WallTime()> clock_;
   Board board_;
@@ -59,6 +64,7 @@ class Feed : public std::enable_shared_from_this<Feed> {
   Content whole_;
   Board::Version whole_version_ = 0;
   TimePoint whole_until_ = kLongAgo;
+  TimePoint whole_fresh_until_ = kLongAgo;
 };
 
 }  // namespace gavel::web

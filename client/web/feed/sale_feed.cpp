@@ -17,9 +17,9 @@ SaleFeed::~SaleFeed() {
 
 void SaleFeed::serve_when_read(const Visit& visit) {
   wanted_at_ = bus::steady_now();
-  if (place_) return serve(visit);
-  waiting_.push_back(visit);
-  read();
+  if (place_ && (visit->request.upgrades || wanted_at_ < current_until_)) return serve(visit);
+  waiting_.emplace_back(wanted_at_, visit);
+  check();
 }
 
 bool SaleFeed::is_wanted() const { return watchers() > 0 || bus::steady_now() < wanted_at_ + 1min; }
@@ -47,7 +47,8 @@ void SaleFeed::watch(Slot after, const Bytes& topic) {
 void SaleFeed::read() {
   if (!stale_ || std::exchange(reading_, true)) return;
   stale_ = false;
-  ask(wire::encode_any(sale::Question(sale::AskSale{})), [this](const client::Outcome& outcome) {
+  reading_since_ = bus::steady_now();
+  ask(encoded(sale::AskSale{}), [this](const client::Outcome& outcome) {
     const auto view = answer_in<sale::SaleView, sale::Answer>(outcome);
     if (!view) return end_reading(&outcome);
     edition_ = view->edition;
@@ -60,7 +61,7 @@ void SaleFeed::read() {
 
 /// What has changed since the reading has `begun` comes as an event too, with its own slot.
 void SaleFeed::read_lots(Slot begun, std::vector<std::string> order) {
-  const Bytes question = wire::encode_any(sale::Question(sale::AskLots{order.empty() ? "" : order.back()}));
+  const Bytes question = encoded(sale::AskLots{order.empty() ? "" : order.back()});
   ask(question, [this, begun, order = std::move(order)](const client::Outcome& outcome) mutable {
     const auto page = answer_in<sale::Lots, sale::Answer>(outcome);
     if (!page) return end_reading(&outcome);
@@ -77,7 +78,7 @@ void SaleFeed::read_lots(Slot begun, std::vector<std::string> order) {
 }
 
 void SaleFeed::read_room() {
-  ask(wire::encode_any(chat::Question(chat::AskRoom{{}, {}, kLines})), [this](const client::Outcome& outcome) {
+  ask(encoded(chat::AskRoom{{}, {}, kLines}), [this](const client::Outcome& outcome) {
     const auto room = answer_in<chat::RoomState, chat::Answer>(outcome);
     if (!room) return end_reading(&outcome);
     for (const auto& line : room->lines) take(line);
@@ -89,32 +90,49 @@ void SaleFeed::read_room() {
 void SaleFeed::end_reading(const client::Outcome* failure) {
   reading_ = false;
   if (failure) stale_ = true;
-  put("available", {}, failure ? "false" : "true");
   if (!failure && !place_) place_ = {1};
-  for (const Visit& visit : std::exchange(waiting_, {})) failure ? visit->answer(refusal_for(*failure)) : serve(visit);
+  confirm(reading_since_, failure);
   if (!failure) read();
+}
+
+void SaleFeed::check() {
+  read();
+  if (reading_ || std::exchange(asking_, true)) return;
+  ask(encoded(sale::AskSale{}), [this, begun = bus::steady_now()](const client::Outcome& outcome) {
+    asking_ = false;
+    const auto view = answer_in<sale::SaleView, sale::Answer>(outcome);
+    if (!view) return confirm(begun, &outcome);
+    put("sale", {}, json_of(*view));
+    stale_ = stale_ || view->edition != edition_;
+    stale_ || reading_ ? read() : confirm(begun, nullptr);
+  });
+}
+
+void SaleFeed::confirm(TimePoint begun, const client::Outcome* failure) {
+  put("available", {}, failure ? "false" : "true");
+  current_until_ = failure ? kNever : begun + kMostAge;
+  expire_whole();
+  for (auto& [arrived, visit] : std::exchange(waiting_, {})) {
+    if (failure && !place_)
+      visit->answer(refusal_for(*failure));
+    else if (visit->request.upgrades || arrived < current_until_)
+      serve(visit);
+    else
+      waiting_.emplace_back(arrived, std::move(visit));
+  }
+  if (!waiting_.empty()) check();
 }
 
 void SaleFeed::refresh() {
   put("visitors", {}, std::to_string(watchers()));
-  read();
-  if (reading_ || std::exchange(asking_, true)) return;
-  ask(wire::encode_any(sale::Question(sale::AskSale{})), [this](const client::Outcome& outcome) {
-    asking_ = false;
-    const auto view = answer_in<sale::SaleView, sale::Answer>(outcome);
-    put("available", {}, view ? "true" : "false");
-    if (!view) return;
-    put("sale", {}, json_of(*view));
-    stale_ = stale_ || view->edition != edition_;
-    read();
-  });
+  check();
   link_.find_standing("likes", false, [this, weak = weak_from_this()](const auto& group) {
     if (group && !weak.expired()) read_likes(*group, id_ + '/');
   });
 }
 
 void SaleFeed::read_likes(GroupId group, const std::string& from) {
-  link_.connection().begin_local(group, wire::encode_any(likes::Question(likes::AskCounts{from})), 1s,
+  link_.connection().begin_local(group, encoded(likes::AskCounts{from}), 1s,
                                  while_here([this, group, prefix = id_ + '/'](const client::Outcome& outcome) {
                                    const auto page = answer_in<likes::Counts, likes::Answer>(outcome);
                                    if (!page) return;

@@ -16,7 +16,8 @@ class SaleFeed final : public Feed {
   SaleFeed(Loop& loop, Link& link, std::string id, GroupId group);
   ~SaleFeed() override;
 
-  /// As serve(), once the sale has been read.
+  /// As serve(), once the sale has been read. Some changes have no event, and a lost connection has none either. So an
+  /// HTTP request also waits for a check, unless the last one is recent or the board says that it is unavailable.
   void serve_when_read(const Visit& visit);
   /// Once a second: asks for what no event tells.
   void refresh();
@@ -32,6 +33,10 @@ class SaleFeed final : public Feed {
   void ask(const Bytes& question, Link::Done done);
   void watch(Slot after, const Bytes& topic);
 
+  /// Asks the sale whether the board is current, and reads it again if not.
+  void check();
+  /// Ends a check or a reading that began at `begun`, and responds to the requests that waited for it.
+  void confirm(TimePoint begun, const client::Outcome* failure);
   void read();
   void read_lots(Slot begun, std::vector<std::string> order);
   void read_room();
@@ -46,8 +51,10 @@ class SaleFeed final : public Feed {
   const std::string id_;
   const GroupId group_;
   std::map<Bytes, std::uint64_t> watches_;
-  std::vector<Visit> waiting_;
+  std::vector<std::pair<TimePoint, Visit>> waiting_;  ///< with their times of arrival
   TimePoint wanted_at_;
+  TimePoint reading_since_;
+  TimePoint current_until_ = kLongAgo;  ///< Requests that arrive before this need no check.
   bool stale_ = true;
   bool reading_ = false;
   bool asking_ = false;

@@ -6,7 +6,6 @@
 #include <charconv>
 #include <optional>
 
-#include "client/web/api/json.hpp"
 #include "common/base/check.hpp"
 
 namespace gavel::web {
@@ -17,9 +16,10 @@ std::optional<std::string> unescaped(std::string_view text, char plus) {
   for (std::size_t i = 0; i < text.size(); ++i) {
     out += text[i] == '+' ? plus : text[i];
     if (text[i] != '%') continue;
-    const auto byte = from_hex(text.substr(i + 1, 2));
-    if (!byte || byte->empty()) return {};
-    out.back() = byte->front();
+    const auto digits = text.substr(i + 1, 2);
+    unsigned char byte = 0;
+    if (std::from_chars(digits.data(), digits.data() + digits.size(), byte, 16).ptr - digits.data() != 2) return {};
+    out.back() = static_cast<char>(byte);
     i += 2;
   }
   return out;
@@ -76,12 +76,5 @@ Content compressed(std::string_view type, SharedBytes plain) {
 }
 
 Response json_response(std::string json, unsigned status) { return {status, {kJson, share(std::move(json))}}; }
-
-Response refusal(unsigned status, std::string_view verdict, std::string_view message) {
-  Response response = json_response(text_of({{"verdict", verdict}, {"message", message}}), status);
-  if (status == 429 || status == 503) response.headers["Retry-After"] = "1";
-  if (status == 401) response.headers["WWW-Authenticate"] = "Bearer";
-  return response;
-}
 
 }  // namespace gavel::web

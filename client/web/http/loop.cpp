@@ -38,8 +38,8 @@ void Loop::when_readable(int fd, Task task) {
   wait_to_read(std::make_shared<asio::posix::stream_descriptor>(asio_->io, ::dup(fd)), std::move(task));
 }
 
-void Loop::on_hangup(Task task) {
-  wait_for_signal(std::make_shared<asio::signal_set>(asio_->io, SIGHUP), std::move(task));
+void Loop::on_signal(int number, Task task) {
+  wait_for_signal(std::make_shared<asio::signal_set>(asio_->io, number), std::move(task));
 }
 
 struct Timer::State {

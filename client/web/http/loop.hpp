@@ -21,7 +21,7 @@ class Loop {
   void post(Task task);
   /// Each time. The descriptor stays its owner's.
   void when_readable(int fd, Task task);
-  void on_hangup(Task task);
+  void on_signal(int number, Task task);
 
   struct Asio;
   Asio& asio() { return *asio_; }

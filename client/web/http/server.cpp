@@ -1,6 +1,8 @@
 #include "client/web/http/server.hpp"
 
 #include <algorithm>
+#include <array>
+#include <csignal>
 #include <iostream>
 #include <optional>
 
@@ -37,18 +39,19 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
     const Content& content = response.content;
     const bool gzip = content.gzip && request.header("accept-encoding").find("gzip") != std::string_view::npos;
     body_ = gzip ? content.gzip : content.plain ? content.plain : share({});
-    response_.emplace().result(response.status);
-    for (const Fields* fields : {&headers, &response.headers})
-      for (const auto& [name, value] : *fields) response_->set(name, value);
-    if (!content.type.empty()) response_->set(http::field::content_type, std::string(content.type));
-    if (gzip) response_->set(http::field::content_encoding, "gzip");
-    if (response.status != 204 && response.status != 304) response_->content_length(body_->size());
-    if (parser_->get().method() != http::verb::head) response_->body() = {body_->data(), body_->size()};
-    response_->keep_alive(goes_on_);
+    Fields& fields = response.headers;
+    fields.merge(headers);
+    if (!content.type.empty()) fields["Content-Type"] = content.type;
+    if (gzip) fields["Content-Encoding"] = "gzip";
+    if (response.status != 204 && response.status != 304) fields["Content-Length"] = std::to_string(body_->size());
+    if (!goes_on_) fields["Connection"] = "close";
+    const auto reason = http::obsolete_reason(http::int_to_status(response.status));
+    head_ = "HTTP/1.1 " + std::to_string(response.status) + ' ' + std::string(reason) + "\r\n";
+    for (const auto& [name, value] : fields) head_.append(name).append(": ").append(value).append("\r\n");
+    head_ += "\r\n";
+    if (parser_->get().method() == http::verb::head) body_ = share({});
     end_in(kHttpPatience * static_cast<std::int64_t>(1 + body_->size() / 65536));
-    http::async_write(transport_, *response_, [self = shared_from_this()](ErrorCode error, std::size_t /*size*/) {
-      if (!error) self->on_written();
-    });
+    write_from(0);
   }
 
   void upgrade(std::function<void(const std::shared_ptr<Channel>&)> opened) override {
@@ -98,8 +101,18 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
     serving_.handle(shared_from_this());
   }
 
+  /// Beast's serializer would do the same, and take seconds to compile.
+  void write_from(std::size_t sent) {
+    if (sent == head_.size() + body_->size()) return on_written();
+    const std::array<asio::const_buffer, 2> rest{asio::buffer(std::as_const(head_)) + sent,
+                                                 asio::buffer(*body_) + (sent - std::min(sent, head_.size()))};
+    transport_.async_write_some(rest, [self = shared_from_this(), sent](ErrorCode error, std::size_t size) {
+      if (!error) self->write_from(sent + size);
+    });
+  }
+
   void on_written() {
-    response_.reset();
+    std::string().swap(head_);
     body_.reset();
     buffer_.shrink_to_fit();
     if (goes_on_) return read();
@@ -132,7 +145,7 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
   asio::steady_timer timer_{transport_.get_executor()};
   beast::flat_buffer buffer_{2 * kMaxBody};
   std::optional<http::request_parser<http::string_body>> parser_;
-  std::optional<http::response<http::span_body<const char>>> response_;
+  std::string head_;
   SharedBytes body_;
   bool goes_on_ = false;
 };
@@ -192,7 +205,7 @@ class Listener {
 
 Result<bus::Address> serve(Loop& loop, Serving serving) {
   const auto listener = std::make_shared<Listener>(loop, std::move(serving));
-  loop.on_hangup([listener] {
+  loop.on_signal(SIGHUP, [listener] {
     if (const auto taken = listener->take_certificate(); !taken)
       std::cerr << "gavel-web: certificate reload failed, so the previous certificate stays in use: "
                 << taken.error().message << '\n';

@@ -1,0 +1,113 @@
+#include "client/web/program.hpp"
+
+#include <sys/resource.h>
+
+#include <csignal>
+#include <iostream>
+
+#include "client/print/advice.hpp"
+#include "client/remote/pass.hpp"
+#include "client/web/api/json.hpp"
+#include "client/web/http/server.hpp"
+#include "client/web/site.hpp"
+#include "common/bus/clock.hpp"
+#include "common/bus/standard_streams.hpp"
+#include "common/keys/key_text.hpp"
+
+namespace gavel::web {
+namespace {
+
+/// As many of the wanted ones as the system allows.
+std::uint32_t room_for(std::uint32_t connections) {
+  constexpr rlim_t kOwn = 256 + kMostTurnedAway;
+  rlimit limit{};
+  getrlimit(RLIMIT_NOFILE, &limit);
+  limit.rlim_cur = limit.rlim_max;
+  setrlimit(RLIMIT_NOFILE, &limit);
+  if (limit.rlim_max >= connections + kOwn) return connections;
+  const auto room = static_cast<std::uint32_t>(std::max(limit.rlim_max, kOwn + 16) - kOwn);
+  std::cerr << "gavel-web: warning: the open file limit allows only " << room << " of " << connections
+            << " connections; raise ulimit -n or lower --connections\n";
+  return room;
+}
+
+/// Returns whether there is a key at all.
+bool check_holder(const cli::Settings& settings, keys::Holder wanted, const std::string& option,
+                  const std::string& made_by) {
+  const auto key = cli::need(cli::key_for(settings));
+  if (key && key->holder != wanted)
+    cli::fail_with(cli::Exit::not_authorised, option + " must be " + keys::what_is(wanted) +
+                                                  ", but the file contains " + keys::what_is(key->holder) +
+                                                  "; create the key with: gavel cluster keygen --from house.key " +
+                                                  made_by + " FILE");
+  return key.has_value();
+}
+
+std::unique_ptr<cli::Connection> connect(cli::Settings settings) {
+  settings.as = "gavel-web";
+  settings.for_visitors = settings.stays = true;
+  return cli::need(cli::Connection::to_any(settings));
+}
+
+void warn_of_free_names(Link& link) {
+  link.look(kDirectoryGroup, encoded(directory::AskHouseRules{}), {}, [](const client::Outcome& outcome) {
+    if (const auto now = answer_in<directory::HouseRulesNow, directory::Answer>(outcome);
+        now && !now->rules.accounts_required)
+      std::cerr << "gavel-web: warning: this cluster does not require accounts, so a visitor who creates an account "
+                   "gets any paddle that has the same name; run: gavel cluster settings --accounts required\n";
+  });
+}
+
+void run(WebOptions options) {
+  Loop loop;
+  for (const int number : {SIGUSR1, SIGUSR2})
+    loop.on_signal(number, [name = number == SIGUSR1 ? "SIGUSR1" : "SIGUSR2"] {
+      std::cerr << "gavel-web: ignored " << name << "; to stop the server, send SIGTERM\n";
+    });
+  options.connections = room_for(options.connections);
+  cli::Settings operators = options.settings;
+  operators.key = options.operators_key;
+  const bool live = options.recording.empty();
+  const bool shows_house = options.house != "nobody";
+  if (live && check_holder(options.settings, keys::Holder::web, "--key", "--web") && shows_house &&
+      !check_holder(operators, keys::Holder::operators, "--operator-key", "--operator"))
+    cli::fail_with(cli::Exit::not_authorised,
+                   "--house requires an operator key because the cluster is encrypted; add --operator-key ops.key");
+  const auto link = live ? std::make_unique<Link>(loop, connect(options.settings)) : nullptr;
+  const auto house =
+      shows_house ? std::make_unique<House>(loop, operators, options.recording, options.allows_faults) : nullptr;
+  Door door(options);
+  Site site(options, loop, door, link.get(), house.get());
+  const auto address = serve(loop, {options.listen, options.certificate, options.certificate_key,
+                                    [&door](const std::string& peer) { return door.admit(bus::steady_now(), peer); },
+                                    [&site](const Visit& visit) { site.handle(visit); }});
+  if (!address) cli::fail_with(cli::Exit::internal, address.error().message);
+  if (!bus::is_loopback(address->host) && options.certificate.empty() && options.proxies.empty())
+    std::cerr << "gavel-web: warning: passwords are sent unencrypted; enable TLS with --certificate, or run behind a "
+                 "TLS proxy and set --proxy\n";
+  if (link && (!bus::is_loopback(address->host) || !options.proxies.empty())) warn_of_free_names(*link);
+  const std::string url = (options.certificate.empty() ? "http://" : "https://") + bus::to_text(*address);
+  std::cout << (options.settings.format == cli::Format::table ? "gavel-web serves " + url + (live ? "" : "/house")
+                                                              : text_of({{"url", url}}))
+            << std::endl;
+  loop.run();
+  std::_Exit(0);  // it keeps nothing, and visitors go on elsewhere
+}
+
+}  // namespace
+
+int run_program(int argc, char** argv) {
+  bus::keep_standard_streams();
+  const auto parsed = parse_options(argc, argv);
+  if (const int* code = std::get_if<int>(&parsed)) return *code;
+  std::signal(SIGPIPE, SIG_IGN);
+  try {
+    run(std::get<WebOptions>(parsed));
+  } catch (const cli::Failure& failure) {
+    std::cerr << "gavel-web: " << failure.message << '\n';
+    return static_cast<int>(failure.code);
+  }
+  return 0;
+}
+
+}  // namespace gavel::web
