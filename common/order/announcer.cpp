@@ -14,7 +14,7 @@ void Announcer::on_time() {
   if (heard_leader_ && !hears) {
     core_.beat_now();
     if (core_.leader_term == core_.promised && !core_.stalled)
-      core_.say(NoteKind::suspected, "suspects its leader " + print(core_.leader_term.uid));
+      core_.say(NoteKind::suspected, "suspects that its leader has failed: " + print(core_.leader_term.uid));
   }
   if (heard_leader_ != hears) core_.leaderless_since = hears ? kNever : core_.now.at;
   heard_leader_ = hears;

@@ -76,7 +76,7 @@ void Commitment::apply(Slot slot) {
   auto own = core_.applier.apply(slot, entry, core_.setup.self, view ? &*view : nullptr, core_.out->events);
   if (lost_file()) return;
   core_.commit = slot;
-  if (core_.narrates_slots) core_.say(NoteKind::committed, "commits slot " + print(slot));
+  if (core_.narrates_slots) core_.say(NoteKind::committed, "commits log index " + print(slot));
   for (auto& batch : own) core_.publisher.applied(std::move(batch), core_.now.at, core_.out->answers);
 }
 

@@ -174,7 +174,7 @@ void Core::promise(const wire::Term& term) {
   role_state = Following{};
   stalled = false;
   stalled_since = now.at;
-  if (!observer()) say(NoteKind::promised, "promises " + print(term));
+  if (!observer()) say(NoteKind::promised, "moves to term " + print(term));
 }
 
 void Core::append(wire::FullEntry entry) {
@@ -182,14 +182,15 @@ void Core::append(wire::FullEntry entry) {
   GAVEL_CHECK(entry.payloads.size() == entry.entry.batches.size(), "I6: an entry holds every batch that it names");
   journal.append(slot, entry, out->persists);
   for (std::size_t i = 0; i < entry.payloads.size(); ++i) streams.ordered(entry.entry.batches[i], entry.payloads[i]);
-  if (entry.entry.config) say(NoteKind::configured, "slot " + print(slot) + ": " + print(*entry.entry.config));
+  if (entry.entry.config)
+    say(NoteKind::configured, "changes its membership at log index " + print(slot) + ": " + print(*entry.entry.config));
   log.append(std::move(entry));
   stamped_at = now.at;
 }
 
 void Core::cut_to(Slot last_kept) {
   GAVEL_CHECK(last_kept >= commit, "I3: a committed entry is never cut");
-  say(NoteKind::cut, "cuts its tail after " + print(last_kept) + ", which ended at " + print(log.last()));
+  say(NoteKind::cut, "discards its uncommitted entries " + print(last_kept.next()) + " to " + print(log.last()));
   auto gone = log.cut(last_kept);
   journal.cut(last_kept, out->persists);
   match = std::min(match, last_kept);
@@ -215,7 +216,7 @@ Result<void> Core::install(const wire::SnapshotRecord& snapshot, Rope encoded) {
     publisher.covered(mine->second.number);
   awaiting_file.reset();
   forget_before(snapshot.slot);
-  say(NoteKind::snapshot_installed, "installs the snapshot at " + print(snapshot.slot));
+  say(NoteKind::snapshot_installed, "installs the snapshot at log index " + print(snapshot.slot));
   return {};
 }
 
@@ -270,7 +271,7 @@ void Core::make_snapshot() {
   log.compact(made, encoded, retained, retained_bytes);
   journal.snapshot(made.slot, std::move(encoded), true, false, out->persists);
   forget_before(made.slot);
-  say(NoteKind::snapshot_made, "makes a snapshot at " + print(made.slot));
+  say(NoteKind::snapshot_made, "takes a snapshot at log index " + print(made.slot));
 }
 
 void Core::forget_before(Slot slot) {

@@ -39,7 +39,7 @@ void Election::on_time() {
 void Election::on_hand_over(const wire::Member& from, const wire::HandOver& message) {
   if (message.term != core_.promised || from.uid != message.term.uid || !core_.now.sure) return;
   if (!core_.follows() || !core_.is_voter() || core_.journal.failed() || core_.diverged) return;
-  core_.say(NoteKind::handed_over, "is asked by " + print(from.uid) + " to take over");
+  core_.say(NoteKind::handed_over, "is asked by " + print(from.uid) + " to take over the leadership");
   start_next(message.appointed ? Cause::appointment : Cause::hand_over);
 }
 
@@ -56,8 +56,8 @@ Ballot& Election::open_ballot(std::uint64_t round, Cause cause) {
   ballot.lasts_until(core_.now.at + timeout + core_.random.between(0us, timeout / 5));
   core_.candidacy.took_part(core_.now.at);
   core_.say(NoteKind::candidate, std::string("starts an election for term ") + print(term) +
-                                     (cause == Cause::vacancy ? "" : ", as hand-over") + ", its log ends at " +
-                                     print(own_vote()));
+                                     (cause == Cause::vacancy ? "" : " in a leadership transfer") +
+                                     "; its log ends at index " + print(own_vote()));
   return ballot;
 }
 

@@ -19,7 +19,7 @@ void Follower::on_beat(const wire::Member& from, const wire::Beat& beat) {
   const bool leads = beat.role == wire::Role::leader && beat.promised.uid == from.uid;
   if (leads ? beat.promised > core_.promised : beat.following == beat.promised && beat.following > core_.promised) {
     core_.promise(beat.promised);
-    core_.say(NoteKind::followed, "follows term " + print(beat.promised) + ", heard from " + print(from.uid));
+    core_.say(NoteKind::followed, "follows term " + print(beat.promised) + ", reported by " + print(from.uid));
   }
   if (leads && beat.promised == core_.promised && !core_.leads()) {
     core_.hear_leader(beat.promised, core_.now.at + Rest::credit(beat));

@@ -14,8 +14,8 @@ void Leadership::begin(const Victory& victory) {
   core_.role_state.emplace<Reign>(core_.options, core_.now.at, victory.cause == Cause::appointment);
   core_.match = core_.log.last();
   core_.hear_leader(core_.promised);
-  core_.say(NoteKind::elected, "leads term " + print(core_.promised) + " from slot " + print(core_.log.last().next()) +
-                                   ", " + print(core_.config()));
+  core_.say(NoteKind::elected, "leads term " + print(core_.promised) + " from log index " +
+                                   print(core_.log.last().next()) + ", " + print(core_.config()));
   wire::Entry view;
   view.kind = wire::EntryKind::view;
   view.rotation = rotation_.owners(victory);
@@ -56,7 +56,7 @@ void Leadership::on_time() {
   measure_rounds();
   if (core_.journal.failed()) return step_down("its disk failed");
   if (core_.diverged) return step_down("its state differs from the majority's");
-  if (!keeps_majority(*reign)) return step_down("no majority follows");
+  if (!keeps_majority(*reign)) return step_down("it has lost its quorum");
   if (yields_to_higher_promise(*reign)) return;
   if (reign->hand_over) return drive_hand_over();
   if (rotation_.is_to_change(*reign)) return lead_anew();
@@ -179,7 +179,7 @@ void Leadership::hand_over_to(Uid chosen, bool appointed) {
       std::clamp<Duration>(peer.hand_over_backoff * 2, 4 * core_.options.heartbeat, core_.options.backoff_limit);
   peer.hand_over_not_before = core_.now.at + peer.hand_over_backoff;
   core_.say(NoteKind::handing_over,
-            "hands over to " + print(chosen) + (appointed ? ", as the operator wants," : "") + " and stops ordering");
+            "transfers the leadership to " + print(chosen) + (appointed ? " at an operator's request" : ""));
   drive_hand_over();
 }
 

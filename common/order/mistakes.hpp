@@ -72,4 +72,11 @@ inline bool broken(Mistake mistake) { return active_mistake() == mistake; }
 constexpr bool broken(Mistake /*mistake*/) { return false; }
 #endif
 
+/// Some assertions are skipped while a bug is injected, so that the simulator's checkers have to find it.
+#ifdef GAVEL_MUTANTS
+inline bool has_injected_bug() { return active_mistake() != Mistake::none; }
+#else
+constexpr bool has_injected_bug() { return false; }
+#endif
+
 }  // namespace gavel::order

@@ -8,6 +8,7 @@
 #include "common/order/core.hpp"
 #include "common/order/election.hpp"
 #include "common/order/follower.hpp"
+#include "common/order/invariants.hpp"
 #include "common/order/leadership.hpp"
 #include "common/order/mistakes.hpp"
 #include "common/order/repair.hpp"
@@ -260,8 +261,18 @@ Replica::Replica(Setup setup, Recovered recovered, std::unique_ptr<StateMachine>
     : parts_(std::make_unique<Parts>(std::move(setup), std::move(recovered), std::move(machine), now)) {}
 Replica::~Replica() = default;
 
+namespace {
+
+Progress progress_of(const Core& core) {
+  return {core.self(),     core.promised, core.leads(), core.diverged,   core.applier.level(),
+          core.log.base(), core.commit,   core.match,   core.log.last(), core.log.derived().view.term};
+}
+
+}  // namespace
+
 void Replica::step(Now now, Event event, Effects& effects) {
   auto& parts = *parts_;
+  const Progress before = progress_of(parts.core);
   Duration since = now.at - std::exchange(parts.core.now, now).at;
   if (rests()) since = now.at - parts.core.beat.at();
   if (const auto* stood = std::get_if<StoodStill>(&event)) since = stood->time;
@@ -276,6 +287,9 @@ void Replica::step(Now now, Event event, Effects& effects) {
     parts.settle();
   }
   parts.core.out = nullptr;
+  if (has_injected_bug()) return;
+  const char* const invariant = broken_invariant(before, progress_of(parts.core));
+  GAVEL_CHECK(invariant == nullptr, invariant);
 }
 
 void Replica::apply_all(Now now) {

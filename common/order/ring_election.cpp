@@ -87,7 +87,8 @@ void RingElection::on_token(const wire::Member& from, wire::Token token) {
 
   if (swallows(token)) {
     const bool higher = core_.self() > candidate;
-    core_.say(NoteKind::swallowed, "swallows the token " + print(term) + " of a lower " + (higher ? "uid" : "rank"));
+    core_.say(NoteKind::swallowed,
+              "discards the token " + print(term) + " of a candidate with a lower " + (higher ? "uid" : "rank"));
     if (!higher) core_.candidacy.overrules();
     return start(higher ? term.round : term.round + 1, Cause::vacancy,
                  broken(Mistake::swallow_keeps_votes) ? token.votes : std::vector<wire::Vote>{});
@@ -141,14 +142,15 @@ void RingElection::on_home(const wire::Token& token) {
   }
   if (broken(Mistake::votes_kept)) old_votes_ = ballot->votes;
   ballot->home = true;
-  core_.say(NoteKind::token_home, "has its token home with " + std::to_string(ballot->votes.size()) + " votes");
+  core_.say(NoteKind::token_home,
+            "receives its own token back with " + std::to_string(ballot->votes.size()) + " votes");
   recover(true);
 }
 
 void RingElection::ask_directly(Ballot& ballot) {
   ballot.asked = true;
   ballot.ask.clear();
-  core_.say(NoteKind::asked_directly, "asks the missing voters directly");
+  core_.say(NoteKind::asked_directly, "requests the missing votes directly");
   for (const auto voter : core_.config().voters) {
     if (voter == core_.self() || ballot.votes.contains(voter) || ballot.silent.contains(voter)) continue;
     wire::Token token;
@@ -189,8 +191,8 @@ void RingElection::recover(bool first_check) {
       ballot->best = best->first;
       ballot->got = core_.commit;
       ballot->tries = 0;
-      core_.say(NoteKind::recovering,
-                "restores from " + print(best->first) + ", whose log ends at " + print(best->second));
+      core_.say(NoteKind::recovering, "fetches missing entries from " + print(best->first) +
+                                          ", whose log ends at index " + print(best->second));
     }
     if (++ballot->tries > kFetchTries) {  // silent: it is left out of the count, its vote with it
       ballot->silent.insert(ballot->best);
@@ -218,7 +220,7 @@ void RingElection::on_recovered(Uid from, Slot agreed) {
   ballot->tries = 0;
   ballot->fetch.clear();  // the own disk's turn: its time is not the voter's silence
   ballot->lasts_until(std::max(ballot->until, core_.now.at + core_.options.election_timeout));
-  core_.say(NoteKind::adopted, "adopts the log of " + print(from) + " up to " + print(agreed));
+  core_.say(NoteKind::adopted, "adopts the log of " + print(from) + " up to index " + print(agreed));
   core_.run_when_durable([this, term = ballot->term] {
     if (core_.ballot() != nullptr && core_.ballot()->term == term) recover(false);
   });

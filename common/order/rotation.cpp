@@ -66,7 +66,7 @@ bool Rotation::stalls(Reign& reign) {
     return false;
   }
   if (core_.now.at - reign.awaited_since <= core_.options.stall) return false;
-  core_.say(NoteKind::stalled, "finds that " + print(owner->uid) + " leaves its slot empty");
+  core_.say(NoteKind::stalled, "finds that " + print(owner->uid) + " does not order entries in its turn");
   core_.peers.at(owner->uid).turn_not_before = core_.now.at + next_backoff(owner->uid);
   return true;
 }

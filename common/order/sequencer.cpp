@@ -81,10 +81,18 @@ void Sequencer::put(wire::Entry entry) {
   entry.owner = core_.self();
   entry.stamp = broken(Mistake::clock_back) ? core_.now.wall : core_.time(core_.now);
   wire::FullEntry full{entry, {}};
-  for (const auto& ref : entry.batches) full.payloads.push_back(core_.streams.payload(ref));
+  GAVEL_CHECK(entry.term >= core_.log.last_term() || has_injected_bug(), "I2: terms never decrease along the log");
+  GAVEL_CHECK(entry.stamp >= core_.log.last_stamp() || has_injected_bug(), "I8: time never decreases along the log");
+  for (const auto& ref : entry.batches) {
+    const auto last = core_.last_ordered().find(ref.publisher);
+    const wire::StreamMark mark{ref.publisher, ref.incarnation, ref.number};
+    GAVEL_CHECK(last == core_.last_ordered().end() || last->second < mark || has_injected_bug(),
+                "I5: a batch is ordered once, after the earlier batches of its stream");
+    full.payloads.push_back(core_.streams.payload(ref));
+  }
   if (core_.narrates_slots)
-    core_.say(NoteKind::ordered,
-              "orders " + std::to_string(entry.batches.size()) + " batches at slot " + print(core_.log.last().next()));
+    core_.say(NoteKind::ordered, "orders " + std::to_string(entry.batches.size()) + " batches at log index " +
+                                     print(core_.log.last().next()));
   if (pending_.previous + pending_.entries.size() != core_.log.last()) flush();  // another's came in between
   if (pending_.entries.empty()) {
     pending_.previous = core_.log.last();

@@ -104,7 +104,7 @@ TEST_CASE("a hand-over whose successor is gone is given up at once") {
   pipe.run(200ms);
   pipe.crash(1);
   pipe.step(3, TransferTo{Uid{1}});
-  REQUIRE(pipe[3].noted("stops ordering"));
+  REQUIRE(pipe[3].noted("transfers the leadership"));
   pipe.step(3, PeerLost{Uid{1}});
   REQUIRE(pipe.propose(2, "a", 20ms));
   CHECK(pipe.leader() == 3);

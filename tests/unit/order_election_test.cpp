@@ -125,7 +125,7 @@ TEST_CASE("P3: the winner restores what only a lower voter holds") {
   });
   REQUIRE(pipe.propose(1, "c"));
   CHECK(pipe.leader() == 2);
-  CHECK(pipe[2].noted("restores from n1"));
+  CHECK(pipe[2].noted("fetches missing entries from n1"));
   REQUIRE(pipe.until([&] { return pipe.agree(); }));
   CHECK(pipe[2].machine->list() == "a,b,c");
 }
@@ -194,7 +194,7 @@ TEST_CASE("P3: a candidate that cut its tail while restoring goes by the log tha
   });
   for (const std::uint64_t uid : {1, 2, 3}) pipe.start(uid);
   REQUIRE(pipe.until([&] { return pipe.leader() == 3; }));
-  CHECK(pipe[3].noted("cuts its tail after 1, which ended at 2"));
+  CHECK(pipe[3].noted("discards its uncommitted entries 2 to 2"));
   CHECK(pipe.at(3).entry(Slot{2}).term == term(3, 2));
   CHECK(pipe.at(3).view().slot == Slot{3});
   CHECK(to_itself == 0);
@@ -214,7 +214,7 @@ TEST_CASE("P2: a leader that was cut off steps down, and what only it had ordere
   CHECK(pipe.until([&] { return pipe[3].noted("steps down"); }));
   pipe.heal();
   REQUIRE(pipe.until([&] { return !pipe[3].answers.empty(); }));
-  CHECK(pipe[3].noted("cuts its tail"));
+  CHECK(pipe[3].noted("discards its uncommitted entries"));
   REQUIRE(pipe.until([&] { return pipe.agree(); }));
   CHECK(pipe[1].machine->list() == "a,cut off");
 }

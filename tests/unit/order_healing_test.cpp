@@ -109,7 +109,7 @@ TEST_CASE("a restarted member whose tail is not the leader's fetches from the po
   for (int i = 0; i < 5; ++i) REQUIRE(pipe.propose(1, "y"));
   pipe.start(3);
   REQUIRE(pipe.until([&] { return pipe.agree(); }));
-  CHECK(pipe[3].noted("cuts its tail"));
+  CHECK(pipe[3].noted("discards its uncommitted entries"));
   CHECK(pipe[3].machine->list() == "x,x,x,x,x,y,y,y,y,y,lost");  // the batch was on its disk, and found a leader
 }
 

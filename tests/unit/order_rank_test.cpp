@@ -50,7 +50,7 @@ TEST_CASE("a lower uid of a higher rank swallows a token, and starts in a round 
   const auto round = pipe.at(1).promised().round + 1;
   pipe.lose([](std::uint64_t, std::uint64_t, const wire::OrderMessage&) { return true; });
   pipe.step(1, Received{pipe[2].self, token_of(term(round, 2))});
-  CHECK(pipe[1].noted("of a lower rank"));
+  CHECK(pipe[1].noted("with a lower rank"));
   CHECK(pipe.at(1).promised() == term(round + 1, 1));
   SECTION("once only before there is a leader: ranks are hearsay, and must not keep elections going") {
     pipe.step(1, Received{pipe[2].self, token_of(term(round + 2, 2), true)});
