@@ -3,8 +3,9 @@
 #pragma once
 
 #include <cstdint>
+#include <new>
 #include <string>
-#include <tl/expected.hpp>
+#include <type_traits>
 #include <utility>
 
 #include "common/base/ids.hpp"
@@ -81,13 +82,94 @@ struct ClusterError {
   RequestNumber number = {};
 };
 
-template <class T>
-using ClusterResult = tl::expected<T, ClusterError>;
-
+/// What fail() returns. It converts to any ClusterResult.
+struct Failed {
+  ClusterError error;
+  ~Failed();
+};
 using gavel::fail;
-inline tl::unexpected<ClusterError> fail(ErrorKind kind, std::string message, Help help = {}) {
-  return tl::unexpected<ClusterError>(ClusterError{kind, std::move(message), std::move(help), {}, {}});
-}
-inline tl::unexpected<ClusterError> fail(ClusterError error) { return tl::unexpected<ClusterError>(std::move(error)); }
+Failed fail(ErrorKind kind, std::string message, Help help = {});
+Failed fail(const ClusterError& error);
+
+/// A value or a ClusterError, with the interface of tl::expected. The clients have about a hundred result types, and
+/// tl::expected instantiates fifty functions for each, which was a fifth of their compile time.
+template <class T>
+class ClusterResult;
+
+template <>
+class ClusterResult<void> {
+ public:
+  ClusterResult();
+  ClusterResult(Failed&& failed);
+  ClusterResult(const ClusterResult& other);
+  ClusterResult& operator=(const ClusterResult& other);
+  ~ClusterResult();
+
+  explicit operator bool() const { return succeeded_; }
+  ClusterError& error() { return error_; }
+  const ClusterError& error() const { return error_; }
+
+ private:
+  bool succeeded_ = true;
+  ClusterError error_;
+};
+
+template <class T>
+class ClusterResult {
+ public:
+  ClusterResult() : value_() {}
+  template <class From = T>
+  requires(!std::is_same_v<std::remove_cvref_t<From>, ClusterResult> && std::is_convertible_v<From, T>)
+      ClusterResult(From&& value)
+      : value_(std::forward<From>(value)) {}
+  ClusterResult(Failed&& failed) : status_(std::move(failed)) {}
+  ClusterResult(const ClusterResult& other) : status_(other.status_) {
+    if (status_) new (&value_) T(other.value_);
+  }
+  ClusterResult(ClusterResult&& other) noexcept : status_(other.status_) {
+    if (status_) new (&value_) T(std::move(other.value_));
+  }
+  ClusterResult& operator=(ClusterResult other) noexcept {
+    if (status_) value_.~T();
+    status_ = other.status_;
+    if (status_) new (&value_) T(std::move(other.value_));
+    return *this;
+  }
+  ~ClusterResult() {
+    if (status_) value_.~T();
+  }
+
+  explicit operator bool() const { return static_cast<bool>(status_); }
+  ClusterError& error() { return status_.error(); }
+  const ClusterError& error() const { return status_.error(); }
+  T* operator->() { return &value_; }
+  const T* operator->() const { return &value_; }
+  T& operator*() & { return value_; }
+  const T& operator*() const& { return value_; }
+  T&& operator*() && { return std::move(value_); }
+  T value_or(T otherwise) const { return status_ ? value_ : otherwise; }
+
+  /// Passes the value to a function that can fail, or keeps the error.
+  template <class Next>
+  auto and_then(Next next) && -> decltype(next(std::declval<T>())) {
+    if (!status_) return fail(error());
+    return next(std::move(value_));
+  }
+  /// Converts the value, or keeps the error.
+  template <class Convert, class To = decltype(std::declval<Convert>()(std::declval<T>()))>
+  ClusterResult<To> map(Convert convert) && {
+    if (!status_) return fail(error());
+    if constexpr (std::is_void_v<To>)
+      return convert(std::move(value_)), ClusterResult<To>();
+    else
+      return convert(std::move(value_));
+  }
+
+ private:
+  ClusterResult<void> status_;
+  union {
+    T value_;
+  };
+};
 
 }  // namespace gavel::cli

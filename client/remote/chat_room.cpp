@@ -36,7 +36,7 @@ ChatRoom::~ChatRoom() {
 
 ClusterResult<void> ChatRoom::enter(std::uint32_t history) {
   auto names = cluster_.names();
-  if (!names) return fail(std::move(names.error()));
+  if (!names) return fail(names.error());
   names_ = *std::move(names);
   learn_at_ = bus::steady_now() + kLearnNames;
   const auto reply = require_in_room(cluster_, place_, chat::Enter{place_.room, who_});
@@ -60,7 +60,7 @@ ClusterResult<void> ChatRoom::enter(std::uint32_t history) {
 
 ClusterResult<chat::RoomState> ChatRoom::look(std::uint32_t lines) {
   auto names = cluster_.names();
-  if (!names) return fail(std::move(names.error()));
+  if (!names) return fail(names.error());
   names_ = *std::move(names);
   return look_into_room(cluster_, place_, who_, lines).map([](auto told) { return std::move(told.value); });
 }
@@ -93,9 +93,9 @@ void ChatRoom::watch(Slot slot, const Bytes& topic) {
 }
 
 void ChatRoom::on_event(const client::Event& event) {
-  const auto decoded = wire::decode_any<chat::Event>(event.body);
+  const wire::Decoded<chat::Event> decoded(event.body);
   if (!decoded || restored_) return;
-  if (const auto* said = std::get_if<chat::Said>(&*decoded)) on_line(said->line);
+  if (const auto* said = decoded.get_if<chat::Said>()) on_line(said->line);
 }
 
 void ChatRoom::on_line(const chat::Line& line) {
@@ -134,7 +134,7 @@ ClusterResult<void> ChatRoom::go_on_restored() {
     return RoomPlace{place_.room, auction.group, auction};
   })
                             : find_room(cluster_, place_.room, true);
-  if (!now) return fail(std::move(now.error()));
+  if (!now) return fail(now.error());
   if (now->group == place_.group && !restored_)
     return fail(ErrorKind::not_found, "the room " + place_.room + " is closed: its auction has ended and was archived");
   if (now->group != place_.group) outbox_.move_to(*now);
@@ -175,31 +175,31 @@ void ChatRoom::renewed(const chat::RoomRules& rules) {
 void ChatRoom::stay() {
   stay_at_ = bus::steady_now() + stay_every_;
   if (staying_) return;
-  staying_ = cluster_.connection().begin_command(
-      place_.group, wire::encode_any(chat::Command(chat::Stay{place_.room, who_})), stay_every_,
-      [this](const client::Outcome& outcome) {
-        staying_.reset();
-        const auto reply = wire::decode_any<chat::Reply>(outcome.body);
-        const auto* judged = reply ? std::get_if<chat::RoomReply>(&*reply) : nullptr;
-        if (judged == nullptr) return;
-        if (judged->verdict == chat::Verdict::done) return renewed(judged->rules);
-        // Not heard of for too long, e.g. because the program was stopped.
-        outbox_.put_first(chat::Enter{place_.room, who_});
-      });
+  staying_ =
+      cluster_.connection().begin_command(place_.group, wire::encode_as<chat::Command>(chat::Stay{place_.room, who_}),
+                                          stay_every_, [this](const client::Outcome& outcome) {
+                                            staying_.reset();
+                                            const wire::Decoded<chat::Reply> reply(outcome.body);
+                                            const auto* judged = reply.get_if<chat::RoomReply>();
+                                            if (judged == nullptr) return;
+                                            if (judged->verdict == chat::Verdict::done) return renewed(judged->rules);
+                                            // Not heard of for too long, e.g. because the program was stopped.
+                                            outbox_.put_first(chat::Enter{place_.room, who_});
+                                          });
 }
 
 void ChatRoom::learn_names() {
   learn_at_ = bus::steady_now() + kLearnNames;
   if (learning_) return;
-  learning_ = cluster_.connection().begin_local(
-      kDirectoryGroup, wire::encode_any(directory::Question(directory::AskNodes{})), kLearnNames,
-      [this](const client::Outcome& outcome) {
-        learning_.reset();
-        const auto answer = wire::decode_any<directory::Answer>(outcome.body);
-        const auto* nodes = answer ? std::get_if<directory::Nodes>(&*answer) : nullptr;
-        if (nodes == nullptr) return;
-        for (const auto& node : nodes->nodes) names_.learn(node.uid, node.name);
-      });
+  learning_ =
+      cluster_.connection().begin_local(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskNodes{}),
+                                        kLearnNames, [this](const client::Outcome& outcome) {
+                                          learning_.reset();
+                                          const wire::Decoded<directory::Answer> answer(outcome.body);
+                                          const auto* nodes = answer.get_if<directory::Nodes>();
+                                          if (nodes == nullptr) return;
+                                          for (const auto& node : nodes->nodes) names_.learn(node.uid, node.name);
+                                        });
 }
 
 void ChatRoom::tick() {

@@ -40,7 +40,7 @@ std::string words_of_line(const chat::Line& line, const LineAbout& about) {
 }
 
 std::string people_in(const chat::RoomState& state) {
-  if (state.present == 0) return "nobody is here";
+  if (state.present == 0) return "the room is empty";
   constexpr std::size_t kShown = 12;
   std::vector<std::string> names;
   for (const auto& member : state.members)
@@ -138,7 +138,7 @@ std::string describe(const chat::RoomState& state, const Names& names) {
 }
 
 Section members_of_room(const chat::RoomState& state) {
-  Section section{"members", {{"name", "NAME"}, {"since", "SINCE"}, {"remark", ""}}, {}, "nobody is here"};
+  Section section{"members", {{"name", "NAME"}, {"since", "SINCE"}, {"remark", ""}}, {}, "the room is empty"};
   for (const auto& member : state.members) {
     std::string remark = member.moderator ? "moderates" : "";
     if (member.muted_until != WallTime{})

@@ -20,7 +20,7 @@ constexpr mode_t kOnlyMine = 0600;
 /// Nothing if there is no such file.
 ClusterResult<std::optional<chat::Secret>> read_secret(const std::string& file) {
   auto bytes = read_private(file, "impersonate you");
-  if (!bytes) return fail(std::move(bytes.error()));
+  if (!bytes) return fail(bytes.error());
   if (!*bytes) return std::nullopt;
   if ((*bytes)->size() != chat::kSecretBytes)
     return fail(ErrorKind::internal, "your chat identity in " + file + " is corrupt: expected " +
@@ -50,7 +50,7 @@ ClusterResult<chat::Secret> secret_kept_in(const std::string& file) {
   for (const bool draws : {true, false}) {
     if (file.empty()) break;
     auto kept = read_secret(file);
-    if (!kept) return fail(std::move(kept.error()));
+    if (!kept) return fail(kept.error());
     if (*kept) return **std::move(kept);
     if (draws && !keep_secret(file, draw_secret())) break;
   }

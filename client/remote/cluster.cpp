@@ -23,15 +23,15 @@ ErrorKind kind_of(directory::Refusal refusal) {
   }
 }
 
-Bytes question(const directory::Question& q) { return wire::encode_any(q); }
-Bytes encoded(const directory::Command& c) { return wire::encode_any(c); }
-Bytes question(const auction::Question& q) { return wire::encode_any(q); }
-Bytes encoded(const auction::Command& c) { return wire::encode_any(c); }
+Bytes question(wire::MessageRef<directory::Question> q) { return wire::encode_as(q); }
+Bytes encoded(wire::MessageRef<directory::Command> c) { return wire::encode_as(c); }
+Bytes question(wire::MessageRef<auction::Question> q) { return wire::encode_as(q); }
+Bytes encoded(wire::MessageRef<auction::Command> c) { return wire::encode_as(c); }
 
 /// Before every node runs a program that knows a message, the directory cannot read it.
 bool is_too_new(const client::Outcome& outcome) {
-  const auto reply = wire::decode_any<directory::Reply>(outcome.body);
-  const auto* refused = reply ? std::get_if<directory::Refused>(&*reply) : nullptr;
+  const wire::Decoded<directory::Reply> reply(outcome.body);
+  const auto* refused = reply.get_if<directory::Refused>();
   return refused != nullptr && refused->refusal == directory::Refusal::malformed;
 }
 
@@ -46,7 +46,7 @@ ClusterResult<std::vector<Element>> all_pages(Connection& connection, auto ask, 
   std::vector<Element> all;
   for (;;) {
     auto page = expect<Page, directory::Answer>(connection.query(kDirectoryGroup, question(ask)));
-    if (!page) return fail(std::move(page.error()));
+    if (!page) return fail(page.error());
     auto& found = (*page).*elements;
     all.insert(all.end(), std::make_move_iterator(found.begin()), std::make_move_iterator(found.end()));
     if (!page->next) return all;
@@ -56,10 +56,10 @@ ClusterResult<std::vector<Element>> all_pages(Connection& connection, auto ask, 
 
 /// What the gateway says of the directory, where it does not matter much whether it does. Error: interrupted.
 template <class Wanted>
-ClusterResult<std::optional<Wanted>> told_near(Connection& connection, const directory::Question& ask) {
+ClusterResult<std::optional<Wanted>> told_near(Connection& connection, wire::MessageRef<directory::Question> ask) {
   auto told = expect<Wanted, directory::Answer>(connection.local(kDirectoryGroup, question(ask)));
   if (told) return *std::move(told);
-  if (told.error().kind == ErrorKind::interrupted) return fail(std::move(told.error()));
+  if (told.error().kind == ErrorKind::interrupted) return fail(told.error());
   return std::nullopt;
 }
 
@@ -110,7 +110,7 @@ std::optional<ClusterError> error_in(const client::Outcome& outcome, const Help&
 }
 
 ClusterResult<client::Outcome> checked(client::Outcome outcome) {
-  if (auto error = error_in(outcome)) return fail(*std::move(error));
+  if (auto error = error_in(outcome)) return fail(*error);
   return outcome;
 }
 
@@ -161,7 +161,7 @@ ClusterResult<std::vector<directory::NodeRecord>> Cluster::nodes() {
 ClusterResult<Told<std::vector<directory::NodeRecord>>> Cluster::nodes_told() {
   auto outcome = connection_->local(kDirectoryGroup, question(directory::AskNodes{}));
   auto answer = expect<directory::Nodes, directory::Answer>(outcome);
-  if (!answer) return fail(std::move(answer.error()));
+  if (!answer) return fail(answer.error());
   return Told<std::vector<directory::NodeRecord>>{std::move(answer->nodes), std::move(outcome)};
 }
 
@@ -214,9 +214,9 @@ ClusterResult<directory::Auction> Cluster::auction(const std::string& id) {
 
 ClusterResult<directory::Auction> Cluster::running(const std::string& id) {
   const auto near = connection_->local(kDirectoryGroup, question(directory::AskAuction{id}));
-  if (auto error = error_in(near)) return fail(*std::move(error));
-  const auto answer = wire::decode_any<directory::Answer>(near.body);
-  const auto* found = answer ? std::get_if<directory::AuctionAnswer>(&*answer) : nullptr;
+  if (auto error = error_in(near)) return fail(*error);
+  const wire::Decoded<directory::Answer> answer(near.body);
+  const auto* found = answer.get_if<directory::AuctionAnswer>();
   if (found != nullptr && !found->auction.outcome) return found->auction;
   return auction(id);
 }
@@ -339,7 +339,7 @@ ClusterResult<Slot> Cluster::mark(const Group& group) {
   const auto ask = [&] { return connection_->mark(group.id); };
   const auto outcome = group.auction ? ask_group_of(*group.auction, ask) : ClusterResult<client::Outcome>(ask());
   if (!outcome) return fail(outcome.error());
-  if (auto error = error_in(*outcome)) return fail(*std::move(error));
+  if (auto error = error_in(*outcome)) return fail(*error);
   return outcome->slot;
 }
 
@@ -356,15 +356,16 @@ ClusterResult<std::map<std::string, WallTime>> Cluster::put_off(const std::vecto
   std::size_t answered = 0;
   for (const auto& auction : auctions) {
     if (auction.outcome || auction.terms.end > soon || asked.size() == kMost) continue;
-    asked.push_back(
-        connection_->begin_query(auction.group, question(auction::AskShow{connection_->client().level()}), patience,
-                                 [&ends, &answered, id = auction.id](const client::Outcome& outcome) {
-                                   ++answered;
-                                   if (outcome.kind != client::OutcomeKind::ok) return;
-                                   const auto answer = wire::decode_any<auction::Answer>(outcome.body);
-                                   const auto* summary = answer ? std::get_if<auction::Summary>(&*answer) : nullptr;
-                                   if (summary != nullptr && summary->end != WallTime{}) ends[id] = summary->end;
-                                 }));
+    asked.push_back(connection_->begin_query(auction.group, question(auction::AskShow{connection_->client().level()}),
+                                             patience,
+                                             [&ends, &answered, id = auction.id](const client::Outcome& outcome) {
+                                               ++answered;
+                                               if (outcome.kind != client::OutcomeKind::ok) return;
+                                               const wire::Decoded<auction::Answer> answer(outcome.body);
+                                               const auto* summary = answer.get_if<auction::Summary>();
+                                               if (summary != nullptr && summary->end != WallTime{})
+                                                 ends[id] = summary->end;
+                                             }));
   }
   while (answered < asked.size() && !interrupted() && bus::steady_now() < until) connection_->turn(until);
   for (const client::CallId call : asked) connection_->forget(call);
@@ -409,9 +410,9 @@ ClusterResult<client::Outcome> Cluster::in_its_group(const directory::Auction& i
 ClusterResult<Told<auction::BidReply>> Cluster::bid(const directory::Auction& in, const auction::Bid& bid) {
   auto outcome = in_its_group(
       in, [&](GroupId group) { return connection_->command(group, encoded(bid), "the bid was not placed"); });
-  if (!outcome) return fail(std::move(outcome.error()));
+  if (!outcome) return fail(outcome.error());
   auto reply = expect<auction::BidReply, auction::Reply>(*outcome, {Remedy::see_bid, in.id});
-  if (!reply) return fail(std::move(reply.error()));
+  if (!reply) return fail(reply.error());
   reply->message = auction::in_words(*reply, bid);
   return Told<auction::BidReply>{*std::move(reply), *std::move(outcome)};
 }
@@ -424,7 +425,8 @@ ClusterResult<auction::Presence> Cluster::leave(const directory::Auction& in) {
   return presence(in, auction::Leave{settings_.as});
 }
 
-ClusterResult<auction::Presence> Cluster::presence(const directory::Auction& in, const auction::Command& command) {
+ClusterResult<auction::Presence> Cluster::presence(const directory::Auction& in,
+                                                   wire::MessageRef<auction::Command> command) {
   return in_its_group(in, [&](GroupId group) { return connection_->command(group, encoded(command)); })
       .and_then([&](const client::Outcome& outcome) {
         return expect<auction::Presence, auction::Reply>(outcome, {Remedy::see_auction, in.id});
@@ -436,13 +438,13 @@ ClusterResult<Told<auction::Summary>> Cluster::show(const directory::Auction& in
     return in_its_group(in, [&](GroupId group) { return connection_->query(group, question(what)); });
   };
   auto outcome = ask({connection_->client().level()});
-  if (!outcome) return fail(std::move(outcome.error()));
+  if (!outcome) return fail(outcome.error());
   // Asked again at a gateway of the first release, which cannot read it.
-  const auto answer = wire::decode_any<auction::Answer>(outcome->body);
-  if (answer && std::holds_alternative<auction::Refused>(*answer)) outcome = ask({});
-  if (!outcome) return fail(std::move(outcome.error()));
+  const wire::Decoded<auction::Answer> answer(outcome->body);
+  if (answer.get_if<auction::Refused>()) outcome = ask({});
+  if (!outcome) return fail(outcome.error());
   auto summary = expect<auction::Summary, auction::Answer>(*outcome);
-  if (!summary) return fail(std::move(summary.error()));
+  if (!summary) return fail(summary.error());
   return Told<auction::Summary>{*std::move(summary), *std::move(outcome)};
 }
 
@@ -454,7 +456,7 @@ ClusterResult<Told<std::vector<auction::BidRecord>>> history_pages(std::uint64_t
   Told<std::vector<auction::BidRecord>> all;
   for (;;) {
     ClusterResult<client::Outcome> outcome = ask(question(auction::AskHistory{from, auction::kMaxPage}));
-    if (!outcome) return fail(std::move(outcome.error()));
+    if (!outcome) return fail(outcome.error());
     all.outcome = *std::move(outcome);
     const auto page = expect<auction::History, auction::Answer>(all.outcome);
     if (!page) return fail(page.error());

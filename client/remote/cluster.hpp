@@ -105,7 +105,7 @@ class Cluster {
   template <class Ask>
   ClusterResult<client::Outcome> ask_group_of(const directory::Auction& auction, Ask&& ask) {
     if (!auction.outcome) return ask();
-    if (auto gone = log_gone(auction)) return fail(*std::move(gone));
+    if (auto gone = log_gone(auction)) return fail(*gone);
     auto outcome = ask();
     if (outcome.kind == client::OutcomeKind::unknown_group) return fail(archived(auction));
     return outcome;
@@ -126,7 +126,7 @@ class Cluster {
   /// The outcome of a call to the auction's group; to the one that it goes on in, if that one was given up.
   template <class Ask>
   ClusterResult<client::Outcome> in_its_group(const directory::Auction& in, Ask&& ask);
-  ClusterResult<auction::Presence> presence(const directory::Auction& in, const auction::Command& command);
+  ClusterResult<auction::Presence> presence(const directory::Auction& in, wire::MessageRef<auction::Command> command);
   /// Nothing if a node that served the ended auction still belongs to the cluster. None does after a restoration, and
   /// whoever asked for the log would wait in vain.
   std::optional<ClusterError> log_gone(const directory::Auction& auction);

@@ -201,13 +201,13 @@ namespace {
 /// What the gateway has of the directory: into `known` and `sight` as far as it comes.
 ClusterResult<void> read_directory(Cluster& cluster, std::vector<directory::NodeRecord>& known, Sight& sight) {
   auto nodes = cluster.nodes();
-  if (!nodes) return fail(std::move(nodes.error()));
+  if (!nodes) return fail(nodes.error());
   if (!nodes->empty()) known = *std::move(nodes);
   auto auctions = cluster.auctions_near();
-  if (!auctions) return fail(std::move(auctions.error()));
+  if (!auctions) return fail(auctions.error());
   sight.auctions = *std::move(auctions);
   auto standing = cluster.standing_near();
-  if (!standing) return fail(std::move(standing.error()));
+  if (!standing) return fail(standing.error());
   for (auto& open : *standing) sight.standing[open.group] = std::move(open);
   const auto sales = cluster.sales_near();
   if (!sales) return fail(sales.error());
@@ -224,7 +224,7 @@ ClusterResult<Sight> look_around(Cluster& cluster, const Sight* before) {
     for (const NodeAnswer& one : before->nodes) known.push_back(one.node);
   if (auto read = read_directory(cluster, known, sight); !read) {
     const bool somebody_is_there = !known.empty() || read.error().kind == ErrorKind::not_found;
-    if (read.error().kind == ErrorKind::interrupted || !somebody_is_there) return fail(std::move(read.error()));
+    if (read.error().kind == ErrorKind::interrupted || !somebody_is_there) return fail(read.error());
   }
   if (sight.standing.empty() && before != nullptr) sight.standing = before->standing;
   if (sight.auctions.empty() && before != nullptr) sight.auctions = before->auctions;

@@ -9,6 +9,7 @@
 #include "client/core/effects.hpp"
 #include "client/print/cluster_error.hpp"
 #include "client/print/output.hpp"
+#include "common/wire/family.hpp"
 #include "common/wire/services/auction.hpp"
 #include "common/wire/services/chat.hpp"
 #include "common/wire/services/directory.hpp"
@@ -37,23 +38,23 @@ ClusterError refusal_of(const Refused& refused) {
     return {ErrorKind::internal, harmless(refused.message)};
 }
 
-/// All that a service may have answered; a Refused, which is the first alternative, is an error.
+/// An error if the request failed, or if the service answered with its Refused, which is the first alternative.
 template <class Answer>
-ClusterResult<Answer> expect_any(const client::Outcome& outcome, const Help& shows_in = {}) {
-  if (auto error = error_in(outcome, shows_in)) return fail(*std::move(error));
-  auto answer = wire::decode_any<Answer>(outcome.body);
+ClusterResult<void> check_answer(const client::Outcome& outcome, const wire::Decoded<Answer>& answer,
+                                 const Help& shows_in = {}) {
+  if (auto error = error_in(outcome, shows_in)) return fail(*error);
   if (!answer) return fail(ErrorKind::internal, undecodable_response(outcome.gateway_name, answer.error()));
-  if (const auto* refused = std::get_if<std::variant_alternative_t<0, Answer>>(&*answer))
+  if (const auto* refused = answer.template get_if<std::variant_alternative_t<0, Answer>>())
     return fail(refusal_of(*refused));
-  return *std::move(answer);
+  return {};
 }
 
 /// The expected alternative of what a service answered.
 template <class Wanted, class Answer>
 ClusterResult<Wanted> expect(const client::Outcome& outcome, const Help& shows_in = {}) {
-  auto answer = expect_any<Answer>(outcome, shows_in);
-  if (!answer) return fail(std::move(answer.error()));
-  if (auto* wanted = std::get_if<Wanted>(&*answer)) return std::move(*wanted);
+  const wire::Decoded<Answer> answer(outcome.body);
+  if (const auto checked = check_answer(outcome, answer, shows_in); !checked) return fail(checked.error());
+  if (auto* wanted = answer.template get_if<Wanted>()) return std::move(*wanted);
   return fail(ErrorKind::internal, unexpected_response(outcome.gateway_name));
 }
 

@@ -53,7 +53,7 @@ void Follower::watch(Followed& followed, Slot slot) {
   followed.watch = cluster_.connection().watch(group, slot, client::kWholeSlot, {},
                                                {[this, group](const client::Event& event) {
                                                   const auto at = followed_.find(group);
-                                                  const auto decoded = wire::decode_any<auction::Event>(event.body);
+                                                  const wire::Decoded<auction::Event> decoded(event.body);
                                                   if (at != followed_.end() && !at->second.restored && decoded)
                                                     on_auction_event(at->second, *decoded);
                                                 },
@@ -262,7 +262,8 @@ ClusterResult<bool> Follower::go_on_elsewhere(GroupId group) {
   drop(followed_.at(group));
   followed_.erase(group);
   tell_({{{"event", "restored"}, {"auction", auction->id}}, harmless(auction->id) + " was restored from a backup"});
-  return follow(*auction, false, with_room_and_likes).map([] { return true; });
+  if (const auto followed = follow(*auction, false, with_room_and_likes); !followed) return fail(followed.error());
+  return true;
 }
 
 bool Follower::is_open(const std::string& auction) const {
@@ -282,9 +283,9 @@ std::set<std::string> Follower::auctions() const {
 }
 
 void Follower::on_directory_event(const client::Event& event) {
-  const auto decoded = wire::decode_any<directory::Event>(event.body);
+  const wire::Decoded<directory::Event> decoded(event.body);
   if (!decoded) return;
-  if (const auto* node = std::get_if<directory::NodeChanged>(&*decoded)) names_.learn(node->node.uid, node->node.name);
+  if (const auto* node = decoded.get_if<directory::NodeChanged>()) names_.learn(node->node.uid, node->node.name);
   if (std::holds_alternative<directory::StandingChanged>(*decoded)) likes_opened_ = true;
   if (tells_directory_) tell_(describe(*decoded, names_));
 }

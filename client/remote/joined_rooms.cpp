@@ -27,14 +27,14 @@ void JoinedRooms::become_another() {
 }
 
 ClusterResult<ChatRoom*> JoinedRooms::enter(const std::string& room, std::uint32_t history) {
-  if (auto named = check_room_name(room); !named) return fail(std::move(named.error()));
+  if (auto named = check_room_name(room); !named) return fail(named.error());
   const auto speaker = who();
   if (!speaker) return fail(speaker.error());
   const auto place = find_room(cluster_, room, true);
   if (!place) return fail(place.error());
   if (auto* joined = find(place->room)) return joined;
   auto entered = std::make_unique<ChatRoom>(cluster_, *place, *speaker, hooks_, names_rooms_);
-  if (auto is_in = entered->enter(history); !is_in) return fail(std::move(is_in.error()));
+  if (auto is_in = entered->enter(history); !is_in) return fail(is_in.error());
   invited_to_.erase(place->room);
   return (rooms_[place->room] = std::move(entered)).get();
 }
@@ -47,7 +47,7 @@ ChatRoom* JoinedRooms::find(const std::string& room) const {
 ClusterResult<bool> JoinedRooms::leave(const std::string& room, Duration patience) {
   auto* joined = find(room);
   if (joined == nullptr) return false;
-  if (auto left = joined->leave(patience); !left) return fail(std::move(left.error()));
+  if (auto left = joined->leave(patience); !left) return fail(left.error());
   rooms_.erase(room);
   return true;
 }
@@ -74,8 +74,8 @@ ClusterResult<void> JoinedRooms::listen_for_invitations() {
   invitations_ = cluster_.connection().watch(
       lobby->group, told->outcome.slot, client::kWholeSlot, chat::topic_of_invitations(speaker->name),
       {[this](const client::Event& event) {
-         const auto decoded = wire::decode_any<chat::Event>(event.body);
-         const auto* invited = decoded ? std::get_if<chat::Invited>(&*decoded) : nullptr;
+         const wire::Decoded<chat::Event> decoded(event.body);
+         const auto* invited = decoded.get_if<chat::Invited>();
          if (invited == nullptr) return;
          invited_to_.erase(invited->room);
          tell(*invited);

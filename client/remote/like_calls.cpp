@@ -54,14 +54,14 @@ ClusterResult<std::optional<GroupId>> likes_group(Cluster& cluster) {
 
 ClusterResult<Told<likes::Liked>> send_likes(Cluster& cluster, GroupId group, const std::string& thing,
                                              std::uint32_t count) {
-  auto outcome = cluster.connection().command(group, wire::encode_any(likes::Command(likes::Like{thing, count})));
+  auto outcome = cluster.connection().command(group, wire::encode_as<likes::Command>(likes::Like{thing, count}));
   auto liked = expect<likes::Liked, likes::Reply>(outcome, {Remedy::see_likes, thing});
-  if (!liked) return fail(std::move(liked.error()));
+  if (!liked) return fail(liked.error());
   return Told<likes::Liked>{*std::move(liked), std::move(outcome)};
 }
 
 ClusterResult<Told<likes::Count>> count_of(Cluster& cluster, GroupId group, const std::string& thing) {
-  auto outcome = cluster.connection().query(group, wire::encode_any(likes::Question(likes::AskCount{thing})));
+  auto outcome = cluster.connection().query(group, wire::encode_as<likes::Question>(likes::AskCount{thing}));
   const auto answer = expect<likes::Counts, likes::Answer>(outcome);
   if (!answer) return fail(answer.error());
   return Told<likes::Count>{answer->counts.empty() ? likes::Count{thing, 0} : answer->counts.front(),
@@ -73,8 +73,8 @@ ClusterResult<std::vector<likes::Count>> all_counts(Cluster& cluster, GroupId gr
   likes::AskCounts ask;
   for (;;) {
     auto page =
-        expect<likes::Counts, likes::Answer>(cluster.connection().query(group, wire::encode_any(likes::Question(ask))));
-    if (!page) return fail(std::move(page.error()));
+        expect<likes::Counts, likes::Answer>(cluster.connection().query(group, wire::encode_as<likes::Question>(ask)));
+    if (!page) return fail(page.error());
     for (auto& count : page->counts) all.push_back(std::move(count));
     if (!page->next) return all;
     ask.from = *page->next;
@@ -103,9 +103,9 @@ ClusterResult<void> CountWatch::begin() {
   // The count is of some slot; the events from the next slot on are all that it does not hold.
   watch_ = cluster_.connection().watch(*group, told->outcome.slot, client::kWholeSlot, likes::topic_of(thing_),
                                        {[this](const client::Event& event) {
-                                          const auto decoded = wire::decode_any<likes::Event>(event.body);
+                                          const wire::Decoded<likes::Event> decoded(event.body);
                                           if (!decoded || restored_) return;
-                                          const auto& counted = std::get<likes::Counted>(*decoded);
+                                          const auto& counted = *decoded.get_if<likes::Counted>();
                                           on_count({counted.thing, counted.total});
                                         },
                                         [this](const client::Resync& resync) {

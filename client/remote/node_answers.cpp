@@ -28,7 +28,7 @@ Settings settings_for_one_node(const Settings& settings) {
 
 ClusterResult<wire::StatusReport> report_of(Connection& connection) {
   const auto outcome = connection.status();
-  if (auto error = error_in(outcome)) return fail(*std::move(error));
+  if (auto error = error_in(outcome)) return fail(*error);
   auto report = wire::decode<wire::StatusReport>(outcome.body);
   if (!report) return fail(ErrorKind::internal, std::move(report.error().message));
   return *std::move(report);

@@ -81,8 +81,8 @@ void Outbox::on_outcome(const client::Outcome& outcome) {
   call_.reset();
   const TimePoint now = bus::steady_now();
   if (outcome.kind == client::OutcomeKind::ok) {
-    auto reply = wire::decode_any<chat::Reply>(outcome.body);
-    auto* judged = reply ? std::get_if<chat::RoomReply>(&*reply) : nullptr;
+    const wire::Decoded<chat::Reply> reply(outcome.body);
+    auto* judged = reply.get_if<chat::RoomReply>();
     if (judged != nullptr) return on_reply(std::move(*judged), outcome);
   }
   if (was_certainly_not_done(outcome.kind) && now < queue_.front().sent + kTries) return again_at(now + kPause);

@@ -17,7 +17,7 @@ constexpr mode_t kOwnerOnly = 0600;
 /// More than anything that is kept so.
 constexpr std::size_t kMost = 1U << 16U;
 
-tl::unexpected<ClusterError> failed(const std::string& file, const char* what) {
+Failed failed(const std::string& file, const char* what) {
   const int cause = errno;
   return fail(ErrorKind::internal, what + file + ": " + std::strerror(cause));
 }

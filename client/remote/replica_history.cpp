@@ -10,10 +10,10 @@ namespace {
 ClusterResult<Told<auction::Summary>> ask_until(Connection& connection, GroupId group, Slot at_least,
                                                 TimePoint deadline) {
   for (;;) {
-    auto outcome = connection.local(group, wire::encode_any(auction::Question(auction::AskShow{})));
-    if (auto error = error_in(outcome)) return fail(*std::move(error));
-    const auto answer = wire::decode_any<auction::Answer>(outcome.body);
-    const auto* summary = answer ? std::get_if<auction::Summary>(&*answer) : nullptr;
+    auto outcome = connection.local(group, wire::encode_as<auction::Question>(auction::AskShow{}));
+    if (auto error = error_in(outcome)) return fail(*error);
+    const wire::Decoded<auction::Answer> answer(outcome.body);
+    const auto* summary = answer.get_if<auction::Summary>();
     if (summary == nullptr)
       return fail(ErrorKind::internal, answer ? unexpected_response(outcome.gateway_name)
                                               : undecodable_response(outcome.gateway_name, answer.error()));

@@ -30,7 +30,8 @@ RoomAndLikes::~RoomAndLikes() {
 }
 
 ClusterResult<void> RoomAndLikes::open() {
-  return read_room(false).and_then([this] { return open_likes(); });
+  const auto read = read_room(false);
+  return read ? open_likes() : read;
 }
 
 ClusterResult<void> RoomAndLikes::open_likes() {
@@ -52,8 +53,8 @@ ClusterResult<void> RoomAndLikes::read_room(bool tell_it) {
   watch_ = cluster_.connection().watch(
       auction_.group, told->outcome.slot, client::kWholeSlot, told->value.topic,
       {[this](const client::Event& event) {
-         const auto decoded = wire::decode_any<chat::Event>(event.body);
-         const auto* said = decoded ? std::get_if<chat::Said>(&*decoded) : nullptr;
+         const wire::Decoded<chat::Event> decoded(event.body);
+         const auto* said = decoded.get_if<chat::Said>();
          if (said != nullptr) on_line(said->line);
        },
        // (Of a restoration the auction's own watch tells.)

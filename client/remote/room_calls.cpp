@@ -39,9 +39,8 @@ ClusterResult<void> check_member_name(const std::string& name) {
 ClusterResult<chat::Speaker> own_speaker(Cluster& cluster) {
   const auto own = own_names(cluster);
   if (!own) return fail(own.error());
-  return check_member_name(own->name).and_then(own_secret).map([&](chat::Secret secret) {
-    return chat::Speaker{own->name, std::move(secret)};
-  });
+  if (const auto named = check_member_name(own->name); !named) return fail(named.error());
+  return own_secret().map([&](chat::Secret secret) { return chat::Speaker{own->name, std::move(secret)}; });
 }
 
 namespace {
@@ -49,7 +48,7 @@ namespace {
 ClusterResult<RoomPlace> room_of_auction(Cluster& cluster, const std::string& room) {
   auto auction = cluster.running(room);
   if (auction) return RoomPlace{auction->id, auction->group, *auction};
-  if (auction.error().kind != ErrorKind::not_found) return fail(std::move(auction.error()));
+  if (auction.error().kind != ErrorKind::not_found) return fail(auction.error());
   const auto sale = cluster.sales(room);
   if (!sale) return fail(sale.error());
   if (!sale->empty()) return RoomPlace{room, sale->front().group, {}};
@@ -59,7 +58,7 @@ ClusterResult<RoomPlace> room_of_auction(Cluster& cluster, const std::string& ro
 }  // namespace
 
 ClusterResult<RoomPlace> find_room(Cluster& cluster, const std::string& room, bool opens) {
-  if (auto named = check_room_name(room); !named) return fail(std::move(named.error()));
+  if (auto named = check_room_name(room); !named) return fail(named.error());
   const std::string lobby(chat::kLobby);
   if (room != lobby && !room.starts_with(chat::kPrivateMark)) return room_of_auction(cluster, room);
   if (opens) return cluster.open_standing(lobby).map([&](const auto& open) { return RoomPlace{room, open.group, {}}; });
@@ -113,9 +112,9 @@ ClusterResult<Told<chat::RoomReply>> do_in_room(Cluster& cluster, const RoomPlac
   auto outcome = ask_group_of(cluster, place, [&] {
     return cluster.connection().command(place.group, wire::encode_any(to_room(command, place.room)));
   });
-  if (!outcome) return fail(std::move(outcome.error()));
+  if (!outcome) return fail(outcome.error());
   auto reply = expect<chat::RoomReply, chat::Reply>(*outcome, {Remedy::see_room, place.room});
-  if (!reply) return fail(std::move(reply.error()));
+  if (!reply) return fail(reply.error());
   return Told<chat::RoomReply>{*std::move(reply), *std::move(outcome)};
 }
 
@@ -139,7 +138,7 @@ ClusterResult<Told<chat::RoomReply>> do_within_room(Cluster& cluster, const Room
 
 ClusterResult<chat::RoomReply> require_in_room(Cluster& cluster, const RoomPlace& place, const chat::Command& command) {
   auto told = do_in_room(cluster, place, command);
-  if (!told) return fail(std::move(told.error()));
+  if (!told) return fail(told.error());
   auto& reply = told->value;
   if (reply.verdict == chat::Verdict::done) return std::move(reply);
   auto refusal = refusal_of(reply.verdict, reply.message);
@@ -152,15 +151,15 @@ ClusterResult<Told<chat::RoomState>> look_into_room(Cluster& cluster, const Room
                                                     std::uint32_t lines) {
   auto outcome = ask_group_of(cluster, place, [&] {
     return cluster.connection().query(place.group,
-                                      wire::encode_any(chat::Question(chat::AskRoom{place.room, who, lines})));
+                                      wire::encode_as<chat::Question>(chat::AskRoom{place.room, who, lines}));
   });
-  if (!outcome) return fail(std::move(outcome.error()));
-  auto answer = expect_any<chat::Answer>(*outcome);
-  if (!answer) return fail(std::move(answer.error()));
-  if (const auto* none = std::get_if<chat::NoRoom>(&*answer))
+  if (!outcome) return fail(outcome.error());
+  const wire::Decoded<chat::Answer> answer(outcome->body);
+  if (const auto checked = check_answer(*outcome, answer); !checked) return fail(checked.error());
+  if (const auto* none = answer.get_if<chat::NoRoom>())
     return none->verdict == chat::Verdict::not_present ? fail(ErrorKind::not_allowed, harmless(none->message))
                                                        : fail(refusal_of(none->verdict, none->message));
-  if (auto* state = std::get_if<chat::RoomState>(&*answer))
+  if (auto* state = answer.get_if<chat::RoomState>())
     return Told<chat::RoomState>{std::move(*state), *std::move(outcome)};
   return fail(ErrorKind::internal, unexpected_response(outcome->gateway_name));
 }
@@ -169,9 +168,9 @@ ClusterResult<Told<std::vector<chat::RoomBrief>>> rooms_in(Cluster& cluster, Gro
   Told<std::vector<chat::RoomBrief>> all;
   chat::AskRooms ask{who, ""};
   for (;;) {
-    all.outcome = cluster.connection().query(group, wire::encode_any(chat::Question(ask)));
+    all.outcome = cluster.connection().query(group, wire::encode_as<chat::Question>(ask));
     auto page = expect<chat::Rooms, chat::Answer>(all.outcome);
-    if (!page) return fail(std::move(page.error()));
+    if (!page) return fail(page.error());
     for (auto& room : page->rooms) all.value.push_back(std::move(room));
     if (!page->next) return all;
     ask.from = *page->next;

@@ -59,13 +59,13 @@ ClusterResult<void> SaleBoard::catch_up() {
 }
 
 void SaleBoard::on_event(const client::Event& event) {
-  const auto decoded = wire::decode_any<sale::Event>(event.body);
+  const wire::Decoded<sale::Event> decoded(event.body);
   if (!decoded) return;
-  if (const auto* news = std::get_if<sale::SaleNews>(&*decoded)) {
+  if (const auto* news = decoded.get_if<sale::SaleNews>()) {
     stale_ = true;
     if (on_sale) on_sale(news->note);
   }
-  const auto* news = std::get_if<sale::LotNews>(&*decoded);
+  const auto* news = decoded.get_if<sale::LotNews>();
   if (!news) return;
   if (meanwhile_) meanwhile_->push_back(news->lot);
   auto* lot = entry_among(lots_, news->lot.number);

@@ -20,17 +20,16 @@ constexpr const char* kNeedsUpgrade =
 
 }  // namespace
 
-SaleCalls::SaleCalls(const std::string& id, std::function<Bytes(BytesView)> query)
-    : SaleCalls(id, Answerer([query = std::move(query)](const sale::Question& question) {
-                  const sale::Question as_house = sale::Query{wire::encode_any(question), kLevel, true};
-                  auto answer = wire::decode_any<sale::Answer>(query(wire::encode_any(as_house)));
-                  return answer ? *std::move(answer) : sale::Refused{answer.error().message};
-                })) {}
+SaleCalls SaleCalls::in_backup(const std::string& id, Answerer query) {
+  return {id, [query = std::move(query)](BytesView question) {
+            return query(wire::encode_as<sale::Question>(sale::Query{Bytes(question), kLevel, true}));
+          }};
+}
 
 ClusterResult<SaleCalls> SaleCalls::open(Cluster& cluster, const std::string& id) {
   const auto near =
-      cluster.connection().local(kDirectoryGroup, wire::encode_any(directory::Question{directory::AskSales{id}}));
-  if (auto error = error_in(near)) return fail(*std::move(error));
+      cluster.connection().local(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskSales{id}));
+  if (auto error = error_in(near)) return fail(*error);
   const auto known = expect<directory::Sales, directory::Answer>(near);
   const auto found = known && !known->sales.empty() ? known->sales : cluster.sales(id);
   if (!found) return fail(found.error());
@@ -75,12 +74,11 @@ ClusterResult<void> SaleCalls::call(const std::function<client::Outcome(GroupId)
   return {};
 }
 
-ClusterResult<sale::Done> SaleCalls::tell(const sale::Command& command, Remedy shows_in) {
-  const auto made =
-      call([&](GroupId group) { return cluster_->connection().command(group, wire::encode_any(command)); });
+ClusterResult<sale::Done> SaleCalls::tell(wire::MessageRef<sale::Command> command, Remedy shows_in) {
+  const Bytes encoded = wire::encode_as(command);
+  const auto made = call([&](GroupId group) { return cluster_->connection().command(group, encoded); });
   if (!made) return fail(made.error());
-  if (wire::claimed_kind(outcome_.body) == sale::Refused::kKind &&
-      !wire::decode_any<sale::Command>(wire::encode_any(command), 2))
+  if (wire::claimed_kind(outcome_.body) == sale::Refused::kKind && !wire::Decoded<sale::Command>(encoded, 2))
     return fail(ErrorKind::rejected, kNeedsUpgrade);
   auto done = expect<sale::Done, sale::Reply>(outcome_, {shows_in, id()});
   if (!done || done->verdict == sale::Verdict::accepted) return done;
@@ -90,7 +88,7 @@ ClusterResult<sale::Done> SaleCalls::tell(const sale::Command& command, Remedy s
 
 ClusterResult<sale::BidReply> SaleCalls::bid(const sale::Bid& bid) {
   const auto made = call([&](GroupId group) {
-    return cluster_->connection().command(group, wire::encode_any(sale::Command{bid}), "the bid does not count");
+    return cluster_->connection().command(group, wire::encode_as<sale::Command>(bid), "the bid was not placed");
   });
   if (!made) return fail(made.error());
   if (const auto refusal = expect<sale::Done, sale::Reply>(outcome_))
@@ -136,19 +134,17 @@ ClusterResult<void> SaleCalls::import(const sale::Import& whole, const std::map<
 
 // ---- questions ------------------------------------------------------------------------------------------------------
 
-ClusterResult<sale::Answer> SaleCalls::ask_any(const sale::Question& question) {
+ClusterResult<void> SaleCalls::query(const Bytes& question) {
   if (answer_) {
-    sale::Answer answer = answer_(question);
-    if (const auto* refused = std::get_if<sale::Refused>(&answer))
-      return fail(ErrorKind::not_found, harmless(refused->message));
-    return answer;
+    outcome_.kind = client::OutcomeKind::ok;
+    outcome_.body = answer_(question);
+  } else if (auto made = call([&](GroupId group) { return cluster_->connection().query(group, question); }); !made) {
+    return made;
   }
-  const Bytes asked = wire::encode_any(question);
-  if (auto made = call([&](GroupId group) { return cluster_->connection().query(group, asked); }); !made)
-    return fail(made.error());
-  auto answer = expect_any<sale::Answer>(outcome_);
-  if (!answer && wire::claimed_kind(outcome_.body) == sale::Refused::kKind) answer.error().kind = ErrorKind::not_found;
-  return answer;
+  if (wire::claimed_kind(outcome_.body) != sale::Refused::kKind) return {};
+  auto refused = check_answer(outcome_, wire::Decoded<sale::Answer>(outcome_.body));
+  refused.error().kind = ErrorKind::not_found;
+  return refused;
 }
 
 ClusterResult<sale::SaleView> SaleCalls::view() { return ask<sale::SaleView>(sale::AskSale{}); }

@@ -19,10 +19,10 @@ class SaleCalls {
   static ClusterResult<SaleCalls> add(Cluster& cluster, sale::Terms terms);
   SaleCalls(Cluster& cluster, directory::Sale listed) : cluster_(&cluster), listed_(std::move(listed)) {}
   /// One that takes no commands.
-  using Answerer = std::function<sale::Answer(const sale::Question&)>;
+  using Answerer = std::function<Bytes(BytesView question)>;
   SaleCalls(const std::string& id, Answerer answer) : answer_(std::move(answer)) { listed_.id = id; }
   /// The same for the state in a backup. Its owner can read all of it, and is therefore answered as the house.
-  SaleCalls(const std::string& id, std::function<Bytes(BytesView)> query);
+  static SaleCalls in_backup(const std::string& id, Answerer query);
 
   const std::string& id() const { return listed_.id; }
   const directory::Sale& listed() const { return listed_; }
@@ -30,7 +30,7 @@ class SaleCalls {
   const client::Outcome& outcome() const { return outcome_; }
 
   /// A refusal is an error. `shows_in`: where it shows whether it was done, if that stays unknown.
-  ClusterResult<sale::Done> tell(const sale::Command& command, Remedy shows_in = Remedy::see_sale);
+  ClusterResult<sale::Done> tell(wire::MessageRef<sale::Command> command, Remedy shows_in = Remedy::see_sale);
   /// A refusal is a verdict.
   ClusterResult<sale::BidReply> bid(const sale::Bid& bid);
   /// `progress` is told how many bytes have gone.
@@ -41,11 +41,9 @@ class SaleCalls {
   ClusterResult<void> put_picture(const Bytes& hash, const Bytes& picture);
 
   template <class Wanted>
-  ClusterResult<Wanted> ask(const sale::Question& question) {
-    auto answer = ask_any(question);
-    if (!answer) return fail(answer.error());
-    if (auto* wanted = std::get_if<Wanted>(&*answer)) return std::move(*wanted);
-    return fail(ErrorKind::internal, "the node sent an unexpected response");
+  ClusterResult<Wanted> ask(wire::MessageRef<sale::Question> question) {
+    if (const auto asked = query(wire::encode_as(question)); !asked) return fail(asked.error());
+    return expect<Wanted, sale::Answer>(outcome_);
   }
   ClusterResult<sale::SaleView> view();
   ClusterResult<std::vector<sale::LotEntry>> lots();
@@ -60,7 +58,8 @@ class SaleCalls {
   ClusterResult<void> more_bidders(std::vector<sale::BidderEntry>& known);
 
  private:
-  ClusterResult<sale::Answer> ask_any(const sale::Question& question);
+  /// Leaves the answer in outcome(). A refusal is an error.
+  ClusterResult<void> query(const Bytes& question);
   ClusterResult<void> call(const std::function<client::Outcome(GroupId)>& make);
 
   Cluster* cluster_ = nullptr;

@@ -30,15 +30,14 @@ std::vector<SaleNotices::Page> SaleNotices::take() {
   if (bus::steady_now() >= round_at_) {
     round_at_ = bus::steady_now() + kNoticeRound;
     if (listing_) connection.forget(*listing_);
-    listing_ =
-        connection.begin_local(kDirectoryGroup, wire::encode_any(directory::Question{directory::AskSales{only_}}),
-                               kNoticeRound, [this](const client::Outcome& outcome) { on_sales(outcome); });
+    listing_ = connection.begin_local(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskSales{only_}),
+                                      kNoticeRound, [this](const client::Outcome& outcome) { on_sales(outcome); });
   }
   for (auto& [id, followed] : followed_) {
     if (followed.asking || !std::exchange(followed.due, false)) continue;
     followed.asking.emplace();  // a call that is refused at once ends before it is returned
     const auto call = connection.begin_local(
-        followed.group, wire::encode_any(sale::Question{sale::AskNotices{bidder_, followed.after}}), kNoticeRound,
+        followed.group, wire::encode_as<sale::Question>(sale::AskNotices{bidder_, followed.after}), kNoticeRound,
         [this, id = id](const client::Outcome& outcome) { on_notices(id, outcome); });
     if (followed.asking) followed.asking = call;
   }

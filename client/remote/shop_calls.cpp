@@ -71,9 +71,9 @@ std::string draw_purchase_key() {
 ClusterResult<customers::SessionNow> own_session(Cluster& cluster) {
   const auto open = cluster.open_standing(kCustomers);
   if (!open) return fail(open.error());
-  const customers::Question question = customers::AskSession{{cluster.settings().account, {cluster.settings().log_in}}};
+  const customers::AskSession question{{cluster.settings().account, {cluster.settings().log_in}}};
   return expect<customers::SessionNow, customers::Answer>(
-      cluster.connection().local(open->group, wire::encode_any(question)));
+      cluster.connection().local(open->group, wire::encode_as<customers::Question>(question)));
 }
 
 ClusterResult<OwnNames> own_names(Cluster& cluster) {
@@ -92,20 +92,20 @@ ClusterResult<OwnNames> own_names(Cluster& cluster) {
 // ---- how the groups are asked ---------------------------------------------------------------------------------------
 
 template <class Wanted>
-ClusterResult<Told<Wanted>> ShopCalls::tell(const products::Command& command, const Help& shows_in) {
+ClusterResult<Told<Wanted>> ShopCalls::tell(wire::MessageRef<products::Command> command, const Help& shows_in) {
   const auto open = cluster_.open_standing(kProducts);
   if (!open) return fail(open.error());
-  auto outcome = cluster_.connection().command(open->group, wire::encode_any(command));
+  auto outcome = cluster_.connection().command(open->group, wire::encode_as(command));
   auto reply = expect<Wanted, products::Reply>(outcome, shows_in);
-  if (!reply) return fail(std::move(reply.error()));
+  if (!reply) return fail(reply.error());
   return Told<Wanted>{*std::move(reply), std::move(outcome)};
 }
 
 template <class Wanted>
-ClusterResult<Wanted> ShopCalls::tell(const customers::Command& command, const Help& shows_in) {
+ClusterResult<Wanted> ShopCalls::tell(wire::MessageRef<customers::Command> command, const Help& shows_in) {
   const auto open = cluster_.open_standing(kCustomers);
   if (!open) return fail(open.error());
-  return expect<Wanted, customers::Reply>(cluster_.connection().command(open->group, wire::encode_any(command)),
+  return expect<Wanted, customers::Reply>(cluster_.connection().command(open->group, wire::encode_as(command)),
                                           shows_in);
 }
 
@@ -118,17 +118,17 @@ ClusterResult<Wanted> ShopCalls::at_desk(const desk::Request& request, const Hel
 }
 
 template <class Wanted>
-ClusterResult<Wanted> ShopCalls::ask(const products::Question& question) {
+ClusterResult<Wanted> ShopCalls::ask(wire::MessageRef<products::Question> question) {
   const auto open = cluster_.open_standing(kProducts);
   if (!open) return fail(open.error());
-  return expect<Wanted, products::Answer>(cluster_.connection().query(open->group, wire::encode_any(question)));
+  return expect<Wanted, products::Answer>(cluster_.connection().query(open->group, wire::encode_as(question)));
 }
 
 template <class Wanted>
-ClusterResult<Wanted> ShopCalls::ask(const customers::Question& question) {
+ClusterResult<Wanted> ShopCalls::ask(wire::MessageRef<customers::Question> question) {
   const auto open = cluster_.open_standing(kCustomers);
   if (!open) return fail(open.error());
-  return expect<Wanted, customers::Answer>(cluster_.connection().query(open->group, wire::encode_any(question)));
+  return expect<Wanted, customers::Answer>(cluster_.connection().query(open->group, wire::encode_as(question)));
 }
 
 template <class Ask>
@@ -136,7 +136,7 @@ ClusterResult<std::vector<shop::Purchase>> ShopCalls::all_purchases(Ask question
   std::vector<shop::Purchase> all;
   for (;;) {
     auto page = ask<products::Purchases>(question);
-    if (!page) return fail(std::move(page.error()));
+    if (!page) return fail(page.error());
     std::move(page->purchases.begin(), page->purchases.end(), std::back_inserter(all));
     if (!page->next) return all;
     question.before = *page->next;
@@ -153,7 +153,7 @@ ClusterResult<void> ShopCalls::create(const std::string& name, const desk::Passw
 
 ClusterResult<shop::Caller> ShopCalls::log_in(const std::string& name, const desk::Password& password,
                                               const desk::Password& next) {
-  if (auto checked = check_password(password); !checked) return fail(std::move(checked.error()));
+  if (auto checked = check_password(password); !checked) return fail(checked.error());
   shop::SessionKey id{bus::random_bytes(shop::kSessionKeyBytes)};
   return at_desk<customers::SessionNow>(desk::Enter{name, password, id, next}, {Remedy::see_login, harmless(name)})
       .map([&](auto now) {
@@ -187,7 +187,7 @@ ClusterResult<void> ShopCalls::add(const desk::AddAccount& account) {
 }
 
 ClusterResult<std::uint32_t> ShopCalls::reset(const desk::ResetPassword& password) {
-  if (auto checked = check_password(password.password); !checked) return fail(std::move(checked.error()));
+  if (auto checked = check_password(password.password); !checked) return fail(checked.error());
   return at_desk<customers::LoggedOut>(password, {Remedy::see_login, harmless(password.name)}).map([](const auto& out) {
     return out.sessions;
   });
@@ -204,7 +204,7 @@ ClusterResult<std::vector<customers::Account>> ShopCalls::accounts() {
   customers::AskAccounts question;
   for (;;) {
     auto page = ask<customers::Accounts>(question);
-    if (!page) return fail(std::move(page.error()));
+    if (!page) return fail(page.error());
     std::move(page->accounts.begin(), page->accounts.end(), std::back_inserter(all));
     if (!page->next) return all;
     question.after = *page->next;
@@ -237,7 +237,7 @@ ClusterResult<std::vector<products::ShopItem>> ShopCalls::items_of(const std::st
   products::AskItemsOf question{seller, 0};
   for (;;) {
     auto page = ask<products::Items>(question);
-    if (!page) return fail(std::move(page.error()));
+    if (!page) return fail(page.error());
     std::move(page->items.begin(), page->items.end(), std::back_inserter(all));
     if (!page->next) return all;
     question.from = *page->next;
@@ -254,7 +254,7 @@ ClusterResult<ShopCalls::Hits> ShopCalls::search(products::Search search, std::s
   Hits all;
   for (;;) {
     auto page = ask<products::Found>(search);
-    if (!page) return fail(std::move(page.error()));
+    if (!page) return fail(page.error());
     for (std::size_t i = 0; i < page->items.size(); ++i) {
       if (all.hits.size() == most) {
         all.more = true;
@@ -273,7 +273,7 @@ ClusterResult<std::vector<std::string>> ShopCalls::categories() {
   products::AskCategories question;
   for (;;) {
     auto page = ask<products::Categories>(question);
-    if (!page) return fail(std::move(page.error()));
+    if (!page) return fail(page.error());
     std::move(page->categories.begin(), page->categories.end(), std::back_inserter(all));
     if (!page->next) return all;
     question.after = *page->next;
@@ -295,7 +295,7 @@ ClusterResult<std::vector<customers::CartLine>> ShopCalls::cart(const shop::Call
   return ask<customers::CartNow>(customers::AskCart{by}).map([](auto now) { return std::move(now.lines); });
 }
 
-ClusterResult<std::vector<customers::CartLine>> ShopCalls::change_cart(const customers::Command& command) {
+ClusterResult<std::vector<customers::CartLine>> ShopCalls::change_cart(wire::MessageRef<customers::Command> command) {
   return tell<customers::CartNow>(command, {Remedy::see_cart}).map([](auto now) { return std::move(now.lines); });
 }
 
@@ -327,7 +327,7 @@ ClusterResult<std::map<std::string, std::string>> ShopCalls::decline_reasons(
   }
   for (const auto& question : questions) {
     auto page = ask<products::Declines>(question);
-    if (!page) return fail(std::move(page.error()));
+    if (!page) return fail(page.error());
     for (auto& [key, reason] : page->declines) reasons[key] = std::move(reason);
   }
   return reasons;
@@ -370,7 +370,7 @@ ClusterResult<shop::Purchase> ShopCalls::follow(const shop::Caller& by, Told<sho
     if (answer)
       now = std::move(answer->purchase);
     else if (answer.error().kind != ErrorKind::unavailable)
-      return fail(std::move(answer.error()));
+      return fail(answer.error());
   }
   return now;
 }

@@ -82,7 +82,7 @@ class ShopCalls {
   ClusterResult<std::vector<products::ShopItem>> items(std::vector<std::uint64_t> ids);
   ClusterResult<std::vector<customers::CartLine>> cart(const shop::Caller& by);
   /// AddToCart, RemoveFromCart, SaveCart or ClearCart: the cart after it.
-  ClusterResult<std::vector<customers::CartLine>> change_cart(const customers::Command& command);
+  ClusterResult<std::vector<customers::CartLine>> change_cart(wire::MessageRef<customers::Command> command);
   ClusterResult<void> give_feedback(const customers::GiveFeedback& feedback);
   ClusterResult<std::vector<shop::Purchase>> purchases(const shop::Caller& by);
 
@@ -101,13 +101,13 @@ class ShopCalls {
 
  private:
   template <class Wanted>
-  ClusterResult<Told<Wanted>> tell(const products::Command& command, const Help& shows_in);
+  ClusterResult<Told<Wanted>> tell(wire::MessageRef<products::Command> command, const Help& shows_in);
   template <class Wanted>
-  ClusterResult<Wanted> tell(const customers::Command& command, const Help& shows_in);
+  ClusterResult<Wanted> tell(wire::MessageRef<customers::Command> command, const Help& shows_in);
   template <class Wanted>
-  ClusterResult<Wanted> ask(const products::Question& question);
+  ClusterResult<Wanted> ask(wire::MessageRef<products::Question> question);
   template <class Wanted>
-  ClusterResult<Wanted> ask(const customers::Question& question);
+  ClusterResult<Wanted> ask(wire::MessageRef<customers::Question> question);
   template <class Wanted>
   ClusterResult<Wanted> at_desk(const desk::Request& request, const Help& shows_in);
   template <class Ask>

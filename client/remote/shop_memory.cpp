@@ -125,7 +125,7 @@ ClusterResult<std::vector<ShopMemory::Other>> ShopMemory::begun_with(const std::
       if (!known || known->whose != whose(account)) continue;
     }
     auto purchase = read_purchase(record);
-    if (!purchase) return fail(std::move(purchase.error()));
+    if (!purchase) return fail(purchase.error());
     if (!*purchase) continue;
     const auto& wanted = (*purchase)->wanted;
     if (std::any_of(wanted.begin(), wanted.end(), [&items](const products::Wanted& one) {

@@ -34,6 +34,14 @@ Alternative emplace_kind(std::uint64_t kind, Level level, std::variant<T...>& ou
   return made;
 }
 
+/// Null if the variant has no message of this kind.
+template <class... T>
+const Layout* layout_of_kind(std::uint64_t kind, std::in_place_type_t<std::variant<T...>> /*variant*/) {
+  const Layout* found = nullptr;
+  static_cast<void>(((T::kKind == kind && (found = &layouts::Of<T>::kLayout, true)) || ...));
+  return found;
+}
+
 /// The message that a variant holds.
 template <class... T>
 Alternative alternative_in(const std::variant<T...>& any) {

@@ -51,11 +51,11 @@ Result<Archive> unpack_archive(BytesView file) {
 
 Result<SnapshotRecord> snapshot_in(const ArchivedGroup& group) {
   const auto damaged = [&group](const std::string& how) {
-    return fail("is damaged: the state of group " + print(group.group) + how);
+    return fail("is corrupt: the state of group " + print(group.group) + how);
   };
   auto snapshot = decode<SnapshotRecord>(*group.state);
   if (!snapshot) return damaged(": " + snapshot.error().message);
-  if (snapshot->slot != group.slot) return damaged(" is of another slot");
+  if (snapshot->slot != group.slot) return damaged(" belongs to another log index");
   return *std::move(snapshot);
 }
 

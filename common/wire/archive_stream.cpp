@@ -51,7 +51,7 @@ std::uint64_t number_in(BytesView bytes) {
   return value;
 }
 
-tl::unexpected<Error> damaged(const std::string& how) { return fail("is damaged: " + how); }
+tl::unexpected<Error> damaged(const std::string& how) { return fail("is corrupt: " + how); }
 
 /// Takes bytes off the front of a file, but never the last ones, which are the digest of all others.
 class Front {
@@ -140,11 +140,11 @@ class Reading {
     if (const auto ours = from_.begins_with(kMagic); !ours)
       return tl::unexpected<Error>(ours.error());
     else if (!*ours)
-      return fail("is no backup or archive of a Gavel cluster");
+      return fail("is not a Gavel backup or archive");
     if (const auto magic = from_.take(kMagic.size()); !magic)
       return tl::unexpected<Error>(magic.error());
     else if (magic->size() < kMagic.size())
-      return damaged("it was cut short");
+      return damaged("the file is truncated");
     const auto head = from_.next_as<Head>();
     if (!head) return tl::unexpected<Error>(head.error());
     if (head->version != kVersion && head->version != kVersionWithDatabases) return of_another_version(head->version);
@@ -159,7 +159,7 @@ class Reading {
     const auto whole = from_.ends_whole();
     if (!whole) return tl::unexpected<Error>(whole.error());
     if (!changed_.empty()) return damaged(changed_);
-    if (!*whole) return damaged("it was cut short, or changed");
+    if (!*whole) return damaged("the file is truncated, or was changed");
     return std::move(archive_);
   }
 
@@ -168,9 +168,10 @@ class Reading {
     if (const auto rest = from_.skip_all(); !rest) return tl::unexpected<Error>(rest.error());
     const auto whole = from_.ends_whole();
     if (!whole) return tl::unexpected<Error>(whole.error());
-    if (!*whole) return damaged("it was cut short, or changed");
-    return fail("is of version " + std::to_string(version) + ", this program reads versions " +
-                std::to_string(kVersion) + " and " + std::to_string(kVersionWithDatabases));
+    if (!*whole) return damaged("the file is truncated, or was changed");
+    return fail("is of version " + std::to_string(version) + ", but this program reads only versions " +
+                std::to_string(kVersion) + " and " + std::to_string(kVersionWithDatabases) +
+                "; use a newer release of Gavel");
   }
 
   /// False: there are no more.

@@ -342,6 +342,24 @@ Result<Variant> decode_any(BytesView bytes, Level level = kLevel) {
   return filled_by<Variant>(fill_any, bytes, level);
 }
 
+/// What family.hpp needs to know of a variant.
+struct FamilyTable {
+  void* (*create)();
+  void (*destroy)(void* variant);
+  Alternative (*emplace)(std::uint64_t kind, Level level, void* variant);
+  Alternative (*held)(const void* variant);
+  const Layout* (*layout_of)(std::uint64_t kind);
+};
+template <class Variant>
+const FamilyTable& family_table() {
+  static constexpr FamilyTable kTable{
+      []() -> void* { return new Variant; }, [](void* variant) { delete static_cast<Variant*>(variant); },
+      emplace_erased<Variant>,
+      [](const void* variant) { return alternative_in(*static_cast<const Variant*>(variant)); },
+      [](std::uint64_t kind) { return layout_of_kind(kind, std::in_place_type<Variant>); }};
+  return kTable;
+}
+
 }  // namespace gavel::wire
 
 // To code a family of messages is much to compile, and the same in each file that does. So a family's header declares
@@ -350,6 +368,7 @@ Result<Variant> decode_any(BytesView bytes, Level level = kLevel) {
   extern_or_nothing template gavel::Bytes gavel::wire::encode_any_at(const Family&, gavel::Level);                     \
   extern_or_nothing template gavel::wire::Alternative gavel::wire::emplace_erased<Family>(std::uint64_t, gavel::Level, \
                                                                                           void*);                      \
+  extern_or_nothing template const gavel::wire::FamilyTable& gavel::wire::family_table<Family>();                      \
   extern_or_nothing template gavel::Result<Family> gavel::wire::decode_any<Family>(gavel::BytesView, gavel::Level)
 
 // All that a service hears and says.

@@ -85,15 +85,15 @@ tl::expected<Opened, Refusal> open(BytesView frame, const std::string& cluster) 
   if (!version)
     return refuse(RefusalKind::malformed, "version: a number of 0 or more expected, " + root[0].found() + " found");
   if (*version != kProtocolVersion)
-    return refuse(RefusalKind::version, "protocol version " + std::to_string(*version) + " is spoken there, " +
-                                            std::to_string(kProtocolVersion) + " here");
+    return refuse(RefusalKind::version, "the sender uses protocol version " + std::to_string(*version) +
+                                            ", but the receiver uses " + std::to_string(kProtocolVersion));
   const auto name = root[1].bin();
   if (!name || !is_cluster_name(*name))
     return refuse(RefusalKind::malformed,
                   "cluster: " + std::string(kNameRule) + " expected, " + root[1].found() + " found");
   if (*name != cluster)
     return refuse(RefusalKind::cluster,
-                  "the cluster is called '" + std::string(*name) + "' there, '" + cluster + "' here");
+                  "the sender is in cluster '" + std::string(*name) + "', but the receiver is in '" + cluster + "'");
   if (*elements != 7)
     return refuse(RefusalKind::malformed, "7 elements expected, " + std::to_string(*elements) + " found");
 
@@ -110,8 +110,7 @@ tl::expected<Opened, Refusal> open(BytesView frame, const std::string& cluster) 
 }
 
 Result<std::string> checked_cluster_name(std::string name) {
-  if (!is_cluster_name(name))
-    return fail("'" + name + "' cannot be a cluster's name: " + std::string(kNameRule) + " are needed");
+  if (!is_cluster_name(name)) return fail("'" + name + "' is not a valid cluster name: use " + std::string(kNameRule));
   return name;
 }
 

@@ -39,9 +39,8 @@ struct KeyShown {
 /// A counter in the status, 1 for a node that other machines reach and that requires no key; and what that means.
 inline constexpr std::string_view kOpenCounter = "open_to_all";
 inline constexpr std::string_view kOpenWords =
-    "whoever reaches it can read all that is said, bid as anybody, join as a node, and operate the cluster. To end "
-    "that: "
-    "gavel keygen house.key, and start each node with --key house.key (a running cluster: first with --key-optional as "
-    "well)";
+    "anyone who can reach it can read all traffic, bid as any user, join as a node and operate the cluster. Run gavel "
+    "cluster keygen house.key, and start each node with --key house.key. In a running cluster, add --key-optional "
+    "until every node has the key";
 
 }  // namespace gavel::wire

@@ -53,14 +53,15 @@ TEST_CASE("an archive of which any bit was flipped is told from a whole one") {
 }
 
 TEST_CASE("what is wrong with an archive is said in words") {
-  CHECK(unpack_archive("a letter to my aunt").error().message == "is no backup or archive of a Gavel cluster");
+  CHECK(unpack_archive("a letter to my aunt").error().message == "is not a Gavel backup or archive");
   Bytes file = pack(some());
   file[file.size() - 100] = static_cast<char>(file[file.size() - 100] ^ 1);
-  CHECK(unpack_archive(file).error().message == "is damaged: the state of group 7 has changed");
-  CHECK(unpack_archive(BytesView(file).substr(0, 100)).error().message.starts_with("is damaged: it ends within"));
+  CHECK(unpack_archive(file).error().message == "is corrupt: the state of group 7 has changed");
+  CHECK(unpack_archive(BytesView(file).substr(0, 100)).error().message.starts_with("is corrupt: it ends within"));
   auto other = some();
   other.groups[0].slot = Slot{11};
-  CHECK(snapshot_in(other.groups[0]).error().message == "is damaged: the state of group 1 is of another slot");
+  CHECK(snapshot_in(other.groups[0]).error().message ==
+        "is corrupt: the state of group 1 belongs to another log index");
 }
 
 // Databases: a small one, and one of three pieces, of which the last is short.
@@ -138,7 +139,7 @@ TEST_CASE("pieces of a database that have changed are named, and none after them
     return Result<void>();
   });
   REQUIRE_FALSE(archive);
-  CHECK(archive.error().message == "is damaged: the database of group 7 has changed in pieces 2, 3 of 3");
+  CHECK(archive.error().message == "is corrupt: the database of group 7 has changed in pieces 2, 3 of 3");
   CHECK(taken == 1);
 }
 

@@ -42,7 +42,7 @@ TEST_CASE("another version is refused by both numbers, whatever else is in the f
   for (const std::size_t more : {0U, 1U, 5U, 9U}) {
     const auto refusal = refusal_of(frame_of(2, "gavel", more));
     CHECK(refusal.kind == RefusalKind::version);
-    CHECK(refusal.message == "protocol version 2 is spoken there, 1 here");
+    CHECK(refusal.message == "the sender uses protocol version 2, but the receiver uses 1");
   }
 }
 
@@ -50,7 +50,7 @@ TEST_CASE("another cluster is refused by both names, whatever else is in the fra
   for (const std::size_t more : {0U, 5U, 9U}) {
     const auto refusal = refusal_of(frame_of(1, "other", more));
     CHECK(refusal.kind == RefusalKind::cluster);
-    CHECK(refusal.message == "the cluster is called 'other' there, 'gavel' here");
+    CHECK(refusal.message == "the sender is in cluster 'other', but the receiver is in 'gavel'");
   }
 }
 

@@ -37,18 +37,34 @@ set(standard_headers
     <algorithm> <array> <charconv> <chrono> <concepts> <cstdint> <deque> <functional> <limits> <map> <memory> <optional>
     <set> <span> <sstream> <string> <string_view> <tl/expected.hpp> <type_traits> <unordered_map> <utility> <variant> <vector>)
 
-# Has every target below a directory begin with precompiled headers, unless it has headers of its own.
-# Sources include what they need all the same: the library alone is built without.
+set(message_headers
+    <common/wire/envelope.hpp> <common/wire/family.hpp> <common/wire/sale/messages.hpp> <common/wire/services/auction.hpp>
+    <common/wire/services/chat.hpp> <common/wire/services/directory.hpp> <common/wire/services/likes.hpp>
+    <common/wire/shop/customers.hpp> <common/wire/shop/products.hpp>)
+
+# Gives each target below a directory precompiled headers, unless it has its own. Targets in common/ get the standard
+# headers, and the others also get the services' messages. Sources must still include what they need, because the
+# library alone is built without.
 function(gavel_precompile directory)
+  if(NOT TARGET gavel_message_headers)
+    file(CONFIGURE OUTPUT empty.cpp CONTENT "")
+    add_library(gavel_message_headers OBJECT ${CMAKE_CURRENT_BINARY_DIR}/empty.cpp)
+    target_include_directories(gavel_message_headers PRIVATE ${PROJECT_SOURCE_DIR})
+    target_precompile_headers(gavel_message_headers PRIVATE ${standard_headers} ${message_headers})
+    target_precompile_headers(gavel_base PRIVATE ${standard_headers})
+  endif()
+  set(source gavel_message_headers)
+  file(RELATIVE_PATH relative ${PROJECT_SOURCE_DIR} ${directory})
+  if(relative MATCHES "^common/")
+    set(source gavel_base)
+  endif()
   get_property(targets DIRECTORY ${directory} PROPERTY BUILDSYSTEM_TARGETS)
   foreach(target IN LISTS targets)
     get_target_property(type ${target} TYPE)
     get_target_property(own ${target} PRECOMPILE_HEADERS)
     get_target_property(reused ${target} PRECOMPILE_HEADERS_REUSE_FROM)
-    if(target STREQUAL "gavel_base")
-      target_precompile_headers(${target} PRIVATE ${standard_headers})
-    elseif(type MATCHES "EXECUTABLE|STATIC_LIBRARY|OBJECT_LIBRARY" AND NOT own AND NOT reused)
-      target_precompile_headers(${target} REUSE_FROM gavel_base)
+    if(type MATCHES "EXECUTABLE|STATIC_LIBRARY|OBJECT_LIBRARY" AND NOT own AND NOT reused)
+      target_precompile_headers(${target} REUSE_FROM ${source})
     endif()
   endforeach()
   get_property(directories DIRECTORY ${directory} PROPERTY SUBDIRECTORIES)
