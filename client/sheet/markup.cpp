@@ -7,7 +7,6 @@
 #include <optional>
 #include <utility>
 
-#include "client/sheet/lot_fields.hpp"
 #include "client/sheet/text_file.hpp"
 
 namespace gavel::sheet {

@@ -6,7 +6,6 @@
 #include <cmath>
 #include <cstdio>
 
-#include "client/sheet/lot_fields.hpp"
 #include "client/sheet/text_file.hpp"
 
 namespace gavel::sheet {

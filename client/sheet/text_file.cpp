@@ -10,6 +10,9 @@
 #include <cstring>
 #include <memory>
 #include <sstream>
+#include <utility>
+
+#include "common/base/money.hpp"
 
 namespace gavel::sheet {
 namespace {
@@ -103,6 +106,31 @@ std::vector<std::string> split_at(std::string_view text, std::string_view separa
 
 bool is_among(const std::string& word, std::string_view words) {
   return !word.empty() && (" " + std::string(words) + " ").find(" " + word + " ") != std::string::npos;
+}
+
+std::string bare_word(std::string text) {
+  for (const auto& [letter, plain] : {std::pair("ä", "ae"),
+                                      {"Ä", "ae"},
+                                      {"ö", "oe"},
+                                      {"Ö", "oe"},
+                                      {"ü", "ue"},
+                                      {"Ü", "ue"},
+                                      {"ß", "ss"},
+                                      {"\u0308", "e"}})
+    replace_all(text, letter, plain);
+  std::string word;
+  for (const char c : text) {
+    if (c >= 'A' && c <= 'Z') word += static_cast<char>(c - 'A' + 'a');
+    if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9')) word += c;
+  }
+  return word;
+}
+
+bool names_currency(const std::string& word) {
+  constexpr std::size_t kLongestSign = 4;
+  if (word.empty() || word.size() > kLongestSign || word.find_first_of("0123456789, -") != std::string::npos)
+    return false;
+  return is_among(word, "$ C$ ¥ kr Rs Rs.") || parse_money("1 " + word).has_value();
 }
 
 std::string tidied(std::string text, char line_break) {

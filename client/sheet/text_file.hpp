@@ -27,5 +27,9 @@ void replace_all(std::string& text, std::string_view what, std::string_view with
 std::vector<std::string> split_at(std::string_view text, std::string_view separators);
 /// `words` are separated by spaces.
 bool is_among(const std::string& word, std::string_view words);
+/// Letters and digits in lower case, with ae for ä.
+std::string bare_word(std::string text);
+/// Whether the word is a currency's code or sign.
+bool names_currency(const std::string& word);
 
 }  // namespace gavel::sheet

@@ -1,6 +1,8 @@
 #include "client/web/site.hpp"
 
+#include "client/office/lot_fields.hpp"
 #include "client/web/api/calls.hpp"
+#include "client/web/api/documents.hpp"
 #include "client/web/api/openapi.hpp"
 #include "client/web/files.hpp"
 #include "common/bus/clock.hpp"
@@ -11,6 +13,20 @@ namespace {
 /// A password takes a node long to hash, a board is large, and a session is kept for long.
 constexpr std::size_t kWeightOfPassword = 100;
 constexpr std::size_t kWeightOfBoard = 5;
+
+/// The fields that a lot's page lists as its details.
+std::string lot_details_json() {
+  Json fields = Json::array();
+  for (const office::LotField& field : office::lot_fields()) {
+    if (field.label.empty()) continue;
+    Json& one = fields.emplace_back();
+    one["key"] = field.key;
+    one["money"] = field.is_money;
+    one["label"]["en"] = field.label;
+    one["label"]["de"] = field.german_label;
+  }
+  return R"({"fields":)" + text_of(fields) + "}";
+}
 
 }  // namespace
 
@@ -38,6 +54,11 @@ void Site::add_cluster(Loop& loop, Link& link) {
   routes_.push_back({"GET", "/api/sales/{sale}/pictures/{hash}", [&](const Fields& named, const Visit& visit) {
                        sales.picture(named.at("sale"), named.at("hash"), visit);
                      }});
+  routes_.push_back({"GET", "/api/sales/{sale}/invoices/{invoice}/document",
+                     [&](const Fields& named, const Visit& visit) { serve_invoice(link, named, visit); },
+                     kWeightOfBoard});
+  routes_.push_back({"GET", "/api/lot-fields",
+                     [](const Fields&, const Visit& visit) { visit->answer(json_response(lot_details_json())); }});
   for (const Scope& scope : kScopes)
     routes_.push_back({"POST", std::string(scope.path) + "/sessions",
                        [&](const Fields& named, const Visit& visit) { open_session(link, scope, named, visit); },

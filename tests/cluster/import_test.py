@@ -106,7 +106,7 @@ class Commands(sales_test.SaleTest):
                          ["1.2340", "Sèvres", "", "Chipped.\nGlued.", "2.5000", "*†"])
         for sale, file in (("workbook", "out.xlsx"), ("commas", "out.csv --decimal comma")):
             self.typed(f"sale export winter catalogue {file}")
-            self.assertIn("0 new, 0 changed, 1 the same", self.typed(f"sale import winter {file}"))
+            self.assertIn("0 new, 0 changed, 1 unchanged", self.typed(f"sale import winter {file}"))
             self.typed(f"sale add {sale} Copy --currency CLF")
             self.typed(f"sale import {sale} {file}")
             self.assertEqual(self.data(f"sale export {sale} catalogue"), self.data("sale export winter catalogue"))
@@ -134,4 +134,4 @@ class Commands(sales_test.SaleTest):
         self.assertEqual([lot[key] for key in ("lot", "title", "seller", "reserve", "start")],
                          ["7", "Oak chest", "Mrs Example", "180.00", "25.00"])
         [options] = [line.split("add: ")[1] for line in terminal.lines() if "next time" in line]
-        self.assertIn("0 new, 0 changed, 1 the same", self.typed(f"sale import winter {file} {options}"))
+        self.assertIn("0 new, 0 changed, 1 unchanged", self.typed(f"sale import winter {file} {options}"))

@@ -49,6 +49,20 @@ class InvoiceRecords(SaleTest):
         self.assertIn("DE111", first)
         self.assertIn("DE999", second)
 
+    def test_case(self) -> None:
+        """an invoice number may be typed in any case, and a sale whose ID looks like a series keeps its own invoices"""
+        self.winter()
+        self.typed("sale start winter --for 1h")
+        self.typed("backup --to all.gavel")
+        self.typed("restore all.gavel winter --force")
+        number = self.sell("7.10", 50, "ann")
+        for typed in (number.lower(), number.upper(), number.title()):
+            self.assertEqual(self.data(f"sale paid {typed} 1 --by cash")["invoice"], number)
+        lookalike = number.lower().removesuffix("-0001")
+        self.typed(f"sale add {lookalike} Other")
+        self.assertIn(f"in {lookalike}", self.typed(f"sale paid {number.lower()} 1 --by cash", NOT_FOUND))
+        self.assertEqual(self.data(f"sale paid {number} 1 --by cash")["invoice"], number)
+
     def test_restores(self) -> None:
         """each restore of a sale or of the cluster starts a new series of invoices, and every buyer is charged once"""
         self.winter()

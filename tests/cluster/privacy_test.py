@@ -80,7 +80,7 @@ class Secrets(ClusterTest):
                  *(f"sale export winter {book}" for book in ("catalogue", "results", "bids", "invoices", "settlements")),
                  *(f"{verb} winter/{lot}" for lot in RESERVES for verb in ("lot show", "history", "audit", "lot bids"))]
         answers = [self.run_as(who, f"-o json {line}", program) for line in lines]
-        self.assertEqual([done.args for done in answers if done.returncode == INTERNAL or "DOES NOT HOLD" in done.stderr], [])
+        self.assertEqual([done.args for done in answers if done.returncode == INTERNAL or "failed verification" in done.stderr], [])
         # A refusal repeats the name that its command gave.
         return "\n".join(done.stdout + done.stderr.replace(WINNER, "") for done in answers)
 
@@ -157,11 +157,11 @@ class Secrets(ClusterTest):
         self.typed("rival", "audit winter --export stolen.audit", NOT_AUTHORISED)
         self.typed("office", "audit winter --export winter.audit")
         self.assertIn("verified 6 of 6", self.typed("auditor", "audit winter --file winter.audit"))
-        self.assertIn("is among them", self.typed("auditor", f"audit winter/1 --file winter.audit --receipt {receipt}"))
+        self.assertIn("They include the receipt's bid", self.typed("auditor", f"audit winter/1 --file winter.audit --receipt {receipt}"))
         audit = (self.directory / "winter.audit").read_bytes()
         self.assertNotRegex(audit, f"{WINNER}|{SELLER}".encode())
         (self.directory / "forged.audit").write_bytes(audit.replace((2601357).to_bytes(4, "big"), (2601358).to_bytes(4, "big")))
-        self.assertIn("DOES NOT HOLD", self.typed("auditor", "audit winter --file forged.audit", INTERNAL))
+        self.assertIn("failed verification", self.typed("auditor", "audit winter --file forged.audit", INTERNAL))
         (self.directory / "short.audit").write_bytes(audit[:-9])
         self.assertIn("is corrupt", self.typed("auditor", "audit winter --file short.audit", INTERNAL))
 

@@ -114,13 +114,13 @@ class Slips(ClusterTest):
         """a key at the clerk's desk never records an amount that has only just appeared"""
         self.sale("--live")
         clerk = self.terminal("sale clerk winter")
-        clerk.wait_for("no lot is on the desk")
+        clerk.wait_for("no lot is open")
         # Each second key is typed before the result of the first is on the screen.
         clerk.type("nf")
         clerk.wait_for("nothing was recorded")
         time.sleep(LOOK)
         clerk.type("ff")
-        clerk.wait_for("the floor leads at 200.00")
+        clerk.wait_for("high bid 200.00 EUR from the floor")
         clerk.wait_for("nothing was recorded")
         time.sleep(LOOK)
         # The keys follow the online bid faster than a person could read its price.

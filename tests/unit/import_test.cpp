@@ -4,23 +4,25 @@
 #include <zip.h>
 
 #include <catch2/catch.hpp>
+#include <filesystem>
 
+#include "client/office/import/lot_label.hpp"
+#include "client/office/import/questions.hpp"
 #include "client/sheet/empty_rows.hpp"
-#include "client/sheet/lot_label.hpp"
 #include "client/sheet/markup.hpp"
-#include "client/sheet/questions.hpp"
-#include "client/sheet/text_file.hpp"
 
-namespace gavel::sheet {
+namespace gavel::office {
 namespace {
 
+using namespace sheet;
 using Catch::Contains;
 using Kind = OpenQuestion::Kind;
 using Texts = std::vector<std::string>;
 
 CatalogueFile sample(const std::string& name, const Texts& mappings = {}) {
   const std::filesystem::path folder = GAVEL_CATALOGUES;
-  CatalogueFile file{read_file(folder / name, 1U << 20U).value(), folder};
+  CatalogueFile file{read_file(folder / name, 1U << 20U).value(),
+                     [folder](const std::string& path) { return read_file(folder / path, 1U << 20U); }};
   for (const std::string& mapping : mappings) file.choices.push_back(parse_column_choice(mapping).value());
   return file;
 }
@@ -424,4 +426,4 @@ TEST_CASE("a million empty styled rows do not count towards a workbook's size") 
 }
 
 }  // namespace
-}  // namespace gavel::sheet
+}  // namespace gavel::office

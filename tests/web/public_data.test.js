@@ -1,4 +1,4 @@
-// The pages show lot details, price-only histories, private offers, chat names and frozen invoices as the API reports them.
+// The pages show lot details, price-only histories, private offers, chat names and invoice balances as the API reports them.
 import assert from 'node:assert/strict';
 import { browserFor, logIn, look, press, read, shows } from './browser.js';
 import { eur, inHouse } from './house.js';
@@ -6,7 +6,6 @@ import { eur, inHouse } from './house.js';
 /** What the page receives in place of the node's data, so that each case is exact. */
 const details = { maker: 'John Arnold & Son', category: 'Marine instruments', fair_value: 45000, marks: '*†' };
 const restores = [{ series: 'R7K2', time: 1, invoices: 0 }];
-const head = { letterhead: 'Old Rooms Ltd\nVAT GB 123', title: 'The sale as issued', zone: 'Asia/Tokyo' };
 const declined = { time: 1, amount: 1, method: 'service', state: 'declined', reference: '', reason: 'the card has expired' };
 let credited = 0;
 
@@ -20,7 +19,7 @@ function rewrite(path, body) {
     const bid = (ordinal, paddle, amount) => ({ ordinal, paddle, amount, time: 1, maximum: false });
     Object.assign(body, { at_prices: true, bids: [bid(1, 1, 0), bid(2, 2, 10000), bid(3, 1, 16000)], outbid: [3] });
   }
-  for (const invoice of body.invoices ?? []) Object.assign(invoice, { head, credited, time: Date.UTC(2026, 0, 1, 20), payments: [declined] });
+  for (const invoice of body.invoices ?? []) Object.assign(invoice, { credited, payments: [declined] });
   return JSON.stringify(body);
 }
 
@@ -74,11 +73,10 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await shows(page, '#standing', 'Won');
   });
 
-  await claim('an invoice shows its series, its frozen heading and why a payment was declined', async () => {
+  await claim('an invoice shows its series and why a payment was declined', async () => {
     await house.gavel('sale bill winter');
     await page.click('#me a');
-    for (const text of ['Invoice winter-R7K2-0001', 'Old Rooms Ltd', 'The sale as issued', /2 Jan 2026, 0?5:00/, 'Reason: the card has expired'])
-      await shows(page, '.invoice', text);
+    for (const text of ['Invoice winter-R7K2-0001', 'Reason: the card has expired']) await shows(page, '.invoice', text);
     await look(page, 'declined');
   });
 

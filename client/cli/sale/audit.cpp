@@ -50,7 +50,7 @@ std::string fault_with_receipt(OpenedSale& opened, const AuditedLot& lot, const 
   if (receipt.signer != opened.view.signer || receipt.lot != lot.story.number)
     fail_with(Exit::usage, "the receipt belongs to another lot or sale: " + harmless(receipt.sale + "/" + receipt.lot));
   if (!lot.has_proof()) fail_with(Exit::rejected, "cannot compare the receipt with the record until the lot has ended");
-  constexpr const char* kMissing = "the bid of the receipt, or what came before it, is not in the record";
+  constexpr const char* kMissing = "the receipt's bid is missing from the record, or an earlier entry was changed";
   if (lot.is_withheld()) {
     const auto chain = opened.calls.ask<sale::Chain>(sale::AskChain{receipt.lot, receipt.bid.ordinal});
     const bool has_no_such_bid =
@@ -94,7 +94,7 @@ void tell_audit(Context& context, const OpenedSale& opened, Row all, const Secti
   all["restores"] = restore_rows(opened.view);
   for (const sale::Restore& restore : opened.view.restores)
     text += "\nthe sale was restored from a backup at " + moment(restore.time) +
-            "; bids that came after the backup and before the restore are not in the record";
+            "; the record has no bids from between the backup and the restore";
   context.output().record(all, text);
 }
 
@@ -123,14 +123,16 @@ void audit_whole_sale(Context& context, OpenedSale& opened, const std::string& e
   }
   if (proven != lots.size()) seal.clear();
   std::string text = "verified " + std::to_string(proven) + " of " + plural(lots.size(), "lot");
-  if (!seal.empty()) text += "\nthe seal over all their chains is " + in_hex(seal);
+  if (!seal.empty()) text += "\nseal (a hash of all lots' hash chains): " + in_hex(seal);
   if (!export_to.empty()) {
     write_audit_file(export_to, opened.view, std::move(exported));
-    text += "\nwrote " + export_to + ". It holds every bid and reserve of the lots that have ended: share it with care";
+    text += "\nwrote " + export_to + ". It contains every bid and reserve of the closed lots, so share it with care";
   }
   tell_audit(context, opened,
              SaleRow().text("sale", opened.id()).count("proven", proven).text("seal", in_hex(seal)).row, section, text);
-  if (!broken.empty()) fail_with(Exit::internal, opened.id() + " DOES NOT HOLD: lot " + harmless(joined(broken)));
+  if (!broken.empty())
+    fail_with(Exit::internal,
+              opened.id() + " failed verification. Audit each of these lots for details: " + harmless(joined(broken)));
 }
 
 void run_audit(Context& context, const TypedWords& typed) {
@@ -152,12 +154,13 @@ void run_audit(Context& context, const TypedWords& typed) {
     text += "\nthe lot can be verified once it has ended";
   else if (lot.fault.empty() && lot.is_withheld())
     text +=
-        "\nyour receipt matches the lot's chain at that bid. The other bids are private, so the result itself was not "
+        "\nyour receipt matches the lot's hash chain at that bid. The other bids are private, so the result itself was "
+        "not "
         "verified";
   else if (lot.fault.empty())
-    text += "\nthe chain holds, and the bids lead to this result" +
-            std::string(typed.has("--receipt") ? "; the receipt's bid is among them" : "") + "\nchain " +
-            in_hex(lot.story.chain);
+    text += "\nverified: the hash chain is intact, and the recorded bids produce this result" +
+            std::string(typed.has("--receipt") ? ". They include the receipt's bid" : "") +
+            "\nhash chain: " + in_hex(lot.story.chain);
   tell_audit(context, opened,
              lot_row(opened.id(), lot.story.lot.view, lot.story.lot.terms.title)
                  .money_if_any("reserve_price", reserve)
@@ -165,7 +168,7 @@ void run_audit(Context& context, const TypedWords& typed) {
                  .text("proof", lot.verdict())
                  .row,
              story_of(opened, lot), text);
-  if (!lot.fault.empty()) fail_with(Exit::internal, harmless(typed["LOT"]) + " DOES NOT HOLD: " + lot.fault);
+  if (!lot.fault.empty()) fail_with(Exit::internal, harmless(typed["LOT"]) + " failed verification: " + lot.fault);
 }
 
 }  // namespace

@@ -42,7 +42,7 @@ sale::Answer answer_from(const AuditFile& audit, const sale::Question& question)
   }
   const auto* story = std::get_if<sale::AskStory>(&question);
   const auto* bids = std::get_if<sale::AskBids>(&question);
-  if (!story && !bids) return sale::Refused{"the audit file does not hold this information"};
+  if (!story && !bids) return sale::Refused{"the audit file does not contain this information"};
   const std::string& number = story ? story->lot : bids->lot;
   const auto lot = std::ranges::lower_bound(audit.lots, std::string_view(number), sale::LotNumberLess{}, number_of);
   if (lot == audit.lots.end() || sale::compare_lot_numbers(lot->story.number, number) != 0)

@@ -20,7 +20,7 @@ void accept_terms(Context& context, const OpenedSale& opened) {
     steps.push_back(format_amount({step.step, opened.currency()}) +
                     (step.from == 0 ? "" : " from " + format_amount({step.from, opened.currency()})));
   row["steps"] = joined(steps);
-  if (!row["tax"].is_null()) row["tax"] = cell(row["tax"]) + ", on the premium unless the lot says otherwise";
+  if (!row["tax"].is_null()) row["tax"] = cell(row["tax"]) + ", on the premium unless the lot specifies otherwise";
   const std::string terms = as_lines(row, "title currency steps soft_close cap premium tax") +
                             "\n\nEvery bid is binding." + (conditions.empty() ? "" : "\n\n" + conditions);
   if (!somebody_is_there(context))
@@ -102,10 +102,11 @@ std::string why_refused(const OpenedSale& opened, const sale::Bid& bid, const sa
   using sale::Verdict;
   std::string why = harmless(reply.message);
   if (reply.verdict == Verdict::not_registered)
-    why += "; gavel sale register " + opened.id() + (bid.via == sale::Via::online ? "" : " --bidder NAME");
+    why += ". To register, run: gavel sale register " + opened.id() +
+           (bid.via == sale::Via::online ? "" : " --bidder NAME");
   if (reply.verdict == Verdict::far_above) why += "; to bid " + format(bid.amount) + " anyway, add --yes";
   if (reply.verdict == Verdict::own_item) why = "a seller cannot bid for their own lot";
-  if (reply.verdict == Verdict::paused) why = "bidding continues when an admin resumes it";
+  if (reply.verdict == Verdict::paused) why = "try again after an admin has resumed bidding";
   if (reply.verdict == Verdict::not_open)
     why = "before a lot opens, you can only leave a maximum bid (--max), and only on an English lot";
   if (why.empty() && reply.verdict <= Verdict::below_increment)
@@ -116,14 +117,16 @@ std::string why_refused(const OpenedSale& opened, const sale::Bid& bid, const sa
 std::string what_bid_did(const OpenedSale& opened, const sale::Bid& bid, const sale::BidReply& reply) {
   const sale::LotView& lot = *reply.lot;
   const std::string name = opened.id() + "/" + lot.number;
-  const std::string what = (bid.maximum ? "a maximum bid of " : "") + format(bid.amount);
   if (reply.verdict == sale::Verdict::outbid)
-    return "outbid immediately: an earlier maximum bid leads " + name + " at " + format(lot.price) +
+    return "outbid immediately: another bidder's maximum bid raised " + name + " to " + format(lot.price) +
            "; the minimum bid is now " + opened.money(lot.enough);
   if (lot.state == sale::State::sold) return "won: " + name + " for " + format(lot.price);
-  if (lot.state == sale::State::planned) return "accepted: " + what + " takes effect when " + name + " opens";
-  if (lot.bids == 0) return "accepted: " + format(bid.amount) + " stays sealed until " + name + " ends";
-  return "accepted: " + what + " leads " + name + (bid.maximum ? " at " + format(lot.price) : "") +
+  const std::string maximum = "a maximum bid of " + format(bid.amount);
+  if (lot.state == sale::State::planned)
+    return "accepted: " + (bid.maximum ? maximum : format(bid.amount)) + " takes effect when " + name + " opens";
+  if (lot.bids == 0) return "accepted: " + format(bid.amount) + " stays sealed until " + name + " closes";
+  return "accepted: " + harmless(bid.bidder) + " is the high bidder on " + name + " at " +
+         (bid.maximum ? format(lot.price) + ", with " + maximum : format(bid.amount)) +
          (lot.reserve == sale::Reserve::not_met ? "; the reserve is not met" : "");
 }
 
@@ -163,7 +166,7 @@ void show_mine(Context& context, const TypedWords& typed) {
     for (const auto& listed : need(context.cluster().sales()))
       if (!listed.archived) ids.push_back(listed.id);
   }
-  Section lots = sale_section("lots", "sale lot title standing price my_bid reserve total", "no bid yet");
+  Section lots = sale_section("lots", "sale lot title standing price my_bid reserve total", "you have not bid yet");
   lots.ink = [](const Row& one, const std::string& key) {
     if (key != "standing") return Ink::plain;
     return one[key] == "leads" || one[key] == "won"        ? Ink::good
@@ -171,7 +174,7 @@ void show_mine(Context& context, const TypedWords& typed) {
                                                            : Ink::faint;
   };
   Section sums = sale_section("sales", "sale paddle limit committed won paid owed",
-                              harmless(bidder) + " is not registered: gavel sale register SALE");
+                              harmless(bidder) + " is not registered. To register, run: gavel sale register SALE");
   for (const std::string& id : ids) {
     auto opened = open_sale(context, id);
     if (auto mine = need(opened.calls.mine(bidder)); mine.paddle != 0)
@@ -233,7 +236,8 @@ void add_sale_bidding(const SaleGroups& under, Context& context) {
       .flag("--accept", "Accept the terms without a prompt")
       .takes("--for NAME", "Register this bidder, or change their limit (admin)")
       .flag("--link", "With --bidder, link the paddle to an account of that name that was created later")
-      .takes("--limit AMOUNT", "With --bidder, limit the total of all lots won and led; 'usual' restores the default");
+      .takes("--limit AMOUNT",
+             "With --bidder, limit the total of their winning and high bids; 'usual' restores the default");
   SaleCommand(under.top, context, show_mine, "mine", "Show your bids, wins and what you owe",
               "sale mine\nsale mine winter")
       .takes("SALE", "The sale ID (default: all sales)");

@@ -1,16 +1,12 @@
 // sale import; lot add, correct, picture.
-#include "client/sheet/catalogue.hpp"
-
-#include <unistd.h>
-
 #include <array>
+#include <filesystem>
 #include <set>
 
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
-#include "client/sheet/questions.hpp"
-#include "client/sheet/text_file.hpp"
+#include "client/office/import/questions.hpp"
 #include "common/sale/terms.hpp"
 
 namespace gavel::cli {
@@ -19,7 +15,7 @@ namespace {
 constexpr std::size_t kMostOfCatalogue = std::size_t{64} << 20U;
 constexpr std::array<const char*, 4> kFindingNames{"new", "changed", "same", "bad"};
 
-using QuestionKind = sheet::OpenQuestion::Kind;
+using QuestionKind = office::OpenQuestion::Kind;
 
 std::string sample_of(const std::string& value) {
   constexpr std::size_t kSampleWidth = 24;
@@ -27,11 +23,11 @@ std::string sample_of(const std::string& value) {
   return width_of(text) > kSampleWidth ? fitted(text, kSampleWidth) : text;
 }
 
-const char* status_of(const sheet::ImportColumn& column) {
+const char* status_of(const office::ImportColumn& column) {
   return column.field ? "mapped" : column.ignored ? "ignored" : column.samples.empty() ? "empty" : "unmapped";
 }
 
-Section mapping_of(const sheet::Comparison& comparison) {
+Section mapping_of(const office::Comparison& comparison) {
   Section section = sale_section("columns", "column header field samples");
   for (const auto& column : comparison.columns) {
     if (column.header.empty() && column.samples.empty()) continue;
@@ -53,7 +49,7 @@ Section mapping_of(const sheet::Comparison& comparison) {
 }
 
 /// JSON output is an array of lines, so each line carries the mapping, with its own values as the samples.
-Row mapping_in(const sheet::CatalogueLine& line, const sheet::Comparison& comparison) {
+Row mapping_in(const office::CatalogueLine& line, const office::Comparison& comparison) {
   Row all = Row::array();
   for (const auto& column : comparison.columns)
     if (!column.header.empty() || !column.samples.empty())
@@ -67,10 +63,10 @@ Row mapping_in(const sheet::CatalogueLine& line, const sheet::Comparison& compar
   return all;
 }
 
-Section findings_of(const sheet::Comparison& comparison, Currency currency, bool with_mapping) {
+Section findings_of(const office::Comparison& comparison, Currency currency, bool with_mapping) {
   Section section = sale_section("lines", "line lot finding title start reserve what");
   for (const auto& line : comparison.lines) {
-    const bool bad = line.finding == sheet::Finding::bad;
+    const bool bad = line.finding == office::Finding::bad;
     section.rows.push_back(SaleRow(currency)
                                .count("line", line.number)
                                .text("lot", line.lot.number.substr(0, 24))
@@ -92,16 +88,28 @@ Section findings_of(const sheet::Comparison& comparison, Currency currency, bool
   return section;
 }
 
-sheet::CatalogueFile catalogue_file_of(const TypedWords& typed) {
+office::PictureFinder pictures_in(const std::filesystem::path& folder) {
+  return [folder](const std::string& name) -> Result<Bytes> {
+    const auto path = folder / name;
+    if (std::error_code unknown; !std::filesystem::is_regular_file(path, unknown))
+      return fail(ErrorCode::not_found, "cannot find the picture " + path.string());
+    auto file = sheet::read_file(path, sale::kMaxPicture);
+    if (!file) return fail(file.error().message + "; you can use a URL instead");
+    return file;
+  };
+}
+
+office::CatalogueFile catalogue_file_of(const TypedWords& typed) {
   const std::string& name = typed["FILE"];
-  sheet::CatalogueFile file{{}, std::filesystem::path(name).parent_path(), typed["--sheet"], typed["--encoding"]};
-  if (typed.has("--pictures")) file.folder = typed["--pictures"];
+  office::CatalogueFile file{
+      {}, pictures_in(std::filesystem::path(name).parent_path()), typed["--sheet"], typed["--encoding"]};
+  if (typed.has("--pictures")) file.find_picture = pictures_in(typed["--pictures"]);
   if (typed.has("--decimal")) file.decimal_mark = typed["--decimal"] == "comma" ? ',' : '.';
   if (typed.has("--number-from")) file.number_from = static_cast<std::uint32_t>(typed.number("--number-from"));
   // Mappings come last, so that they can make exceptions to an ignored pattern.
   for (std::string& header : sheet::split_at(typed["--ignore"], "\n")) file.choices.push_back({std::move(header)});
   for (const std::string& mapping : sheet::split_at(typed["--map"], "\n"))
-    file.choices.push_back(typed_right("--map", sheet::parse_column_choice(mapping)));
+    file.choices.push_back(typed_right("--map", office::parse_column_choice(mapping)));
   auto bytes = sheet::read_file(name, kMostOfCatalogue);
   if (!bytes)
     fail_with(bytes.error().code == ErrorCode::too_large ? Exit::rejected : Exit::not_found, bytes.error().message);
@@ -109,27 +117,14 @@ sheet::CatalogueFile catalogue_file_of(const TypedWords& typed) {
   return file;
 }
 
-/// Reads one line from the terminal while the connection stays alive. The end of input counts as an empty line.
-std::string line_typed_after(Context& context, const std::string& prompt) {
-  std::cerr << harmless(prompt) << ' ' << std::flush;
-  std::string answer;
-  for (char letter = 0; letter != '\n';) {
-    if (interrupted()) fail_with(Exit::interrupted, "");
-    if (!context.cluster().connection().turn(kNever, STDIN_FILENO)) continue;
-    if (::read(STDIN_FILENO, &letter, 1) != 1) break;
-    answer += letter;
-  }
-  return sheet::tidied(answer, ' ');
-}
-
 /// Returns the option that the answer stands for, or nothing if the user left the question open.
-std::string settle_question(Context& context, const sheet::OpenQuestion& question, const sheet::Comparison& plan,
-                            Currency currency, sheet::CatalogueFile& file) {
+std::string settle_question(Context& context, const office::OpenQuestion& question, const office::Comparison& plan,
+                            Currency currency, office::CatalogueFile& file) {
   constexpr int kAttempts = 5;
   std::cerr << harmless(question.problem) << '\n';
   for (int attempt = 0; attempt < kAttempts; ++attempt) {
-    const auto option = sheet::apply_answer(question, line_typed_after(context, sheet::prompt_for(question, plan)),
-                                            plan, currency, file);
+    const std::string answer = read_answer(context, harmless(office::prompt_for(question, plan)));
+    const auto option = office::apply_answer(question, sheet::tidied(answer, ' '), plan, currency, file);
     if (option) return *option;
     std::cerr << harmless(option.error().message) << '\n';
   }
@@ -137,21 +132,21 @@ std::string settle_question(Context& context, const sheet::OpenQuestion& questio
 }
 
 /// At a terminal, asks each open question once, and plans again after every answer.
-sheet::Comparison plan_import(Context& context, const TypedWords& typed, OpenedSale& opened,
-                              sheet::CatalogueFile file) {
+office::Comparison plan_import(Context& context, const TypedWords& typed, OpenedSale& opened,
+                               office::CatalogueFile file) {
   const auto present = need(opened.calls.catalogue());
   const auto compare = [&] {
-    auto plan = sheet::compare_catalogue(file, opened.view.terms, present);
+    auto plan = office::compare_catalogue(file, opened.view.terms, present);
     if (!plan)
       fail_with(plan.error().code == ErrorCode::not_found ? Exit::usage : Exit::rejected,
                 harmless("cannot import " + typed["FILE"] + ": " + plan.error().message));
     return *std::move(plan);
   };
-  sheet::Comparison plan = compare();
+  office::Comparison plan = compare();
   if (plan.questions.empty() || typed.has("--yes") || !somebody_is_there(context)) return plan;
   context.output().list(mapping_of(plan));
   std::set<std::pair<QuestionKind, std::size_t>> asked;
-  const auto is_new = [&](const sheet::OpenQuestion& one) { return asked.emplace(one.kind, one.column).second; };
+  const auto is_new = [&](const office::OpenQuestion& one) { return asked.emplace(one.kind, one.column).second; };
   std::vector<std::string> options;
   for (auto next = std::ranges::find_if(plan.questions, is_new); next != plan.questions.end();
        next = std::ranges::find_if(plan.questions, is_new)) {
@@ -161,7 +156,7 @@ sheet::Comparison plan_import(Context& context, const TypedWords& typed, OpenedS
     options.push_back(std::move(option));
     plan = compare();
   }
-  std::erase_if(plan.questions, [&](const sheet::OpenQuestion& one) {
+  std::erase_if(plan.questions, [&](const office::OpenQuestion& one) {
     return one.kind == QuestionKind::guessed_column && !is_new(one);
   });
   if (!options.empty())
@@ -170,12 +165,12 @@ sheet::Comparison plan_import(Context& context, const TypedWords& typed, OpenedS
   return plan;
 }
 
-void show_preview(Context& context, const sheet::Comparison& plan, Currency currency) {
+void show_preview(Context& context, const office::Comparison& plan, Currency currency) {
   Output output = context.output();
   if (output.for_people()) output.list(mapping_of(plan));
   // Without lot numbers every line is bad for the same reason.
   if (!output.for_people() ||
-      std::ranges::count(plan.questions, QuestionKind::no_lot_numbers, &sheet::OpenQuestion::kind) == 0) {
+      std::ranges::count(plan.questions, QuestionKind::no_lot_numbers, &office::OpenQuestion::kind) == 0) {
     if (output.for_people()) std::cerr << '\n';
     output.list(findings_of(plan, currency, !output.for_people()));
   }
@@ -184,13 +179,12 @@ void show_preview(Context& context, const sheet::Comparison& plan, Currency curr
     std::cerr << "gavel: " << harmless(question.problem + "; " + question.remedy) << '\n';
 }
 
-std::string why_not_imported(const sheet::Comparison& plan, const std::string& name) {
-  const auto bad =
-      static_cast<std::uint64_t>(std::ranges::count(plan.lines, sheet::Finding::bad, &sheet::CatalogueLine::finding));
+std::string why_not_imported(const office::Comparison& plan, const std::string& name) {
+  const std::size_t bad = plan.count(office::Finding::bad);
   std::vector<std::string> ignoring;
   for (const auto& question : plan.questions)
     if (question.kind == QuestionKind::money_column)
-      ignoring.push_back(sheet::option_for_column(plan.columns, question.column));
+      ignoring.push_back(office::option_for_column(plan.columns, question.column));
   std::vector<std::string> causes;
   if (bad > 0) causes.push_back(plural(bad, "bad line"));
   if (!ignoring.empty()) causes.push_back(plural(ignoring.size(), "unmapped money column"));
@@ -200,26 +194,22 @@ std::string why_not_imported(const sheet::Comparison& plan, const std::string& n
 }
 
 void import_catalogue(Context& context, const TypedWords& typed) {
-  sheet::CatalogueFile file = catalogue_file_of(typed);
+  office::CatalogueFile file = catalogue_file_of(typed);
   auto opened = open_sale(context, typed["SALE"]);
   if (typed.has("--default-start"))
     file.default_start = typed_right(
-        "--default-start", sheet::parse_default_start(typed["--default-start"], opened.currency(), file.decimal_mark));
-  const sheet::Comparison plan = plan_import(context, typed, opened, std::move(file));
+        "--default-start", office::parse_default_start(typed["--default-start"], opened.currency(), file.decimal_mark));
+  const office::Comparison plan = plan_import(context, typed, opened, std::move(file));
   show_preview(context, plan, opened.currency());
   if (!plan.can_be_imported()) fail_with(Exit::rejected, harmless(why_not_imported(plan, typed["FILE"])));
 
-  const auto count = [&](sheet::Finding finding) {
-    return std::ranges::count(plan.lines, finding, &sheet::CatalogueLine::finding);
-  };
-  const std::string sum = std::to_string(count(sheet::Finding::added)) + " new, " +
-                          std::to_string(count(sheet::Finding::changed)) + " changed, " +
-                          std::to_string(count(sheet::Finding::same)) + " the same";
+  const std::string sum = std::to_string(plan.count(office::Finding::added)) + " new, " +
+                          std::to_string(plan.count(office::Finding::changed)) + " changed, " +
+                          std::to_string(plan.count(office::Finding::same)) + " unchanged";
   sale::Import whole;
   whole.edition = opened.view.edition;
   whole.reason = typed.has("--reason") ? typed["--reason"] : "the catalogue was imported again";
-  for (const auto& line : plan.lines)
-    if (line.finding != sheet::Finding::same) whole.lots.push_back(line.lot);
+  whole.lots = plan.lots_to_send();
   if (whole.lots.empty() || typed.has("--dry-run")) return context.output().text(sum + "; nothing was imported");
   if (!typed.has("--yes") && somebody_is_there(context) && !agrees(context, sum + "; import?"))
     fail_with(Exit::rejected, "nothing was imported");
@@ -228,28 +218,29 @@ void import_catalogue(Context& context, const TypedWords& typed) {
     need(opened.calls.import(whole, plan.pictures,
                              [&](std::size_t done, std::size_t all) { progress.show(done, all); }));
   }
-  context.output().text(
-      "imported: " + sum +
-      (count(sheet::Finding::added) > 0 ? "\nTo schedule the new lots, run: gavel sale start " + opened.id() : ""));
+  context.output().text("imported: " + sum +
+                        (plan.count(office::Finding::added) > 0
+                             ? "\nTo schedule the new lots, run: gavel sale start " + opened.id()
+                             : ""));
 }
 
-std::string option_for(const sheet::LotField& field) {
+std::string option_for(const office::LotField& field) {
   std::string name = "--" + std::string(field.key);
   std::ranges::replace(name, '_', '-');
   return name;
 }
 
-std::string field_keys() {
+std::string importable_fields() {
   std::vector<std::string> keys;
-  for (const auto& field : sheet::lot_fields()) keys.emplace_back(field.key);
+  for (const auto& field : office::lot_fields()) keys.emplace_back(field.key);
   return joined(keys);
 }
 
 void takes_fields(SaleCommand& command) {
-  for (const auto& field : sheet::lot_fields()) {
-    if (!field.about.empty()) command.takes(option_for(field), field.about);
-    if (field.key == "kind") command.one_of({sale::kKindNames.begin(), sale::kKindNames.end()});
-    if (field.key == "tax_on") command.one_of({"premium", "both"});
+  for (const auto& field : office::lot_fields()) {
+    if (!field.help.empty()) command.takes(option_for(field), field.help);
+    if (field.type == office::FieldType::kind) command.one_of({sale::kKindNames.begin(), sale::kKindNames.end()});
+    if (field.type == office::FieldType::tax_basis) command.one_of({"premium", "both"});
   }
 }
 
@@ -263,16 +254,16 @@ void put_lot(Context& context, const TypedWords& typed, bool adds) {
   lot.number = address.lot;
   lot.start_price.currency = opened.currency();
   if (!adds || known.error().kind != ErrorKind::not_found) lot = need(known).lots.at(0).terms;
-  sheet::Reading reading{opened.currency()};
+  office::Reading reading{opened.currency(), 0, pictures_in({})};
   bool any = false;
-  for (const auto& field : sheet::lot_fields()) {
+  for (const auto& field : office::lot_fields()) {
     const std::string option = option_for(field);
-    if (field.about.empty() || !typed.has(option)) continue;
-    typed_right(option, sheet::read_field(field, {typed[option] == "none" ? "" : typed[option]}, lot, reading));
+    if (field.help.empty() || !typed.has(option)) continue;
+    typed_right(option, office::read_field(field, {typed[option] == "none" ? "" : typed[option]}, lot, reading));
     any = true;
   }
   for (const auto& warning : reading.warnings) std::cerr << "gavel: " << harmless(warning) << '\n';
-  if (adds) typed_right({}, sheet::complete_new(lot, typed.has("--start")));
+  if (adds) typed_right({}, office::complete_new(lot, typed.has("--start")));
   if (!any) fail_with(Exit::usage, "no change was given; for the options, see gavel lot correct --help");
   if (!adds && !typed.has("--reason") && (known->lots[0].has_bids || known->lots[0].view.state != sale::State::planned))
     fail_with(Exit::usage, "the lot has opened or has bids, so a change requires --reason; the reason is public");
@@ -310,7 +301,7 @@ void add_sale_catalogue(const SaleGroups& under, Context& context) {
       .needs("FILE", "An xlsx, CSV or TSV file with a header row")
       .flag("--dry-run", "Show the preview and change nothing")
       .flag("--yes", "Skip the questions and the confirmation")
-      .takes("--map HEADER=FIELD", "Read a column as one of these fields (repeatable): " + field_keys())
+      .takes("--map HEADER=FIELD", "Read a column as one of these fields (repeatable): " + importable_fields())
       .takes("--ignore HEADER", "Leave out a column, by header, position or a pattern with * (repeatable)")
       .takes("--number-from N", "Number the lots in the order of the file, starting at N")
       .takes("--default-start AMOUNT", "Set the start price of new lots that have no start price or estimate")

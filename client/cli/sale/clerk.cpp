@@ -66,7 +66,8 @@ class ClerksDesk {
       screen_ ? paint() : print_news();
       note_what_is_shown();
       const std::string key = keyboard_.next(context_.cluster().connection(), sign_at_);
-      if (key == "q" && refused_ && ::isatty(STDIN_FILENO) == 0) fail_with(Exit::rejected, "some keys were refused");
+      if (key == "q" && refused_ && ::isatty(STDIN_FILENO) == 0)
+        fail_with(Exit::rejected, "some keys were rejected; see the messages above");
       if (key == "q") return;
       if (key.size() == 1) on_key(key.front());
     }
@@ -157,9 +158,8 @@ class ClerksDesk {
     if (key == 'r' && opened_.view.paused != WallTime{})
       return call(sale::Intervene{{}, sale::Action::resume, {}, "resumed by the clerk"});
     if (std::string_view("ftaghpr").find(key) == std::string_view::npos)
-      fail_with(Exit::usage, "that key does nothing");
-    if (!lot_ || opened_.view.live.empty())
-      fail_with(Exit::rejected, "no lot is on the desk; press n to open the next one");
+      fail_with(Exit::usage, "unknown key; use n, f, t, a, g, h, p, u, r or q");
+    if (!lot_ || opened_.view.live.empty()) fail_with(Exit::rejected, "no lot is open; press n to open the next one");
     const sale::LotView& lot = lot_->view;
     if (key == 'r') return call(sale::Intervene{lot.number, sale::Action::resume, {}, "resumed by the clerk"});
     if (key == 'g' || key == 'p' || (key == 'h' && !hammer)) require_seen(standing_seen_at_);
@@ -211,7 +211,7 @@ class ClerksDesk {
   // ---- what shows
 
   std::string standing() const {
-    if (!lot_) return "no lot is on the desk";
+    if (!lot_) return "no lot is open";
     return describe_lot(opened_.id(), lot_->view) +
            (lot_->view.state == sale::State::open ? "; asking " + opened_.money(lot_->view.enough) : "");
   }
@@ -232,9 +232,10 @@ class ClerksDesk {
     const auto count = [&](sale::State state) {
       return std::to_string(opened_.view.lots.at(static_cast<std::size_t>(state)));
     };
-    std::string picture = line(opened_.view.terms.title + ": " + count(sale::State::sold) + " sold for " +
-                                   opened_.money(opened_.view.hammer) + ", " + count(sale::State::planned) + " to come",
-                               Ink::faint);
+    std::string picture =
+        line(opened_.view.terms.title + ": " + count(sale::State::sold) + " sold for " +
+                 opened_.money(opened_.view.hammer) + ", " + count(sale::State::planned) + " remaining",
+             Ink::faint);
     if (lot_) {
       const auto& [terms, view, has_bids] = *lot_;
       const bool is_round = view.price.minor % view.price.currency.scale() == 0;

@@ -1,5 +1,8 @@
 // sale bill, invoices, pay, paid.
+#include <cctype>
+
 #include "client/cli/sale/command.hpp"
+#include "client/cli/sale/lots.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "common/bus/clock.hpp"
 #include "common/sale/charges.hpp"
@@ -50,6 +53,11 @@ void list_invoices(Context& context, const TypedWords& typed) {
   print_invoices(context, opened, invoices_in_sight(context, opened, typed["--for"]), "there are no invoices yet");
 }
 
+std::string in_case(std::string text, int (*convert)(int)) {
+  for (char& c : text) c = static_cast<char>(convert(static_cast<unsigned char>(c)));
+  return text;
+}
+
 /// Opens the sale of an invoice such as "winter-0007" or "winter-R7K2-0001", and returns the invoice's position in it.
 std::pair<OpenedSale, std::uint32_t> open_invoice(Context& context, const std::string& name) {
   const auto dash = name.find_last_not_of("0123456789");
@@ -57,18 +65,22 @@ std::pair<OpenedSale, std::uint32_t> open_invoice(Context& context, const std::s
     fail_with(Exit::usage,
               gavel::quoted(name) +
                   " is not an invoice number such as winter-0007. List the invoices with gavel sale invoices SALE");
-  // The id of a sale has no capital letters, and a series begins with one.
-  const auto capital = name.find_first_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ");
-  const bool has_series = capital != std::string::npos && capital > 1 && name[capital - 1] == '-';
-  auto opened = open_sale(context, name.substr(0, has_series ? capital - 1 : dash));
+  // A sale ID is in lower case and can contain dashes, and a series is in upper case. If the user typed them otherwise,
+  // the list of sales decides whether the last word is a series.
+  const std::string whole = in_case(name.substr(0, dash), ::tolower);
+  const std::string front = whole.substr(0, whole.rfind('-'));
+  const bool has_series = front != whole && ((name.starts_with(front) && !name.starts_with(whole)) ||
+                                             (!is_of_sale(context, whole) && is_of_sale(context, front)));
+  auto opened = open_sale(context, has_series ? front : whole);
   const std::uint32_t number =
-      sale::invoice_at(opened.view.restores, has_series ? name.substr(capital, dash - capital) : "",
+      sale::invoice_at(opened.view.restores, has_series ? in_case(whole.substr(front.size() + 1), ::toupper) : "",
                        static_cast<std::uint32_t>(std::stoul(name.substr(dash + 1))));
   if (number == 0)
-    fail_with(Exit::not_found,
-              "there is no invoice " + harmless(name) +
-                  (opened.view.restores.empty() ? "" : ". The sale was restored from a backup that did not hold it") +
-                  ". List the invoices with gavel sale invoices " + opened.id());
+    fail_with(
+        Exit::not_found,
+        "there is no invoice " + harmless(name) +
+            (opened.view.restores.empty() ? "" : ". The sale was restored from a backup that did not contain it") +
+            ". List the invoices with gavel sale invoices " + opened.id());
   return {std::move(opened), number};
 }
 
@@ -83,8 +95,12 @@ ClusterResult<sale::Invoice> invoice_numbered(OpenedSale& opened, const std::str
 
 void tell_invoice(Context& context, const OpenedSale& opened, const sale::Invoice& invoice) {
   const Row all = invoice_row(opened, invoice);
-  context.output().record(all, cell(all["invoice"]) + " of " + cell(all["buyer"]) + ": " + cell(all["paid"]) +
-                                   " paid, " + (sale::open_of(invoice) == 0 ? "settled" : cell(all["open"]) + " open"));
+  const sale::Amount open = sale::open_of(invoice);
+  const std::string balance = open == 0  ? "nothing is due"
+                              : open > 0 ? opened.money(open) + " is still due"
+                                         : "a refund of " + opened.money(-open) + " is due";
+  context.output().record(all, "invoice " + cell(all["invoice"]) + ": " + cell(all["buyer"]) + " has paid " +
+                                   cell(all["paid"]) + "; " + balance);
 }
 
 void enter_payment(Context& context, const TypedWords& typed) {

@@ -113,11 +113,11 @@ sale::Receipt read_receipt(const std::string& file) {
   const auto message = wire::decode_any<sale::Answer>(bytes_of_hex(cell(written["signed"])));
   const auto* receipt = message ? std::get_if<sale::Receipt>(&*message) : nullptr;
   if (!receipt || !sale::is_signed(*receipt))
-    fail_with(Exit::rejected, file + " DOES NOT HOLD: its signature is wrong");
+    fail_with(Exit::rejected, file + " failed verification: its signature is invalid");
   const Row said = receipt_row(*receipt);
   for (const auto& [key, value] : written.items())
     if (cell(value) != cell(said.value(key, Row())))
-      fail_with(Exit::rejected, file + " DOES NOT HOLD: its " + harmless(key) + " is not what was signed");
+      fail_with(Exit::rejected, file + " failed verification: its " + harmless(key) + " differs from the signed value");
   return *receipt;
 }
 

@@ -6,15 +6,10 @@
 #include <sstream>
 
 #include "common/base/print.hpp"
-#include "common/sale/charges.hpp"
 #include "common/sale/reckoning.hpp"
 
 namespace gavel::cli {
 namespace {
-
-std::string from_price(sale::Amount from, Currency currency) {
-  return from == 0 ? "" : format_amount({from, currency}) + ":";
-}
 
 std::string shown_value(const std::string& key, const Row& value) {
   const bool is_time = key == "time" || key == "starts" || key == "ends" || key == "accepted" || key == "added";
@@ -27,40 +22,6 @@ std::string shown_value(const std::string& key, const Row& value) {
 bool has_private_offer(const sale::LotView& lot) { return lot.offered_to != 0 && lot.price.minor == 0; }
 
 }  // namespace
-
-SaleRow& SaleRow::text(const char* key, std::string_view value) {
-  row[key] = value.empty() ? Row() : Row(value);
-  return *this;
-}
-SaleRow& SaleRow::count(const char* key, std::uint64_t value) {
-  row[key] = value;
-  return *this;
-}
-SaleRow& SaleRow::flag(const char* key, bool value) {
-  row[key] = value;
-  return *this;
-}
-SaleRow& SaleRow::number(const char* key, std::uint64_t value) {
-  return value == 0 ? text(key, {}) : count(key, value);
-}
-SaleRow& SaleRow::time(const char* key, WallTime value) { return text(key, value == WallTime{} ? "" : iso(value)); }
-SaleRow& SaleRow::span(const char* key, Duration value) {
-  return text(key, value == Duration{} ? "" : value % 1s == 0s ? print(value) : std::to_string(value / 1ms) + "ms");
-}
-SaleRow& SaleRow::money(const char* key, sale::Amount value) {
-  text(key, format({value, currency_}));
-  row = with_minor_units(std::move(row), {{key, {value, currency_}}});
-  return *this;
-}
-SaleRow& SaleRow::money_if_any(const char* key, sale::Amount value) {
-  return value == 0 ? text(key, {}) : money(key, value);
-}
-SaleRow& SaleRow::charges(const sale::Charges& charges) {
-  return money("hammer", charges.hammer)
-      .money("premium", charges.premium)
-      .money("tax", charges.tax)
-      .money("total", charges.total());
-}
 
 Section sale_section(const char* name, const std::string& keys, const std::string& if_empty) {
   constexpr std::size_t kTitleWidth = 36;
@@ -78,11 +39,16 @@ Section sale_section(const char* name, const std::string& keys, const std::strin
   return section;
 }
 
+bool is_paragraphs(const std::string& key) {
+  const office::LotField* field = office::find_field(key);
+  return field && field->type == office::FieldType::paragraphs;
+}
+
 std::string as_lines(const Row& row, const std::string& keys) {
   std::vector<std::string> lines;
   std::istringstream words(keys);
   for (std::string key; words >> key;) {
-    const std::string value = shown_value(key, row.at(key));
+    const std::string value = is_paragraphs(key) ? "" : shown_value(key, row.at(key));
     std::ranges::replace(key, '_', ' ');
     if (!value.empty()) lines.push_back(fitted(key, 15) + value);
   }
@@ -133,10 +99,6 @@ Row restore_rows(const sale::SaleView& view) {
   return rows;
 }
 
-std::string invoice_name(const sale::SaleView& view, std::uint32_t number) {
-  return sale::invoice_name(view.terms.sale, view.restores, number);
-}
-
 SaleRow lot_row(const std::string& sale, const sale::LotView& lot, const std::string& title) {
   SaleRow out(lot.price.currency);
   out.text("sale", sale).text("lot", lot.number);
@@ -156,38 +118,7 @@ SaleRow lot_row(const std::string& sale, const sale::LotView& lot, const std::st
 }
 
 SaleRow lot_row(const std::string& sale, const sale::LotEntry& lot, WallTime now) {
-  const sale::LotTerms& terms = lot.terms;
-  SaleRow out = lot_row(sale, view_at(lot, now), terms.title);
-  out.text("kind", words_for(terms.kind))
-      .money_if_any("estimate_low", terms.estimate_low)
-      .money_if_any("estimate_high", terms.estimate_high)
-      .money_if_any("buy_now", terms.buy_now)
-      .count("quantity", terms.quantity)
-      .text("tax_on", words_for(terms.taxed))
-      .text("picture", terms.picture)
-      .text("maker", terms.maker)
-      .text("category", terms.category)
-      .money_if_any("fair_value", terms.fair_value)
-      .text("marks", terms.marks);
-  return out;
-}
-
-SaleRow bid_row(const sale::Offer& bid, const sale::Bids& among, Currency currency) {
-  SaleRow out(currency);
-  out.count("ordinal", bid.ordinal)
-      .time("time", bid.time)
-      .number("paddle", bid.paddle)
-      .money_if_any("amount", bid.amount)
-      .flag("maximum", bid.maximum)
-      .text("via", words_for(bid.via))
-      .flag("voided", std::ranges::binary_search(among.voided, bid.ordinal))
-      .flag("at_price", among.at_prices)
-      .flag("outbid", std::ranges::binary_search(among.outbid, bid.ordinal))
-      .count("slot", bid.slot.value)
-      .count("session", bid.session.value)
-      .count("number", bid.request.value);
-  if (among.at_prices) out.text("maximum", {});  // Whether it was a maximum bid is private.
-  return out;
+  return lot_row(sale, view_at(lot, now), lot.terms.title).fields(lot.terms, office::kListed);
 }
 
 sale::LotView view_at(const sale::LotEntry& lot, WallTime now) {
@@ -209,7 +140,8 @@ std::string describe_lot(const std::string& sale, const sale::LotView& lot) {
   const std::string state =
       lot.calls == 0 || lot.state != sale::State::open ? std::string(words_for(lot.state)) : time_left(lot, {});
   return name + state +
-         (lot.bids == 0 ? ", from " + format(lot.price) : ", " + who + " leads at " + format(lot.price)) + reserve;
+         (lot.bids == 0 ? ", bidding from " + format(lot.price) : ", high bid " + format(lot.price) + " from " + who) +
+         reserve;
 }
 
 std::string describe_note(const sale::Note& note) {
@@ -228,26 +160,7 @@ std::string time_left(const sale::LotView& lot, WallTime now) {
   return lot.calls == 0 ? "live" : lot.calls == 1 ? "going once" : "going twice";
 }
 
-std::string print_steps(const sale::Steps& steps, Currency currency) {
-  std::vector<std::string> words;
-  for (const auto& one : steps) words.push_back(from_price(one.from, currency) + format_amount({one.step, currency}));
-  return joined(words, " ");
-}
-
-std::string print_rate(sale::Rate rate) {
-  std::string decimals = "." + std::to_string(1000 + rate % 1000).substr(1);
-  return std::to_string(rate / 1000) + decimals.erase(decimals.find_last_not_of(".0") + 1) + "%";
-}
-
 std::string signer_name(BytesView signer) { return in_hex(signer.substr(0, 16)); }
-
-std::string print_bands(const sale::Bands& bands, Currency currency) {
-  std::vector<std::string> words;
-  for (const auto& band : bands)
-    words.push_back(print_rate(band.rate) +
-                    (band.from == 0 ? "" : " of what is above " + format_amount({band.from, currency})));
-  return joined(words);
-}
 
 std::string fitted(const std::string& text, std::size_t width) {
   std::size_t used = 0;

@@ -1,8 +1,8 @@
 // sale add, set, list, start, archive.
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/rows.hpp"
+#include "client/office/import/cell_values.hpp"
 #include "client/print/zones.hpp"
-#include "client/sheet/lot_fields.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/sale/terms.hpp"
 
@@ -18,12 +18,12 @@ std::string text_in_file(const TypedWords& typed, const char* option) {
 
 sale::Terms with_typed_terms(sale::Terms terms, const TypedWords& typed) {
   const Currency currency = terms.limit.currency;
-  if (typed.has("--steps")) terms.steps = typed_right("--steps", sheet::parse_steps(typed["--steps"], currency));
+  if (typed.has("--steps")) terms.steps = typed_right("--steps", office::parse_steps(typed["--steps"], currency));
   if (typed.has("--premium"))
-    terms.premium = typed_right("--premium", sheet::parse_bands(typed["--premium"], currency));
+    terms.premium = typed_right("--premium", office::parse_bands(typed["--premium"], currency));
   if (typed.has("--commission"))
-    terms.commission = typed_right("--commission", sheet::parse_bands(typed["--commission"], currency));
-  if (typed.has("--tax")) terms.tax = typed_right("--tax", sheet::parse_rate(typed["--tax"]));
+    terms.commission = typed_right("--commission", office::parse_bands(typed["--commission"], currency));
+  if (typed.has("--tax")) terms.tax = typed_right("--tax", office::parse_rate(typed["--tax"]));
   if (typed.has("--limit")) terms.limit.minor = typed.amount("--limit", currency);
   if (typed.has("--soft-close")) terms.window = typed.duration("--soft-close");
   if (typed.has("--cap")) terms.cap = typed.duration("--cap");
@@ -50,7 +50,7 @@ void takes_terms(SaleCommand& command) {
       .takes("--factor N", "Require confirmation for bids above N times the minimum bid (default: 10)")
       .takes("--premium BANDS", "Buyer's premium in percent: \"25 100000:20\" is 25, and 20 on the part above 100,000")
       .takes("--commission BANDS", "Seller's commission in percent, written like --premium")
-      .takes("--tax PERCENT", "Tax on premium and commission, and on the hammer price of lots that say so")
+      .takes("--tax PERCENT", "Tax on premium and commission, and on the hammer price of lots with --tax-on both")
       .takes("--conditions FILE", "Conditions of sale, which bidders accept when they register")
       .takes("--letterhead FILE", "Text at the top of invoices and settlements. Issued invoices keep theirs")
       .takes("--zone NAME", "Time zone, such as Europe/Berlin (default: the zone in gavel cluster settings)")
@@ -66,7 +66,7 @@ void add_sale(Context& context, const TypedWords& typed) {
   terms.sale = typed["SALE"];
   terms.title = typed["TITLE"];
   if (typed.has("--currency")) terms.limit.currency = typed_right("--currency", Currency::parse(typed["--currency"]));
-  terms.steps = sheet::parse_steps(kUsualSteps, terms.limit.currency).value();
+  terms.steps = office::parse_steps(kUsualSteps, terms.limit.currency).value();
   terms.factor = 10;
   terms.patience = 30s;
   terms = with_typed_terms(terms, typed);

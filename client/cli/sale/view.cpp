@@ -137,7 +137,7 @@ class SaleScreen {
     const Lots lots = listed();
     const auto count = std::ssize(lots);
     first_ = std::max<std::ptrdiff_t>(0, std::min(first_, count - page()));
-    const char* state = is_silent_ || !context_.cluster().connection().client().welcomed() ? "NO ANSWER  "
+    const char* state = is_silent_ || !context_.cluster().connection().client().welcomed() ? "NOT CONNECTED  "
                         : board_.view().paused != WallTime{}                               ? "PAUSED  "
                                                                                            : "";
     const std::string head =

@@ -43,14 +43,14 @@ void show_whole_sale(Context& context, OpenedSale& opened, WallTime now) {
 Telling describe_notice(const std::string& id, const sale::Notice& notice, sale::Paddle paddle,
                         const std::string& bidder) {
   const std::string price = format(notice.price);
-  const std::string end = notice.end == WallTime{} ? "the hammer" : moment(notice.end);
+  const std::string end = notice.end == WallTime{} ? "the auctioneer closes it" : moment(notice.end);
   const std::array<std::string, 8> by_occasion{"is now at " + price,
-                                               "is yours for " + price,
-                                               "runs until " + end,
+                                               "was sold to you for " + price,
+                                               "is open until " + end,
                                                "was withdrawn, and its bids are void",
-                                               "can be yours for " + price + " until " + end,
+                                               "is offered to you for " + price + " until " + end,
                                                "has you as its high bidder again, at " + price,
-                                               "is no longer yours, after a correction by the auction house",
+                                               "is no longer sold to you, after a correction by the auction house",
                                                "is open again until " + end};
   const std::string text = harmless(std::string(words_for(notice.occasion)) + ": " + id + "/" + notice.lot + " (" +
                                     notice.title + ") " + by_occasion.at(static_cast<std::size_t>(notice.occasion)));
@@ -76,7 +76,7 @@ std::vector<Telling> describe_notices(const std::string& id, const sale::Notices
   std::vector<Telling> all;
   if (page.missed > 0)
     all.push_back({SaleRow().text("event", "missed").text("sale", id).count("notices", page.missed).row,
-                   id + ": " + plural(page.missed, "older notice") + " are no longer kept"});
+                   id + ": skipped " + plural(page.missed, "older notice") + " that the sale no longer stores"});
   for (const auto& notice : page.notices)
     for (const sale::Paddle paddle : notice.to) all.push_back(describe_notice(id, notice, paddle, name_of(paddle)));
   return all;
@@ -127,20 +127,13 @@ void show_of_sale(Context& context, const std::string& typed, bool ended, const 
   const auto& terms = story.lot.terms;
   std::string text = describe_lot(opened.id(), view_at(story.lot, now));
   if (ended && !has_ended(story.lot.view.state)) fail_with(Exit::not_found, "no result yet for " + text);
-  Row all = lot_row(opened.id(), story.lot, now)
-                .text("description", terms.description)
-                .text("condition", terms.condition)
-                .text("steps", print_steps(terms.steps, opened.currency()))
-                .money_if_any("floor", terms.floor)
-                .money_if_any("fall", terms.fall)
-                .span("every", terms.every)
-                .row;
+  Row all = lot_row(opened.id(), story.lot, now).fields(terms, office::kShown).row;
   if (!ended) {
     if (opened.view.paused != WallTime{}) text += "; the sale is paused";
-    text += "\n" + as_lines(all,
-                            "title marks maker category kind quantity estimate_low estimate_high fair_value buy_now "
-                            "steps floor fall every tax_on "
-                            "picture bids enough reserve starts ends");
+    constexpr const char* kOrder =
+        "title marks maker category kind quantity estimate_low estimate_high fair_value buy_now steps floor fall every "
+        "tax_on";
+    text += "\n" + as_lines(all, office::field_keys(office::kShown, kOrder) + " bids enough reserve starts ends");
     if (file.empty() && need(context.cluster().house_rules_near()).accounts_required &&
         !context.settings.account.empty() && need(own_names(context.cluster())).may_name_sellers) {
       const auto whole =
@@ -150,7 +143,9 @@ void show_of_sale(Context& context, const std::string& typed, bool ended, const 
       if (const auto lines = as_lines(all, "reserve_price seller"); !lines.empty()) text += "\n" + lines;
     }
     if (!terms.description.empty()) text += "\n\n" + terms.description + "\n";
-    if (!terms.condition.empty()) text += "\nCondition: " + terms.condition + "\n";
+    for (const office::LotField& field : office::lot_fields())
+      if (field.type == office::FieldType::paragraphs && !field.label.empty() && !(terms.*field.member.text).empty())
+        text.append("\n").append(field.label).append(": ").append(terms.*field.member.text).append("\n");
     add_notes(story.notes, all, text);
   }
   context.output().record(all, text);

@@ -4,7 +4,8 @@ import german from './german.js';
 /** @typedef {import('../../../../client/js/src/gavel.js').Api} Api */
 
 const locale = navigator.languages.map(tag => tag.split('@')[0]).find(tag => /^(en|de)(-|$)/.test(tag)) ?? 'en';
-const translations = new Map(locale.startsWith('de') ? Object.entries(german) : []);
+export const language = locale.slice(0, 2);
+const translations = new Map(language === 'de' ? Object.entries(german) : []);
 
 /** @param {string} english with `{0}` and so on @param {unknown[]} values */
 export const t = (english, ...values) => (translations.get(english) ?? english).replace(/\{(\d)\}/g, (_, i) => String(values[i]));
@@ -75,17 +76,6 @@ export function priceIn(typed, currency) {
 export const number = new Intl.NumberFormat(locale).format;
 export const time = new Intl.DateTimeFormat(locale, { timeStyle: 'medium' }).format;
 export const date = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format;
-
-/** The date and time in a named zone. Falls back to the visitor's zone if the name is empty or unknown. @param {number} when @param {string} zone */
-export function dateIn(when, zone) {
-  const inZone = (/** @type {string | undefined} */ timeZone) => new Date(when).toLocaleString(locale,
-    { year: 'numeric', month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit', timeZoneName: 'short', timeZone });
-  try {
-    return inZone(zone || undefined);
-  } catch {
-    return inZone(undefined);
-  }
-}
 
 export const rate = (/** @type {number} */ thousandths) => `${number(thousandths / 1000)}\u00a0%`;
 

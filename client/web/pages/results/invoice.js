@@ -1,4 +1,4 @@
-// An invoice's name, heading and balance. This module does not use the DOM.
+// An invoice's name and balance. This module does not use the DOM.
 
 /** @import { Api } from '../all/words.js' */
 
@@ -16,9 +16,3 @@ export function nameOf({ terms, restores }, number) {
   const restore = restores?.findLast(({ invoices }) => number > invoices);
   return [terms.sale, restore?.series, String(number - (restore?.invoices ?? 0)).padStart(4, '0')].filter(Boolean).join('-');
 }
-
-/**
- * An invoice has no head of its own only if the sale's terms have not changed since it was issued.
- * @param {Api['SaleView']} sale @param {Api['Invoice']} invoice @returns {Api['InvoiceHead']}
- */
-export const headOf = (sale, invoice) => invoice.head ?? sale.terms;

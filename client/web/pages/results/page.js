@@ -2,9 +2,9 @@
 import { $, button, el, fill, set } from '../all/dom.js';
 import { amount, api, board, follow, hasEnded, id, timeLeft, views, watch, whole } from '../all/sale.js';
 import { account, accountButton, complain, gavel, notice, recognise } from '../all/site.js';
-import { dateIn, number, rate, t } from '../all/words.js';
+import { language, number, t } from '../all/words.js';
 import { fateAt, mine, noticeChanges, readMine, standingAt } from '../sale/mine.js';
-import { headOf, isUnderWay, nameOf, openOf, paidFor, sum, totalOf } from './invoice.js';
+import { isUnderWay, nameOf, openOf, paidFor, sum, totalOf } from './invoice.js';
 
 /** @import { Api } from '../all/words.js' @import { Child } from '../all/dom.js' */
 
@@ -41,28 +41,20 @@ function declineOf(invoice) {
   return last?.state === 'declined' && last.reason && openOf(invoice) > 0 && el('p.wrong', t('Reason: {0}', last.reason));
 }
 
-/** @param {Api['Invoice']} invoice */
-function sheetOf(invoice) {
-  const { number: own, corrects, lines, credited } = invoice;
+/** The balance and its payment. The server renders the invoice itself. @param {Api['Invoice']} invoice */
+function summaryOf(invoice) {
+  const { number: own, corrects, credited } = invoice;
   const first = invoices.find(one => openOf(one) > 0) === invoice;
-  const { letterhead, title, zone } = headOf(board.sale, invoice);
   const name = nameOf(board.sale, own);
-  const rates = [...new Set(lines.map(line => rate(line.tax_rate)))].join(', ');
   return el('article.invoice',
     el('h2.section', corrects ? t('Credit note {0} for invoice {1}', name, nameOf(board.sale, corrects)) : t('Invoice {0}', name)),
-    el('p.serif.lines', letterhead),
-    el('p.serif', title),
-    el('p.small.quiet', `${invoice.bidder}, ${t('Paddle {0}', invoice.paddle)}, ${dateIn(invoice.time, zone)}`),
-    el('table', el('tr', ...[t('Lot'), t('Hammer price'), t('Premium'), `${t('Tax')} ${rates}`].map(head => el('th', head))),
-      ...lines.map(line => el('tr', el('td.serif', `${line.lot} ${line.title}${line.taxed === 'both' ? ' *' : ''}`), ...Object.values(line.charges).map(part => el('td.fig', amount(part, true)))))),
-    lines.some(line => line.taxed === 'both') && el('p.small.quiet', `* ${t('Tax also applies to the hammer price.')}`),
     el('p.sum.fig', amount(totalOf(invoice), true)),
     !corrects && el('p', standingOf(invoice), credited > 0 && ` ${t('Credited: {0}.', amount(credited, true))}`,
       paidFor(invoice) > 0 && ` ${t('Paid: {0}.', amount(paidFor(invoice), true))}`),
     declineOf(invoice),
     el('p.acts', openOf(invoice) > 0 && !isUnderWay(invoice)
       && button(first ? 'button.main' : 'button', t('Pay {0}', amount(openOf(invoice), true)), () => pay(invoice).catch(complain)),
-      button('button', t('Print'), () => print())));
+      set(el('a', t('View or print {0}', name)), { href: `${api}/invoices/${own}/document?language=${language}` })));
 }
 
 /** @param {Api['LotView']} view @param {Child} standing */
@@ -75,7 +67,7 @@ function draw() {
   const billed = invoices.flatMap(invoice => invoice.lines.map(line => line.lot));
   set(fill($('title'), board.sale.terms.title), { href: `/sales/${id}` });
   fill($('me'), set(el('a', t('All lots')), { href: `/sales/${id}` }), accountButton());
-  fill($('invoices'), ...invoices.map(sheetOf));
+  fill($('invoices'), ...invoices.map(summaryOf));
   $('own').hidden = !mine.lots.size;
   fill($('paddle'), t('Your lots (paddle {0})', mine.paddle));
   fill($('mine'), ...views().filter(fateAt).map(view => rowOf(view, standingAt(view))));

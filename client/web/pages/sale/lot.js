@@ -2,7 +2,7 @@
 import { $, el, fill, percent, roundStep, set, svg } from '../all/dom.js';
 import { amount, api, bidderOf, bidsAt, board, estimateOf, hasEnded, isPaused, now, pictureOf, priceOf, reserveOf, timeLeft } from '../all/sale.js';
 import { complain, gavel } from '../all/site.js';
-import { moment, t } from '../all/words.js';
+import { language, moment, t } from '../all/words.js';
 import { bidsOn, endsSoon } from './list.js';
 import { charges, fateAt, favourites, isVoided, mine, shownPrice, standingAt } from './mine.js';
 
@@ -22,6 +22,8 @@ let read = {
 };
 /** A price that is new in these was seen to come, so that its time is known. */
 let drawn = read.bids;
+/** The server's table of lot fields defines the details. @type {{key: keyof Api['LotTerms'], money: boolean, label: Record<string, string>}[]} */
+let fields = [];
 
 /** @param {string} lot @param {string} as it stands, but for its bids @param {boolean} all of its bids */
 async function readLot(lot, as, all) {
@@ -29,8 +31,8 @@ async function readLot(lot, as, all) {
   const reading = read = again ? { ...read, as, all } : { lot, as, all, story: undefined, bids: [], atPrices: false };
   // After a change all who look at the lot ask, and the server's answer may be a moment old.
   if (again && !all) await new Promise(resolve => setTimeout(resolve, 300 + 700 * Math.random()));
-  [reading.story, { bids: reading.bids, atPrices: reading.atPrices }] = await Promise.all([gavel.get(`${api}/lots/${lot}`),
-    bidsAt(`/lots/${lot}/bids`, all ? 1 : Math.max(1, board.views[lot].bids - 2 * fewBids))]);
+  [reading.story, { bids: reading.bids, atPrices: reading.atPrices }, { fields }] = await Promise.all([gavel.get(`${api}/lots/${lot}`),
+    bidsAt(`/lots/${lot}/bids`, all ? 1 : Math.max(1, board.views[lot].bids - 2 * fewBids)), fields.length ? { fields } : gavel.get('/api/lot-fields')]);
   mine.onchange();
 }
 
@@ -96,9 +98,10 @@ function facts(lot) {
 
 /** The board omits the condition report, so that comes from the lot's story. @param {string} lot */
 function drawDetails(lot) {
-  const { maker, category, fair_value: fairValue } = board.lots[lot];
-  const details = [[t('Maker'), maker], [t('Category'), category], [t('Condition'), read.story?.lot.terms.condition],
-    [t('Fair market value'), fairValue > 0 && amount(fairValue)]].filter(([, value]) => value);
+  const details = fields.flatMap(({ key, money, label }) => {
+    const value = board.lots[lot][key] || read.story?.lot.terms[key];
+    return value ? [[label[language], money ? amount(Number(value)) : String(value)]] : [];
+  });
   fill($('details'), ...details.flatMap(([name, value]) => [el('dt.small.quiet', name), el('dd.lines', value)])).hidden = !details.length;
 }
 

@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <string>
 
-#include "client/sheet/lot_fields.hpp"
+#include "client/office/import/cell_values.hpp"
 
-namespace gavel::sheet {
+namespace gavel::office {
 
 /// When two columns match one field, the stronger match wins. A listed name outranks a match by words of the same
 /// clarity, so a new rule never takes a field away from a column that earlier releases read.
@@ -29,4 +29,4 @@ struct ColumnName {
 
 ColumnName recognize_column(const std::string& header);
 
-}  // namespace gavel::sheet
+}  // namespace gavel::office

@@ -1,11 +1,11 @@
-#include "client/sheet/questions.hpp"
+#include "client/office/import/questions.hpp"
 
 #include <algorithm>
 #include <charconv>
 
 #include "common/text/text.hpp"
 
-namespace gavel::sheet {
+namespace gavel::office {
 namespace {
 
 Result<std::string> choose_field(std::size_t column, const std::string& answer, const Comparison& plan,
@@ -90,4 +90,4 @@ Result<sale::Amount> parse_default_start(const std::string& text, Currency curre
   return lot.start_price.minor;
 }
 
-}  // namespace gavel::sheet
+}  // namespace gavel::office

@@ -3,7 +3,7 @@
 
 #include <string>
 
-namespace gavel::sheet {
+namespace gavel::office {
 
 struct LotLabel {
   std::string number;
@@ -16,4 +16,4 @@ LotLabel read_lot_label(const std::string& text);
 /// "7-Jan" and "07.01.2026" are what spreadsheets make of 7.1.
 bool looks_like_date(const std::string& number);
 
-}  // namespace gavel::sheet
+}  // namespace gavel::office

@@ -1,17 +1,16 @@
-#include "client/sheet/catalogue.hpp"
+#include "client/office/import/catalogue.hpp"
 
 #include <algorithm>
 #include <array>
 #include <charconv>
 #include <utility>
 
-#include "client/sheet/lot_label.hpp"
-#include "client/sheet/text_file.hpp"
+#include "client/office/import/lot_label.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/sale/terms.hpp"
 #include "common/text/text.hpp"
 
-namespace gavel::sheet {
+namespace gavel::office {
 namespace {
 
 constexpr const char* kDigits = "0123456789";
@@ -70,7 +69,7 @@ class CatalogueReader {
         header_(table.lines[header.line]),
         body_(std::span(table.lines).subspan(header.line + 1)),
         sale_(sale),
-        reading_{sale.limit.currency, file.decimal_mark, file.folder},
+        reading_{sale.limit.currency, file.decimal_mark, file.find_picture},
         out_{std::move(plan), {}, table.remarks, {}} {
     for (const auto& entry : present) {
       const std::string& number = entry.terms.number;
@@ -111,10 +110,7 @@ class CatalogueReader {
     if (unfilled > 0)
       out_.remarks.push_back("skipped " + std::to_string(unfilled) + (unfilled == 1 ? " line" : " lines") +
                              " without lot data");
-    if (present_.size() +
-            static_cast<std::size_t>(std::ranges::count(out_.lines, Finding::added, &CatalogueLine::finding)) >
-        sale::kMaxLots)
-      return too_many_lots();
+    if (present_.size() + out_.count(Finding::added) > sale::kMaxLots) return too_many_lots();
     add_questions();
     out_.pictures = std::move(reading_.pictures);
     for (const auto& [key, entry] : present_) out_.pictures.erase(entry->terms.picture_hash);
@@ -396,10 +392,21 @@ class CatalogueReader {
 
 }  // namespace
 
+std::size_t Comparison::count(Finding finding) const {
+  return static_cast<std::size_t>(std::ranges::count(lines, finding, &CatalogueLine::finding));
+}
+
+std::vector<sale::LotTerms> Comparison::lots_to_send() const {
+  std::vector<sale::LotTerms> lots;
+  for (const CatalogueLine& line : lines)
+    if (line.finding == Finding::added || line.finding == Finding::changed) lots.push_back(line.lot);
+  return lots;
+}
+
 bool Comparison::can_be_imported() const {
-  return std::ranges::count(lines, Finding::bad, &CatalogueLine::finding) == 0 &&
-         std::ranges::all_of(questions,
-                             [](const OpenQuestion& one) { return one.kind == QuestionKind::guessed_column; });
+  return count(Finding::bad) == 0 && std::ranges::all_of(questions, [](const OpenQuestion& one) {
+           return one.kind == QuestionKind::guessed_column;
+         });
 }
 
 Result<Comparison> compare_catalogue(const CatalogueFile& file, const sale::Terms& sale,
@@ -409,10 +416,10 @@ Result<Comparison> compare_catalogue(const CatalogueFile& file, const sale::Term
   const HeaderRow header = find_header(*table, file.choices);
   if (header.evidence == HeaderRow::Evidence::none)
     return fail("no header row was found; add a first row that names the columns, such as lot, title, start");
-  if (table->lines.size() > kMostLines) return too_many_lots();
+  if (table->lines.size() > sheet::kMostLines) return too_many_lots();
   auto plan = plan_columns(*table, header, file.choices);
   if (!plan) return tl::unexpected(plan.error());
   return CatalogueReader(file, *table, header, *std::move(plan), sale, present).read();
 }
 
-}  // namespace gavel::sheet
+}  // namespace gavel::office

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "client/sheet/column_names.hpp"
+#include "client/office/import/column_names.hpp"
 #include "client/sheet/table.hpp"
 
-namespace gavel::sheet {
+namespace gavel::office {
 
 /// The user's decision about a column. A later choice overrides an earlier one for the same column.
 struct ColumnChoice {
@@ -72,4 +72,4 @@ Result<ColumnPlan> plan_columns(const Table& table, const HeaderRow& header, con
 /// The option that ignores this column and no other, quoted for a shell. With a field, the option that maps it.
 std::string option_for_column(const std::vector<ImportColumn>& columns, std::size_t index, std::string_view field = {});
 
-}  // namespace gavel::sheet
+}  // namespace gavel::office

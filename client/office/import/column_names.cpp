@@ -1,4 +1,4 @@
-#include "client/sheet/column_names.hpp"
+#include "client/office/import/column_names.hpp"
 
 #include <algorithm>
 #include <array>
@@ -6,9 +6,7 @@
 #include <set>
 #include <vector>
 
-#include "client/sheet/text_file.hpp"
-
-namespace gavel::sheet {
+namespace gavel::office {
 namespace {
 
 /// In each group, the first word stands for all.
@@ -238,4 +236,4 @@ ColumnName recognize_column(const std::string& header) {
   return name;
 }
 
-}  // namespace gavel::sheet
+}  // namespace gavel::office

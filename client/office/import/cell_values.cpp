@@ -1,4 +1,4 @@
-#include "client/sheet/lot_fields.hpp"
+#include "client/office/import/cell_values.hpp"
 
 #include <algorithm>
 #include <array>
@@ -9,12 +9,11 @@
 
 #include "client/print/times.hpp"
 #include "client/sheet/markup.hpp"
-#include "client/sheet/text_file.hpp"
 #include "common/sale/picture_type.hpp"
 #include "common/sale/proof.hpp"
 #include "common/text/text.hpp"
 
-namespace gavel::sheet {
+namespace gavel::office {
 namespace {
 
 using sale::LotTerms;
@@ -102,11 +101,6 @@ bool says_none(const LotField& field, const std::string& text) {
                                                is_among(word, "noestimate eor poa referdepartment referdept"));
 }
 
-Result<void> read_start(const Cell& cell, LotTerms& lot, Reading& reading) {
-  if (cell.text.empty()) return fail("a start price cannot be removed; write 0 for the lowest, or leave it out");
-  return assign(lot.start_price.minor, amount_in(cell, reading));
-}
-
 /// One amount, or "100 - 150".
 Result<void> read_estimate(const Cell& cell, LotTerms& lot, Reading& reading) {
   std::string text = cell.text;
@@ -125,33 +119,14 @@ Result<void> read_estimate(const Cell& cell, LotTerms& lot, Reading& reading) {
   return {};
 }
 
-/// Text that the lot already has stays as it is, so that an export is imported without changes.
-Result<void> read_paragraphs(const Cell& cell, std::string& field, const Reading& reading) {
-  if (cell.text != field) field = reading.converts_html ? tidied(html_to_text(cell.text), '\n') : cell.text;
-  return {};
-}
-
-Result<void> read_description(const Cell& cell, LotTerms& lot, Reading& reading) {
-  return read_paragraphs(cell, lot.description, reading);
-}
-
-Result<void> read_condition(const Cell& cell, LotTerms& lot, Reading& reading) {
-  return read_paragraphs(cell, lot.condition, reading);
-}
-
-Result<void> read_no_buy_now(const Cell& cell, LotTerms& lot, Reading& /*reading*/) {
+Result<void> read_no_buy_now(const Cell& cell, LotTerms& lot) {
   const auto excluded = parse_yes_no(cell.text);
   if (!excluded) return fail(excluded.error().message);
   if (*excluded) lot.buy_now = 0;
   return {};
 }
 
-Result<void> read_lot_suffix(const Cell& cell, LotTerms& lot, Reading& /*reading*/) {
-  lot.number += cell.text;
-  return {};
-}
-
-Result<void> read_quantity(const Cell& cell, LotTerms& lot, Reading& /*reading*/) {
+Result<void> read_quantity(const Cell& cell, LotTerms& lot) {
   const std::string text = cell.text.empty() ? "1" : cell.text;
   const auto read = std::from_chars(text.data(), text.data() + text.size(), lot.quantity);
   const std::string_view rest = read.ptr;
@@ -160,7 +135,7 @@ Result<void> read_quantity(const Cell& cell, LotTerms& lot, Reading& /*reading*/
   return fail(gavel::quoted(text) + " is not a whole number; write it like 12");
 }
 
-Result<void> read_kind(const Cell& cell, LotTerms& lot, Reading& /*reading*/) {
+Result<void> read_kind(const Cell& cell, LotTerms& lot) {
   constexpr std::array<std::string_view, 4> kGerman{"englisch", "hollaendisch", "verdeckt", "zweitpreis"};
   const std::string word = cell.text.empty() ? "english" : bare_word(cell.text);
   for (std::uint8_t i = 0; is_known(sale::Kind{i}); ++i)
@@ -168,7 +143,7 @@ Result<void> read_kind(const Cell& cell, LotTerms& lot, Reading& /*reading*/) {
   return fail(gavel::quoted(cell.text) + " is not a kind of auction; use english, dutch, sealed or vickrey");
 }
 
-Result<void> read_taxed(const Cell& cell, LotTerms& lot, Reading& /*reading*/) {
+Result<void> read_taxed(const Cell& cell, LotTerms& lot) {
   const std::string word = bare_word(cell.text);
   if (word.empty() || word == "premium" || word == "aufgeld" || word.starts_with("differenz"))
     lot.taxed = sale::Taxed::premium;
@@ -192,93 +167,26 @@ Result<void> read_steps(const Cell& cell, LotTerms& lot, Reading& reading) {
   return assign(lot.steps, parse_steps(cell.text, reading.currency));
 }
 
-Result<void> read_every(const Cell& cell, LotTerms& lot, Reading& /*reading*/) {
-  return assign(lot.every, cli::parse_duration(cell.text.empty() ? "0" : cell.text));
-}
-
-Result<void> read_currency(const Cell& cell, LotTerms& /*lot*/, Reading& reading) {
-  sale::Amount one = 0;
-  return assign(one, amount_in({"1", true, cell.text}, reading));
-}
-
-/// Whoever wrote the catalogue is not to publish just any file of who imports it.
-Result<void> read_picture(const Cell& cell, LotTerms& lot, Reading& reading) {
-  std::string name = cell.text;
-  if (name.empty() || name.find("://") != std::string::npos) {
-    lot.picture = name;
+/// Accepts only images, so that a catalogue cannot publish any other file of the user who imports it.
+Result<void> read_picture(std::string path, LotTerms& lot, Reading& reading) {
+  if (path.empty() || path.find("://") != std::string::npos) {
+    lot.picture = path;
     lot.picture_hash.clear();
     return {};
   }
-  std::ranges::replace(name, '\\', '/');
-  const auto path = reading.folder / name;
-  if (std::error_code unknown; !std::filesystem::is_regular_file(path, unknown)) {
-    if (path.filename() == lot.picture) return {};  // the sale has it already
-    return fail(ErrorCode::not_found, "cannot find the picture " + path.string());
-  }
-  auto file = read_file(path, sale::kMaxPicture);
-  if (!file) return fail(file.error().message + "; you can use a URL instead");
-  if (sale::picture_type(*file).empty()) return fail(path.string() + " is not a JPEG, PNG, GIF or WebP file");
-  lot.picture = path.filename();
+  std::ranges::replace(path, '\\', '/');
+  const std::string name = path.substr(path.rfind('/') + 1);
+  Result<Bytes> file = reading.find_picture
+                           ? reading.find_picture(path)
+                           : Result<Bytes>(fail(ErrorCode::not_found, "cannot find the picture " + path));
+  if (!file && file.error().code == ErrorCode::not_found && name == lot.picture) return {};  // The sale has it already.
+  if (!file) return tl::unexpected(file.error());
+  if (sale::picture_type(*file).empty()) return fail(path + " is not a JPEG, PNG, GIF or WebP file");
+  lot.picture = name;
   lot.picture_hash = sale::hash_of(*file);
   reading.pictures[lot.picture_hash] = *std::move(file);
   return {};
 }
-
-constexpr std::array<LotField, 26> kLotFields{{
-    {"lot",
-     "lot lotno lotnr lotnum lotnumber lotnummer no nr number nummer los losnr losnummer katnr katalognr katalognummer "
-     "pos position",
-     "", nullptr, &LotTerms::number},
-    {"title", "title lottitle name item object titel bezeichnung objekt gegenstand artikel kurzbeschreibung",
-     "Set the title", nullptr, &LotTerms::title},
-    {"description", "description lotdescription desc details text beschreibung katalogtext langtext",
-     "Set the description", nullptr, nullptr, read_description},
-    {"estimate", "estimate est estimates schaetzpreis schaetzung schaetzwert taxe",
-     "Set the estimate, such as 800-1200", nullptr, nullptr, read_estimate, true},
-    {"estimate_low",
-     "estimatelow lowestimate lowest estlow low estimatefrom estimatemin minestimate schaetzpreisvon schaetzpreisunten "
-     "schaetzpreismin schaetzungvon schaetzungunten schaetzungmin untererschaetzpreis untereschaetzung taxevon "
-     "unteretaxe",
-     "", &LotTerms::estimate_low},
-    {"estimate_high",
-     "estimatehigh highestimate highest esthigh high estimateto estimatemax maxestimate schaetzpreisbis "
-     "schaetzpreisoben schaetzpreismax schaetzungbis schaetzungoben schaetzungmax obererschaetzpreis obereschaetzung "
-     "taxebis oberetaxe",
-     "", &LotTerms::estimate_high},
-    {"start",
-     "start startprice startingprice startbid startingbid openingbid opening startpreis startgebot ausruf ausrufpreis "
-     "aufruf aufrufpreis rufpreis mindestgebot",
-     "Set the start price (default: the low estimate)", nullptr, nullptr, read_start, true},
-    {"reserve", "reserve reserveprice limit limitpreis mindestpreis", "Set the secret minimum price for a sale",
-     &LotTerms::reserve},
-    {"buy_now", "buynow buyitnow buynowprice sofortkauf sofortkaufpreis", "Sell immediately to a bid of this amount",
-     &LotTerms::buy_now},
-    {"seller", "seller consignor consigner vendor einlieferer verkaeufer", "Set the consignor, whom only admins see",
-     nullptr, &LotTerms::seller},
-    {"quantity", "quantity qty pieces menge anzahl stueck stueckzahl stk",
-     "Set the number of pieces that are sold together", nullptr, nullptr, read_quantity},
-    {"picture", "picture pictureurl image imageurl imagefile photo bild bildurl bilddatei foto abbildung",
-     "Set the picture from a file or a URL", nullptr, nullptr, read_picture},
-    {"kind", "kind auctiontype auktionsart verfahren", "Set the kind of auction (default: english)", nullptr, nullptr,
-     read_kind},
-    {"tax_on", "taxon taxed steuerauf besteuerung", "Tax the premium (default), or both premium and hammer price",
-     nullptr, nullptr, read_taxed},
-    {"steps", "steps step increment increments schritt schritte gebotsschritt steigerung",
-     "Set this lot's bid increments, such as \"5 100:10\"", nullptr, nullptr, read_steps, true},
-    {"floor", "floor floorprice untergrenze", "Set the lowest price of a Dutch auction", &LotTerms::floor},
-    {"fall", "fall decrement abschlag", "Set the amount by which a Dutch price falls", &LotTerms::fall},
-    {"every", "every interval takt intervall", "Set how often a Dutch price falls, such as 10s", nullptr, nullptr,
-     read_every},
-    {"currency", "currency waehrung", "", nullptr, nullptr, read_currency},
-    // These have no listed names: column_names.cpp recognizes them by their words.
-    {"maker", "", "Set the artist, maker or brand", nullptr, &LotTerms::maker},
-    {"category", "", "Set the category", nullptr, &LotTerms::category},
-    {"condition", "", "Set the condition report", nullptr, nullptr, read_condition},
-    {"fair_value", "", "Set the fair market value", &LotTerms::fair_value},
-    {"marks", "", "Set the symbols beside the lot number, such as \"*\"", nullptr, &LotTerms::marks},
-    {"lot_suffix", "", "", nullptr, nullptr, read_lot_suffix},
-    {"no_buy_now", "", "", nullptr, nullptr, read_no_buy_now},
-}};
 
 /// "a 100:b" as prices with what counts from each on.
 template <class Entry, class Parse>
@@ -301,20 +209,48 @@ Result<std::vector<Entry>> parse_by_price(std::string text, Currency currency, P
 
 }  // namespace
 
-std::span<const LotField> lot_fields() { return kLotFields; }
-
-const LotField* find_field(std::string_view key) {
-  const auto* field = std::ranges::find(kLotFields, key, &LotField::key);
-  return field == kLotFields.end() ? nullptr : field;
-}
-
 Result<void> read_field(const LotField& field, Cell cell, LotTerms& lot, Reading& reading) {
   if (!cell.fault.empty()) return fail(cell.fault);
-  cell.text = tidied(cell.text, field.read == read_description || field.read == read_condition ? '\n' : ' ');
+  cell.text = tidied(cell.text, field.type == FieldType::paragraphs ? '\n' : ' ');
   if (cell.text == "-" || cell.text == "–" || says_none(field, cell.text)) cell.text.clear();
-  if (field.amount) return assign(lot.*field.amount, amount_in(cell, reading));
-  if (field.text) return assign<std::string>(lot.*field.text, cell.text);
-  return field.read(cell, lot, reading);
+  switch (field.type) {
+    case FieldType::line:
+      lot.*field.member.text = cell.text;
+      break;
+    case FieldType::paragraphs:
+      // Text that the lot already has stays as it is, so that an export is imported without changes.
+      if (std::string& text = lot.*field.member.text; cell.text != text)
+        text = reading.converts_html ? tidied(sheet::html_to_text(cell.text), '\n') : cell.text;
+      break;
+    case FieldType::amount:
+      return assign(lot.*field.member.amount, amount_in(cell, reading));
+    case FieldType::start:
+      if (cell.text.empty()) return fail("a start price cannot be removed; write 0 for the lowest, or leave it out");
+      return assign(lot.start_price.minor, amount_in(cell, reading));
+    case FieldType::estimate:
+      return read_estimate(cell, lot, reading);
+    case FieldType::steps:
+      return read_steps(cell, lot, reading);
+    case FieldType::quantity:
+      return read_quantity(cell, lot);
+    case FieldType::picture:
+      return read_picture(cell.text, lot, reading);
+    case FieldType::kind:
+      return read_kind(cell, lot);
+    case FieldType::tax_basis:
+      return read_taxed(cell, lot);
+    case FieldType::interval:
+      return assign(lot.every, cli::parse_duration(cell.text.empty() ? "0" : cell.text));
+    case FieldType::currency:
+      if (const auto one = amount_in({"1", true, cell.text}, reading); !one) return fail(one.error().message);
+      break;
+    case FieldType::lot_suffix:
+      lot.number += cell.text;
+      break;
+    case FieldType::no_buy_now:
+      return read_no_buy_now(cell, lot);
+  }
+  return {};
 }
 
 Result<void> complete_new(LotTerms& lot, bool start_given) {
@@ -348,36 +284,11 @@ char evident_decimal_mark(const std::vector<std::string>& amounts, Currency curr
   return marks.size() == 1 ? *marks.begin() : '\0';
 }
 
-bool names_currency(const std::string& word) {
-  constexpr std::size_t kLongestSign = 4;
-  if (word.empty() || word.size() > kLongestSign || word.find_first_of("0123456789, -") != std::string::npos)
-    return false;
-  return is_among(word, "$ C$ ¥ kr Rs Rs.") || parse_money("1 " + word).has_value();
-}
-
 Result<bool> parse_yes_no(const std::string& text) {
   const std::string word = bare_word(text);
   if (is_among(word, "1 x y yes true ja wahr") || is_among(text, "✓ ✔")) return true;
   if (text.empty() || is_among(word, "0 n no false nein falsch")) return false;
   return fail(gavel::quoted(text) + " is not yes or no");
-}
-
-std::string bare_word(std::string text) {
-  for (const auto& [letter, plain] : {std::pair("ä", "ae"),
-                                      {"Ä", "ae"},
-                                      {"ö", "oe"},
-                                      {"Ö", "oe"},
-                                      {"ü", "ue"},
-                                      {"Ü", "ue"},
-                                      {"ß", "ss"},
-                                      {"\u0308", "e"}})
-    replace_all(text, letter, plain);
-  std::string word;
-  for (const char c : text) {
-    if (c >= 'A' && c <= 'Z') word += static_cast<char>(c - 'A' + 'a');
-    if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9')) word += c;
-  }
-  return word;
 }
 
 Result<sale::Steps> parse_steps(const std::string& text, Currency currency) {
@@ -402,4 +313,4 @@ Result<sale::Rate> parse_rate(std::string text) {
   return rate;
 }
 
-}  // namespace gavel::sheet
+}  // namespace gavel::office

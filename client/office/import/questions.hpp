@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "client/sheet/catalogue.hpp"
+#include "client/office/import/catalogue.hpp"
 
-namespace gavel::sheet {
+namespace gavel::office {
 
 std::string prompt_for(const OpenQuestion& question, const Comparison& plan);
 
@@ -16,4 +16,4 @@ Result<std::string> apply_answer(const OpenQuestion& question, const std::string
 /// Reads the value of --default-start.
 Result<sale::Amount> parse_default_start(const std::string& text, Currency currency, char decimal_mark);
 
-}  // namespace gavel::sheet
+}  // namespace gavel::office

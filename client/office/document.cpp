@@ -1,11 +1,9 @@
-#include "client/cli/sale/printed_page.hpp"
+#include "client/office/document.hpp"
 
 #include <algorithm>
 #include <sstream>
 
-#include "client/sheet/text_file.hpp"
-
-namespace gavel::cli {
+namespace gavel::office {
 namespace {
 
 constexpr const char* kPrintStyle = R"(
@@ -22,21 +20,27 @@ tr { break-inside: avoid }
 img { max-width: 35mm; max-height: 35mm }
 .number { text-align: right; white-space: nowrap; font-variant-numeric: lining-nums tabular-nums }
 .sums tr:last-child td { font-weight: bold; border-top: 2px solid #111; border-bottom: 0 }
+@media screen and (max-width: 36em) {
+  tr { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); border-bottom: 1px solid #ccc }
+  tr > :nth-child(2) { grid-column: span 2 }
+  tr > :is(th, td, .number), .sums tr:last-child td { border: 0; text-align: left; padding: .15em .5em }
+}
 @page { margin: 18mm }
 @media print { body, section + section { margin: 0; padding: 0 } }
 )";
 
-std::string as_html(std::string text) {
-  sheet::replace_all(text, "&", "&amp;");
-  sheet::replace_all(text, "<", "&lt;");
-  sheet::replace_all(text, "\"", "&quot;");
-  return text;
+std::string as_html(std::string_view text) {
+  std::string html;
+  for (const char& c : text)
+    html += c == '&' ? "&amp;" : c == '<' ? "&lt;" : c == '"' ? "&quot;" : std::string_view(&c, 1);
+  return html;
 }
 
 /// "208 647.25", with spaces that no line breaks at.
 std::string with_thousands(std::string number) {
   const std::size_t sign = number.starts_with('-') ? 1 : 0;
-  for (std::size_t at = std::min(number.find('.'), number.size()); at > sign + 3;) number.insert(at -= 3, "\u202f");
+  for (std::size_t at = std::min(number.find_first_of(".,"), number.size()); at > sign + 3;)
+    number.insert(at -= 3, "\u202f");
   return number;
 }
 
@@ -63,10 +67,11 @@ void print_table(std::ostream& out, const std::vector<sheet::Line>& lines) {
 
 }  // namespace
 
-std::string printed_page(const std::string& title, const std::vector<PrintedDocument>& documents) {
+std::string html_page(std::string_view title, std::span<const Document> documents, Language language) {
   std::ostringstream out;
-  out << "<!doctype html>\n<html lang=en>\n<meta charset=utf-8>\n<title>" << as_html(title) << "</title>\n<style>"
-      << kPrintStyle << "</style>\n";
+  out << "<!doctype html>\n<html lang=" << (language == Language::german ? "de" : "en")
+      << ">\n<meta charset=utf-8>\n<meta name=viewport content=\"width=device-width\">\n<title>" << as_html(title)
+      << "</title>\n<style>" << kPrintStyle << "</style>\n";
   for (const auto& one : documents) {
     out << "<section>\n<header>" << as_html(one.letterhead) << "</header>\n<h1>" << as_html(one.heading) << "</h1>\n<p>"
         << as_html(one.above) << "</p>\n"
@@ -77,4 +82,6 @@ std::string printed_page(const std::string& title, const std::vector<PrintedDocu
   return out.str();
 }
 
-}  // namespace gavel::cli
+std::string_view html_page_style() { return kPrintStyle; }
+
+}  // namespace gavel::office

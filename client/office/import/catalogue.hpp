@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "client/sheet/catalogue_file.hpp"
+#include "client/office/import/catalogue_file.hpp"
 #include "common/wire/sale/records.hpp"
 
-namespace gavel::sheet {
+namespace gavel::office {
 
 enum class Finding : std::uint8_t { added, changed, same, bad };
 
@@ -27,6 +27,9 @@ struct Comparison : ColumnPlan {
   std::map<Bytes, Bytes> pictures;     ///< that the sale does not have yet, by hash
   std::uint64_t next_free_number = 1;  ///< One above the highest lot number that the sale has.
 
+  std::size_t count(Finding finding) const;
+  /// The new and the changed lots.
+  std::vector<sale::LotTerms> lots_to_send() const;
   /// False if a line is bad or a question must be answered first.
   bool can_be_imported() const;
 };
@@ -35,4 +38,4 @@ struct Comparison : ColumnPlan {
 Result<Comparison> compare_catalogue(const CatalogueFile& file, const sale::Terms& sale,
                                      const std::vector<sale::LotEntry>& present);
 
-}  // namespace gavel::sheet
+}  // namespace gavel::office

@@ -1,19 +1,18 @@
 // Turns a catalogue file into a table: picks the workbook's sheet, or the text's encoding and separator.
 #pragma once
 
-#include <filesystem>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "client/sheet/columns.hpp"
+#include "client/office/import/columns.hpp"
 
-namespace gavel::sheet {
+namespace gavel::office {
 
 /// A file, and what the user said about it. Every member but `bytes` may be empty.
 struct CatalogueFile {
   Bytes bytes;
-  std::filesystem::path folder = {};
+  PictureFinder find_picture = {};
   std::string sheet = {};
   std::string encoding = {};
   char decimal_mark = 0;
@@ -24,4 +23,4 @@ struct CatalogueFile {
 
 Result<Table> table_in(const CatalogueFile& file);
 
-}  // namespace gavel::sheet
+}  // namespace gavel::office

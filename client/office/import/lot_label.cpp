@@ -1,13 +1,12 @@
-#include "client/sheet/lot_label.hpp"
+#include "client/office/import/lot_label.hpp"
 
 #include <algorithm>
 #include <string_view>
 
-#include "client/sheet/lot_fields.hpp"
-#include "client/sheet/text_file.hpp"
+#include "client/office/import/cell_values.hpp"
 #include "common/sale/lot_number.hpp"
 
-namespace gavel::sheet {
+namespace gavel::office {
 
 LotLabel read_lot_label(const std::string& text) {
   constexpr std::size_t kLongestLabel = 64;
@@ -46,4 +45,4 @@ bool looks_like_date(const std::string& number) {
   return digits > 0 && is_among(letters, "jan feb mar mrz apr may mai jun jul aug sep oct okt nov dec dez");
 }
 
-}  // namespace gavel::sheet
+}  // namespace gavel::office

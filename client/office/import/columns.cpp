@@ -1,4 +1,4 @@
-#include "client/sheet/columns.hpp"
+#include "client/office/import/columns.hpp"
 
 #include <fnmatch.h>
 #include <strings.h>
@@ -6,10 +6,9 @@
 #include <algorithm>
 #include <set>
 
-#include "client/sheet/text_file.hpp"
 #include "common/text/text.hpp"
 
-namespace gavel::sheet {
+namespace gavel::office {
 namespace {
 
 using Evidence = HeaderRow::Evidence;
@@ -237,4 +236,4 @@ std::string option_for_column(const std::vector<ImportColumn>& columns, std::siz
   return field.empty() ? "--ignore \"" + name + "\"" : "--map \"" + name + "=" + std::string(field) + "\"";
 }
 
-}  // namespace gavel::sheet
+}  // namespace gavel::office

@@ -1,21 +1,20 @@
-#include "client/sheet/catalogue_file.hpp"
+#include "client/office/import/catalogue_file.hpp"
 
 #include <algorithm>
 #include <tuple>
 #include <utility>
 
-#include "client/sheet/text_file.hpp"
 #include "common/text/text.hpp"
 
-namespace gavel::sheet {
+namespace gavel::office {
 namespace {
 
 /// The sheets that may hold the lots: those with the most certain header, and any with lot numbers and more fields.
 std::vector<Table*> likely_sheets(std::vector<Table>& sheets, const std::vector<ColumnChoice>& choices) {
   std::vector<HeaderRow> headers;
   HeaderRow best;
-  for (const Table& sheet : sheets) {
-    headers.push_back(find_header(sheet, choices));
+  for (const Table& one : sheets) {
+    headers.push_back(find_header(one, choices));
     if (headers.back().evidence > best.evidence) best = headers.back();
   }
   std::vector<Table*> likely;
@@ -27,7 +26,7 @@ std::vector<Table*> likely_sheets(std::vector<Table>& sheets, const std::vector<
 }
 
 Result<Table> choose_sheet(const CatalogueFile& file) {
-  auto sheets = read_xlsx(file.bytes);
+  auto sheets = sheet::read_xlsx(file.bytes);
   if (!sheets) return tl::unexpected(sheets.error());
   std::string names;
   std::vector<Table*> chosen;
@@ -52,7 +51,7 @@ Table split_text(const std::string& text, const std::vector<ColumnChoice>& choic
   Table best;
   HeaderRow best_header;
   for (const char separator : {',', ';', '\t', '|'}) {
-    Table table = read_csv(text, separator);
+    Table table = sheet::read_csv(text, separator);
     const HeaderRow header = find_header(table, choices);
     if (quality(header) <= quality(best_header)) continue;
     best = std::move(table);
@@ -68,7 +67,7 @@ Result<Table> table_in(const CatalogueFile& file) {
   if (file.bytes.starts_with("\xd0\xcf\x11\xe0"))
     return fail("the file is an old xls workbook or has a password; save it as xlsx or CSV without a password");
   if (!file.sheet.empty()) return fail("--sheet applies only to xlsx workbooks, and this file is not one");
-  const auto text = decode_text(file.bytes, file.encoding);
+  const auto text = sheet::decode_text(file.bytes, file.encoding);
   if (!text) return tl::unexpected(text.error());
   Table table = split_text(text->utf8, file.choices);
   if (text->guessed)
@@ -80,4 +79,4 @@ Result<Table> table_in(const CatalogueFile& file) {
   return table;
 }
 
-}  // namespace gavel::sheet
+}  // namespace gavel::office

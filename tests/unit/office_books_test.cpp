@@ -1,0 +1,160 @@
+// The table of lot fields, a sale's books and its documents, all without a cluster.
+#include <catch2/catch.hpp>
+
+#include "client/office/books/printed_books.hpp"
+#include "client/office/import/catalogue.hpp"
+#include "client/office/invoice.hpp"
+
+namespace gavel::office {
+namespace {
+
+using Catch::Contains;
+
+constexpr WallTime kEveningInLondon{1'767'297'600'000'000};  // 2026-01-01 20:00 UTC
+
+/// Ann has bought lots 1 and 2 and has an open invoice for lot 1. Lot 3 is still planned.
+SaleRecords small_sale() {
+  SaleRecords records{};
+  sale::Terms& terms = records.view.terms;
+  terms.sale = "winter";
+  terms.title = "Winter sale";
+  terms.steps = {{0, 100}};
+  terms.premium = {{0, 25'000}};
+  terms.commission = {{0, 10'000}};
+  terms.tax = 7'700;
+  for (const char* seller : {"Sue", "Tom", "SUE"}) {
+    auto& [lot, view, has_bids] = records.lots.emplace_back();
+    lot.number = std::to_string(records.lots.size());
+    lot.title = "Jug";
+    lot.seller = seller;
+    lot.reserve = 77'700;
+    if (lot.number == "3") continue;
+    view.state = sale::State::sold;
+    view.price.minor = 100'000;
+    view.leader = 1;
+  }
+  records.bidders = {{1, "ann", 0, {}}};
+  records.invoices = {{1, 0, kEveningInLondon, 1, "ann", {{"1", "Jug", {100'000, 25'000, 1'925}, {}, 7'700}}}};
+  return records;
+}
+
+std::string exported(const SaleRecords& records, const char* book) {
+  return write_csv(as_table(book_type(book).make(records), records.currency()), ',', '.');
+}
+
+std::string as_page(const SaleRecords& records, const char* book) {
+  return html_page("", documents_of(book_type(book).make(records), records, kEveningInLondon));
+}
+
+TEST_CASE("the table of lot fields exports every member of a lot, and import reads each one back") {
+  SaleRecords records = small_sale();
+  sale::LotTerms& dutch = records.lots[0].terms;
+  dutch.kind = sale::Kind::dutch;
+  dutch.start_price.minor = 9'000;
+  dutch.reserve = 0;
+  dutch.floor = 4'000;
+  dutch.fall = 500;
+  dutch.every = 10s;
+  sale::LotTerms& full = records.lots[1].terms;
+  full.start_price.minor = 5'000;
+  full.steps = {{0, 500}, {10'000, 1'000}};
+  full.taxed = sale::Taxed::both;
+  full.quantity = 2;
+  full.picture = "https://example.com/jug.jpg";
+  for (const LotField& field : lot_fields()) {
+    if (field.member.text) full.*field.member.text += field.type == FieldType::paragraphs ? "a\nb" : "A";
+    if (field.member.amount && dutch.*field.member.amount == 0 && field.key != "reserve")
+      full.*field.member.amount = 90'000;
+  }
+  const auto is_unset = [&]<std::size_t... I>(std::index_sequence<I...>) {
+    const sale::LotTerms unset;
+    return ((std::get<I>(full.fields()) == std::get<I>(unset.fields()) &&
+             std::get<I>(dutch.fields()) == std::get<I>(unset.fields())) +
+            ...);
+  };
+  CHECK(is_unset(std::make_index_sequence<sale::LotTerms::fields_at(kLevel)>()) == 1);  // Only picture_hash.
+
+  const auto plan = compare_catalogue({exported(records, "catalogue")}, records.view.terms, {}).value();
+  CHECK(plan.can_be_imported());
+  CHECK(plan.lots_to_send() == std::vector{dutch, full, records.lots[2].terms});
+  CHECK(compare_catalogue({exported(records, "catalogue")}, records.view.terms, records.lots)->lots_to_send().empty());
+}
+
+TEST_CASE("an exported catalogue starts with its released columns") {
+  CHECK_THAT(field_keys(kExported),
+             Catch::StartsWith("lot title description estimate_low estimate_high start reserve buy_now currency seller "
+                               "quantity picture kind tax_on steps floor fall every"));
+}
+
+TEST_CASE("an import reads only the picture files that its caller provides") {
+  CatalogueFile file{"lot,title,start,picture\n1,Jug,5," __FILE__};
+  const auto plan = [&] { return compare_catalogue(file, small_sale().view.terms, {}).value(); };
+  CHECK_THAT(plan().lines.at(0).words, Contains("cannot find the picture"));
+  file.find_picture = [](const std::string& /*path*/) { return Result<Bytes>("GIF89a"); };
+  CHECK(plan().lots_to_send().at(0).picture == "office_books_test.cpp");
+  CHECK(plan().pictures.size() == 1);
+}
+
+TEST_CASE("the printed catalogue embeds pictures, and shows no reserve and no seller") {
+  SaleRecords records = small_sale();
+  records.lots[1].terms.picture_hash = "hash";
+  records.pictures["hash"] = "GIF89a";
+  CHECK_THAT(as_page(records, "catalogue"), Contains("base64,R0lGODlh") && !Contains("777") && !Contains("Sue"));
+}
+
+TEST_CASE("results name the buyer and the charges of sold lots only") {
+  CHECK_THAT(exported(small_sale(), "results"),
+             Contains(R"("2","Jug","sold",0,1,"ann",1000.00,250.00,19.25,1269.25,"EUR","Tom")") &&
+                 Contains(R"("3","Jug","planned",0,,,,,,,,"SUE")"));
+}
+
+TEST_CASE("each seller gets one settlement, however the name is capitalized") {
+  SaleRecords records = small_sale();
+  records.invoices[0].payments = {{kEveningInLondon, 126'925, {}, {}, ""}};
+  const Book book = book_type("settlements").make(records);
+  const auto documents = documents_of(book, records, kEveningInLondon);
+  REQUIRE(documents.size() == 2);
+  CHECK_THAT(documents[0].above, Catch::StartsWith("Sue\nAs of 2026-01-01\n"));
+  CHECK(documents[0].table.lines.size() == 4);  // The header, two lots and the total.
+  CHECK(documents[0].table.lines.back().cells.back().text == "892.30");
+  records.seller = "sue";
+  CHECK_THAT(exported(records, "settlements"), Contains(R"(892.30,"EUR","yes")") && !Contains("Tom"));
+}
+
+TEST_CASE("an invoice keeps the heading and the time zone with which it was issued") {
+  SaleRecords records = small_sale();
+  records.view.restores = {{"R7K2", {}, 0}};
+  records.cluster_zone = "Asia/Tokyo";
+  CHECK_THAT(as_page(records, "invoices"), Contains("Invoice winter-R7K2-0001") && Contains("2026-01-02\nWinter sale"));
+  records.invoices[0].head = {"Old Rooms Ltd", "As issued", "Europe/London"};
+  CHECK_THAT(as_page(records, "invoices"), Contains("Old Rooms Ltd") && Contains("2026-01-01\nAs issued"));
+}
+
+TEST_CASE("an invoice states its balance in English or German, and a credit note names its invoice") {
+  const SaleRecords records = small_sale();
+  sale::Invoice invoice = records.invoices[0];
+  const auto in = [&](Language language) { return invoice_document(records.view, invoice, "", language); };
+  CHECK(in(Language::english).below == "Paid: 0.00 EUR\nTo pay: 1269.25 EUR");
+  CHECK_THAT(html_page("", std::array{in(Language::german)}, Language::german),
+             Contains("lang=de") && Contains("Rechnung winter-0001") && Contains(">1\u202f269,25") && Contains("7,7%"));
+  invoice.credited = 126'925;
+  invoice.payments = {{kEveningInLondon, 5'000, {}, {}, ""}};
+  CHECK(in(Language::english).below == "Credited: 1269.25 EUR\nPaid: 50.00 EUR\nTo be paid back: 50.00 EUR");
+  invoice.corrects = invoice.number++;
+  CHECK(in(Language::english).heading == "Credit note winter-0002");
+  CHECK(in(Language::english).below == "This corrects invoice winter-0001.");
+}
+
+TEST_CASE("no text that a user wrote becomes markup in a document") {
+  SaleRecords records = small_sale();
+  const std::string markup = "\"><script>&";
+  records.view.terms.title = records.view.terms.letterhead = records.bidders[0].name = markup;
+  records.invoices[0].bidder = records.invoices[0].lines[0].title = markup;
+  records.lots[0].terms.title = records.lots[0].terms.seller = records.lots[0].terms.picture = markup;
+  for (const BookType& type : book_types())
+    CHECK_THAT(html_page(markup, documents_of(type.make(records), records, {})),
+               Contains("&quot;>&lt;script>&amp;") && !Contains("<script"));
+}
+
+}  // namespace
+}  // namespace gavel::office
