@@ -73,6 +73,11 @@ if(GAVEL_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND memory GREATER plent
   add_compile_options(--param=ggc-min-heapsize=${third})
 endif()
 
+# GCC 13 and later imply these flags at -O2, and reject a precompiled header in an -O1 or -Og unit that lacks them.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13 AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  add_compile_options(-munroll-only-small-loops -mvzeroupper)
+endif()
+
 include(tools/cmake/targets.cmake)
 
 # Links programs that allocate for each request with tcmalloc, which costs them less than glibc's malloc
