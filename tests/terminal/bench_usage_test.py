@@ -55,8 +55,8 @@ class Usage(unittest.TestCase):
         self.refused("shop", "--nodes", 2, words=["--nodes", "--deaths none"])
 
     def test_options_of_its_own_cluster_beside_another_one(self):
-        self.refused("bids", "--node", "127.0.0.1:1", "--nodes", 3, words=["--nodes", "its own"])
-        self.refused("failover", "--node", "127.0.0.1:1", words=["own only", "killed"])
+        self.refused("bids", "--node", "127.0.0.1:1", "--nodes", 3, words=["--nodes", "temporary cluster"])
+        self.refused("failover", "--node", "127.0.0.1:1", words=["temporary cluster", "kills nodes"])
 
     def test_a_node_program_that_there_is_not(self):
         self.refused("bids", "--node-program", "/nowhere/gavel-node", words=["/nowhere/gavel-node", "--node-program"])

@@ -20,20 +20,18 @@ using namespace gavel;
 using namespace gavel::bench;
 
 constexpr const char* kAbout =
-    "Measures a Gavel cluster, one that runs or one of its own.\n\n"
+    "Benchmark a running Gavel cluster or a temporary one.\n\n"
     "Examples:\n"
-    "  gavel-bench bids                               throughput, latencies and processor time of bids\n"
+    "  gavel-bench bids                               bid throughput, latency and CPU time\n"
     "  gavel-bench bids --in-flight 1 --clients 1     one bid at a time\n"
-    "  gavel-bench bids --sweep auto --plot bids.svg  latency over load\n"
-    "  gavel-bench limits                             bids beside raw messages and syncs\n"
-    "  gavel-bench failover                           kills leaders, and measures until the next bid\n"
-    "  gavel-bench shop                               sellers and buyers, while nodes die\n"
-    "  gavel-bench keys                               with a house key and without\n"
-    "  gavel-bench goals                              everything, briefly, beside what is wanted of it\n\n"
-    "Exit codes: 0 ok, 1 internal, 2 usage, 3 a limit was passed, or with --strict a goal missed,\n"
-    "4 not found, 5 no leader, no majority or no "
-    "node,\n"
-    "130 interrupted.";
+    "  gavel-bench bids --sweep auto --plot bids.svg  latency at different rates\n"
+    "  gavel-bench limits                             bids compared with raw messages and disk syncs\n"
+    "  gavel-bench failover                           time from a leader's failure to the next bid\n"
+    "  gavel-bench shop                               sellers and buyers, with node failures\n"
+    "  gavel-bench keys                               with and without encryption\n"
+    "  gavel-bench goals                              short benchmarks, compared with their targets\n\n"
+    "Exit codes: 0 success, 1 internal error, 2 usage error, 3 limit exceeded or target missed (--strict),\n"
+    "4 not found, 5 cluster unavailable, 130 interrupted.";
 
 /// A thousand connections need more descriptors than a process has at first, and their loop an exact sleep.
 void prepare_process() {
@@ -65,7 +63,7 @@ int run(Context& context) {
     if (!cluster) cli::fail_with(cli::Exit::usage, "--cluster: " + cluster.error().message);
     if (const auto checked = cli::check_key(context.target.settings); !checked) cli::fail_with(checked.error());
     const cli::Exit code = context.action();
-    if (!std::cout.flush()) cli::fail_with(cli::Exit::internal, "the standard output takes nothing");
+    if (!std::cout.flush()) cli::fail_with(cli::Exit::internal, "cannot write to standard output");
     return static_cast<int>(code);
   } catch (const cli::Failure& failure) {
     if (!failure.message.empty()) std::cerr << "gavel-bench: " << failure.message << '\n';
@@ -117,7 +115,7 @@ int main(int argc, char** argv) {
   const CLI::App* command = app.get_subcommands().front();
   for (const char* option : {"--nodes", "--durability", "--node-program", "--dir", "--keep"})
     if (context.target.given && command->get_option_no_throw(option) != nullptr && command->count(option) > 0)
-      return refuse(app, std::string(option) + " is about a cluster of its own, and another one is named");
+      return refuse(app, std::string(option) + " applies only to a temporary cluster, but you named a running one");
   cli::catch_interrupts();
   return run(context);
 }

@@ -12,9 +12,9 @@ INVARIANTS = {
     "bids": "each acknowledged bid is on every replica, once, as acknowledged, in one order",
     "digests": "the digests of all replicas are equal",
     "closed": "each auction was closed, none is orphaned",
-    "results": "the result in the directory is the one of the auction's own group",
-    "items": "each item is on offer or in one auction, and a sold one was sold once",
-    "directory": "all nodes have the same directory",
+    "results": "the metadata group and the auction's own group have the same result",
+    "items": "each item is available or in one auction, and none was sold twice",
+    "directory": "all nodes have the same metadata",
 }
 
 
@@ -49,7 +49,7 @@ class Account:
         names = self._voters(client, sale, row)
         replicas = client.settled_replicas(sale.auction, names, timeout)
         if missing := names - {replica["node"] for replica in replicas}:
-            self.blame("bids", f"{sale.auction}: no answer from {', '.join(sorted(missing))}, though a member")
+            self.blame("bids", f"{sale.auction}: no response from the replicas on {', '.join(sorted(missing))}")
         self._check_bids(sale, replicas)
         self._check_result(sale, row, replicas)
         self._check_digests(client, sale)
@@ -86,7 +86,7 @@ class Account:
 
     def _check_digests(self, client, sale):
         try:
-            wait_until("they answer", lambda: self._verified(client, sale.auction), 20, 0.2)
+            wait_until("the replicas respond", lambda: self._verified(client, sale.auction), 20, 0.2)
             self.checked["digests"] += 1
         except Failure as failure:
             self.blame("digests", f"gavel verify {sale.auction}: {failure}")
@@ -106,24 +106,24 @@ class Account:
     def check_directory(self, items_added, timeout=20):
         """Of everything in the directory, when no sale runs. `items_added`: ids of which each must be there."""
         client = self.cluster.client()
-        rows = wait_until("the directory answers", lambda: client.try_ask("auctions"), timeout, 0.2)
+        rows = wait_until("the metadata group responds", lambda: client.try_ask("auctions"), timeout, 0.2)
         items = {row["id"]: row for row in client.ask("items", "list")}
         running = [row["id"] for row in rows if row["state"] == "running"]
         if running:
-            self.blame("closed", f"still running, although nobody sells any more: {', '.join(running)}")
+            self.blame("closed", f"still running after the load stopped: {', '.join(running)}")
         wins = collections.Counter(row["id"].split(".")[0] for row in rows if row["winner"] is not None)
         runs = collections.Counter(row["id"].split(".")[0] for row in rows if row["state"] == "running")
         for item in items_added:
             row = items.get(item)
             self.checked["items"] += 1
             if row is None:
-                self.blame("items", f"{item} was forgotten")
+                self.blame("items", f"{item} is missing from the metadata")
             elif wins[item] + runs[item] > 1:
                 self.blame("items", f"{item} was sold {wins[item]} times and is in {runs[item]} auctions")
             elif (row["state"] == "sold") != (wins[item] == 1):
                 self.blame("items", f"{item} is {row['state']}, but was sold {wins[item]} times")
         try:
-            wait_until("they answer", lambda: self._verified(client, DIRECTORY), timeout, 0.2)
+            wait_until("the replicas respond", lambda: self._verified(client, DIRECTORY), timeout, 0.2)
             self.checked["directory"] += 1
         except Failure as failure:
             self.blame("directory", f"gavel verify {DIRECTORY}: {failure}")

@@ -58,7 +58,7 @@ class Chaos:
             self.check_finished()
             self.account.check_directory([f"item-{self.seed}-{i + 1}" for i in range(self.trade.items)])
         except (Failure, ClientError) as failure:
-            self.account.blame("closed", f"the cluster could not be brought to rest: {failure}")
+            self.account.blame("closed", f"the cluster did not recover: {failure}")
         finally:
             self.trade.abandon()
         return self.account.clean and self.account.acknowledged > 0
@@ -94,7 +94,7 @@ class Chaos:
         def whole():
             whole.problem = self.cluster.client().behind(names, running)
             return not whole.problem
-        wait_until("all nodes are where they should be", whole, 40, 0.3)
+        wait_until("all nodes have caught up", whole, 40, 0.3)
         self.forget_the_dead()
         self.forgetful = None
 
@@ -102,7 +102,7 @@ class Chaos:
         sales = self.trade.take_finished()
         for sale in sales:
             self.account.check_sale(sale)
-        self.say(f"calm after {self.struck} faults: {len(sales)} auctions checked, {self.account}")
+        self.say(f"recovered after {self.struck} faults: {len(sales)} auctions checked, {self.account}")
 
     def forget_the_dead(self):
         """What was killed for good is taken out of the directory, as an operator would."""
@@ -170,7 +170,7 @@ class Chaos:
     def kill_all(self):
         self.put_right()
         self.cluster.kill_all()
-        self.say("SIGKILL to all nodes at once")
+        self.say("SIGKILL to all nodes")
         for node in self.cluster.nodes:
             if node not in self.gone:
                 self.start_again(node)
@@ -183,7 +183,7 @@ class Chaos:
             return
         alone, before = not self.wrong, time.monotonic()
         node.process.send(signal.SIGSTOP)
-        wait_until("it is stopped", node.process.stopped, 5, 0.001)
+        wait_until("the process is stopped", node.process.stopped, 5, 0.001)
         stopped = time.monotonic()
         self.say(f"SIGSTOP to {node.name}{f', which leads {group}' if leading else ''}")
         if sale and leading and alone:
@@ -206,8 +206,8 @@ class Chaos:
         self.chance.shuffle(sound)
         cut = self.chance.randint(1, max(1, len(sound) // 2))
         faults.partition(self.cluster, (sound[:cut], sound[cut:]), one_way)
-        self.say(f"{LocalCluster.named(sound[cut:])} {'hear nothing of' if one_way else 'and'} "
-                 f"{LocalCluster.named(sound[:cut])}{'' if one_way else ' are parted'}")
+        self.say(f"{LocalCluster.named(sound[cut:])} {'receive nothing from' if one_way else 'and'} "
+                 f"{LocalCluster.named(sound[:cut])}{'' if one_way else ' are partitioned'}")
         self.impair(sound[0], self.moment(), lambda: self.unblock())
 
     def part_one_way(self):
@@ -259,7 +259,7 @@ class Chaos:
         if members:
             name = self.chance.choice(members)
             done = self.operate("transfer-leader", group, name)
-            self.say(f"transfer of {group} to {name}: {'begun' if done else 'refused'}")
+            self.say(f"transfer of {group} to {name}: {'started' if done else 'refused'}")
 
     def join(self):
         if len(self.cluster.nodes) - len(self.gone) >= MOST_NODES:
@@ -287,8 +287,8 @@ class Chaos:
         segment.write_bytes(content)
         self.start_again(node)
         self.forgetful = node
-        self.say(f"SIGKILL to {node.name}, and {segment.name} damaged: it comes back "
-                 f"{'as it was' if node.uid == former else 'as another node'}")
+        self.say(f"SIGKILL to {node.name}, and {segment.name} corrupted: it restarts "
+                 f"{'with the same identity' if node.uid == former else 'as a new node'}")
 
     def replace_for_good(self):
         """A node dies and never comes back; another joins in its place. It is removed in the next calm."""

@@ -36,7 +36,7 @@ def compare(answers, replicas, most_unacknowledged=None):
     result = Comparison(replicas=len(replicas))
     say = result.problems.append
     if not replicas:
-        say("no replica answered")
+        say("no replica responded")
     accepted = collections.OrderedDict()
     for answer in answers:
         if answer["verdict"] != "accepted":
@@ -66,21 +66,21 @@ def compare(answers, replicas, most_unacknowledged=None):
                     say(f"{where}: bid {k} has {field} {bid[field]}, but {answer[field]} was acknowledged")
         for k, verdict in refused.items():
             if k in by_key:
-                say(f"{where}: bid {k} stands there, but its bidder was told '{verdict}'")
+                say(f"{where}: bid {k} is recorded, but its bidder received '{verdict}'")
         untold = [k for k in by_key if k not in accepted]
         if most_unacknowledged is not None and len(untold) > most_unacknowledged:
-            say(f"{where}: {len(untold)} bids that nobody was told of, at most {most_unacknowledged} can be: {untold[:5]}")
+            say(f"{where}: {len(untold)} unacknowledged bids, expected at most {most_unacknowledged}: {untold[:5]}")
         for before, after in zip(bids, bids[1:]):
             if after["slot"] < before["slot"] or after["minor"] <= before["minor"]:
-                say(f"{where}: bid {key(after)} of {after['amount']} in slot {after['slot']} follows {before['amount']} "
-                    f"in slot {before['slot']}")
+                say(f"{where}: bid {key(after)} of {after['amount']} at log index {after['slot']} follows {before['amount']} "
+                    f"at log index {before['slot']}")
     for replica in replicas[1:]:
         first = replicas[0]
         if [key(b) for b in replica["bids"]] != [key(b) for b in first["bids"]]:
-            say(f"{first['node']} and {replica['node']} hold different bids or another order of them "
+            say(f"{first['node']} and {replica['node']} differ in their bids or their order "
                 f"({len(first['bids'])} and {len(replica['bids'])})")
         if (replica["applied"], replica["digest"]) != (first["applied"], first["digest"]):
-            say(f"{first['node']} is at slot {first['applied']} with digest {first['digest']}, "
+            say(f"{first['node']} is at log index {first['applied']} with digest {first['digest']}, "
                 f"{replica['node']} at {replica['applied']} with {replica['digest']}")
 
     result.acknowledged = len(accepted)

@@ -14,7 +14,7 @@ EXIT_REJECTED, EXIT_NOT_FOUND, EXIT_NO_QUORUM, EXIT_UNKNOWN = 3, 4, 5, 6
 
 class ClientError(Failure):
     def __init__(self, code, message):
-        super().__init__(message.strip() or f"gavel ended with exit code {code}")
+        super().__init__(message.strip() or f"gavel exited with code {code}")
         self.code = code
 
 
@@ -119,15 +119,15 @@ class Client:
             seats = [leader for group, leader in leaders.items()
                      if name in leader["voters"] + leader["learners"] and (groups is None or group in groups)]
             if (groups is None or DIRECTORY in groups) and not any(seat["group"] == DIRECTORY for seat in seats):
-                return f"{name} is no member of the directory"
+                return f"{name} is not a member of the metadata group"
             for seat in seats:
                 row = rows.get((name, seat["group"]))
                 if row is None:
-                    return f"{name} does not serve {seat['group']} yet"
+                    return f"{name} has no replica of {seat['group']} yet"
                 if row["leader"] != seat["node"]:
                     return f"{name} does not follow {seat['node']} in {seat['group']}"
                 if row["applied"] + 20 < seat["applied"]:
-                    return f"{name} is at slot {row['applied']} of {seat['applied']} in {seat['group']}"
+                    return f"{name} is at log index {row['applied']} of {seat['applied']} in {seat['group']}"
         return ""
 
     # -- replicas

@@ -22,7 +22,7 @@ from visitor import PATIENCE, Visitor
 INVARIANTS = {
     "sales": "each acknowledged bid of a sale is in its record, once, and its page shows the last",
     "invoices": "the invoices of a sale add up to its hammer prices, and were paid",
-    "stock": "what has left the shop's stock is what buyers were told that they have",
+    "stock": "the decrease in the shop's stock equals the confirmed purchases",
 }
 LOTS, BIDS, BIDS_A_PURCHASE, UNITS = 5, 40, 5, 100
 PRICE = {"minor": 500, "currency": "EUR"}
@@ -45,7 +45,7 @@ class Commerce:
 
     def check(self) -> None:
         if self.failure is not None:
-            raise Failure(f"sales and shop broke: {self.failure!r}")
+            raise Failure(f"the sale and shop load failed: {self.failure!r}")
 
     def stop(self) -> None:
         """After the sale that runs."""
@@ -53,7 +53,7 @@ class Commerce:
         self.lane.join(2 * PATIENCE)
         self.check()
         if self.lane.is_alive():
-            raise Failure("the last sale does not come to its end")
+            raise Failure("the last sale did not end in time")
 
     def abandon(self) -> None:
         self.over.set()

@@ -138,7 +138,7 @@ class Demo:
             return Election(self.notes.since(wall, group), self.cluster)
         wait_until(f"group {group} elects a leader", lambda: election().won, 10)
         with contextlib.suppress(Failure):  # a token may also come home by way of a direct question
-            wait_until("the whole of the token's way is told", lambda: election().told, 0.5)
+            wait_until("the nodes have logged the whole election", lambda: election().told, 0.5)
         tell(self.screen, election(), wall, killed)
 
     def the_close(self):

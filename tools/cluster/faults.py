@@ -38,7 +38,7 @@ def inject(node, **changes):
 
 def tell(node, faults):
     if not node.alive():
-        raise Failure(f"{node.name} does not run: start it with `restart {node.number}`")
+        raise Failure(f"{node.name} is not running: start it with `restart {node.number}`")
     if node.process.stopped():
         raise Failure(f"{node.name} is frozen; resume it with `cont {node.number}` before you inject a fault")
     blocked = [int(node.cluster.node(number).uid, 16) for number in faults.blocked]

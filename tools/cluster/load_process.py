@@ -42,7 +42,7 @@ class LoadProcess:
     def rows(self):
         """All so far, in the order in which they came."""
         if self._odd:
-            raise Failure(f"the {self.command} printed what is not understood: {self._odd[0]}")
+            raise Failure(f"the {self.command} printed unexpected output: {self._odd[0]}")
         with self._lock:
             return list(self._rows)
 
@@ -57,7 +57,7 @@ class LoadProcess:
     def wait(self, timeout):
         """For their end and the last of their rows."""
         if not self.process.wait_gone(timeout):
-            raise Failure(f"the {self.command} still go on after {timeout:g} s")
+            raise Failure(f"the {self.command} are still running after {timeout:g} s")
         self._reader.join(timeout)
 
     def end(self):

@@ -252,10 +252,10 @@ class LocalCluster:
             def serves(node=node):
                 if not node.alive():
                     code = node.process.exit_code()
-                    raise Failure(f"{node.name} ended{'' if code is None else f' with exit code {code}'}; "
+                    raise Failure(f"{node.name} exited{'' if code is None else f' with code {code}'}; "
                                   f"the end of {node.log}:\n{node.log_tail()}")
                 return node.card()
-            wait_until(f"{node.name} serves", serves, timeout)
+            wait_until(f"{node.name} is ready", serves, timeout)
 
     def stop(self, patience=5):
         """Ends all of its nodes and its payment service, all at once, and forgets them. Returns the names of those that had to be

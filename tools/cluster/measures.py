@@ -50,6 +50,6 @@ def handover_delay(cluster, auction, bidders, node, hold_down):
     took = [(a["acked"] - a["sent"]) * 1000 for a in bidders.answers() if calm <= a["acked"] and a["sent"] <= over]
     refused = [a for a in bidders.answers() if a["sent"] >= calm and not a["acknowledged"]]
     if not took or refused:
-        raise Failure(f"{len(took)} bids were answered while the lead was handed over, and {len(refused)} were not taken: "
+        raise Failure(f"{len(took)} bids completed during the leadership transfer, and {len(refused)} were refused: "
                       f"{refused[:3]}")
     return max(took) - statistics.median(took)

@@ -50,11 +50,11 @@ class Recorder:
         in_time = self.process.end(patience=10)
         code = self.process.exit_code()
         if code == EXIT_VIOLATION:
-            return f"the sniffer saw an invariant broken:\n{self.said()}"
+            return f"the sniffer found an invariant violation:\n{self.said()}"
         if not in_time or code != 0:
-            return f"the sniffer ended with exit code {code}:\n{self.said()}"
+            return f"the sniffer exited with code {code}:\n{self.said()}"
         if not HEARD.search(self.said()):
-            return f"the sniffer heard no node, so it checked and recorded nothing:\n{self.said()}"
+            return f"the sniffer received no traffic, so it checked and recorded nothing:\n{self.said()}"
         return ""
 
     @classmethod

@@ -19,7 +19,7 @@ def rolling_restart(cluster, say=print, groups=None):
     def calm() -> bool:  # a change of the leader passes in a moment
         calm.problem = cluster.client().behind([node.name for node in rest], groups)
         return not calm.problem
-    wait_until("all nodes are caught up, so that one can be spared", calm, PATIENCE, 0.2)
+    wait_until("all nodes have caught up", calm, PATIENCE, 0.2)
     for node in cluster.nodes:
         if node not in rest:
             say(f"{node.name} is down; skipping it")
@@ -27,7 +27,7 @@ def rolling_restart(cluster, say=print, groups=None):
         manager = cluster.client().wait_for_leader(DIRECTORY)
         node = next((node for node in rest if node.name != manager), rest[0])
         rest.remove(node)
-        restart(cluster, node, say, " (the idle node manager)" if node.name == manager else "", groups)
+        restart(cluster, node, say, " (the metadata leader)" if node.name == manager else "", groups)
 
 
 def restart(cluster, node, say, title="", groups=None):
@@ -38,7 +38,7 @@ def restart(cluster, node, say, title="", groups=None):
         raise Failure(f"{node.name} did not stop within {PATIENCE} s of SIGTERM and was killed")
     code, ended = node.process.exit_code(), time.monotonic()
     if code not in (0, None):  # None: another program started it, and has its exit code
-        raise Failure(f"{node.name} ended with exit code {code}; the end of {node.log}:\n{node.log_tail()}")
+        raise Failure(f"{node.name} exited with code {code}; the end of {node.log}:\n{node.log_tail()}")
     cluster.launch(node)
     cluster.wait_serving([node])
 
@@ -46,4 +46,4 @@ def restart(cluster, node, say, title="", groups=None):
         caught_up.problem = others.behind([node.name], groups)
         return not caught_up.problem
     wait_until(f"{node.name} is caught up", caught_up, PATIENCE, 0.05)
-    say(f"{node.name}{title}: ended after {ended - start:.2f} s, caught up {time.monotonic() - ended:.2f} s later")
+    say(f"{node.name}{title}: stopped after {ended - start:.2f} s, caught up {time.monotonic() - ended:.2f} s later")

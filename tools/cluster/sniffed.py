@@ -36,10 +36,10 @@ class Sniffer:
         self.process = Process.start([str(word) for word in command], "/dev/null", tied=True)
         time.sleep(1)  # to find the nodes, and to be found by their taps
         if not self.process.alive():
-            raise Failure(f"the sniffer ended with exit code {self.process.exit_code()}")
+            raise Failure(f"the sniffer exited with code {self.process.exit_code()}")
         if self.mode == "stopped":
             self.process.send(signal.SIGSTOP)
-            wait_until("it is stopped", self.process.stopped, 5)
+            wait_until("the process is stopped", self.process.stopped, 5)
         return self
 
     def __exit__(self, *_):
@@ -72,7 +72,7 @@ def window(cluster, bidders, seconds):
     time.sleep(seconds)
     answers, took, cpu = bidders.answers()[before:], time.monotonic() - start, cpu_seconds(pids) - cpu
     if not answers:
-        raise Failure("no bid was answered while it was measured")
+        raise Failure("no bid received a response during the measurement")
     return {"rate": len(answers) / took, "latency_ms": statistics.median((a["acked"] - a["sent"]) * 1000 for a in answers),
             "cpu_us": cpu / len(answers) * 1e6}
 

@@ -68,7 +68,7 @@ def status_field(pid, name):
     for line in pathlib.Path(f"/proc/{pid}/status").read_text().splitlines():
         if line.startswith(name + ":"):
             return int(line.split()[1])
-    raise Failure(f"/proc/{pid}/status tells no {name}")
+    raise Failure(f"/proc/{pid}/status has no {name}")
 
 
 def files_of(pid):
@@ -169,7 +169,7 @@ def judge(rows, slack=1.0):
     warm = rows[-1]["time"] * WARM_UP if rows else 0
     kept = [row for row in rows if row["time"] >= warm]
     if len(kept) < 3:
-        return ["the run was too short to tell growth: it has three rows after the warm-up, or none"], []
+        return ["the run was too short to detect growth: it needs at least three rows after the warm-up"], []
     sales = kept[-1]["sales"] - kept[0]["sales"]
     slots = sum(max(0, kept[-1][log] - kept[0][log]) for log in ("directory", "shop"))
     grown, steady = [], []
@@ -217,7 +217,7 @@ class Soak:
             self.commerce.stop()
             self.account.check_directory([f"item-{self.seed}-{i + 1}" for i in range(self.trade.items)])
         except (Failure, ClientError) as failure:
-            self.account.blame("closed", f"the cluster could not be brought to rest: {failure}")
+            self.account.blame("closed", f"the cluster did not recover: {failure}")
         finally:
             self.trade.abandon()
             self.commerce.abandon()

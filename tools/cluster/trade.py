@@ -62,7 +62,7 @@ class Trade:
     def take_finished(self):
         """The sales whose bidders were told of the close, or gave up long after it was due; they are the caller's now."""
         if self.failure is not None:
-            raise Failure(f"the trade broke: {self.failure!r}")
+            raise Failure(f"the auction load failed: {self.failure!r}")
         with self.lock:
             taken, self.finished = self.finished, []
         return taken

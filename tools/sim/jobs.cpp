@@ -144,7 +144,7 @@ Tally run_all(const Campaign& campaign, const std::function<void(std::uint64_t, 
         Outcome died;
         died.passed = false;
         died.seed = worker.next;
-        died.what = "contract: the run took its process down";
+        died.what = "contract: the run crashed its process";
         result.failures.push_back(died);
       }
       ::close(worker.fd);

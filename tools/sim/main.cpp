@@ -22,11 +22,11 @@ namespace {
 
 constexpr const char* kExamples =
     "Examples:\n"
-    "  gavel-sim --seeds 1..2000 --jobs 4       two thousand histories\n"
-    "  gavel-sim --seeds 17..17 --narrate       the story of one of them\n"
-    "  gavel-sim --seeds 1..100 --mode damage   disks are lost all the time\n"
-    "  gavel-sim --seeds 1..100 --faults none   how it looks when nothing goes wrong\n"
-    "  gavel-sim --trace FILE                   the narration of a scenario (tests/trace)\n";
+    "  gavel-sim --seeds 1..2000 --jobs 4       simulate 2,000 seeds\n"
+    "  gavel-sim --seeds 17..17 --narrate       print the events of one seed\n"
+    "  gavel-sim --seeds 1..100 --mode damage   lose disks frequently\n"
+    "  gavel-sim --seeds 1..100 --faults none   run without faults\n"
+    "  gavel-sim --trace FILE                   play a scenario from tests/trace\n";
 
 struct Arguments {
   std::string seeds = "1..100";
@@ -55,7 +55,7 @@ Result<void> read_seeds(const std::string& text, Campaign& campaign) {
     }
   } catch (const std::exception&) {
   }
-  return fail("--seeds takes a number or A..B, not '" + text + "'");
+  return fail("--seeds: invalid value '" + text + "': expected a number or a range A..B");
 }
 
 Result<void> read_mistake([[maybe_unused]] const std::string& name) {
@@ -72,9 +72,9 @@ Result<void> read_mistake([[maybe_unused]] const std::string& name) {
   if (name == #mistake) return shop::active_mistake() = shop::Mistake::mistake, Result<void>{};
   GAVEL_SHOP_MISTAKES(X)
 #undef X
-  return fail("no mistake is called '" + name + "'; --list tells them");
+  return fail("unknown injected bug '" + name + "'; see --list");
 #else
-  return fail("only gavel-sim-mutants can make mistakes");
+  return fail("--mistake requires gavel-sim-mutants; build the CMake target of that name");
 #endif
 }
 
@@ -129,7 +129,7 @@ int trace(const Arguments& arguments) {
     return 0;
   }
   if (*narration == scenario.expected) return 0;
-  std::cerr << "gavel-sim: this is not what " << arguments.trace << " says (--update writes it there)\n";
+  std::cerr << "gavel-sim: the output differs from " << arguments.trace << "; pass --update to accept it\n";
   return 1;
 }
 
@@ -152,27 +152,27 @@ int run(const Arguments& arguments) {
 
 int main(int argc, char** argv) {
   gavel::sim::Arguments arguments;
-  CLI::App app("Runs the ordering protocol under faults, and checks what must hold.", "gavel-sim");
+  CLI::App app("Simulate the ordering protocol under faults, and check its invariants.", "gavel-sim");
   app.footer(gavel::sim::kExamples);
-  app.add_option("--seeds", arguments.seeds, "the runs to make: A..B")->capture_default_str();
-  app.add_option("--nodes", arguments.nodes, "founding voters, 1 to 7 (drawn from the seed otherwise)")
+  app.add_option("--seeds", arguments.seeds, "Run the seeds A..B")->capture_default_str();
+  app.add_option("--nodes", arguments.nodes, "Start with N voters (default: chosen by the seed)")
       ->check(CLI::Range(1, 7));
-  app.add_option("--faults", arguments.faults, "all, none, or names with commas between them (see --list)")
+  app.add_option("--faults", arguments.faults, "Inject these faults: all, none, or a comma-separated list (see --list)")
       ->capture_default_str();
-  app.add_option("--mode", arguments.mode, "what the faults aim at (see --list)")->capture_default_str();
-  app.add_option("--policy", arguments.policy, "how the group orders: sequencer, rotating or raft")
+  app.add_option("--mode", arguments.mode, "Choose what the faults target (see --list)")->capture_default_str();
+  app.add_option("--policy", arguments.policy, "Set the ordering policy: sequencer, rotating or raft")
       ->capture_default_str();
-  app.add_option("--jobs", arguments.campaign.jobs, "processes to run in")
+  app.add_option("--jobs", arguments.campaign.jobs, "Run N processes in parallel")
       ->capture_default_str()
       ->check(CLI::Range(1, 256));
-  app.add_option("--mistake", arguments.mistake, "a deliberate mistake to make (gavel-sim-mutants only)");
-  app.add_flag("--narrate", arguments.campaign.run.narrate, "tell the story of the runs");
-  app.add_flag("--messages", arguments.campaign.run.show_messages, "with --narrate: tell of every message");
-  app.add_flag("--stop", arguments.campaign.stop, "stop at the first violation");
-  app.add_option("--trace", arguments.trace, "play this scenario instead, and compare its narration");
-  app.add_flag("--update", arguments.update, "with --trace: write the narration into the file");
-  app.add_flag("--list", arguments.list, "list modes and faults");
-  app.add_option("-o,--output", arguments.output, "table or json")
+  app.add_option("--mistake", arguments.mistake, "Enable an injected bug (gavel-sim-mutants only)");
+  app.add_flag("--narrate", arguments.campaign.run.narrate, "Print the events of each run");
+  app.add_flag("--messages", arguments.campaign.run.show_messages, "Print every message too (with --narrate)");
+  app.add_flag("--stop", arguments.campaign.stop, "Stop at the first violation");
+  app.add_option("--trace", arguments.trace, "Play a scenario file, and compare the output with the file");
+  app.add_flag("--update", arguments.update, "Write the output to the scenario file (with --trace)");
+  app.add_flag("--list", arguments.list, "List modes and faults");
+  app.add_option("-o,--output", arguments.output, "Set the output format: table or json")
       ->capture_default_str()
       ->check(CLI::IsMember({"table", "json"}));
   try {

@@ -52,27 +52,27 @@ std::string table_of(const Campaign& campaign, const Tally& result, double secon
     row(name, std::to_string(value));
   });
   row("simulated", fixed(static_cast<double>(s.simulated_us) / 1e6, 1) + " s");
-  row("to rest, mean",
+  row("recovery, mean",
       fixed(static_cast<double>(s.settle_us) / 1e3 / static_cast<double>(std::max<std::uint64_t>(1, s.runs)), 0) +
           " ms after the faults");
-  row("to rest, worst", fixed(static_cast<double>(s.settle_max_us) / 1e3, 0) + " ms");
+  row("recovery, worst", fixed(static_cast<double>(s.settle_max_us) / 1e3, 0) + " ms");
   row("real time", fixed(seconds, 1) + " s");
   row("speed", fixed(static_cast<double>(s.steps) / seconds, 0) + " steps/s, " +
                    fixed(seconds * 1000.0 * static_cast<double>(campaign.jobs) /
                              static_cast<double>(std::max<std::uint64_t>(1, s.runs)),
                          1) +
-                   " ms of processor a run");
+                   " ms of CPU time per run");
   out << "faults\n";
   for (std::size_t i = 0; i < kFaults; ++i)
     row(std::string(name_of(static_cast<Fault>(i))), std::to_string(s.faults[i]));
-  out << "moments of an assignment\n";
+  out << "stages of replica assignment\n";
   for (std::size_t i = 0; i < kClusterMoments; ++i)
     row(name_of(static_cast<ClusterMoment>(i)),
-        std::to_string(s.moments[i]) + ", struck at " + std::to_string(s.strikes[i]));
-  out << "moments of a purchase\n";
+        std::to_string(s.moments[i]) + ", faults injected: " + std::to_string(s.strikes[i]));
+  out << "stages of a purchase\n";
   for (std::size_t i = 0; i < kPurchaseMoments; ++i)
     row(name_of(static_cast<PurchaseMoment>(i)),
-        std::to_string(s.purchase_moments[i]) + ", struck at " + std::to_string(s.purchase_strikes[i]));
+        std::to_string(s.purchase_moments[i]) + ", faults injected: " + std::to_string(s.purchase_strikes[i]));
   return out.str();
 }
 

@@ -40,13 +40,13 @@ std::uint16_t free_beacon_port(Random& random) {
     ::close(probe);
     if (free) return port;
   }
-  cli::fail_with(cli::Exit::internal, "no free UDP port between 20000 and 30000 for the beacons");
+  cli::fail_with(cli::Exit::internal, "no free UDP port between 20000 and 30000 for discovery");
 }
 
 fs::path fresh_directory(const std::string& place) {
   std::string path = (place.empty() ? fs::temp_directory_path() : fs::path(place)) / "gavel-bench.XXXXXX";
   if (::mkdtemp(path.data()) == nullptr)
-    cli::fail_with(cli::Exit::usage, "no directory can be made in " + fs::path(path).parent_path().string());
+    cli::fail_with(cli::Exit::usage, "cannot create a directory in " + fs::path(path).parent_path().string());
   return path;
 }
 
@@ -54,7 +54,8 @@ std::string node_program(const std::string& given) {
   const fs::path path =
       given.empty() ? fs::read_symlink("/proc/self/exe").parent_path() / "gavel-node" : fs::path(given);
   if (::access(path.c_str(), X_OK) != 0)
-    cli::fail_with(cli::Exit::usage, "there is no program " + path.string() + "; --node-program FILE names gavel-node");
+    cli::fail_with(cli::Exit::usage,
+                   "cannot find " + path.string() + "; set the path of gavel-node with --node-program");
   return path;
 }
 
@@ -67,7 +68,7 @@ void wait_until(const std::string& what, Duration patience, const std::function<
   const TimePoint end = bus::steady_now() + patience;
   while (!condition()) {
     if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
-    if (bus::steady_now() >= end) cli::fail_with(cli::Exit::no_quorum, "waited in vain: " + what);
+    if (bus::steady_now() >= end) cli::fail_with(cli::Exit::no_quorum, "timed out waiting until " + what);
     std::this_thread::sleep_for(10ms);
   }
 }
@@ -119,7 +120,7 @@ OwnCluster::~OwnCluster() { end_all(); }
 std::string OwnCluster::program_beside(const char* name) const {
   const fs::path program = fs::path(options_.program).parent_path() / name;
   if (::access(program.c_str(), X_OK) != 0)
-    cli::fail_with(cli::Exit::usage, "there is no program " + program.string() + "; `make build` builds it");
+    cli::fail_with(cli::Exit::usage, "cannot find " + program.string() + "; run `make build`");
   return program;
 }
 
@@ -133,7 +134,7 @@ OwnCluster::Web OwnCluster::launch_web() {
   std::string said;
   wait_until("gavel-web listens", kToServe, [&] {
     said = last_lines("web");
-    if (!web_->alive()) cli::fail_with(cli::Exit::internal, "gavel-web ended:" + said);
+    if (!web_->alive()) cli::fail_with(cli::Exit::internal, "gavel-web exited:" + said);
     return said.find(kAt) != std::string::npos;
   });
   return {web_->pid(), static_cast<std::uint16_t>(std::stoi(said.substr(said.find(kAt) + kAt.size())))};
@@ -148,7 +149,7 @@ std::string OwnCluster::launch_payment() {
   payment_ = std::make_unique<NodeProcess>(command, directory_ / "payment.log");
   nlohmann::json card;
   wait_until("the payment service listens", kToServe, [&] {
-    if (!payment_->alive()) cli::fail_with(cli::Exit::internal, "gavel-payment ended:" + last_lines("payment"));
+    if (!payment_->alive()) cli::fail_with(cli::Exit::internal, "gavel-payment exited:" + last_lines("payment"));
     card = card_of(data / "payment.json", payment_->pid());
     return !card.is_null();
   });
@@ -200,11 +201,11 @@ std::string OwnCluster::last_lines(const std::string& name) const {
 }
 
 void OwnCluster::wait_serving(Node& node) {
-  wait_until(node.name + " serves", kToServe, [&] {
+  wait_until(node.name + " is ready", kToServe, [&] {
     if (!node.process->alive()) {
       const std::string said = last_lines(node.name);
-      cli::fail_with(cli::Exit::internal, node.name + " (" + options_.program + ") ended before it served" +
-                                              (said.empty() ? ", without a word: is it a gavel-node?" : ":" + said));
+      cli::fail_with(cli::Exit::internal, node.name + " (" + options_.program + ") exited during startup" +
+                                              (said.empty() ? " with no output: is it a gavel-node?" : ":" + said));
     }
     node.address = serves_at(node.data, node.process->pid());
     return !node.address.empty();
@@ -213,7 +214,7 @@ void OwnCluster::wait_serving(Node& node) {
 
 void OwnCluster::wait_joined() {
   cli::Connection connection(settings({}), "tcp://" + nodes_.front().address);
-  wait_until("all nodes vote in the directory", kToServe, [&] {
+  wait_until("all nodes are voters in the metadata group", kToServe, [&] {
     const auto outcome = connection.status();
     const auto report = outcome.kind == client::OutcomeKind::ok ? wire::decode<wire::StatusReport>(outcome.body)
                                                                 : Result<wire::StatusReport>(fail(outcome.message));

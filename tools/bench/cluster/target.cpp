@@ -44,7 +44,7 @@ std::vector<std::string> Target::gateways() {
   std::vector<std::string> all;
   for (const auto& node : cli::need(cluster_->nodes_now()))
     if (node.life == directory::Life::up) all.push_back(client_endpoint(node));
-  if (all.empty()) cli::fail_with(cli::Exit::no_quorum, "no node is up");
+  if (all.empty()) cli::fail_with(cli::Exit::no_quorum, "all nodes are down; check `gavel health`");
   return all;
 }
 
@@ -55,7 +55,7 @@ directory::NodeRecord Target::leader_of(GroupId group, const std::string& name) 
       if (node.life == directory::Life::up && leads(node, group)) return node;
     if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
   } while (bus::steady_now() < give_up);
-  cli::fail_with(cli::Exit::no_quorum, "no node leads " + name);
+  cli::fail_with(cli::Exit::no_quorum, name + " has no leader; check `gavel health`");
 }
 
 bool Target::leads(const directory::NodeRecord& node, GroupId group) const {

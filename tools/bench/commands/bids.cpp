@@ -11,15 +11,15 @@ namespace gavel::bench {
 namespace {
 
 constexpr const char* kBidsAbout =
-    "Measure bids from end to end: throughput, latencies, processor time of clients and of nodes\n\n"
+    "Measure the end-to-end throughput, latency and CPU time of bids\n\n"
     "Examples:\n"
-    "  gavel-bench bids                               three nodes of its own, 512 bids under way\n"
+    "  gavel-bench bids                               three temporary nodes, 512 bids in flight\n"
     "  gavel-bench bids --in-flight 1 --clients 1     one bid at a time\n"
-    "  gavel-bench bids --lots 500                    for the lots of one sale\n"
-    "  gavel-bench bids --rate 2000 --for 30s         2,000 a second; latencies from the intended start\n"
-    "  gavel-bench bids --sweep auto --plot bids.svg  latency over load, up to nine tenths of the highest throughput\n"
+    "  gavel-bench bids --lots 500                    bids on 500 lots of one sale\n"
+    "  gavel-bench bids --rate 2000 --for 30s         2,000 bids per second\n"
+    "  gavel-bench bids --sweep auto --plot bids.svg  latency at up to 90 % of peak throughput\n"
     "  gavel-bench bids --nodes 5 --durability memory -o json\n"
-    "  gavel-bench bids --node 127.0.0.1:7401         a cluster that runs already";
+    "  gavel-bench bids --node 127.0.0.1:7401         a running cluster";
 
 struct BidsTyped {
   TypedLoad load;
@@ -45,7 +45,7 @@ std::vector<double> rates_of(const Context& context, const BidsTyped& typed, con
   full.rate = 0;
   full.length = std::min<Duration>(full.length, 3s);
   const double highest = run.measure(full).load.per_second();
-  context.say("the highest throughput is " + short_number(highest) + " a second");
+  context.say("peak throughput: " + short_number(highest) + " per second");
   return rates_up_to(highest);
 }
 
@@ -57,7 +57,7 @@ std::vector<SweepPoint> sweep(const Context& context, const BidsTyped& typed, co
     load.rate = rate;
     load.share = kMostOfOneSession;
     points.push_back({rate, run.measure(load)});
-    context.say(short_number(rate) + " a second: p50 " +
+    context.say(short_number(rate) + " per second: p50 " +
                 std::to_string(points.back().measured.load.latencies.percentile(50).count()) + " us");
   }
   return points;
@@ -74,7 +74,7 @@ cli::Exit bids(const Context& context, const BidsTyped& typed) {
   const BidsOptions options = understand(typed.load);
   if (!typed.plot.empty()) check_writable("--plot", typed.plot);
   Target target(context.target);
-  context.say("the cluster serves");
+  context.say("the cluster is ready");
   BidsRun run(target, options);
   run.say = [&context](const std::string& text) { context.say(text); };
   std::vector<cli::Row> rows;
@@ -104,11 +104,11 @@ cli::Exit bids(const Context& context, const BidsTyped& typed) {
 
 void check_together(const BidsTyped& typed) {
   if (!typed.plot.empty() && typed.sweep.empty())
-    cli::fail_with(cli::Exit::usage, "--plot shows latency over load: it goes with --sweep RATES or --sweep auto");
+    cli::fail_with(cli::Exit::usage, "--plot requires --sweep RATES or --sweep auto");
   if (typed.sweep.empty()) return;
   if (const auto rates = parse_rates(typed.sweep); !rates)
     cli::fail_with(cli::Exit::usage, "--sweep: " + rates.error().message);
-  if (typed.load.rate > 0) cli::fail_with(cli::Exit::usage, "--sweep is of many rates, and --rate is one: choose one");
+  if (typed.load.rate > 0) cli::fail_with(cli::Exit::usage, "--sweep and --rate cannot be combined; choose one");
 }
 
 }  // namespace
@@ -118,9 +118,9 @@ void add_bids_command(CLI::App& app, Context& context) {
   auto typed = std::make_shared<BidsTyped>();
   add_load_options(*command, typed->load);
   add_bid_options(*command, typed->load);
-  command->add_option("--sweep", typed->sweep, "Measure at one rate after the other: 1000,2000,5000, or auto")
+  command->add_option("--sweep", typed->sweep, "Measure at each of these rates (1000,2000,5000), or auto")
       ->type_name("RATES");
-  command->add_option("--plot", typed->plot, "Write latency over load as a picture (SVG)")->type_name("FILE");
+  command->add_option("--plot", typed->plot, "Write an SVG chart of latency against load")->type_name("FILE");
   add_cluster_options(*command, context, 3);
   command->callback([&context, typed] {
     context.action = [&context, typed] {

@@ -11,9 +11,9 @@ namespace gavel::bench {
 namespace {
 
 constexpr const char* kFailoverAbout =
-    "Kill the auction's leader again and again, and measure until a bid that was sent after it is acknowledged\n\n"
+    "Kill an auction's leader repeatedly, and measure the time until a new bid is acknowledged\n\n"
     "Examples:\n"
-    "  gavel-bench failover                           fifty times, under half of the highest load\n"
+    "  gavel-bench failover                           50 failovers at half of peak throughput\n"
     "  gavel-bench failover --runs 10 --rate 1000 -o json";
 
 double milliseconds(Duration duration) { return rounded(static_cast<double>(duration.count()) / 1e3); }
@@ -50,7 +50,9 @@ cli::Section summary_section(const FailoverFigures& figures) {
 
 cli::Exit failover(Context& context, const FailoverOptions& options) {
   if (context.target.given)
-    cli::fail_with(cli::Exit::usage, "nodes are killed in a cluster of this program's own only: name no other one");
+    cli::fail_with(
+        cli::Exit::usage,
+        "failover kills nodes, so it requires a temporary cluster; omit --node, --cluster and the beacon options");
   prepare_for_failover(context.target.own);
   Target target(context.target);
   const auto figures = measure_failover(target, options, [&](const std::string& text) { context.say(text); });
@@ -63,14 +65,14 @@ cli::Exit failover(Context& context, const FailoverOptions& options) {
 void add_failover_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("failover", kFailoverAbout);
   auto options = std::make_shared<FailoverOptions>();
-  command->add_option("--runs", options->runs, "How many kills")
+  command->add_option("--runs", options->runs, "Kill the leader N times")
       ->check(CLI::Range(1, 10'000).description(""))
       ->capture_default_str()
       ->type_name("N");
-  command->add_option("--rate", options->rate, "Bids a second (default: half of what there is at most)")
+  command->add_option("--rate", options->rate, "Send N bids per second (default: half of peak throughput)")
       ->check(CLI::Range(1.0, 1e7).description(""))
       ->type_name("R");
-  command->add_option("--lots", options->lots, "Bid in a sale of so many lots (1 to 5000), not in an auction")
+  command->add_option("--lots", options->lots, "Bid in a sale of N lots (1 to 5000) instead of an auction")
       ->check(CLI::Range(1, 5000).description(""))
       ->type_name("N");
   add_cluster_options(*command, context, 5);

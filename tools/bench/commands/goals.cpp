@@ -1,4 +1,4 @@
-// goals: everything, briefly, beside what is wanted of it.
+// goals: short benchmarks, compared with their targets.
 #include "tools/bench/goals/goals.hpp"
 
 #include "client/print/options.hpp"
@@ -9,11 +9,11 @@ namespace gavel::bench {
 namespace {
 
 constexpr const char* kGoalsAbout =
-    "Measure everything, briefly, in clusters of its own, and tell which goals are reached\n\n"
+    "Run short benchmarks on temporary clusters, and compare the results with their targets\n\n"
     "Examples:\n"
-    "  gavel-bench goals                              medians of five runs of a second each\n"
+    "  gavel-bench goals                              medians of five one-second runs\n"
     "  gavel-bench goals --runs 1 -o json\n"
-    "  gavel-bench goals --peers peers.json           with rows that another program measured";
+    "  gavel-bench goals --peers peers.json           include results from another program";
 
 struct GoalsTyped {
   std::size_t runs = 5;
@@ -30,7 +30,7 @@ std::vector<Goal> read_peers(const std::string& file) {
 
 cli::Exit goals(const Context& context, const GoalsTyped& typed) {
   if (context.target.given)
-    cli::fail_with(cli::Exit::usage, "goals are measured in clusters of this program's own: name no other one");
+    cli::fail_with(cli::Exit::usage, "goals starts temporary clusters; omit --node, --cluster and the beacon options");
   const auto peers = read_peers(typed.peers);
   GoalsOptions options;
   options.runs = typed.runs;
@@ -61,13 +61,16 @@ cli::Exit goals(const Context& context, const GoalsTyped& typed) {
 void add_goals_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("goals", kGoalsAbout);
   auto typed = std::make_shared<GoalsTyped>();
-  command->add_option("--runs", typed->runs, "How often each thing is measured; the medians are told")
+  command->add_option("--runs", typed->runs, "Repeat each measurement N times and report the median")
       ->check(CLI::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
-  command->add_option("--for", typed->length, "How long each time")->capture_default_str()->type_name("DURATION");
-  command->add_option("--peers", typed->peers, "Rows of other programs, as JSON, to be put below")->type_name("FILE");
-  command->add_flag("--strict", typed->strict, "Exit code 3 if a goal is missed");
+  command->add_option("--for", typed->length, "Run each measurement for this long")
+      ->capture_default_str()
+      ->type_name("DURATION");
+  command->add_option("--peers", typed->peers, "Append results of other programs from this JSON file")
+      ->type_name("FILE");
+  command->add_flag("--strict", typed->strict, "Exit with code 3 if a target is missed");
   add_cluster_options(*command, context, 3);
   command->callback([&context, typed] { context.action = [&context, typed] { return goals(context, *typed); }; });
 }

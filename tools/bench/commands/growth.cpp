@@ -9,7 +9,7 @@ namespace gavel::bench {
 namespace {
 
 constexpr const char* kGrowthAbout =
-    "Measure whether a bid costs more processor time with ten times the auctions, the clients, or the log\n\n"
+    "Measure how the CPU time per bid changes with ten times the auctions, clients or log entries\n\n"
     "Examples:\n"
     "  gavel-bench growth\n"
     "  gavel-bench growth --turns 5 --for 5s --rate 2000 -o json";
@@ -48,16 +48,18 @@ cli::Exit growth(const Context& context, const GrowthTyped& typed) {
 void add_growth_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("growth", kGrowthAbout);
   auto typed = std::make_shared<GrowthTyped>();
-  command->add_option("--turns", typed->options.turns, "How often each is measured; the medians are compared")
+  command->add_option("--turns", typed->options.turns, "Repeat each measurement N times and compare the medians")
       ->check(CLI::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
-  command->add_option("--for", typed->length, "How long each time")->capture_default_str()->type_name("DURATION");
-  command->add_option("--rate", typed->options.rate, "Bids a second")
+  command->add_option("--for", typed->length, "Run each measurement for this long")
+      ->capture_default_str()
+      ->type_name("DURATION");
+  command->add_option("--rate", typed->options.rate, "Send N bids per second")
       ->check(CLI::Range(1.0, 1e7).description(""))
       ->capture_default_str()
       ->type_name("R");
-  command->add_option("--log", typed->options.log, "Bids in the shorter log")
+  command->add_option("--log", typed->options.log, "Fill the shorter log with N bids")
       ->check(CLI::Range(1, 10'000'000).description(""))
       ->capture_default_str()
       ->type_name("N");

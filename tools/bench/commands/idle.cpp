@@ -9,7 +9,7 @@ namespace gavel::bench {
 namespace {
 
 constexpr const char* kIdleAbout =
-    "Measure what five idle nodes use: processor time, in percent of one core, and memory\n\n"
+    "Measure the CPU use (in percent of one core) and memory of idle nodes\n\n"
     "Examples:\n"
     "  gavel-bench idle                               five nodes, ten seconds\n"
     "  gavel-bench idle --nodes 3 --for 60s -o json";
@@ -38,8 +38,8 @@ cli::Exit idle(const Context& context, const IdleTyped& typed) {
 void add_idle_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("idle", kIdleAbout);
   auto typed = std::make_shared<IdleTyped>();
-  command->add_option("--for", typed->length, "How long is measured")->capture_default_str()->type_name("DURATION");
-  command->add_option("--warm-up", typed->settle, "How long they settle before")
+  command->add_option("--for", typed->length, "Measure for this long")->capture_default_str()->type_name("DURATION");
+  command->add_option("--warm-up", typed->settle, "Wait this long before measuring")
       ->capture_default_str()
       ->type_name("DURATION");
   add_cluster_options(*command, context, 5);

@@ -8,7 +8,7 @@ namespace gavel::bench {
 namespace {
 
 constexpr const char* kKeysAbout =
-    "Measure clusters without a house key and with one, in turns; and a bidder while a hundred others flood\n\n"
+    "Compare clusters with and without encryption, and measure bid latency while 100 clients flood them\n\n"
     "Examples:\n"
     "  gavel-bench keys\n"
     "  gavel-bench keys --lots 500\n"
@@ -38,8 +38,9 @@ NamedFigures measure_flood(BidsRun& run, Duration length) {
 cli::Exit compare_keys(const Context& context, const KeysTyped& typed) {
   const Duration length = length_option("--for", typed.length);
   if (context.target.given || !context.target.settings.key.empty())
-    cli::fail_with(cli::Exit::usage,
-                   "keys starts clusters of its own, and draws their key: name no cluster, and no --key");
+    cli::fail_with(
+        cli::Exit::usage,
+        "keys starts temporary clusters with a new key; omit --key, --node, --cluster and the beacon options");
   const auto measure = [&](std::size_t run, bool keyed) {
     context.say("run " + std::to_string(run) + " of " + std::to_string(typed.runs) +
                 (keyed ? ", with a key" : ", without a key"));
@@ -57,12 +58,14 @@ cli::Exit compare_keys(const Context& context, const KeysTyped& typed) {
 void add_keys_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("keys", kKeysAbout);
   auto typed = std::make_shared<KeysTyped>();
-  command->add_option("--runs", typed->runs, "How often each is measured; the medians are compared")
+  command->add_option("--runs", typed->runs, "Repeat each measurement N times and compare the medians")
       ->check(CLI::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
-  command->add_option("--for", typed->length, "How long each load lasts")->capture_default_str()->type_name("DURATION");
-  command->add_option("--lots", typed->lots, "Bid in a sale of so many lots (1 to 5000), not in an auction")
+  command->add_option("--for", typed->length, "Run each measurement for this long")
+      ->capture_default_str()
+      ->type_name("DURATION");
+  command->add_option("--lots", typed->lots, "Bid in a sale of N lots (1 to 5000) instead of an auction")
       ->check(CLI::Range(1, 5000).description(""))
       ->type_name("N");
   add_cluster_options(*command, context, 3);

@@ -9,9 +9,9 @@ namespace gavel::bench {
 namespace {
 
 constexpr const char* kLikesAbout =
-    "Measure likes of one item through five nodes: each client gathers while its last command is under way\n\n"
+    "Measure likes of one item on five nodes. Each client batches likes while its last request is in flight\n\n"
     "Examples:\n"
-    "  gavel-bench likes                              50 clients, 20,000 likes a second each\n"
+    "  gavel-bench likes                              50 clients, 20,000 likes per second each\n"
     "  gavel-bench likes --likers 200 --each 2000 --for 30s -o json";
 
 struct LikesTyped {
@@ -50,16 +50,16 @@ cli::Exit likes(const Context& context, const LikesTyped& typed) {
 void add_likes_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("likes", kLikesAbout);
   auto typed = std::make_shared<LikesTyped>();
-  command->add_option("--likers", typed->likers, "How many clients")
+  command->add_option("--likers", typed->likers, "Use N clients")
       ->check(CLI::Range(1, 10'000).description(""))
       ->capture_default_str()
       ->type_name("N");
-  command->add_option("--each", typed->each, "Likes a second of each of them")
+  command->add_option("--each", typed->each, "Send N likes per second from each client")
       ->check(CLI::Range(0.01, 1e6).description(""))
       ->capture_default_str()
       ->type_name("R");
-  command->add_option("--for", typed->length, "How long is measured")->capture_default_str()->type_name("DURATION");
-  command->add_option("--warm-up", typed->warm_up, "How long before that")
+  command->add_option("--for", typed->length, "Measure for this long")->capture_default_str()->type_name("DURATION");
+  command->add_option("--warm-up", typed->warm_up, "Apply load for this long before measuring")
       ->capture_default_str()
       ->type_name("DURATION");
   add_cluster_options(*command, context, 5);

@@ -10,9 +10,9 @@ namespace gavel::bench {
 namespace {
 
 constexpr const char* kLimitsAbout =
-    "Measure bids beside the limits of this machine: raw ZeroMQ round trips and fan-out, raw syncs of a block\n\n"
+    "Compare bids with this machine's raw ZeroMQ round trips, fan-out and disk syncs\n\n"
     "Examples:\n"
-    "  gavel-bench limits                             three turns of a second each\n"
+    "  gavel-bench limits                             three one-second runs\n"
     "  gavel-bench limits --turns 5 --for 3s --dir DIR -o json";
 
 struct LimitsTyped {
@@ -85,12 +85,14 @@ cli::Exit limits(const Context& context, const LimitsTyped& typed) {
 void add_limits_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("limits", kLimitsAbout);
   auto typed = std::make_shared<LimitsTyped>();
-  command->add_option("--turns", typed->turns, "How often each is measured; the medians are told")
+  command->add_option("--turns", typed->turns, "Repeat each measurement N times and report the median")
       ->check(CLI::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
-  command->add_option("--for", typed->length, "How long each time")->capture_default_str()->type_name("DURATION");
-  command->add_option("--size", typed->size, "Bytes of a raw message, and of a bid's command")
+  command->add_option("--for", typed->length, "Run each measurement for this long")
+      ->capture_default_str()
+      ->type_name("DURATION");
+  command->add_option("--size", typed->size, "Set the size of raw messages and bids")
       ->check(CLI::Range(1, 65'536).description(""))
       ->capture_default_str()
       ->type_name("BYTES");

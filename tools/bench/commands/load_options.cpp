@@ -31,62 +31,67 @@ std::size_t share_of(const TypedLoad& typed) {
   const std::size_t in_flight = in_flight_of(typed);
   const std::size_t share = (in_flight + typed.clients - 1) / typed.clients;
   if (share <= most_of_one(typed)) return share;
-  cli::fail_with(cli::Exit::usage, std::to_string(share) + " commands of one client at once are more than a " +
-                                       (typed.clients == 1 ? "gateway" : "session") + " allows, " +
-                                       std::to_string(most_of_one(typed)) + "; --clients " +
-                                       std::to_string((in_flight + kMostOfOneSession - 1) / kMostOfOneSession) +
-                                       " would do");
+  cli::fail_with(cli::Exit::usage, std::to_string(share) + " requests in flight per client exceed the " +
+                                       (typed.clients == 1 ? "gateway" : "session") + " limit of " +
+                                       std::to_string(most_of_one(typed)) + "; use --clients " +
+                                       std::to_string((in_flight + kMostOfOneSession - 1) / kMostOfOneSession));
 }
 
 std::string is_finite(const std::string& text) {
-  return std::isfinite(std::strtod(text.c_str(), nullptr)) ? std::string() : "'" + text + "' is no rate";
+  return std::isfinite(std::strtod(text.c_str(), nullptr)) ? std::string()
+                                                           : "invalid rate '" + text + "': expected a number";
 }
 
 }  // namespace
 
 void add_load_options(CLI::App& command, TypedLoad& typed) {
   command
-      .add_option("--clients", typed.clients, "Connections, each with a session of its own (8; rising: one an auction)")
+      .add_option("--clients", typed.clients,
+                  "Use N client connections (default: 8, or one per auction with --amounts rising)")
       ->check(CLI::Range(1, 10'000).description(""))
       ->type_name("C");
   auto* in_flight =
-      command.add_option("--in-flight", typed.in_flight, "Closed loop: so many under way, all clients together (512)")
+      command.add_option("--in-flight", typed.in_flight, "Keep N requests in flight across all clients (default: 512)")
           ->check(CLI::Range(1, 640'000).description(""))
           ->type_name("N");
-  command.add_option("--rate", typed.rate, "Open loop: so many a second; latencies count from the intended start")
+  command
+      .add_option("--rate", typed.rate, "Send N requests per second, and measure latency from the scheduled send time")
       ->check(CLI::Range(0.01, 1e7).description(""))
       ->check(is_finite)
       ->excludes(in_flight)
       ->type_name("R");
-  command.add_option("--for", typed.length, "How long is measured")->capture_default_str()->type_name("DURATION");
-  command.add_option("--warm-up", typed.warm_up, "How long before that")->capture_default_str()->type_name("DURATION");
+  command.add_option("--for", typed.length, "Measure for this long")->capture_default_str()->type_name("DURATION");
+  command.add_option("--warm-up", typed.warm_up, "Apply load for this long before measuring")
+      ->capture_default_str()
+      ->type_name("DURATION");
 }
 
 void add_bid_options(CLI::App& command, TypedLoad& typed) {
-  command.add_option("--size", typed.size, "Bytes of a bid's command; as far as its fields can be made longer")
+  command.add_option("--size", typed.size, "Pad each bid to this size, as far as its fields allow")
       ->check(CLI::Range(1, 65'536).description(""))
       ->capture_default_str()
       ->type_name("BYTES");
-  command.add_option("--amounts", typed.amounts, "race: what the last answer said is enough; rising: ever more")
+  command
+      .add_option("--amounts", typed.amounts, "Bid the last reported minimum (race) or ever higher amounts (rising)")
       ->check([](const std::string& text) {
-        return text == "race" || text == "rising" ? "" : "there are no amounts '" + text + "'; race and rising are";
+        return text == "race" || text == "rising" ? "" : "invalid value '" + text + "': expected race or rising";
       })
       ->capture_default_str()
       ->type_name("HOW");
   command
       .add_option(
           "--through", typed.through,
-          "Gateways: all (but one for rising bids of several clients an auction), one, or leader: that of the node "
-          "which leads the first auction")
+          "Connect to all nodes, to one, or to the leader of the first auction (default: all, or one if several "
+          "clients send rising bids to an auction)")
       ->check([](const std::string& text) {
-        return kGateways.contains(text) ? "" : "it is all, one or leader, not '" + text + "'";
+        return kGateways.contains(text) ? "" : "invalid value '" + text + "': expected all, one or leader";
       })
       ->type_name("WHICH");
-  command.add_option("--auctions", typed.auctions, "Auctions at once, shared evenly by the clients")
+  command.add_option("--auctions", typed.auctions, "Spread the clients evenly over N auctions")
       ->check(CLI::Range(1, 900).description(""))
       ->capture_default_str()
       ->type_name("N");
-  command.add_option("--lots", typed.lots, "Instead: so many lots of one sale, open at once")
+  command.add_option("--lots", typed.lots, "Bid on N open lots of one sale instead of auctions")
       ->check(CLI::Range(1, 5000).description(""))
       ->excludes("--auctions")
       ->type_name("N");
@@ -109,7 +114,8 @@ BidsOptions understand(TypedLoad typed) {
   const bool overtake = options.bidding.amounts == Amounts::rising && typed.clients > typed.auctions;
   options.through = !typed.through.empty() ? kGateways.at(typed.through) : overtake ? Through::one : Through::all;
   if (typed.auctions > typed.clients)
-    cli::fail_with(cli::Exit::usage, std::to_string(typed.auctions) + " auctions need as many --clients");
+    cli::fail_with(cli::Exit::usage,
+                   std::to_string(typed.auctions) + " auctions require at least as many clients; raise --clients");
   return options;
 }
 

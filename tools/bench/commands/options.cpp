@@ -11,12 +11,12 @@ namespace {
 
 std::string check_policy(const std::string& name) {
   return wire::policy_named(name) ? std::string()
-                                  : "there is no policy '" + name + "'; sequencer, rotating and raft are";
+                                  : "unknown policy '" + name + "': expected sequencer, rotating or raft";
 }
 
 std::string check_durability(const std::string& name) {
   return name == "fsync" || name == "memory" ? std::string()
-                                             : "there is no durability '" + name + "'; fsync and memory are";
+                                             : "unknown durability '" + name + "': expected fsync or memory";
 }
 
 }  // namespace
@@ -39,9 +39,9 @@ CLI::Option* add_placement_option(CLI::App& app, bool& spread) {
   return app
       .add_option_function<std::string>(
           "--placement", [&spread](const std::string& how) { spread = how == "spread"; },
-          "spread: each node keeps to its share of the processors; any: it runs where the system puts it")
+          "Pin each node to its share of the cores (spread), or let the system schedule it (any)")
       ->check([](const std::string& how) {
-        return how == "spread" || how == "any" ? std::string() : "it is spread or any, not '" + how + "'";
+        return how == "spread" || how == "any" ? std::string() : "invalid value '" + how + "': expected spread or any";
       })
       ->default_str(spread ? "spread" : "any")
       ->type_name("HOW");
@@ -58,11 +58,11 @@ void add_output_option(CLI::App& app, Context& context) {
            context.target.settings.format = kFormats.at(name);
            context.csv = name == "csv";
          },
-         "table, json, jsonl (one line a row) or csv")
+         "Set the output format: table, json, jsonl (one row per line) or csv")
       ->check([](const std::string& name) {
         return kFormats.contains(name)
                    ? std::string()
-                   : "'" + cli::harmless(name.substr(0, 40)) + "' is no format; table, json, jsonl and csv are";
+                   : "unknown format '" + cli::harmless(name.substr(0, 40)) + "': expected table, json, jsonl or csv";
       })
       ->default_str("table")
       ->type_name("FORMAT");
@@ -70,15 +70,15 @@ void add_output_option(CLI::App& app, Context& context) {
 
 void add_cluster_options(CLI::App& command, Context& context, std::size_t nodes) {
   auto& own = context.target.own;
-  constexpr const char* kGroup = "A cluster of its own (unless --node, --cluster or a beacon's place names one)";
+  constexpr const char* kGroup = "Temporary cluster (used unless you pass --node, --cluster or a beacon option)";
   command
       .add_option_function<std::size_t>(
           "--nodes", [&own](std::size_t count) { own.nodes = count; },
-          "How many nodes (default: " + std::to_string(nodes) + ")")
+          "Start N nodes (default: " + std::to_string(nodes) + ")")
       ->check(CLI::Range(1, 64).description(""))
       ->type_name("N")
       ->group(kGroup);
-  command.add_option("--durability", own.durability, "fsync or memory")
+  command.add_option("--durability", own.durability, "Set the durability: fsync or memory")
       ->check(check_durability)
       ->capture_default_str()
       ->type_name("HOW")
@@ -89,24 +89,26 @@ void add_cluster_options(CLI::App& command, Context& context, std::size_t nodes)
           [&context](const std::string& name) {
             context.target.policy = wire::policy_named(name).value_or(wire::Policy::sequencer);
           },
-          "By what bids are ordered: sequencer, rotating or raft")
+          "Set the ordering policy: sequencer, rotating or raft")
       ->check(check_policy)
       ->default_str("sequencer")
       ->type_name("NAME");
   add_placement_option(command, own.spread)->group(kGroup);
-  command.add_option("--node-program", own.program, "gavel-node (default: the one beside this program)")
+  command.add_option("--node-program", own.program, "Run this gavel-node (default: the one next to gavel-bench)")
       ->type_name("FILE")
       ->group(kGroup);
   command
-      .add_option("--dir", own.place, "Where its data are, until the end (default: the system's temporary directory)")
+      .add_option("--dir", own.place, "Store the data in this directory (default: the system's temporary directory)")
       ->type_name("DIR")
       ->group(kGroup);
-  command.add_option("--node-option", own.extra, "A further option of gavel-node, as --node-option=--heartbeat=20")
+  command.add_option("--node-option", own.extra, "Pass an option to gavel-node, such as --node-option=--heartbeat=20")
       ->allow_extra_args(false)
       ->type_name("OPTION")
       ->group(kGroup);
-  command.add_flag("--keep", own.keep, "Leave its data and logs where they are")->group(kGroup);
-  command.add_option("--pid", context.target.pids, "Of a given cluster: a node's process here, whose use is counted")
+  command.add_flag("--keep", own.keep, "Keep the data and logs after the run")->group(kGroup);
+  command
+      .add_option("--pid", context.target.pids,
+                  "Measure the CPU and memory use of this local node of a running cluster")
       ->allow_extra_args(false)
       ->type_name("PID");
   command.preparse_callback([&own, nodes](std::size_t) { own.nodes = nodes; });
@@ -114,7 +116,8 @@ void add_cluster_options(CLI::App& command, Context& context, std::size_t nodes)
 
 Duration length_option(const std::string& option, const std::string& text) {
   const Duration length = cli::duration_option(option, text);
-  if (length <= 0s) cli::fail_with(cli::Exit::usage, option + ": more than nothing is needed, e.g. " + option + " 10s");
+  if (length <= 0s)
+    cli::fail_with(cli::Exit::usage, option + ": the duration must be positive, such as " + option + " 10s");
   return length;
 }
 

@@ -12,7 +12,7 @@ namespace gavel::bench {
 namespace {
 
 constexpr const char* kSalesAbout =
-    "Measure bids for an auction, for one lot and for 500, in turns; and a house with many sales\n\n"
+    "Compare bids on an auction, one lot and 500 lots, and measure a cluster with many sales\n\n"
     "Examples:\n"
     "  gavel-bench sales\n"
     "  gavel-bench sales --runs 5 --sales 200 -o json";
@@ -125,7 +125,8 @@ cli::Section measure_many_sales(const Context& context, const SalesTyped& typed)
 }
 
 cli::Exit measure_sales(const Context& context, const SalesTyped& typed) {
-  if (context.target.given) cli::fail_with(cli::Exit::usage, "sales starts clusters of its own: name no other one");
+  if (context.target.given)
+    cli::fail_with(cli::Exit::usage, "sales starts temporary clusters; omit --node, --cluster and the beacon options");
   cli::Section lots{
       "lots",
       {{"what", "WHAT"}, {"auction", "AUCTION"}, {"one", "1 LOT"}, {"many", "500 LOTS"}, {"ratio", "OF 1 LOT"}},
@@ -141,15 +142,17 @@ cli::Exit measure_sales(const Context& context, const SalesTyped& typed) {
 void add_sales_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("sales", kSalesAbout);
   auto typed = std::make_shared<SalesTyped>();
-  command->add_option("--runs", typed->runs, "How often each is measured; the medians are compared")
+  command->add_option("--runs", typed->runs, "Repeat each measurement N times and compare the medians")
       ->check(CLI::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
-  command->add_option("--sales", typed->sales, "In the house of five nodes: one of 5,000 lots, the others of 300")
+  command->add_option("--sales", typed->sales, "Create N sales on five nodes: one with 5,000 lots, the others with 300")
       ->check(CLI::Range(1, 256).description(""))
       ->capture_default_str()
       ->type_name("N");
-  command->add_option("--for", typed->length, "How long each load lasts")->capture_default_str()->type_name("DURATION");
+  command->add_option("--for", typed->length, "Run each measurement for this long")
+      ->capture_default_str()
+      ->type_name("DURATION");
   add_cluster_options(*command, context, 3);
   command->callback(
       [&context, typed] { context.action = [&context, typed] { return measure_sales(context, *typed); }; });

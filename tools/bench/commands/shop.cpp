@@ -15,14 +15,15 @@ namespace gavel::bench {
 namespace {
 
 constexpr const char* kShopAbout =
-    "Measure a shop: sellers and buyers with one call under way each, while no node dies, a front node, one that keeps "
-    "the products, or the products' leader\n\n"
+    "Measure the shop with one request in flight per client. Each case kills no node (none), a node without shop data "
+    "(front), a follower of the product group (replica), or its leader (leader)\n\n"
     "Examples:\n"
-    "  gavel-bench shop                               1+1, 10+10 and 100+100 clients, 10 runs of each case: an hour\n"
+    "  gavel-bench shop                               1+1, 10+10 and 100+100 clients, 10 runs per case (about an "
+    "hour)\n"
     "  gavel-bench shop --runs 1 --calls 100 --clients 10+10\n"
     "  gavel-bench shop --deaths none,leader --plot shop.svg\n"
-    "  gavel-bench shop --only-buy --clients 0+100    purchases alone\n"
-    "  gavel-bench shop --node 127.0.0.1:7401         a cluster that runs already, with a payment service: nobody dies";
+    "  gavel-bench shop --only-buy --clients 0+100    purchases only\n"
+    "  gavel-bench shop --node 127.0.0.1:7401         a running cluster with a payment service, no failures";
 
 struct ShopTyped {
   std::vector<std::string> clients{"1+1", "10+10", "100+100"};
@@ -88,14 +89,15 @@ std::optional<Clients> parse_clients(const std::string& text) {
 
 std::string check_clients(const std::string& text) {
   const auto clients = parse_clients(text);
-  return clients && clients->buyers > 0 ? std::string()
-                                        : "'" + text + "': say how many sellers and buyers there are, such as 10+10";
+  return clients && clients->buyers > 0
+             ? std::string()
+             : "invalid value '" + text + "': expected SELLERS+BUYERS with at least one buyer, such as 10+10";
 }
 
 std::string check_death(const std::string& text) {
   return std::find(kDeaths.begin(), kDeaths.end(), text) != kDeaths.end()
              ? std::string()
-             : "nobody dies as '" + text + "'; there are none, front, replica and leader";
+             : "invalid value '" + text + "': expected none, front, replica or leader";
 }
 
 double in_milliseconds(Duration duration) { return static_cast<double>(duration.count()) / 1e3; }
@@ -203,7 +205,7 @@ cli::Section stock_section(const ShopPeople::Account& account) {
 
 /// One line a death, one point a number of clients.
 Plot shop_plot(const std::vector<ShopCase>& cases) {
-  Plot plot{"shop: mean response time over throughput", "calls a second", "ms", {}};
+  Plot plot{"shop: mean response time over throughput", "requests per second", "ms", {}};
   for (const auto& one : cases) {
     const std::string name(kDeaths[static_cast<std::size_t>(one.death)]);
     const auto same = [&name](const Series& series) { return series.name == name; };
@@ -228,7 +230,7 @@ std::vector<ShopCase> measure_shop(const Context& context, const ShopTyped& type
       const ShopFigures& last = one.runs.back();
       context.say(std::to_string(++done) + " of " + std::to_string(cases.size() * typed.runs) + ": " + one.clients +
                   ", dies: " + std::string(kDeaths[static_cast<std::size_t>(one.death)]) + ": " +
-                  short_number(last.per_second(last.accepted + last.refused)) + " calls a second, " +
+                  short_number(last.per_second(last.accepted + last.refused)) + " requests per second, " +
                   short_number(in_milliseconds(last.all().mean())) + " ms" +
                   (last.whole ? "" : " (cut short by --at-most)"));
     }
@@ -241,10 +243,11 @@ cli::Exit shop(Context& context, ShopTyped typed) {
   if (!typed.plot.empty()) check_writable("--plot", typed.plot);
   if (context.target.given) typed.deaths = {std::string(kDeaths.front())};
   if (!context.target.given && context.target.own.nodes < 3 && typed.deaths != std::vector<std::string>{"none"})
-    cli::fail_with(cli::Exit::usage, "of fewer than three --nodes none may die: say --deaths none");
+    cli::fail_with(cli::Exit::usage,
+                   "a cluster of fewer than three nodes cannot survive a failure; raise --nodes or pass --deaths none");
   prepare_for_shop(context.target.own);
   Target target(context.target);
-  context.say("the cluster serves");
+  context.say("the cluster is ready");
   ShopRun run(target, typed.run);
   const auto cases = measure_shop(context, typed, run);
   const auto account = run.account();
@@ -256,7 +259,7 @@ cli::Exit shop(Context& context, ShopTyped typed) {
     context.output().text("\n" + text(plot, columns > 0 ? columns : 100, 16));
   }
   if (account.holds()) return cli::Exit::ok;
-  std::cerr << "gavel-bench: what was sold is not what is gone from the stock\n";
+  std::cerr << "gavel-bench: the units sold do not match the decrease in stock\n";
   return cli::Exit::internal;
 }
 
@@ -265,29 +268,30 @@ cli::Exit shop(Context& context, ShopTyped typed) {
 void add_shop_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("shop", kShopAbout);
   auto typed = std::make_shared<ShopTyped>();
-  command->add_option("--clients", typed->clients, "Sellers and buyers at a time, SELLERS+BUYERS")
+  command->add_option("--clients", typed->clients, "Set the numbers of concurrent clients, as SELLERS+BUYERS")
       ->delimiter(',')
       ->check(check_clients)
       ->capture_default_str()
       ->type_name("S+B,...");
-  command->add_option("--deaths", typed->deaths, "What dies in the middle of a run: none, front, replica, leader")
+  command
+      ->add_option("--deaths", typed->deaths, "Choose the node to kill during each run: none, front, replica, leader")
       ->delimiter(',')
       ->check(check_death)
       ->capture_default_str()
       ->type_name("WHAT,...");
-  command->add_option("--runs", typed->runs, "Runs of each case")
+  command->add_option("--runs", typed->runs, "Run each case N times")
       ->check(CLI::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
-  command->add_option("--calls", typed->run.load.calls, "Calls of each client in a run")
+  command->add_option("--calls", typed->run.load.calls, "Send N requests per client in each run")
       ->check(CLI::Range(1, 10'000'000).description(""))
       ->capture_default_str()
       ->type_name("N");
-  command->add_option("--at-most", typed->most, "After which a run ends, whatever is left of its calls")
+  command->add_option("--at-most", typed->most, "Stop each run after this long, even if requests remain")
       ->capture_default_str()
       ->type_name("DURATION");
-  command->add_flag("--only-buy", typed->run.only_buy, "Buyers do nothing but buy, and sellers nothing");
-  command->add_option("--plot", typed->plot, "Write response time over throughput as a picture (SVG)")
+  command->add_flag("--only-buy", typed->run.only_buy, "Send only purchases, and leave sellers idle");
+  command->add_option("--plot", typed->plot, "Write an SVG chart of response time against throughput")
       ->type_name("FILE");
   add_cluster_options(*command, context, 5);
   command->callback([&context, typed] { context.action = [&context, typed] { return shop(context, *typed); }; });

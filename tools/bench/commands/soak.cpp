@@ -11,9 +11,9 @@ namespace gavel::bench {
 namespace {
 
 constexpr const char* kSoakAbout =
-    "Put full load on a cluster for long, and tell what the nodes' memory does; exit code 3 if it passes --limit\n\n"
+    "Report the nodes' memory use under sustained full load. Exit with code 3 if it exceeds --limit\n\n"
     "Examples:\n"
-    "  gavel-bench soak --for 10m --limit 300         the largest node may have 300 MB\n"
+    "  gavel-bench soak --for 10m --limit 300         fail if a node uses more than 300 MB\n"
     "  gavel-bench soak --for 1h --every 1m --amounts rising -o jsonl";
 
 struct SoakTyped {
@@ -59,7 +59,8 @@ cli::Exit soak(const Context& context, const SoakTyped& typed) {
   const Duration every = std::min(length_option("--every", typed.every), options.load.length);
   Target target(context.target);
   if (target.pids().empty())
-    cli::fail_with(cli::Exit::usage, "the nodes' processes are not known: name them with --pid, or name no cluster");
+    cli::fail_with(cli::Exit::usage,
+                   "cannot measure the nodes without their process IDs; pass --pid or use a temporary cluster");
   BidsRun run(target, options);
   Record record(target.pids(), every);
   run.say = [&context](const std::string& text) { context.say(text); };
@@ -73,7 +74,7 @@ cli::Exit soak(const Context& context, const SoakTyped& typed) {
                 {"load", measured_columns(), {row(measured)}, ""}});
   const double largest = std::max(record.largest_mb(), static_cast<double>(measured.node_rss.value_or(0)) / 1e6);
   if (typed.limit_mb == 0 || largest <= typed.limit_mb) return cli::Exit::ok;
-  std::cerr << "gavel-bench: the largest node had " << rounded(largest) << " MB, and --limit is " << typed.limit_mb
+  std::cerr << "gavel-bench: a node used " << rounded(largest) << " MB, which exceeds --limit " << typed.limit_mb
             << '\n';
   return cli::Exit::rejected;
 }
@@ -86,10 +87,10 @@ void add_soak_command(CLI::App& app, Context& context) {
   typed->load.length = "10m";
   add_load_options(*command, typed->load);
   add_bid_options(*command, typed->load);
-  command->add_option("--every", typed->every, "Between two looks at the memory")
+  command->add_option("--every", typed->every, "Sample the memory use at this interval")
       ->capture_default_str()
       ->type_name("DURATION");
-  command->add_option("--limit", typed->limit_mb, "Megabytes that the largest node may have")
+  command->add_option("--limit", typed->limit_mb, "Fail if a node uses more than N megabytes")
       ->check(CLI::Range(1.0, 1e6).description(""))
       ->type_name("MB");
   add_cluster_options(*command, context, 3);

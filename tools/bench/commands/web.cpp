@@ -10,7 +10,7 @@ namespace gavel::bench {
 namespace {
 
 constexpr const char* kWebAbout =
-    "Measure how soon the visitors of a gavel-web see a bid, beside one visitor alone\n\n"
+    "Measure how soon gavel-web delivers a bid to many visitors, compared with a single visitor\n\n"
     "Examples:\n"
     "  gavel-bench web\n"
     "  gavel-bench web --visitors 10000 --rate 200 -o json";
@@ -93,7 +93,8 @@ class WatchedSale {
   void wait(const std::function<bool()>& until) {
     for (const TimePoint limit = bus::steady_now() + 20s; !until();) {
       if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
-      if (bus::steady_now() > limit) cli::fail_with(cli::Exit::internal, "visitors have waited 20 s for a price");
+      if (bus::steady_now() > limit)
+        cli::fail_with(cli::Exit::internal, "the visitors received no price update within 20 s");
       visitors_.read(1ms);
       target_.cluster().connection().turn_without_waiting();
     }
@@ -109,7 +110,8 @@ class WatchedSale {
 };
 
 cli::Exit measure_web(const Context& context, const WebTyped& typed) {
-  if (context.target.given) cli::fail_with(cli::Exit::usage, "web starts a cluster of its own: name no other one");
+  if (context.target.given)
+    cli::fail_with(cli::Exit::usage, "web starts a temporary cluster; omit --node, --cluster and the beacon options");
   const Duration length = length_option("--for", typed.length);
   Target target(context.target);
   WatchedSale sale(target);
@@ -137,15 +139,17 @@ cli::Exit measure_web(const Context& context, const WebTyped& typed) {
 void add_web_command(CLI::App& app, Context& context) {
   auto* command = app.add_subcommand("web", kWebAbout);
   auto typed = std::make_shared<WebTyped>();
-  command->add_option("--visitors", typed->visitors, "Who watch one sale of 300 lots")
+  command->add_option("--visitors", typed->visitors, "Connect N visitors to a sale of 300 lots")
       ->check(CLI::Range(2, 19000).description(""))
       ->capture_default_str()
       ->type_name("N");
-  command->add_option("--rate", typed->rate, "Accepted bids a second")
+  command->add_option("--rate", typed->rate, "Place N accepted bids per second")
       ->check(CLI::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
-  command->add_option("--for", typed->length, "How long each load lasts")->capture_default_str()->type_name("DURATION");
+  command->add_option("--for", typed->length, "Run each measurement for this long")
+      ->capture_default_str()
+      ->type_name("DURATION");
   add_cluster_options(*command, context, 3);
   command->callback([&context, typed] { context.action = [&context, typed] { return measure_web(context, *typed); }; });
 }

@@ -9,12 +9,12 @@ constexpr const char* kAtLeast = "at least";
 constexpr const char* kAtMost = "at most";
 
 Result<Goal> parse_goal(const nlohmann::json& row) {
-  if (!row.is_object()) return fail("a row is an object");
+  if (!row.is_object()) return fail("each row must be a JSON object");
   Goal goal;
   const auto what = row.find("what");
   const auto value = row.find("value");
-  if (what == row.end() || !what->is_string()) return fail("a row has a text, \"what\"");
-  if (value == row.end() || !value->is_number()) return fail("a row has a number, \"value\"");
+  if (what == row.end() || !what->is_string()) return fail("each row requires the string \"what\"");
+  if (value == row.end() || !value->is_number()) return fail("each row requires the number \"value\"");
   goal.what = what->get<std::string>();
   goal.value = value->get<double>();
   if (const auto unit = row.find("unit"); unit != row.end() && unit->is_string()) goal.unit = unit->get<std::string>();
@@ -40,7 +40,7 @@ cli::Row row(const Goal& goal) {
 
 Result<std::vector<Goal>> parse_goals(const std::string& json) {
   const auto rows = nlohmann::json::parse(json, nullptr, false);
-  if (!rows.is_array()) return fail("it is no JSON array of rows");
+  if (!rows.is_array()) return fail("expected a JSON array of rows");
   std::vector<Goal> goals;
   for (const auto& each : rows) {
     auto goal = parse_goal(each);

@@ -25,7 +25,7 @@ class Scratch {
   explicit Scratch(const std::string& directory) {
     std::string path = std::filesystem::path(directory) / "gavel-bench.XXXXXX";
     fd_ = ::mkostemp(path.data(), O_CLOEXEC);
-    if (fd_ < 0) cli::fail_with(cli::Exit::usage, "no file can be made in " + directory + ": " + std::strerror(errno));
+    if (fd_ < 0) cli::fail_with(cli::Exit::usage, "cannot create a file in " + directory + ": " + std::strerror(errno));
     ::unlink(path.c_str());
   }
   ~Scratch() { ::close(fd_); }

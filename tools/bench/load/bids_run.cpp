@@ -17,7 +17,7 @@ BidsRun::BidsRun(Target& target, const BidsOptions& options)
                               target.policy())) {
   if (options.lots == 0) return;
   if (target.policy() != wire::Policy::sequencer)
-    cli::fail_with(cli::Exit::usage, "a sale is ordered by the sequencer: --policy is for auctions");
+    cli::fail_with(cli::Exit::usage, "--policy applies only to auctions; a sale always uses the sequencer");
   std::vector<GroupId> groups;
   while (groups.size() < options.sales) groups.push_back(sales_.emplace_back(begin_sale().get()).group);
   lot_bidding_.emplace(options.bidding, groups, options.lots, options.clients);

@@ -87,7 +87,8 @@ void Load::wait_for_the_rest() {
     figures_.unanswered = static_cast<std::uint64_t>(std::count_if(overdue_.begin(), overdue_.end(), measured)) + open_;
   }
   if (figures_.operations() == 0 && figures_.failed == 0 && open_ > 0)
-    cli::fail_with(cli::Exit::no_quorum, "nothing was answered: is there a leader, and a majority?");
+    cli::fail_with(cli::Exit::no_quorum,
+                   "no request received a response; check the leader and quorum with `gavel health`");
 }
 
 std::size_t Load::free_client() {

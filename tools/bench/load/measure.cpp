@@ -12,7 +12,7 @@ constexpr Duration kSayEvery = 1s;
 
 std::string progress(std::uint64_t now, std::uint64_t before, Duration since) {
   const double rate = static_cast<double>(now - before) / static_cast<double>(since.count()) * 1e6;
-  return short_number(static_cast<double>(now)) + " answered, " + short_number(rate) + " a second";
+  return short_number(static_cast<double>(now)) + " responses, " + short_number(rate) + " per second";
 }
 
 }  // namespace

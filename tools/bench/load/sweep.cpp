@@ -14,11 +14,12 @@ Result<std::vector<double>> parse_rates(const std::string& text) {
     char* end = nullptr;
     const double rate = std::strtod(word.c_str(), &end);
     if (word.empty() || *end != '\0' || !std::isfinite(rate) || rate <= 0)
-      return fail("'" + word + "' is no rate; rates look like 1000,2000,5000, or auto");
-    if (!rates.empty() && rate <= rates.back()) return fail("rates ascend, and " + word + " does not");
+      return fail("invalid rate '" + word + "': expected a list such as 1000,2000,5000, or auto");
+    if (!rates.empty() && rate <= rates.back())
+      return fail("rates must be in ascending order, but " + word + " is not above the previous rate");
     rates.push_back(rate);
   }
-  if (rates.empty()) return fail("rates are missing, such as 1000,2000,5000, or auto");
+  if (rates.empty()) return fail("expected a list of rates such as 1000,2000,5000, or auto");
   return rates;
 }
 

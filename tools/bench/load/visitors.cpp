@@ -66,7 +66,7 @@ void Visitors::read(Duration patience) {
     Visitor& visitor = visitors_[event.data.u64];
     const std::size_t kept = visitor.rest.copy(buffer.data(), kKept);
     const auto size = ::read(visitor.fd, buffer.data() + kept, buffer.size() - kept);
-    if (size <= 0) cli::fail_with(cli::Exit::internal, "gavel-web has ended a visitor's connection");
+    if (size <= 0) cli::fail_with(cli::Exit::internal, "gavel-web closed a visitor's connection");
     const std::string_view text(buffer.data(), kept + static_cast<std::size_t>(size));
     // What only looks like a ping does no harm: a pong needs none.
     if (text.find(std::string_view("\x89\0", 2), kept) != std::string_view::npos)

@@ -64,7 +64,7 @@ Child::Child(const ChildOptions& options) {
   if (out != err) ::close(out);
   if (pid_ < 0) {
     pid_ = 0;
-    cli::fail_with(cli::Exit::internal, command[0] + " cannot be started: " + std::strerror(errno));
+    cli::fail_with(cli::Exit::internal, command[0] + " failed to start: " + std::strerror(errno));
   }
 }
 

@@ -45,7 +45,9 @@ void ClusterNodes::wait_until_ready(Duration most, const std::function<bool()>& 
     pids();
     return serves();
   });
-  if (!ready) cli::fail_with(cli::Exit::internal, name_ + ": three nodes do not serve" + end_of(log_of(0), kLastLines));
+  if (!ready)
+    cli::fail_with(cli::Exit::internal,
+                   name_ + ": the three nodes did not become ready" + end_of(log_of(0), kLastLines));
 }
 
 std::vector<std::uint16_t> free_ports(std::size_t how_many) {

@@ -193,7 +193,7 @@ class Corosync final : public Peer {
   void connect(std::size_t, Completions& completions) override {
     join(completions);
     if (!wait_until(kStart, [this] { return all_joined(); }))
-      cli::fail_with(cli::Exit::internal, "Corosync: the members of the group do not hear each other");
+      cli::fail_with(cli::Exit::internal, "Corosync: the members of the group cannot reach each other");
   }
 
   bool put(std::uint64_t token) override {

@@ -65,7 +65,7 @@ class Etcd final : public Peer {
     for (std::size_t i = 0; i < std::min(in_flight, kConnections); ++i) {
       const auto channel = open(leader_, static_cast<int>(i));
       if (!channel->WaitForConnected(in(10s)))
-        cli::fail_with(cli::Exit::internal, "etcd: the leader takes no connection");
+        cli::fail_with(cli::Exit::internal, "etcd: cannot connect to the leader");
       stubs_.push_back(std::make_unique<grpc::GenericStub>(channel));
     }
     completing_ = std::thread([this] { complete(); });

@@ -64,7 +64,7 @@ const Known& find_peer(const std::string& name) {
     if (peer.name == name) return peer;
     names.push_back(peer.name);
   }
-  cli::fail_with(cli::Exit::usage, "there is no peer '" + name + "'; there are " + cli::joined(names));
+  cli::fail_with(cli::Exit::usage, "unknown peer '" + name + "': expected one of " + cli::joined(names));
 }
 
 std::string hindrance(const Known& peer) {

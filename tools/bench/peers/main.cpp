@@ -22,13 +22,13 @@ using namespace gavel;
 using namespace gavel::peers;
 
 constexpr const char* kAbout =
-    "Measures other systems and Gavel in turn, three nodes each on this machine, and compares them.\n\n"
+    "Compare Gavel with other systems, using three local nodes for each.\n\n"
     "Examples:\n"
     "  gavel-bench-peers                              all peers that are installed, five rounds\n"
     "  gavel-bench-peers --only etcd,nats --runs 1 --for 3s\n"
     "  gavel-bench-peers -o json > peers.json\n"
     "  gavel-bench-peers alone zookeeper --in-flight 64\n"
-    "  gavel-bench-peers alone etcd --rate 5000       latencies from the intended start\n\n"
+    "  gavel-bench-peers alone etcd --rate 5000       5,000 writes per second\n\n"
     "Peers: etcd, zookeeper, nats, corosync (as root), postgresql. `make deps-peers` installs them.\n"
     "Exit codes: 0 every goal was reached, 1 something could not be measured, 2 usage, 3 a goal was missed,\n"
     "130 interrupted (what was measured until then is printed).";
@@ -50,34 +50,38 @@ std::string temporary_directory() {
 
 void declare(CLI::App& app, Typed& typed) {
   app.set_version_flag("--version", std::string("gavel-bench-peers ") + kVersion);
-  app.add_option("--only", typed.run.only, "These peers")->delimiter(',')->type_name("PEER,...");
-  app.add_option("--runs", typed.run.rounds, "Rounds; the median of their ratios counts")
+  app.add_option("--only", typed.run.only, "Measure only these peers")->delimiter(',')->type_name("PEER,...");
+  app.add_option("--runs", typed.run.rounds, "Run N rounds and report the median ratio")
       ->check(CLI::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
-  app.add_option("--in-flight", typed.run.in_flight, "Writes under way in a full load, on both sides")
+  app.add_option("--in-flight", typed.run.in_flight, "Keep N writes in flight at full load, in both systems")
       ->check(CLI::Range(2, 65'536).description(""))
       ->capture_default_str()
       ->type_name("N");
-  app.add_option("--for", typed.measured, "How long each load is measured")
+  app.add_option("--for", typed.measured, "Run each measurement for this long")
       ->capture_default_str()
       ->type_name("DURATION");
-  app.add_option("--warm-up", typed.warm_up, "How long before that")->capture_default_str()->type_name("DURATION");
-  app.add_option("--dir", typed.run.directory, "Where all data is, until the end: on the disk that is to be measured")
+  app.add_option("--warm-up", typed.warm_up, "Apply load for this long before measuring")
+      ->capture_default_str()
+      ->type_name("DURATION");
+  app.add_option("--dir", typed.run.directory, "Store the data in this directory, on the disk that you want to measure")
       ->capture_default_str()
       ->type_name("DIR");
   bench::add_placement_option(app, typed.run.spread);
-  app.add_option("--bench", typed.run.bench, "gavel-bench (default: the one beside this program)")->type_name("FILE");
+  app.add_option("--bench", typed.run.bench, "Run this gavel-bench (default: the one next to this program)")
+      ->type_name("FILE");
   cli::add_output_option(app, typed.settings);
 
-  auto* alone = app.add_subcommand("alone", "One peer, one load, nothing to compare it with");
+  auto* alone = app.add_subcommand("alone", "Measure one peer under one load, without a comparison");
   alone->fallthrough();
   alone->add_option("peer", typed.alone, "Which")->required()->type_name("PEER");
-  auto* in_flight = alone->add_option("--in-flight", typed.alone_in_flight, "Closed loop: so many under way")
+  auto* in_flight = alone->add_option("--in-flight", typed.alone_in_flight, "Keep N requests in flight")
                         ->check(CLI::Range(1, 65'536).description(""))
                         ->capture_default_str()
                         ->type_name("N");
-  alone->add_option("--rate", typed.rate, "Open loop: so many a second; latencies count from the intended start")
+  alone
+      ->add_option("--rate", typed.rate, "Send N requests per second, and measure latency from the scheduled send time")
       ->check(CLI::Range(1.0, 1e6).description(""))
       ->excludes(in_flight)
       ->type_name("R");
@@ -92,7 +96,7 @@ void declare_turn(CLI::App& app, Typed& typed) {
 
 Duration length(const std::string& option, const std::string& text) {
   const Duration length = cli::duration_option(option, text);
-  if (length < 1ms || length > 1h) cli::fail_with(cli::Exit::usage, option + ": from a millisecond to an hour");
+  if (length < 1ms || length > 1h) cli::fail_with(cli::Exit::usage, option + ": expected a duration from 1ms to 1h");
   return length;
 }
 
@@ -120,7 +124,7 @@ cli::Exit alone(const Typed& typed, const Scratch& scratch) {
 
 cli::Exit compare(const Typed& typed, const Scratch& scratch) {
   if (::access(typed.run.bench.c_str(), X_OK) != 0)
-    cli::fail_with(cli::Exit::usage, "there is no " + typed.run.bench + "; `make bench-peers` builds it");
+    cli::fail_with(cli::Exit::usage, "cannot find " + typed.run.bench + "; run `make bench-peers`");
   Comparison comparison(typed.run.in_flight);
   cli::Exit code = cli::Exit::ok;
   try {

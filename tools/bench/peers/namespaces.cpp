@@ -37,7 +37,7 @@ void ip(pid_t in, std::vector<std::string> words) {
   for (const std::string& word : words) said += (said.empty() ? "" : " ") + word;
   Child child({std::move(words), "", "", [in] { return enter(in, "net", CLONE_NEWNET); }});
   if (child.wait(kOneCommand) != 0)
-    cli::fail_with(cli::Exit::internal, "no network can be made for the nodes: " + said);
+    cli::fail_with(cli::Exit::internal, "cannot create a network for the nodes: " + said);
 }
 
 }  // namespace
@@ -45,7 +45,7 @@ void ip(pid_t in, std::vector<std::string> words) {
 Namespaces::Namespaces(std::size_t nodes) : gates_(nodes) {
   const auto open = [](Gate& gate) {
     if (::pipe2(gate.ready, O_CLOEXEC) != 0 || ::pipe2(gate.open, O_CLOEXEC) != 0)
-      cli::fail_with(cli::Exit::internal, "there is no pipe left");
+      cli::fail_with(cli::Exit::internal, "cannot create a pipe");
   };
   for (Gate& gate : gates_) open(gate);
   open(bridge_gate_);
@@ -71,7 +71,7 @@ std::function<bool()> Namespaces::entry(std::size_t node) {
 void Namespaces::wait_for(const Gate& gate) {
   pollfd ready{gate.ready[0], POLLIN, 0};
   if (::poll(&ready, 1, kMostWait) != 1)
-    cli::fail_with(cli::Exit::internal, "no network namespace can be made here (a container without that right?)");
+    cli::fail_with(cli::Exit::internal, "cannot create a network namespace; run as root, with CAP_SYS_ADMIN");
 }
 
 void Namespaces::connect(const std::vector<pid_t>& pids) {

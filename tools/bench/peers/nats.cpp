@@ -83,7 +83,7 @@ class Nats final : public Peer {
     options.PublishAsync.AckHandler = &Nats::on_acknowledged;
     options.PublishAsync.AckHandlerClosure = this;
     if (connection_) context_ = context_of(connection_.get(), options);
-    if (!context_) cli::fail_with(cli::Exit::internal, "NATS: the stream's leader takes no connection");
+    if (!context_) cli::fail_with(cli::Exit::internal, "NATS: cannot connect to the stream's leader");
   }
 
   /// The token rides in the payload, which the acknowledgement brings back.

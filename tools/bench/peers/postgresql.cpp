@@ -79,7 +79,7 @@ struct Owner {
     if (uid != 0) return;
     const passwd* user = ::getpwnam("postgres");
     if (user == nullptr)
-      cli::fail_with(cli::Exit::internal, "PostgreSQL does not run as root, and has no user postgres");
+      cli::fail_with(cli::Exit::internal, "PostgreSQL cannot run as root, and the user postgres does not exist");
     uid = user->pw_uid;
     gid = user->pw_gid;
     other = true;
@@ -277,7 +277,7 @@ class PostgreSql final : public Peer, private bus::ClientSink {
       return card.is_object() || !payment_->runs();
     });
     if (!listens || payment_endpoint_.empty())
-      cli::fail_with(cli::Exit::internal, "gavel-payment does not serve" + end_of(data + "/log", 5));
+      cli::fail_with(cli::Exit::internal, "gavel-payment did not become ready" + end_of(data + "/log", 5));
   }
 
   void on_message(BytesView payload) override {

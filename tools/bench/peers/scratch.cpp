@@ -23,7 +23,7 @@ namespace {
 std::string fresh_directory(const std::string& parent, const std::string& name) {
   std::string path = parent + "/" + name + ".XXXXXX";
   if (::mkdtemp(path.data()) == nullptr)
-    cli::fail_with(cli::Exit::usage, "no directory can be made in " + parent + ": " + std::strerror(errno));
+    cli::fail_with(cli::Exit::usage, "cannot create a directory in " + parent + ": " + std::strerror(errno));
   return path;
 }
 
@@ -53,7 +53,7 @@ void remove(const std::string& path) {
 
 Scratch::Scratch(const std::string& parent) : path_(fresh_directory(parent, "gavel-peers")) {
   int ends[2];
-  if (::pipe2(ends, O_CLOEXEC) != 0) cli::fail_with(cli::Exit::internal, "there is no pipe left");
+  if (::pipe2(ends, O_CLOEXEC) != 0) cli::fail_with(cli::Exit::internal, "cannot create a pipe");
   watchman_ = ::fork();
   if (watchman_ == 0) {
     ::close(ends[1]);

@@ -53,7 +53,7 @@ class Session {
   explicit Session(std::uint16_t port) {
     handle_ = ::zookeeper_init(local(port).c_str(), &Session::on_event, kSessionTimeout, nullptr, this, 0);
     if (handle_ == nullptr || !wait_until(10s, [this] { return connected_.load(); }))
-      cli::fail_with(cli::Exit::internal, "ZooKeeper: a server takes no session");
+      cli::fail_with(cli::Exit::internal, "ZooKeeper: cannot open a session");
   }
   ~Session() {
     if (handle_ != nullptr) ::zookeeper_close(handle_);
@@ -167,7 +167,8 @@ class ZooKeeper final : public Peer {
   void make_keys() {
     std::atomic<std::uint64_t> done = 0;
     const auto must = [&](int code) {
-      if (code != ZOK) cli::fail_with(cli::Exit::internal, std::string("ZooKeeper: no key is made: ") + zerror(code));
+      if (code != ZOK)
+        cli::fail_with(cli::Exit::internal, std::string("ZooKeeper: cannot create a key: ") + zerror(code));
     };
     {
       const Session leader(leader_);

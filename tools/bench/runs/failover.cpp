@@ -83,7 +83,7 @@ class Failovers {
   void kill() {
     kill_at_ = kNever;
     const auto node = target_.own()->find(present_.killed);
-    if (!node) cli::fail_with(cli::Exit::internal, present_.killed + " is no node of this cluster");
+    if (!node) cli::fail_with(cli::Exit::internal, present_.killed + " is not a node of this cluster");
     signalled_ = bus::steady_now();
     target_.own()->kill(*node);
     dead_ = bus::steady_now();
@@ -116,7 +116,8 @@ class Failovers {
     const TimePoint give_up = bus::steady_now() + kToCatchUp;
     while (!caught_up(connection)) {
       if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
-      if (bus::steady_now() >= give_up) cli::fail_with(cli::Exit::no_quorum, present_.killed + " does not catch up");
+      if (bus::steady_now() >= give_up)
+        cli::fail_with(cli::Exit::no_quorum, present_.killed + " did not catch up in time");
       std::this_thread::sleep_for(20ms);
     }
   }
@@ -169,7 +170,9 @@ void prepare_for_failover(OwnClusterOptions& options) {
 FailoverFigures measure_failover(Target& target, const FailoverOptions& options,
                                  const std::function<void(const std::string&)>& say) {
   if (target.own() == nullptr)
-    cli::fail_with(cli::Exit::usage, "nodes are killed in a cluster of this program's own only: name no other one");
+    cli::fail_with(
+        cli::Exit::usage,
+        "failover kills nodes, so it requires a temporary cluster; omit --node, --cluster and the beacon options");
   BidsOptions how;
   how.clients = kBidders;
   how.lots = options.lots;

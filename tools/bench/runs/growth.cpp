@@ -81,7 +81,8 @@ Growth by_log(Target& target, const GrowthOptions& options) {
 std::vector<Growth> measure_growth(Target& target, const GrowthOptions& options,
                                    const std::function<void(const std::string&)>& say) {
   if (target.pids().empty())
-    cli::fail_with(cli::Exit::usage, "the nodes' processes are not known: name them with --pid, or name no cluster");
+    cli::fail_with(cli::Exit::usage,
+                   "cannot measure the nodes without their process IDs; pass --pid or use a temporary cluster");
   std::vector<Growth> all;
   for (const auto measure : {by_clients, by_log, by_auctions}) {
     all.push_back(measure(target, options));

@@ -21,7 +21,8 @@ void rest(Duration length) {
 std::vector<IdleNode> measure_idle(Target& target, Duration settle, Duration length) {
   const auto processes = target.pids();
   if (processes.empty())
-    cli::fail_with(cli::Exit::usage, "the nodes' processes are not known: name them with --pid, or name no cluster");
+    cli::fail_with(cli::Exit::usage,
+                   "cannot measure the nodes without their process IDs; pass --pid or use a temporary cluster");
   rest(settle);
   std::vector<std::chrono::nanoseconds> before;
   for (const pid_t process : processes) before.push_back(processor_time(process));

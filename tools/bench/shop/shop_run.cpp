@@ -109,7 +109,7 @@ void ShopRun::bring_back(std::size_t node, const ShopGroups& groups) {
   while (!caught_up(connection, groups, others)) {
     if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
     if (bus::steady_now() >= give_up)
-      cli::fail_with(cli::Exit::no_quorum, "n" + std::to_string(node + 1) + " does not catch up");
+      cli::fail_with(cli::Exit::no_quorum, "n" + std::to_string(node + 1) + " did not catch up in time");
     std::this_thread::sleep_for(20ms);
   }
 }

@@ -91,7 +91,7 @@ ShopPeople::Account ShopPeople::account() {
     while (std::any_of(sales.begin(), sales.end(), under_way)) {
       if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
       if (bus::steady_now() >= give_up)
-        cli::fail_with(cli::Exit::no_quorum, "purchases are still under way: does the payment service answer?");
+        cli::fail_with(cli::Exit::no_quorum, "purchases are still pending; check that the payment service is running");
       std::this_thread::sleep_for(200ms);
       sales = cli::need(calls.sales(sellers_[i].by));
     }
