@@ -15,7 +15,7 @@ TEST_CASE("a message encodes to the same bytes with and without its variant") {
 TEST_CASE("a decoded message is found under its own type only") {
   const Decoded<sale::Question> decoded(encode_as<sale::Question>(sale::AskLots{"12A"}));
   REQUIRE(decoded.get_if<sale::AskLots>() != nullptr);
-  CHECK(*decoded.get_if<sale::AskLots>() == sale::AskLots{"12A"});
+  CHECK(decoded.get_if<sale::AskLots>()->after == "12A");
   CHECK(decoded.get_if<sale::AskSale>() == nullptr);
   CHECK(std::holds_alternative<sale::AskLots>(*decoded));
 }
