@@ -37,11 +37,12 @@ Result<void> verify_outcome(const Outcome& outcome, const std::vector<Offer>& of
     reckoning->take(offer);
     has_bid = has_bid || (offer.paddle == outcome.buyer && offer.amount == outcome.price);
   }
-  if (outcome.offered_on) return has_bid ? Result<void>() : fail("the buyer has never bid the price");
+  if (outcome.offered_on)
+    return has_bid ? Result<void>() : fail("the recorded buyer has no valid bid at the recorded price");
   const auto standing = reckoning->standing();
   if (!standing.met || (standing.leader != 0 && standing.leader != outcome.buyer))
-    return fail("the bids do not lead to the buyer");
-  if (standing.price != outcome.price) return fail("the bids do not lead to the price");
+    return fail("the recorded buyer is not the winner that the bids produce");
+  if (standing.price != outcome.price) return fail("the recorded price is not the price that the bids produce");
   return {};
 }
 
@@ -66,7 +67,7 @@ Result<void> walk_chain(const Story& story, const std::vector<Offer>& offers,
                         const std::function<void(const Bytes&)>& on_bid) {
   const auto is_key = [](const Bytes& key) { return key.size() == kHashBytes; };
   if (story.keys.empty() || !std::all_of(story.keys.begin(), story.keys.end(), is_key))
-    return fail("the keys of the proof are missing: they are told when the lot has ended");
+    return fail("the proof keys are missing; they are published when the lot ends");
   std::uint32_t round = 0;
   std::size_t next = 0;
   Bytes chain = chain_begin(story.keys[0], story.number);
@@ -78,13 +79,13 @@ Result<void> walk_chain(const Story& story, const std::vector<Offer>& offers,
   };
   for (const auto& note : story.notes) {
     if (note.bids < next || note.bids > offers.size() || note.round < round || note.round >= story.keys.size())
-      return fail("'" + note.what + "' stands at no place that could be");
+      return fail("the note '" + note.what + "' has an invalid position in the audit trail");
     take_until(note.bids);
     round = note.round;
     chain = chain_next(story.keys[round], chain, note);
   }
   take_until(offers.size());
-  if (chain != story.chain) return fail("the chain breaks: something was left out, added or changed");
+  if (chain != story.chain) return fail("the hash chain is broken: a bid or note was removed, added or changed");
   return {};
 }
 
@@ -96,9 +97,9 @@ Result<void> verify_lot(const Story& story, const std::vector<Offer>& offers, co
   const auto is_bid = [](const Offer& offer) { return offer.amount > 0 && offer.amount <= kMaxAmount; };
   if (!check_steps(steps) || !check_lot(story.outcome->terms, sale) ||
       !std::all_of(offers.begin(), offers.end(), is_bid))
-    return fail("no lot has such terms or bids");
+    return fail("the lot's terms or bids are invalid");
   if (story.notes.back().outcome != outcome_hash(story.keys[story.notes.back().round], *story.outcome))
-    return fail("the outcome is not the one that was recorded");
+    return fail("the outcome does not match its recorded hash");
   return verify_outcome(*story.outcome, offers, steps);
 }
 

@@ -5,6 +5,8 @@
 #include "common/base/plain_text.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/sale/mistakes.hpp"
+#include "common/sale/released_words.hpp"
+#include "common/text/wording.hpp"
 
 namespace gavel::sale {
 namespace {
@@ -20,7 +22,8 @@ bool are_bands(const Bands& bands) {
 }
 
 tl::unexpected<Error> no_text(const std::string& what, std::size_t most) {
-  return fail(what + " is text of " + std::to_string(most) + " bytes at most, without control characters");
+  return fail(worded(released::kInvalidField, "{0} must be plain text of at most {1} bytes, without control characters",
+                     {what, most}));
 }
 
 Result<void> check_description(const LotTerms& lot, const std::string& which) {
@@ -36,8 +39,9 @@ Result<void> check_description(const LotTerms& lot, const std::string& which) {
   const bool is_address =
       lot.picture.empty() || lot.picture.starts_with("https://") || lot.picture.starts_with("http://");
   if (lot.picture_hash.empty() ? !is_address : lot.picture_hash.size() != kHashBytes)
-    return fail(which + "a picture is a file, or an address that begins with https://");
-  if (lot.quantity == 0) return fail(which + "a quantity is 1 or more");
+    return fail(
+        worded(released::kInvalidPicture, "{0}the picture must be a file or a URL that begins with https://", {which}));
+  if (lot.quantity == 0) return fail(worded(released::kZeroQuantity, "{0}the quantity must be at least 1", {which}));
   if (lot.estimate_high != 0 && lot.estimate_high < lot.estimate_low)
     return fail(which + "the high estimate is below the low one");
   return {};
@@ -69,15 +73,23 @@ Amount step_at(const Steps& steps, Amount price) {
 }
 
 Result<void> check_steps(const Steps& steps) {
-  if (steps.empty()) return fail("an increment table has one row at least");
-  if (steps.size() > kMaxRows) return fail("an increment table has " + std::to_string(kMaxRows) + " rows at most");
+  if (steps.empty()) return fail(worded(released::kNoIncrements, "the increment table is empty; add at least one row"));
+  if (steps.size() > kMaxRows)
+    return fail(
+        worded(released::kTooManyIncrements, "the increment table is too long; use at most {0} rows", {kMaxRows}));
   for (std::size_t i = 0; i < steps.size(); ++i) {
     const std::string row = "row " + std::to_string(i + 1) + " of the increment table: ";
     if (!is_amount(steps[i].from) || !is_amount(steps[i].step) || steps[i].step == 0)
-      return fail(row + "a price from 0 on, and a step of 1 minor unit at least");
+      return fail(worded(released::kInvalidIncrementRow,
+                         "{0}the price must be 0 or more, the increment must be positive, and neither may exceed the "
+                         "largest supported amount",
+                         {row}));
     if (i == 0) continue;
-    if (steps[i].from <= steps[i - 1].from) return fail(row + "prices rise from row to row");
-    if (steps[i].step < steps[i - 1].step) return fail(row + "steps do not fall from row to row");
+    if (steps[i].from <= steps[i - 1].from)
+      return fail(worded(released::kPricesMustRise, "{0}the price must be higher than in the previous row", {row}));
+    if (steps[i].step < steps[i - 1].step)
+      return fail(worded(released::kIncrementsMustNotFall,
+                         "{0}the increment must not be smaller than in the previous row", {row}));
   }
   return {};
 }
@@ -85,15 +97,24 @@ Result<void> check_steps(const Steps& steps) {
 Result<void> check_terms(const Terms& terms) {
   if (!is_plain_text(terms.title, 0, kMaxTitle)) return no_text("a title", kMaxTitle);
   if (!is_plain_text(terms.zone, 0, kMaxName)) return no_text("a zone's name", kMaxName);
-  if (!is_plain_lines(terms.conditions, kMaxConditions)) return no_text("what bidders accept", kMaxConditions);
+  if (!is_plain_lines(terms.conditions, kMaxConditions))
+    return no_text(worded(released::kConditions, "the conditions of sale"), kMaxConditions);
   if (!is_plain_lines(terms.letterhead, kMaxLetterhead)) return no_text("a letterhead", kMaxLetterhead);
   if (!are_bands(terms.premium) || !are_bands(terms.commission) || terms.tax > kWhole)
-    return fail("rates are 0 to 100 %, and prices rise from band to band");
-  if (!is_amount(terms.limit.minor)) return fail("the limit of a bidder is out of bounds");
+    return fail(worded(released::kInvalidRates,
+                       "premium, commission and tax rates must be 0 to 100 %, and each band must start at a higher "
+                       "price than the previous one"));
+  if (!is_amount(terms.limit.minor))
+    return fail(worded(released::kInvalidDefaultLimit, "the bidding limit must be between 0 (no limit) and {0}",
+                       {format({kMaxAmount, terms.limit.currency})}));
   if (!is_span(terms.window) || !is_span(terms.cap) || !is_span(terms.patience))
-    return fail("a window, cap or patience from 0 to a year");
-  if (terms.factor > kMaxFactor) return fail("a factor of " + std::to_string(kMaxFactor) + " at most");
-  if (terms.secret.size() != kHashBytes) return fail("a sale has a secret of 32 random bytes");
+    return fail(
+        worded(released::kInvalidSpan,
+               "the soft close, its cap and the clerk's timeout (patience) must each be between 0 and one year"));
+  if (terms.factor > kMaxFactor)
+    return fail(worded(released::kInvalidFactor, "the confirmation factor must be at most {0}", {kMaxFactor}));
+  if (terms.secret.size() != kHashBytes)
+    return fail(worded(released::kInvalidSaleSecret, "the sale's secret must be 32 random bytes"));
   if (terms.sale.size() > kMaxTitle || terms.endorsement.size() > 2 * kHashBytes)
     return fail("the id or the endorsement of the sale is too long");
   return check_steps(terms.steps);
@@ -108,8 +129,10 @@ Result<Terms> read_terms(BytesView encoded, Level level) {
 
 Result<void> check_lot(const LotTerms& lot, const Terms& sale) {
   if (!is_lot_number(lot.number))
-    return fail("a lot's number has 1 to " + std::to_string(kMaxLotNumber) +
-                " letters and digits, with single '.', '-' or '_' between them, e.g. 12A or 7.1");
+    return fail(worded(released::kInvalidLotNumber,
+                       "invalid lot number; use 1 to {0} letters and digits with single '.', '-' or '_' between them, "
+                       "such as 12A or 7.1",
+                       {kMaxLotNumber}));
   const std::string which = "lot " + lot.number + ": ";
   if (auto sound = check_description(lot, which); !sound) return sound;
   if (lot.start_price.currency != sale.limit.currency)
@@ -119,46 +142,68 @@ Result<void> check_lot(const LotTerms& lot, const Terms& sale) {
   for (const Amount amount :
        {start, lot.reserve, lot.buy_now, lot.floor, lot.fall, lot.estimate_low, lot.estimate_high, lot.fair_value})
     if (!is_amount(amount))
-      return fail(which + "an amount is " + format({kMaxAmount, sale.limit.currency}) + " at most");
+      return fail(worded(released::kInvalidAmount, "{0}amounts must be between 0 and {1}",
+                         {which, format({kMaxAmount, sale.limit.currency})}));
   if (lot.kind != Kind::english && (lot.buy_now != 0 || !lot.steps.empty()))
-    return fail(which + "only an English auction has steps up and a price to buy now");
+    return fail(
+        worded(released::kEnglishOnly,
+               "{0}only an English auction can have bid increments or a buy-now price; remove them or change the kind",
+               {which}));
   if (lot.buy_now != 0 && lot.buy_now < std::max({start, lot.reserve, Amount{1}}))
-    return fail(which + "the price to buy now is at least the start price and the reserve");
+    return fail(worded(released::kBuyNowTooLow, "{0}the buy-now price must be at least the start price and the reserve",
+                       {which}));
   if (lot.kind == Kind::dutch) {
-    if (lot.reserve != 0) return fail(which + "a falling price has a floor, and no reserve");
+    if (lot.reserve != 0)
+      return fail(
+          worded(released::kDutchReserve, "{0}a Dutch lot cannot have a reserve; set a 'floor' instead", {which}));
     if (lot.floor > start || lot.fall < 1 || lot.every <= Duration{} || !is_span(lot.every))
       return fail(which +
                   "a Dutch lot needs 'fall' (by how much), 'every' (how often), and a 'floor' below its start price");
   } else if (lot.floor != 0 || lot.fall != 0 || lot.every != Duration{}) {
-    return fail(which + "only the price of a Dutch auction falls");
+    return fail(worded(released::kDutchOnly,
+                       "{0}only a Dutch lot can have 'floor', 'fall' or 'every'; remove them or change the kind",
+                       {which}));
   }
   return lot.steps.empty() ? Result<void>() : check_steps(lot.steps);
 }
 
 Result<void> check_imported(const LotTerms& before, State state, bool has_bids, const LotTerms& after) {
   if (has_bids && !is_same_offer(before, after))
-    return fail("lot " + before.number +
-                " has bids: an import changes only its title, description, estimates and picture");
+    return fail(worded(released::kImportOverBids,
+                       "lot {0} has bids, so an import can change only descriptive fields such as its title, estimates "
+                       "and picture; correct the lot to change its terms",
+                       {before.number}));
   return check_correction(before, state, has_bids, after);
 }
 
 Result<void> check_correction(const LotTerms& before, State state, bool has_bids, const LotTerms& after) {
   if (state != State::planned && after.kind != before.kind)
-    return fail("lot " + before.number + " has been opened: its kind is fixed");
+    return fail(worded(released::kKindFixed,
+                       "cannot change the kind of lot {0}: it has already opened; withdraw it and add a new lot",
+                       {before.number}));
   LotTerms retaxed = before;
   retaxed.taxed = after.taxed;
   retaxed.seller = after.seller;
   if ((state == State::sold || state == State::passed) && has_bids && !is_same_offer(retaxed, after))
-    return fail("lot " + before.number + " has ended: only what describes it, its seller and its tax can change");
+    return fail(worded(released::kEndedLotFixed,
+                       "lot {0} has ended, so you can change only its descriptive fields, its seller and its tax",
+                       {before.number}));
   if (!has_bids) return {};
   const std::string which = "lot " + before.number + " has bids: ";
   if (after.kind != before.kind || after.start_price != before.start_price || after.steps != before.steps ||
       after.floor != before.floor || after.fall != before.fall || after.every != before.every)
-    return fail(which + "its kind, start price, currency and steps are fixed");
-  if (after.quantity != before.quantity) return fail(which + "its quantity is fixed");
-  if (after.reserve > before.reserve) return fail(which + "its reserve may only fall");
+    return fail(
+        worded(released::kPricesFixed,
+               "{0}you cannot change its kind, start price, currency or bid increments; withdraw it and add a new lot",
+               {which}));
+  if (after.quantity != before.quantity)
+    return fail(
+        worded(released::kQuantityFixed, "{0}you cannot change its quantity; withdraw it and add a new lot", {which}));
+  if (after.reserve > before.reserve)
+    return fail(worded(released::kReserveOnlyFalls, "{0}you can lower its reserve, but not raise it", {which}));
   if (after.buy_now != 0 && (before.buy_now == 0 || after.buy_now < before.buy_now))
-    return fail(which + "its price to buy now may only rise, or go");
+    return fail(worded(released::kBuyNowOnlyRises,
+                       "{0}you can raise or remove its buy-now price, but not add or lower one", {which}));
   return {};
 }
 

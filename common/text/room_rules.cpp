@@ -4,7 +4,9 @@
 #include <array>
 #include <utility>
 
+#include "common/text/released_words.hpp"
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
 
 namespace gavel {
 namespace {
@@ -62,11 +64,13 @@ std::string in_words(Duration duration) {
 }
 
 std::string in_words(const chat::RoomRules& rules) {
-  std::string said = "texts of at most " + std::to_string(rules.bytes) + " bytes";
+  std::string pace;
   if (rules.pace > Duration::zero())
-    said += ", " + std::to_string(rules.burst) + " in a row and then one in " + in_words(rules.pace);
-  return said + "; " + std::to_string(rules.keep) + " lines are kept; who is silent for " + in_words(rules.lease) +
-         " has left";
+    pace = worded(released::kRoomPace, ", {0} in a row and then one every {1}", {rules.burst, in_words(rules.pace)});
+  return worded(
+      released::kRoomRules,
+      "messages of at most {0} bytes{1}; the history keeps {2} lines; a disconnected member is removed after {3}",
+      {rules.bytes, pace, rules.keep, in_words(rules.lease)});
 }
 
 }  // namespace gavel

@@ -34,7 +34,7 @@ Bytes topic_of_private_room(const chat::Secret& key);
 
 /// For people: "2 h", "90 s", "1500 ms"; rounded up.
 std::string in_words(Duration duration);
-/// "texts of at most 500 bytes, 5 in a row and then one in 1 s; 200 lines are kept; who is silent for 90 s has left"
+/// "messages of at most 500 bytes, 5 in a row and then one every 1 s; the history keeps 200 lines; ..."
 std::string in_words(const chat::RoomRules& rules);
 
 }  // namespace gavel

@@ -107,11 +107,12 @@ Result<AuctionBook> AuctionBook::read_from(RecordReader& reader, const auction::
                                            const auction::Terms& terms) {
   const auto found = reader.next();
   if (!found) return tl::unexpected<Error>(found.error());
-  if (*found != wire::encode(terms)) return fail("a snapshot of another auction than " + terms.auction);
+  if (*found != wire::encode(terms)) return fail("the snapshot does not belong to auction " + terms.auction);
   AuctionBook book(rules, terms);
   const auto header = reader.next_as<BookHeader>();
   if (!header) return tl::unexpected<Error>(header.error());
-  if (header->bids > kMaxBids || header->participants > kMaxParticipants) return fail("the auction is over its limits");
+  if (header->bids > kMaxBids || header->participants > kMaxParticipants)
+    return fail("the snapshot contains too many bids or participants");
   const auto judge = [&book](const auction::BidRecord& bid) {
     const bool allowed = bid.amount.minor <= auction::kMaxAmount &&
                          book.rules_->judge(book.terms_, book.lead_, bid.time, {bid.bidder, bid.amount}).verdict ==
@@ -120,17 +121,17 @@ Result<AuctionBook> AuctionBook::read_from(RecordReader& reader, const auction::
     return allowed;
   };
   if (auto read = book.bids_.read_from(reader, header->bids, judge); !read) return tl::unexpected<Error>(read.error());
-  if (book.chain() != header->chain) return fail("the audit chain breaks among the last bids of " + terms.auction);
+  if (book.chain() != header->chain) return fail("the audit chain is broken in the last bids of " + terms.auction);
   for (std::uint64_t i = 0; i < header->participants; ++i) {
     auto participant = reader.next_as<Participant>();
     if (!participant) return tl::unexpected<Error>(participant.error());
-    if (!book.add_participant(participant->name)) return fail("a participant stands in the snapshot twice");
+    if (!book.add_participant(participant->name)) return fail("the snapshot lists a participant twice");
   }
   for (const auto& rejected : header->rejections)
     book.rejected_[static_cast<std::size_t>(rejected.verdict)] = rejected.count;
   // The bids lead to its end, but for what outages put it off by.
   const WallTime end = header->end == WallTime{} ? terms.end : header->end;
-  if (end < book.end_) return fail("an auction that was put off to an earlier time");
+  if (end < book.end_) return fail("the snapshot's closing time is earlier than the auction's original closing time");
   book.end_ = end;
   book.outcome_ = header->outcome;
   if (!book.outcome_) return book;

@@ -5,7 +5,9 @@
 
 #include "common/base/digest.hpp"
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
 #include "common/wire/services/auction_chain.hpp"
+#include "node/auction/released_words.hpp"
 #include "node/services/mistakes.hpp"
 #include "node/services/records.hpp"
 
@@ -44,9 +46,13 @@ std::string which_limit(const AuctionBook& book, const auction::Bid& bid) {
     return "the name has " + std::to_string(bid.bidder.size()) + " bytes, at most " +
            std::to_string(auction::kMaxName) + " are allowed";
   const Money most{auction::kMaxAmount, book.terms().start_price.currency};
-  if (bid.amount.minor > most.minor) return format(bid.amount) + " is more than a bid may be, at most " + format(most);
-  if (book.bids().size() >= kMaxBids) return "the auction has as many bids as it can hold";
-  return "the auction has as many participants as it can hold, " + std::to_string(kMaxParticipants);
+  if (bid.amount.minor > most.minor)
+    return worded(released::kAuctionBidTooLarge, "{0} is too high; a bid must not exceed {1}",
+                  {format(bid.amount), format(most)});
+  if (book.bids().size() >= kMaxBids)
+    return worded(released::kAuctionFull, "the auction has reached its limit of {0} bids", {kMaxBids});
+  return worded(released::kTooManyParticipants, "the auction has reached its limit of {0} participants",
+                {kMaxParticipants});
 }
 
 /// What was wrong, and what would have been right.
@@ -66,8 +72,10 @@ std::string explain(Verdict verdict, const AuctionBook& book, WallTime now, cons
     case Verdict::limit_exceeded:
       return which_limit(book, bid);
     case Verdict::bad_name:
-      return quoted(bid.bidder) + " is no name: 1 to " + std::to_string(auction::kMaxName) +
-             " bytes of UTF-8, no control characters, no space at either end";
+      return worded(
+          released::kInvalidParticipant,
+          "{0} is not a valid name; use 1 to {1} bytes of UTF-8, without control characters or a space at either end",
+          {quoted(bid.bidder), auction::kMaxName});
     case Verdict::accepted:
     case Verdict::too_low:
     case Verdict::below_increment:
@@ -104,6 +112,7 @@ AuctionService::AuctionService(const auction::Rules& rules, auction::Terms terms
     : book_(rules, std::move(terms)), digest_(book_.chain()) {}
 
 Bytes AuctionService::apply(const Context& context, BytesView command, Events& events) {
+  const WordingScope wording(context.level);
   Bytes reply = execute(context, command, events);
   digest_ = fold(digest_, context, command, reply);
   return reply;
@@ -113,8 +122,8 @@ Bytes AuctionService::execute(const Context& context, BytesView bytes, Events& e
   if (take_bid(bytes, context.level, bid_)) return on_bid(context, bid_, events);
   const auto command = wire::decode_any<auction::Command>(bytes, context.level);
   if (!command)
-    return wire::encode_any(
-        auction::Reply(auction::Refused{"not a command of an auction: " + command.error().message}));
+    return wire::encode_any(auction::Reply(auction::Refused{
+        worded(released::kMalformedAuctionCommand, "invalid auction command: {0}", {command.error().message})}));
   if (const auto* bid = std::get_if<auction::Bid>(&*command)) return on_bid(context, *bid, events);
   refusal_.reset();
   if (const auto* join = std::get_if<auction::Join>(&*command))
@@ -134,8 +143,9 @@ auction::Reply AuctionService::on_join(const Context& context, const auction::Jo
   if (verdict == Verdict::accepted && book_.has_ended(context.time)) verdict = Verdict::closed;
   if (verdict == Verdict::accepted && !known && book_.participants().size() >= kMaxParticipants)
     verdict = Verdict::limit_exceeded;
-  std::string message = verdict == Verdict::accepted ? join.name + (known ? " takes part already" : " takes part")
-                                                     : explain(verdict, book_, context.time, {join.name, {}});
+  std::string message = verdict != Verdict::accepted ? explain(verdict, book_, context.time, {join.name, {}})
+                        : known ? worded(released::kAlreadyJoined, "{0} has already joined", {join.name})
+                                : worded(released::kJoined, "{0} has joined", {join.name});
   if (verdict == Verdict::accepted) welcome(join.name, events);
   return auction::Presence{verdict, join.name, known || verdict == Verdict::accepted, book_.participants().size(),
                            std::move(message)};
@@ -147,8 +157,10 @@ auction::Reply AuctionService::on_leave(const auction::Leave& leave, Events& eve
   if (left) push(events, auction::Left{book_.terms().auction, leave.name, participants});
   const auto* leading = book_.leading();
   const bool leads = leading != nullptr && leading->bidder == leave.name;
-  std::string message = quoted(leave.name) + (left ? " has left" : " did not take part");
-  if (leads && !book_.outcome()) message += "; the leading bid of " + format(book_.price()) + " stands";
+  std::string message = left ? quoted(leave.name) + " has left"
+                             : worded(released::kNeverJoined, "{0} is not a participant", {quoted(leave.name)});
+  if (leads && !book_.outcome())
+    message += worded(released::kBidStands, "; the high bid of {0} remains valid", {format(book_.price())});
   return auction::Presence{Verdict::accepted, leave.name, false, participants, std::move(message)};
 }
 
@@ -203,7 +215,7 @@ Bytes AuctionService::query(BytesView question) const {
   const auto asked = wire::decode_any<auction::Question>(question);
   auction::Answer answer;
   if (!asked)
-    answer = auction::Refused{"not a question to an auction: " + asked.error().message};
+    answer = auction::Refused{"invalid auction query: " + asked.error().message};
   else if (const auto* ask = std::get_if<auction::AskHistory>(&*asked))
     answer = history(*ask);
   else if (const auto* show = std::get_if<auction::AskShow>(&*asked))
@@ -259,7 +271,7 @@ Result<void> AuctionService::restore(BytesView snapshot) {
   if (!head) return tl::unexpected<Error>(head.error());
   auto book = AuctionBook::read_from(reader, book_.rules(), book_.terms());
   if (!book) return tl::unexpected<Error>(book.error());
-  if (!reader.done()) return fail("the snapshot goes on after its end");
+  if (!reader.done()) return fail("the snapshot has unexpected data after its last record");
   refusal_.reset();
   book_ = *std::move(book);
   digest_ = head->digest;

@@ -4,6 +4,8 @@
 #include <array>
 
 #include "common/text/room_rules.hpp"
+#include "common/text/wording.hpp"
+#include "node/auction/released_words.hpp"
 
 namespace gavel {
 namespace {
@@ -40,7 +42,8 @@ std::string words_for_call(const AuctionBook& book, std::uint32_t call) {
 }
 
 std::string words_for_delay(Duration outage, Duration delay) {
-  return "nobody could bid for " + roughly(outage) + ": the end is put off by " + roughly(delay);
+  return worded(released::kExtended, "bidding was unavailable for {0}, so the closing time is extended by {1}",
+                {roughly(outage), roughly(delay)});
 }
 
 std::string words_for_close(const auction::Outcome& outcome) {

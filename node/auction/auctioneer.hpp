@@ -25,7 +25,7 @@ WallTime call_due(const AuctionBook& book, std::uint32_t call);
 std::string words_for_bid(const auction::BidRecord& bid);
 /// "going twice at 25.00 EUR", "going once, no bid yet"
 std::string words_for_call(const AuctionBook& book, std::uint32_t call);
-/// "nobody could bid for 4 min: the end is put off by 5 min"
+/// "bidding was unavailable for 4 min, so the closing time is extended by 5 min"
 std::string words_for_delay(Duration outage, Duration delay);
 /// "sold to ann for 130.00 EUR after 12 bids", "closed without a bid"
 std::string words_for_close(const auction::Outcome& outcome);

@@ -175,12 +175,12 @@ Result<void> BidHistory::read_from(RecordReader& reader, std::size_t size_wanted
 Result<void> BidHistory::take(const Chunk& chunk, std::size_t bids_wanted, const Judge& judge) {
   const auto first = size() + 1;
   const auto wrong = [first](const std::string& what) {
-    return fail(what + ", in the snapshot's bids from " + std::to_string(first) + " on");
+    return fail(what + ", in the snapshot's bids starting at bid " + std::to_string(first));
   };
-  if (chunk.bids.size() != bids_wanted) return wrong("too many bids, or too few");
-  if (chunk.chain != chain_) return wrong("the audit chain breaks");
+  if (chunk.bids.size() != bids_wanted) return wrong("the number of bids is wrong");
+  if (chunk.chain != chain_) return wrong("the audit chain is broken");
   for (const auto& name : chunk.names)
-    if (!add_name(name)) return wrong("a name is new twice");
+    if (!add_name(name)) return wrong("a bidder's name is listed twice");
   const auto is_nobody = [this](const PackedBid& bid) { return bid.bidder >= names_.size(); };
   if (std::any_of(chunk.bids.begin(), chunk.bids.end(), is_nobody)) return wrong("a bidder without a name");
   auto bids = unpack(chunk, first);

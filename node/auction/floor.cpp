@@ -7,7 +7,9 @@
 #include "common/base/digest.hpp"
 #include "common/text/room_rules.hpp"
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
 #include "node/auction/auctioneer.hpp"
+#include "node/auction/released_words.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel {
@@ -22,7 +24,8 @@ struct FloorRecord {
 };
 
 std::string unknown_room(const std::string& wanted, const std::string& room) {
-  return "there is no room " + quoted(wanted) + " here, only the auction's own, " + room;
+  return worded(released::kNotTheAuctionRoom, "room {0} does not exist in this auction; use the auction's room, {1}",
+                {quoted(wanted), room});
 }
 
 }  // namespace
@@ -37,6 +40,7 @@ FloorService::FloorService(const auction::Rules& rules, auction::Terms terms)
 // ---- commands ---------------------------------------------------------------------------------------------------
 
 Bytes FloorService::apply(const Context& context, BytesView command, Events& events) {
+  const WordingScope wording(context.level);
   if (!wire::claims_to_be<chat::Command>(command)) return to_auction(context, command, events);
   Bytes reply = wire::encode_any(execute_chat(context, command, events));
   digest_ = fold(digest_, context, command, reply);
@@ -65,7 +69,9 @@ Bytes FloorService::to_auction(const Context& context, BytesView command, Events
 
 chat::Reply FloorService::execute_chat(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<chat::Command>(bytes, context.level);
-  if (!command) return chat::Refused{"not a command of the chat: " + command.error().message};
+  if (!command)
+    return chat::Refused{
+        worded(released::kMalformedAuctionChatCommand, "invalid chat command: {0}", {command.error().message})};
   return std::visit([&](const auto& one) -> chat::Reply { return on(context, one, events); }, *command);
 }
 
@@ -77,7 +83,9 @@ chat::RoomReply FloorService::on(const Context& context, const Command& command,
 
 chat::RoomReply FloorService::on(const Context& /*context*/, const chat::OpenRoom& /*open*/, Events& /*events*/) {
   return reply(chat::Verdict::bad_room,
-               "an auction has one room, " + room_.book().name + "; private rooms are opened beside the lobby");
+               worded(released::kPrivateRoomInAuction,
+                      "cannot create a private room in auction {0}; send the request to the rooms service",
+                      {room_.book().name}));
 }
 
 chat::RoomReply FloorService::on(const Context& context, const chat::Sweep& /*sweep*/, Events& events) {
@@ -104,6 +112,7 @@ std::uint32_t FloorService::make_calls(const Context& context, Events& events) {
 }
 
 void FloorService::on_view(const Context& context, const GroupView& view, Events& events) {
+  const WordingScope wording(context.level);
   digest_ = fold(digest_, context, view);
   if (serving_.change(context, view)) room_.tell_serving(context, serving_, events);
   if (const Duration delay = auction_.make_up_for(view.outage, context, events); delay > Duration{}) {
@@ -154,7 +163,7 @@ Bytes FloorService::query(BytesView question) const {
 
 chat::Answer FloorService::answer(BytesView question) const {
   const auto asked = wire::decode_any<chat::Question>(question);
-  if (!asked) return chat::Refused{"not a question to the chat: " + asked.error().message};
+  if (!asked) return chat::Refused{"invalid chat query: " + asked.error().message};
   if (const auto* ask = std::get_if<chat::AskRoom>(&*asked)) {
     if (is_here(ask->room)) return room_.state(*ask, serving_);
     return chat::NoRoom{chat::Verdict::unknown_room, unknown_room(ask->room, room_.book().name)};
@@ -192,11 +201,13 @@ Result<void> FloorService::restore(BytesView snapshot) {
   if (!book) return tl::unexpected<Error>(book.error());
   auto record = reader.next_as<FloorRecord>();
   if (!record) return tl::unexpected<Error>(record.error());
-  if (record->calls > calls_of(*book) || !record->serving.is_sound()) return fail("the floor is over its limits");
+  if (record->calls > calls_of(*book) || !record->serving.is_sound())
+    return fail("the snapshot's auctioneer state is invalid");
   auto room = RoomBook::read_from(reader);
   if (!room) return tl::unexpected<Error>(room.error());
-  if (room->name != room_.book().name || room->by_invitation) return fail("a room of another auction");
-  if (!reader.done()) return fail("the snapshot goes on after its end");
+  if (room->name != room_.book().name || room->by_invitation)
+    return fail("the snapshot's chat room belongs to another auction");
+  if (!reader.done()) return fail("the snapshot has unexpected data after its last record");
   auction_ = AuctionService(*std::move(book), record->auction);
   room_ = Room(*std::move(room));
   serving_ = std::move(record->serving);
@@ -214,7 +225,7 @@ Result<auction::Terms> FloorService::terms_in(BytesView snapshot) {
                      terms->start_price.minor <= auction::kMaxAmount && terms->increment.minor >= 1 &&
                      terms->increment.minor <= auction::kMaxAmount &&
                      topic_of_public_room(terms->auction).size() <= kMaxTopic;
-  if (!sound) return fail("the terms of " + quoted(terms->auction) + " are none that the directory would have fixed");
+  if (!sound) return fail("the snapshot contains invalid terms for auction " + quoted(terms->auction));
   return terms;
 }
 

@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
 #include "node/directory/directory_staff.hpp"
+#include "node/directory/released_words.hpp"
 
 namespace gavel {
 namespace {
@@ -17,22 +19,27 @@ constexpr std::uint32_t kMaxSlots = 4096;
 Refused refused(Refusal refusal, std::string message) { return {refusal, std::move(message)}; }
 
 std::string text_rule(const std::string& what, std::string_view text, std::size_t max) {
-  return quoted(text) + " is no " + what + ": 1 to " + std::to_string(max) +
-         " bytes of UTF-8, no control characters, no space at either end";
+  return worded(
+      released::kInvalidText,
+      "{0} is not a valid {1}; use 1 to {2} bytes of UTF-8, without control characters or a space at either end",
+      {quoted(text), what, max});
 }
 
 Objection check_prices(const directory::AddItem& add) {
   const Money most{auction::kMaxAmount, add.start_price.currency};
   if (add.start_price.currency != add.increment.currency)
-    return refused(Refusal::bad_price, "the start price is in " + std::string(add.start_price.currency.code()) +
-                                           ", the increment in " + std::string(add.increment.currency.code()) +
-                                           "; one currency for both");
+    return refused(Refusal::bad_price,
+                   worded(released::kMixedCurrencies,
+                          "the start price is in {0}, but the increment is in {1}; use the same currency for both",
+                          {add.start_price.currency.code(), add.increment.currency.code()}));
   if (add.start_price.minor < 0 || add.start_price.minor > most.minor)
     return refused(Refusal::bad_price,
-                   "a start price of " + format(add.start_price) + ": from 0 to " + format(most) + " is right");
+                   worded(released::kInvalidStartPrice, "invalid start price {0}; it must be between 0 and {1}",
+                          {format(add.start_price), format(most)}));
   if (add.increment.minor < 1 || add.increment.minor > most.minor)
-    return refused(Refusal::bad_price, "an increment of " + format(add.increment) + ": from " +
-                                           format({1, add.increment.currency}) + " to " + format(most) + " is right");
+    return refused(Refusal::bad_price,
+                   worded(released::kInvalidIncrement, "invalid increment {0}; it must be between {1} and {2}",
+                          {format(add.increment), format({1, add.increment.currency}), format(most)}));
   return {};
 }
 
@@ -54,7 +61,8 @@ std::string listed(const std::vector<std::string>& names) {
 }  // namespace
 
 Objection check_node(const DirectoryState& state, const directory::RegisterNode& node) {
-  if (!node.uid || !node.incarnation) return refused(Refusal::bad_node, "a node has a uid and an incarnation, not 0");
+  if (!node.uid || !node.incarnation)
+    return refused(Refusal::bad_node, worded(released::kZeroUid, "a node's uid and incarnation must not be 0"));
   if (!is_plain_text(node.name, 1, directory::kMaxText))
     return refused(Refusal::bad_text, text_rule("node's name", node.name, directory::kMaxText));
   if (!is_plain_text(node.version, 0, directory::kMaxText))
@@ -63,20 +71,30 @@ Objection check_node(const DirectoryState& state, const directory::RegisterNode&
     if (!is_plain_text(*endpoint, 1, directory::kMaxText))
       return refused(Refusal::bad_text, text_rule("endpoint", *endpoint, directory::kMaxText));
   if (node.slots > kMaxSlots)
-    return refused(Refusal::bad_node, std::to_string(node.slots) + " slots: at most " + std::to_string(kMaxSlots));
+    return refused(Refusal::bad_node,
+                   worded(released::kTooManySlots, "an auction capacity of {0} is too high; set --slots to at most {1}",
+                          {node.slots, kMaxSlots}));
   if (!state.nodes.contains(node.uid) && state.nodes.size() >= directory::kMaxNodes)
-    return refused(Refusal::limit_exceeded,
-                   "the cluster has " + std::to_string(directory::kMaxNodes) + " nodes, more it does not take");
+    return refused(
+        Refusal::limit_exceeded,
+        worded(released::kTooManyNodes, "the cluster has reached its limit of {0} nodes; remove a node first",
+               {directory::kMaxNodes}));
   return {};
 }
 
 Objection check_item(const DirectoryState& state, const directory::AddItem& add) {
   if (!add.id.empty() && !is_item_id(add.id))
-    return refused(Refusal::bad_id, quoted(add.id) + " is no item id: 1 to " + std::to_string(directory::kMaxItemId) +
-                                        " lower-case letters, digits and single dashes within, e.g. lot-7");
+    return refused(Refusal::bad_id, worded(released::kInvalidItemId,
+                                           "{0} is not a valid item ID; use 1 to {1} lower-case letters and digits "
+                                           "with single dashes between them, such as lot-7",
+                                           {quoted(add.id), directory::kMaxItemId}));
   if (add.id == "directory" || standing_service(add.id) || state.sales.contains(add.id))
-    return refused(Refusal::bad_id, "a group of the house is called " + add.id + " already: choose another id");
-  if (state.items.contains(add.id)) return refused(Refusal::duplicate, "there is an item " + add.id + " already");
+    return refused(Refusal::bad_id,
+                   worded(released::kItemIdTaken,
+                          "the ID {0} is already used by a sale or a built-in group; choose another ID", {add.id}));
+  if (state.items.contains(add.id))
+    return refused(Refusal::duplicate,
+                   worded(released::kItemExists, "item {0} already exists; choose another ID", {add.id}));
   if (!is_plain_text(add.title, 1, directory::kMaxText))
     return refused(Refusal::bad_text, text_rule("title", add.title, directory::kMaxText));
   if (!is_plain_text(add.seller, 1, auction::kMaxName))
@@ -86,18 +104,26 @@ Objection check_item(const DirectoryState& state, const directory::AddItem& add)
 
 Objection check_sale(const DirectoryState& state, const std::string& id) {
   if (!is_item_id(id))
-    return refused(Refusal::bad_id, gavel::quoted(id) + " is no id of a sale: 1 to " +
-                                        std::to_string(directory::kMaxItemId) +
-                                        " lower-case letters, digits and single dashes within, e.g. winter-26");
+    return refused(Refusal::bad_id, worded(released::kInvalidSaleId,
+                                           "{0} is not a valid sale ID; use 1 to {1} lower-case letters and digits "
+                                           "with single dashes between them, such as winter-26",
+                                           {gavel::quoted(id), directory::kMaxItemId}));
   if (state.sales.contains(id))
-    return refused(Refusal::duplicate,
-                   "there is a sale " + id + (state.sales.at(id).archived ? " in the archive" : " already"));
+    return refused(
+        Refusal::duplicate,
+        state.sales.at(id).archived
+            ? worded(released::kSaleArchived, "sale {0} already exists in the archive; choose another ID", {id})
+            : worded(released::kSaleExists, "sale {0} already exists; choose another ID", {id}));
   if (id == "directory" || id == "shop" || standing_service(id) || state.items.contains(id))
-    return refused(Refusal::bad_id, "an item or a group is called " + id + " already: choose another id");
+    return refused(Refusal::bad_id,
+                   worded(released::kSaleIdTaken,
+                          "the ID {0} is already used by an item or a built-in group; choose another ID", {id}));
   const auto kept = std::ranges::count_if(state.sales, [](const auto& entry) { return !entry.second.archived; });
   if (static_cast<std::size_t>(kept) >= directory::kMaxSales)
-    return refused(Refusal::limit_exceeded, "a cluster keeps " + std::to_string(directory::kMaxSales) +
-                                                " sales at most: archive one that is settled");
+    return refused(
+        Refusal::limit_exceeded,
+        worded(released::kTooManySales, "the cluster has reached its limit of {0} sales; archive a settled sale first",
+               {directory::kMaxSales}));
   return {};
 }
 
@@ -106,57 +132,75 @@ Objection check_removal(const DirectoryState& state, const directory::RemoveNode
   if (node == state.nodes.end()) return refused(Refusal::unknown_node, "there is no such node");
   const std::string& name = node->second.name;
   if (node->second.life == directory::Life::up)
-    return refused(Refusal::still_up, "node " + name + " is up: drain it, stop it, and remove it when it is down");
+    return refused(
+        Refusal::still_up,
+        worded(released::kNodeStillUp,
+               "cannot remove node {0}: it is still up; drain it, stop it, and try again when it is down", {name}));
   const auto kept = remove.shrink ? std::vector<std::string>() : seats_nobody_takes(state, remove.uid);
   if (kept.empty()) return {};
-  return refused(Refusal::would_shrink, "no other node has a slot free for the seat of " + name + " in " +
-                                            listed(kept) +
-                                            ": add a node, or wait until an auction ends; or say that they may go on "
-                                            "with fewer members (--shrink)");
+  return refused(Refusal::would_shrink,
+                 worded(released::kWouldShrink,
+                        "cannot remove node {0}: no other node has capacity for its replicas of {1}; add a node, wait "
+                        "until an auction ends, or use --shrink to continue with fewer replicas",
+                        {name, listed(kept)}));
 }
 
 Objection check_restoration(const DirectoryState& state, const directory::RestoreAuction& restore) {
   if (const auto sale = state.sales.find(restore.auction); sale != state.sales.end()) {
     const auto node = state.nodes.find(restore.uid);
     if (node == state.nodes.end() || !node->second.is_fit())
-      return refused(Refusal::bad_node, "a node that is up and not drained takes a sale");
+      return refused(Refusal::bad_node,
+                     worded(released::kRestoreSaleOnUnfitNode,
+                            "cannot restore the sale on that node; choose a node that is up and not drained"));
     if (sale->second.archived || sale->second.group != restore.former)
-      return refused(Refusal::conflict, "sale " + sale->first + " is archived, or has another group by now");
+      return refused(Refusal::conflict,
+                     worded(released::kRestoreMovedSale,
+                            "cannot restore sale {0}: it is archived, or has already been restored into another group",
+                            {sale->first}));
     return {};
   }
   const auto known = state.auctions.find(restore.auction);
   if (known == state.auctions.end())
     return refused(Refusal::unknown_auction, "there is no auction " + quoted(restore.auction));
   const auto& auction = known->second;
-  if (auction.outcome) return refused(Refusal::conflict, "auction " + auction.id + " has ended, and that is final");
+  if (auction.outcome)
+    return refused(Refusal::conflict,
+                   worded(released::kRestoreEndedAuction,
+                          "cannot restore auction {0}: it has ended, and its result is final", {auction.id}));
   if (auction.group != restore.former)
-    return refused(Refusal::conflict, "auction " + auction.id + " runs in group " +
-                                          std::to_string(auction.group.value) + ", not in group " +
-                                          std::to_string(restore.former.value) + " (any more)");
+    return refused(Refusal::conflict, worded(released::kRestoreMovedAuction,
+                                             "cannot restore auction {0}: it now runs in group {1}, not in group {2}; "
+                                             "check whether it has already been restored",
+                                             {auction.id, auction.group.value, restore.former.value}));
   const auto node = state.nodes.find(restore.uid);
   if (node == state.nodes.end()) return refused(Refusal::unknown_node, "there is no such node");
   const auto& record = node->second;
   if (!record.is_fit())
-    return refused(Refusal::bad_node,
-                   "node " + record.name + " is " +
-                       (record.draining ? std::string("draining") : std::string(words_for(record.life))) +
-                       ": a node that is up takes an auction");
+    return refused(
+        Refusal::bad_node,
+        worded(released::kRestoreOnUnfitNode,
+               "cannot restore the auction on node {0}, which is {1}; choose a node that is up and not drained",
+               {record.name, record.draining ? "draining" : words_for(record.life)}));
   const bool seated = std::binary_search(auction.members.begin(), auction.members.end(), restore.uid);
   if (!seated && record.used >= record.slots)
-    return refused(Refusal::no_free_node, "node " + record.name + " has no slot free");
+    return refused(Refusal::no_free_node,
+                   worded(released::kRestoreOnFullNode,
+                          "node {0} has no capacity for another auction; choose another node", {record.name}));
   return {};
 }
 
 End check_end(const Context& context, const directory::StartAuction& start) {
   std::int64_t length = start.duration.count();
   if (start.end && __builtin_sub_overflow(start.end->micros, context.time.micros, &length)) length = -1;
-  const std::string found =
-      start.end && length <= 0 ? "an end that is past" : seconds(Duration(std::max(length, std::int64_t{0})));
-  if (Duration(length) < directory::kMinAuction || Duration(length) > directory::kMaxAuction)
-    return {{},
-            refused(Refusal::bad_time, "an auction of " + found + ": from " + seconds(directory::kMinAuction) + " to " +
-                                           seconds(directory::kMaxAuction) + " is right")};
-  return {context.time + Duration(length), {}};
+  if (Duration(length) >= directory::kMinAuction && Duration(length) <= directory::kMaxAuction)
+    return {context.time + Duration(length), {}};
+  const std::string found = start.end && length <= 0 ? worded(released::kEndInPast, "its end is in the past")
+                                                     : seconds(Duration(std::max(length, std::int64_t{0})));
+  return {{},
+          refused(Refusal::bad_time, worded(released::kInvalidDuration,
+                                            "invalid auction duration ({0}); it must be between {1} and {3} days",
+                                            {found, seconds(directory::kMinAuction), seconds(directory::kMaxAuction),
+                                             directory::kMaxAuction / std::chrono::hours(24)}))};
 }
 
 Objection check_start(const DirectoryState& state, const directory::StartAuction& start) {
@@ -165,8 +209,10 @@ Objection check_start(const DirectoryState& state, const directory::StartAuction
   const auto item = state.items.find(start.item);
   if (item == state.items.end()) return refused(Refusal::unknown_item, "there is no item " + quoted(start.item));
   if (item->second.state == directory::ItemState::running || item->second.state == directory::ItemState::sold)
-    return refused(Refusal::not_on_offer,
-                   "item " + start.item + " is " + std::string(words_for(item->second.state)) + ", not on offer");
+    return refused(
+        Refusal::not_on_offer,
+        worded(released::kNotOnOffer, "cannot start the auction: item {0} is already {1}, so it is not on offer",
+               {start.item, words_for(item->second.state)}));
   return {};
 }
 
@@ -177,15 +223,15 @@ std::uint32_t failures_survived(std::size_t members) {
 std::string safety_of(std::size_t members) {
   const auto survived = failures_survived(members);
   if (members == 1)
-    return "1 node: no failure is survived; while it is down the auction stands still, and with its disk the auction "
-           "is "
-           "lost";
+    return worded(
+        released::kSafetyOfOne,
+        "1 node: no fault tolerance; the auction pauses while the node is down, and is lost if its disk fails");
   if (members == 2)
-    return "2 nodes: no failure is survived without a pause; every bid is on both disks, and while either is down the "
-           "auction stands still";
-  return std::to_string(members) +
-         " nodes: " + (survived == 1 ? "one failure is" : std::to_string(survived) + " failures are") +
-         " survived without a pause";
+    return worded(released::kSafetyOfTwo,
+                  "2 nodes: every bid is on both disks, but the auction pauses while either node is down");
+  if (survived == 1)
+    return worded(released::kSafetyOfThree, "{0} nodes: the auction tolerates one node failure", {members});
+  return worded(released::kSafetyOfMany, "{0} nodes: the auction tolerates {1} node failures", {members, survived});
 }
 
 }  // namespace gavel

@@ -6,8 +6,10 @@
 #include "common/base/check.hpp"
 #include "common/sale/terms.hpp"
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
 #include "node/directory/directory_checks.hpp"
 #include "node/directory/directory_staff.hpp"
+#include "node/directory/released_words.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel {
@@ -38,6 +40,7 @@ bool same(const T& a, const T& b) {
 }  // namespace
 
 Bytes DirectoryService::apply(const Context& context, BytesView command, Events& events) {
+  const WordingScope wording(context.level);
   if (context.level > (state_.rises.empty() ? kFirstLevel : state_.rises.back().level)) {
     state_.rises.push_back({context.level, state_.groups});
     state_.count_seats();
@@ -49,11 +52,13 @@ Bytes DirectoryService::apply(const Context& context, BytesView command, Events&
 
 Reply DirectoryService::execute(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<directory::Command>(bytes, context.level);
-  if (!command) return Refused{Refusal::malformed, "not a command to the directory: " + command.error().message};
+  if (!command)
+    return Refused{Refusal::malformed, worded(released::kMalformedMetadataCommand, "invalid metadata command: {0}",
+                                              {command.error().message})};
   // What has a session comes from a client; nodes propose without one.
   if (context.session && !clients_may(*command))
     return Refused{Refusal::not_for_clients,
-                   "only nodes tell the directory this: clients may add items, start auctions and open services"};
+                   worded(released::kNotForClients, "only nodes can send this command to the metadata group")};
   return std::visit([&](const auto& one) { return on(context, one, events); }, *command);
 }
 
@@ -168,8 +173,10 @@ std::string DirectoryService::next_lot() {
 Reply DirectoryService::on(const Context& /*context*/, const directory::AddItem& add, Events& events) {
   if (auto objection = check_item(state_, add)) return *objection;
   if (state_.items.size() >= directory::kMaxItems && !state_.forget_first_sold())
-    return Refused{Refusal::limit_exceeded, "the catalogue has " + std::to_string(directory::kMaxItems) +
-                                                " items that are not sold, more it does not take"};
+    return Refused{Refusal::limit_exceeded,
+                   worded(released::kTooManyItems,
+                          "cannot add the item: the cluster has reached its limit of {0} unsold items; sell some first",
+                          {directory::kMaxItems})};
   const std::string id = add.id.empty() ? next_lot() : add.id;
   const directory::Item item{id, add.title, add.seller, add.start_price, add.increment, ItemState::on_offer, 0};
   state_.items.emplace(id, item);
@@ -184,13 +191,19 @@ Reply DirectoryService::on(const Context& context, const directory::StartAuction
   const auto end = check_end(context, start);
   if (end.objection) return *end.objection;
   const auto members = pick_members(state_);
+  // tools/cluster/trade.py, also that of 1.0.0, recognizes this refusal by the words "free slot".
   if (members.empty())
-    return Refused{Refusal::no_free_node,
-                   "no living node has a free slot for an auction; wait until one ends, or add a node"};
+    return Refused{
+        Refusal::no_free_node,
+        worded(released::kNoCapacity,
+               "cannot start the auction: no running node has a free slot; wait until an auction ends, or add a node")};
 
   if (state_.auctions.size() >= directory::kMaxAuctions && !state_.forget_first_ended())
-    return Refused{Refusal::limit_exceeded, "the directory keeps " + std::to_string(directory::kMaxAuctions) +
-                                                " auctions, more it does not take"};
+    return Refused{
+        Refusal::limit_exceeded,
+        worded(released::kTooManyAuctions,
+               "cannot start the auction: the cluster has reached its limit of {0} auctions; wait until one ends",
+               {directory::kMaxAuctions})};
 
   auto& item = state_.items.at(start.item);
   item.state = ItemState::running;
@@ -221,7 +234,9 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::AuctionC
   if (closed.group && closed.group != auction.group) return Done{false};
   if (auction.outcome) {
     if (same(*auction.outcome, closed.outcome)) return Done{false};
-    return Refused{Refusal::conflict, "auction " + auction.id + " ended otherwise, and that is final"};
+    return Refused{Refusal::conflict,
+                   worded(released::kConflictingResult,
+                          "auction {0} has already ended with a different result, which is final", {auction.id})};
   }
   state_.close(auction, closed.outcome);
   auto& item = state_.items.at(auction.terms.item);
@@ -243,7 +258,8 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::AuctionL
     return std::binary_search(uids.begin(), uids.end(), led.active);
   };
   if (!state_.nodes.contains(led.active) && !served(auction.members) && !served(auction.genesis))
-    return Refused{Refusal::unknown_node, "that node never served auction " + auction.id};
+    return Refused{Refusal::unknown_node,
+                   worded(released::kNeverAReplica, "that node never hosted a replica of auction {0}", {auction.id})};
   if (auction.outcome || led.since <= auction.active_since) return Done{false};
   auction.active = led.active;
   auction.active_since = led.since;
@@ -270,7 +286,10 @@ Reply DirectoryService::on(const Context& context, const directory::AddSale& add
   if (!terms) return Refused{Refusal::bad_text, terms.error().message};
   if (auto objection = check_sale(state_, terms->sale)) return *objection;
   const auto members = pick_members_of_sale(state_);
-  if (members.empty()) return Refused{Refusal::no_free_node, "no node is up and not drained that could serve a sale"};
+  if (members.empty())
+    return Refused{Refusal::no_free_node,
+                   worded(released::kNoNodeForSale,
+                          "cannot create the sale: all nodes are down or drained; start or undrain a node")};
   const directory::Sale added{terms->sale, GroupId{++state_.groups}, add.terms, members, members, false, context.time};
   state_.add(added);
   return directory::Sales{{for_clients(added)}};
@@ -290,13 +309,18 @@ Reply DirectoryService::on(const Context& context, const directory::SaleArchived
 Reply DirectoryService::on(const Context& context, const directory::OpenStanding& open, Events& events) {
   const auto* const service = standing_named(open.name);
   if (service == nullptr || context.level < service->since)
-    return Refused{Refusal::unknown_service, "there is no standing service " + quoted(open.name)};
+    return Refused{Refusal::unknown_service,
+                   worded(released::kUnknownBuiltInGroup,
+                          "there is no built-in group {0} at the cluster's feature level", {quoted(open.name)})};
   if (const auto known = state_.standing.find(open.name); known != state_.standing.end())
     return directory::StandingOpened{known->second};
   auto founders = voters_wanted();
   std::erase_if(founders, [this](Uid uid) { return !state_.nodes.at(uid).is_fit(); });
   if (founders.empty())
-    return Refused{Refusal::no_free_node, "no node is up and not drained that could serve " + open.name};
+    return Refused{
+        Refusal::no_free_node,
+        worded(released::kNoNodeForGroup,
+               "cannot create group {0}: all nodes are down or drained; start or undrain a node", {open.name})};
   directory::StandingGroup standing{open.name, service->kind, GroupId{++state_.groups}, std::move(founders), false};
   standing.order = service->order;
   state_.standing.emplace(standing.name, standing);
@@ -312,9 +336,12 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::Identify
 
 Reply DirectoryService::on(const Context& /*context*/, const directory::SetHouseRules& set, Events& /*events*/) {
   if (set.limit && (set.limit->minor < 0 || set.limit->minor > auction::kMaxAmount))
-    return Refused{Refusal::bad_price, "a limit is 0 (none) to " + format({auction::kMaxAmount, set.limit->currency})};
+    return Refused{Refusal::bad_price,
+                   worded(released::kInvalidClusterLimit, "the bidding limit must be between 0 (no limit) and {0}",
+                          {format({auction::kMaxAmount, set.limit->currency})})};
   if (set.zone && !is_plain_text(*set.zone, 0, sale::kMaxName))
-    return Refused{Refusal::bad_text, "that is no name of a time zone"};
+    return Refused{Refusal::bad_text,
+                   worded(released::kInvalidZone, "invalid time zone; use a name such as Europe/Berlin")};
   auto& rules = state_.rules;
   rules = {set.accounts_required.value_or(rules.accounts_required),
            set.bidders_approved.value_or(rules.bidders_approved), set.limit.value_or(rules.limit),
@@ -375,9 +402,9 @@ Answer answer(const DirectoryState& state, const directory::AskAuction& ask) {
     return directory::AuctionAnswer{*auction, client_endpoints(state, *auction)};
   if (state.sales.contains(ask.auction))
     return Refused{Refusal::unknown_auction,
-                   ask.auction + " is a sale, whose lots are named like " + ask.auction + "/12A"};
+                   ask.auction + " is a sale, not an auction; name one of its lots, such as " + ask.auction + "/12A"};
   if (state.items.contains(ask.auction))
-    return Refused{Refusal::unknown_auction, "item " + ask.auction + " is on offer, its auction has not been started"};
+    return Refused{Refusal::unknown_auction, "the auction of item " + ask.auction + " has not been started"};
   return Refused{Refusal::unknown_auction, "there is no auction " + quoted(ask.auction)};
 }
 
@@ -403,8 +430,7 @@ Answer answer(const DirectoryState& state, const directory::AskStanding& /*ask*/
 Bytes DirectoryService::query(BytesView question) const {
   const auto asked = wire::decode_any<directory::Question>(question);
   if (!asked)
-    return wire::encode_any(
-        Answer{Refused{Refusal::malformed, "not a question to the directory: " + asked.error().message}});
+    return wire::encode_any(Answer{Refused{Refusal::malformed, "invalid metadata query: " + asked.error().message}});
   return wire::encode_any(std::visit([this](const auto& one) { return answer(state_, one); }, *asked));
 }
 
@@ -466,7 +492,7 @@ Result<void> DirectoryService::restore(BytesView snapshot) {
   if (!head) return tl::unexpected<Error>(head.error());
   auto state = DirectoryState::read_from(reader);
   if (!state) return tl::unexpected<Error>(state.error());
-  if (!reader.done()) return fail("the snapshot goes on after its end");
+  if (!reader.done()) return fail("the snapshot has unexpected data after its last record");
   state_ = *std::move(state);
   digest_ = head->digest;
   return {};

@@ -163,7 +163,7 @@ Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {
   if (header->nodes > directory::kMaxNodes || header->items > directory::kMaxItems ||
       header->auctions > directory::kMaxAuctions || header->standing > kStandingServices.size() ||
       header->sales > directory::kMaxSalesKnown)
-    return fail("the directory is over its limits");
+    return fail("the snapshot exceeds the limits of the metadata group");
   Result<DirectoryState> state{DirectoryState{}};
   state->joined = header->joined;
   state->lots = header->lots;
@@ -187,7 +187,7 @@ Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {
     else
       state->running.insert(id);
   }
-  if (!is_consistent(*state)) return fail("the directory's nodes, items and auctions do not fit together");
+  if (!is_consistent(*state)) return fail("the snapshot's nodes, items and auctions are inconsistent");
   return state;
 }
 

@@ -7,6 +7,8 @@
 
 #include "common/sale/lot_number.hpp"
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
+#include "node/likes/released_words.hpp"
 #include "node/services/mistakes.hpp"
 #include "node/services/records.hpp"
 
@@ -43,6 +45,7 @@ bool is_lot(std::string_view id) {
 }  // namespace
 
 Bytes LikesService::apply(const Context& context, BytesView command, Events& events) {
+  const WordingScope wording(context.level);
   Bytes reply = wire::encode_any(execute(context, command, events));
   digest_ = fold(digest_, context, command, reply);
   return reply;
@@ -50,27 +53,34 @@ Bytes LikesService::apply(const Context& context, BytesView command, Events& eve
 
 likes::Reply LikesService::execute(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<likes::Command>(bytes, context.level);
-  if (!command) return likes::Refused{"not a command of the likes: " + command.error().message};
+  if (!command)
+    return likes::Refused{
+        worded(released::kMalformedLikesCommand, "invalid likes command: {0}", {command.error().message})};
   return on_like(std::get<likes::Like>(*command), context.level, events);
 }
 
 likes::Liked LikesService::on_like(const likes::Like& like, Level level, Events& events) {
   if (!is_thing(like.thing) && !(level > kFirstLevel && is_lot(like.thing)))
     return refuse(likes::Verdict::bad_thing, like.thing,
-                  quoted(like.thing) + " is neither an item nor an auction: lot-7, or lot-7.2 for its second auction");
+                  worded(released::kInvalidLikeTarget,
+                         "{0} is not a valid item, auction or lot ID; use an ID such as lot-7, lot-7.2 or winter/12A",
+                         {quoted(like.thing)}));
   if (like.count == 0 || like.count > likes::kMostAtOnce)
     return refuse(likes::Verdict::bad_count, like.thing,
-                  std::to_string(like.count) + " likes at once are not taken, 1 to " +
-                      std::to_string(likes::kMostAtOnce) + " are");
+                  worded(released::kInvalidLikeCount, "cannot add {0} likes in one request; send 1 to {1}",
+                         {like.count, likes::kMostAtOnce}));
   const auto before = total_of(like.thing);
   if (before == 0 && totals_.size() >= likes::kMaxThings)
-    return refuse(likes::Verdict::limit_exceeded, like.thing,
-                  std::to_string(likes::kMaxThings) + " things have likes already, more are not counted");
+    return refuse(
+        likes::Verdict::limit_exceeded, like.thing,
+        worded(released::kTooManyLiked, "cannot count the like: the cluster has reached its limit of {0} liked items",
+               {likes::kMaxThings}));
   const auto room = std::numeric_limits<std::uint64_t>::max() - before;
   if (like.count > room)
     return refuse(
         likes::Verdict::limit_exceeded, like.thing,
-        like.thing + " has " + std::to_string(before) + " likes, and room for " + std::to_string(room) + " more");
+        worded(released::kLikeOverflow, "cannot count the likes: {0} has {1}, and its counter allows only {2} more",
+               {like.thing, before, room}));
   const bool maximum = cluster::broken(cluster::Mistake::likes_maxima);
   const auto total = maximum ? std::max<std::uint64_t>(before, like.count) : before + like.count;
   totals_[like.thing] = total;
@@ -92,7 +102,7 @@ Bytes LikesService::query(BytesView question) const {
   const auto asked = wire::decode_any<likes::Question>(question);
   likes::Answer answer;
   if (!asked)
-    answer = likes::Refused{"not a question to the likes: " + asked.error().message};
+    answer = likes::Refused{"invalid likes query: " + asked.error().message};
   else if (const auto* ask = std::get_if<likes::AskCount>(&*asked))
     answer = likes::Counts{{{ask->thing, total_of(ask->thing)}}, {}};
   else
@@ -126,17 +136,17 @@ Result<void> LikesService::restore(BytesView snapshot) {
   if (!head) return tl::unexpected<Error>(head.error());
   const auto header = reader.next_as<LikesHeader>();
   if (!header) return tl::unexpected<Error>(header.error());
-  if (header->things > likes::kMaxThings) return fail("too many things have likes");
+  if (header->things > likes::kMaxThings) return fail("the snapshot contains too many like counters");
   std::map<std::string, std::uint64_t> totals;
   for (std::uint64_t i = 0; i < header->things; ++i) {
     auto count = reader.next_as<likes::Count>();
     if (!count) return tl::unexpected<Error>(count.error());
     const bool in_order = totals.empty() || totals.rbegin()->first < count->thing;
     if (!in_order || !(is_thing(count->thing) || is_lot(count->thing)) || count->total == 0)
-      return fail("the counts are of no things, or out of order");
+      return fail("the snapshot's like counters are invalid or out of order");
     totals.emplace_hint(totals.end(), std::move(count->thing), count->total);
   }
-  if (!reader.done()) return fail("the snapshot goes on after its end");
+  if (!reader.done()) return fail("the snapshot has unexpected data after its last record");
   totals_ = std::move(totals);
   digest_ = head->digest;
   return {};

@@ -5,6 +5,8 @@
 
 #include "common/text/room_rules.hpp"
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
+#include "node/rooms/released_words.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel {
@@ -16,20 +18,31 @@ using chat::RoomReply;
 
 namespace {
 
+/// A waiting time for people: rounded up to whole seconds, or to whole minutes if it is longer than two.
+std::string rounded_up(Duration wait) {
+  return in_words(wait > std::chrono::minutes(2) ? std::chrono::ceil<std::chrono::minutes>(wait)
+                                                 : std::chrono::ceil<std::chrono::seconds>(wait));
+}
+
 RoomObjection bad_name(const std::string& name) {
-  const std::string why = is_auctioneer(name)
-                              ? "the auctioneer is nobody in a room"
-                              : "a name has 1 to " + std::to_string(chat::kMaxName) +
-                                    " bytes of UTF-8, no control or unseen characters, no space at either end";
-  return {chat::Verdict::bad_name, quoted(name) + " is no name here: " + why};
+  if (is_auctioneer(name))
+    return {chat::Verdict::bad_name,
+            worded(released::kReservedName, "the name {0} is reserved for the auctioneer; choose another name",
+                   {quoted(name)})};
+  return {chat::Verdict::bad_name, worded(released::kInvalidMemberName,
+                                          "{0} is not a valid name; use 1 to {1} bytes of UTF-8, without control or "
+                                          "invisible characters or a space at either end",
+                                          {quoted(name), chat::kMaxName})};
 }
 
 RoomObjection name_taken(const RoomBook& room, const Context& context, const Member& holder) {
   const Duration left = std::max(holder.lease_end - context.time, Duration::zero());
-  return {chat::Verdict::name_taken,
-          holder.name + " is somebody else in " + room.name +
-              "; take another name, or this one when they have gone, in " + in_words(left) + " if they stay silent",
-          left};
+  return {
+      chat::Verdict::name_taken,
+      worded(released::kMemberNameTaken,
+             "another user in {1} has the name {0}; choose another name, or retry in {3} if that user has disconnected",
+             {holder.name, room.name, in_words(left), rounded_up(left)}),
+      left};
 }
 
 /// That who speaks is in the room, under that name. Who is not learns nothing of a private room's members.
@@ -37,18 +50,24 @@ MaybeRefused check_present(const RoomBook& room, const Context& context, const c
   if (room.members.has(who)) return {};
   const auto* other = room.members.find(who.name);
   if (other && !room.by_invitation) return name_taken(room, context, *other);
-  return RoomObjection{chat::Verdict::not_present, quoted(who.name) + " is not in " + room.name + "; enter it first"};
+  return RoomObjection{
+      chat::Verdict::not_present,
+      worded(released::kNotInRoom, "{0} is not in {1}; join the room first", {quoted(who.name), room.name})};
 }
 
 MaybeRefused check_target(const RoomBook& room, const std::string& name) {
   if (room.members.find(name)) return {};
-  return RoomObjection{chat::Verdict::not_present, "nobody in " + room.name + " is called " + quoted(name)};
+  return RoomObjection{chat::Verdict::not_present,
+                       worded(released::kUnknownMember, "{1} is not in {0}; check the name in the list of members",
+                              {room.name, quoted(name)})};
 }
 
 MaybeRefused check_moderator(const RoomBook& room, const Context& context, const chat::Speaker& who) {
   if (auto objection = check_present(room, context, who)) return objection;
   if (who.of_house || room.standing.moderates(who.person)) return {};
-  return RoomObjection{chat::Verdict::not_moderator, who.name + " does not moderate " + room.name};
+  return RoomObjection{chat::Verdict::not_moderator,
+                       worded(released::kNotModerator, "{0} is not a moderator of {1}; ask a moderator to do this",
+                              {who.name, room.name})};
 }
 
 /// A public room that nobody moderates is everybody's who is in it.
@@ -59,7 +78,8 @@ MaybeRefused check_may_appoint(const RoomBook& room, const Context& context, con
 
 RoomObjection limit_exceeded(const RoomBook& room, const std::string& whom) {
   return {chat::Verdict::limit_exceeded,
-          room.name + " has " + std::to_string(chat::kMaxListed) + " " + whom + " already, more it does not take"};
+          worded(released::kRoomListFull, "{0} has reached its limit of {1} {2}; remove one first",
+                 {room.name, chat::kMaxListed, whom})};
 }
 
 /// Whether this person could come in again under a free name, or one that is theirs.
@@ -70,12 +90,14 @@ bool may_come_in(const RoomBook& room, const chat::Speaker& who) {
 
 MaybeRefused check_text(const RoomBook& room, const std::string& text) {
   if (text.size() > room.rules.bytes)
-    return RoomObjection{chat::Verdict::too_long, "a text of " + std::to_string(text.size()) + " bytes, at most " +
-                                                      std::to_string(room.rules.bytes) + " are allowed in " +
-                                                      room.name};
+    return RoomObjection{
+        chat::Verdict::too_long,
+        worded(released::kMessageTooLong, "the message has {0} bytes, but {2} allows at most {1}; shorten it",
+               {text.size(), room.rules.bytes, room.name})};
   if (is_sayable(text, room.rules.bytes)) return {};
-  return RoomObjection{chat::Verdict::bad_text,
-                       "a text is UTF-8, without control characters, and has something besides spaces"};
+  return RoomObjection{
+      chat::Verdict::bad_text,
+      worded(released::kInvalidMessage, "a message must not be blank, and must be UTF-8 without control characters")};
 }
 
 MaybeRefused check(const RoomBook& room, const Context& context, const chat::Enter& enter) {
@@ -83,13 +105,15 @@ MaybeRefused check(const RoomBook& room, const Context& context, const chat::Ent
   if (auto objection = check_speaker(who)) return objection;
   if (!may_come_in(room, who))
     return RoomObjection{chat::Verdict::not_invited,
-                         who.name + " is not invited to " + room.name + "; whoever moderates it can do so"};
+                         worded(released::kNotInvited, "{0} is not invited to {1}; ask a moderator for an invitation",
+                                {who.name, room.name})};
   const auto* holder = room.members.find(who.name);
   if (holder && holder->person == who.person) return {};
   if (holder && !cluster::broken(cluster::Mistake::names_twice)) return name_taken(room, context, *holder);
   if (room.members.size() >= room.most_members())
     return RoomObjection{chat::Verdict::room_full,
-                         room.name + " is full: " + std::to_string(room.most_members()) + " are in it"};
+                         worded(released::kRoomFull, "{0} has reached its limit of {1} members; try again later",
+                                {room.name, room.most_members()})};
   return {};
 }
 
@@ -103,14 +127,17 @@ MaybeRefused check(const RoomBook& room, const Context& context, const chat::Say
   if (const auto until = room.standing.muted_until(say.who.person, context.time)) {
     const Duration left = *until - context.time;
     return RoomObjection{chat::Verdict::muted,
-                         say.who.name + " is muted in " + room.name + " for another " + in_words(left), left};
+                         worded(released::kMuted, "{0} is muted in {1}; try again in {3}",
+                                {say.who.name, room.name, in_words(left), rounded_up(left)}),
+                         left};
   }
   if (const Duration wait = room.pace.wait(say.who.person, room.rules, context.time); wait > Duration::zero())
-    return RoomObjection{chat::Verdict::too_fast,
-                         "too fast: in " + room.name + " one may say " + std::to_string(room.rules.burst) +
-                             " texts in a row and then one in " + in_words(room.rules.pace) + "; wait " +
-                             in_words(wait),
-                         wait};
+    return RoomObjection{
+        chat::Verdict::too_fast,
+        worded(released::kTooFast,
+               "too fast: {0} allows {1} messages in a row and then one every {2}; try again in {4}",
+               {room.name, room.rules.burst, in_words(room.rules.pace), in_words(wait), rounded_up(wait)}),
+        wait};
   return {};
 }
 
@@ -120,7 +147,9 @@ MaybeRefused check(const RoomBook& room, const Context& context, const chat::Sta
 
 MaybeRefused check(const RoomBook& room, const Context& context, const chat::Invite& invite) {
   if (!room.by_invitation)
-    return RoomObjection{chat::Verdict::bad_room, "everybody may enter " + room.name + ", nobody needs an invitation"};
+    return RoomObjection{chat::Verdict::bad_room,
+                         worded(released::kPublicRoomInvitation,
+                                "{0} is a public room, so users can join without an invitation", {room.name})};
   if (auto objection = check_moderator(room, context, invite.who)) return objection;
   if (!is_member_name(invite.name)) return bad_name(invite.name);
   if (invite.invited && !room.standing.is_invited(invite.name) && room.standing.invited() >= chat::kMaxListed)
@@ -133,10 +162,11 @@ MaybeRefused check(const RoomBook& room, const Context& context, const chat::Mut
   if (auto objection = check_target(room, mute.name)) return objection;
   if (mute.length < Duration::zero() || mute.length > chat::kMaxMute)
     return RoomObjection{chat::Verdict::limit_exceeded,
-                         "one is muted for at most " + in_words(chat::kMaxMute) + "; 0 lets them speak again"};
+                         worded(released::kInvalidMuteLength, "a mute can last at most {0}; use 0 to unmute",
+                                {in_words(chat::kMaxMute)})};
   const bool is_new = !room.standing.muted_until(room.members.find(mute.name)->person, context.time);
   if (is_new && mute.length > Duration::zero() && room.standing.muted(context.time) >= chat::kMaxListed)
-    return limit_exceeded(room, "muted ones");
+    return limit_exceeded(room, worded(released::kMutedUsers, "muted users"));
   return {};
 }
 
@@ -152,11 +182,10 @@ MaybeRefused check(const RoomBook& room, const Context& context, const chat::App
 MaybeRefused check(const RoomBook& room, const Context& context, const chat::SetRules& set) {
   if (auto objection = check_may_appoint(room, context, set.who)) return objection;
   if (are_within_bounds(set.rules)) return {};
-  return RoomObjection{chat::Verdict::bad_rules,
-                       "a room keeps 0 to " + std::to_string(chat::kMostKept) + " lines, of 1 to " +
-                           std::to_string(chat::kMostBytes) +
-                           " bytes each; one may say 1 to 1000 texts in a row, then one in 0 s to 1 h, and has left "
-                           "after a silence of 1 s to 24 h"};
+  return RoomObjection{chat::Verdict::bad_rules, worded(released::kInvalidRoomRules,
+                                                        "invalid room rules; keep must be 0 to {0} lines, bytes 1 to "
+                                                        "{1}, burst 1 to 1000, pace 0 s to 1 h, and lease 1 s to 24 h",
+                                                        {chat::kMostKept, chat::kMostBytes})};
 }
 
 }  // namespace
@@ -164,9 +193,9 @@ MaybeRefused check(const RoomBook& room, const Context& context, const chat::Set
 MaybeRefused check_speaker(const chat::Speaker& who) {
   if (!is_member_name(who.name)) return bad_name(who.name);
   if (!is_secret(who.person))
-    return RoomObjection{chat::Verdict::bad_secret, "a person's secret has " + std::to_string(chat::kSecretBytes) +
-                                                        " bytes, this one has " +
-                                                        std::to_string(who.person.bytes.size())};
+    return RoomObjection{chat::Verdict::bad_secret,
+                         worded(released::kInvalidUserSecret, "the user's secret must have {0} bytes, but has {1}",
+                                {chat::kSecretBytes, who.person.bytes.size()})};
   return {};
 }
 
@@ -293,12 +322,9 @@ RoomReply Room::on(const Context& context, const chat::Appoint& appoint, Events&
   const bool is_new = appoint.moderator ? book_.standing.appoint(person) : book_.standing.dismiss(person);
   const std::string state = appoint.name + (appoint.moderator ? " moderates " : " does not moderate ") + book_.name;
   if (!is_new) return done(appoint.who, 0, state + ", as before");
-  return done(
-      appoint.who,
-      note(context, appoint.who,
-           (appoint.moderator ? "makes " + appoint.name + " a moderator" : "takes moderating from " + appoint.name),
-           events),
-      state);
+  std::string notice = appoint.moderator ? "makes " + appoint.name + " a moderator"
+                                         : worded(released::kDismisses, "removes {0} as a moderator", {appoint.name});
+  return done(appoint.who, note(context, appoint.who, std::move(notice), events), state);
 }
 
 RoomReply Room::on(const Context& context, const chat::SetRules& set, Events& events) {
@@ -349,7 +375,8 @@ RoomReply Room::refuse(const chat::Speaker& who, RoomObjection objection) const 
 
 chat::Answer Room::state(const chat::AskRoom& ask, const Serving& serving) const {
   if (book_.by_invitation && !book_.members.has(ask.who))
-    return chat::NoRoom{chat::Verdict::not_present, "only who is in " + book_.name + " can look into it"};
+    return chat::NoRoom{chat::Verdict::not_present,
+                        "room " + book_.name + " is private; join it to see its members and messages"};
   chat::RoomState state;
   state.room = book_.name;
   state.rules = book_.rules;

@@ -72,7 +72,7 @@ void RoomMembers::append_to(Bytes& snapshot) const {
 Result<RoomMembers> RoomMembers::read_from(RecordReader& reader) {
   const auto header = reader.next_as<MembersHeader>();
   if (!header) return tl::unexpected<Error>(header.error());
-  if (header->members > chat::kMaxMembers) return fail("more are in the room than it has room for");
+  if (header->members > chat::kMaxMembers) return fail("the room has too many members");
   RoomMembers members;
   for (std::uint64_t i = 0; i < header->members; ++i) {
     const auto member = reader.next_as<Member>();
@@ -80,7 +80,7 @@ Result<RoomMembers> RoomMembers::read_from(RecordReader& reader) {
     const bool sound = is_member_name(member->name) && is_secret(member->person) && is_entry_time(member->since) &&
                        is_entry_time(member->lease_end);
     const bool in_order = members.size() == 0 || members.by_name_.rbegin()->first < member->name;
-    if (!sound || !in_order) return fail("the room's members are none, or out of order");
+    if (!sound || !in_order) return fail("the room's members are invalid or out of order");
     members.add(*member);
   }
   return members;
@@ -161,7 +161,7 @@ void RoomStanding::append_to(Bytes& snapshot) const {
 Result<RoomStanding> RoomStanding::read_from(RecordReader& reader) {
   const auto record = reader.next_as<StandingRecord>();
   if (!record) return tl::unexpected<Error>(record.error());
-  if (!is_sound(*record)) return fail("the room's moderators, invited and muted ones are none, or out of order");
+  if (!is_sound(*record)) return fail("the room's moderators, invitations or mutes are invalid or out of order");
   RoomStanding standing(record->steward);
   standing.moderators_ = {record->moderators.begin(), record->moderators.end()};
   standing.invited_ = {record->invited.begin(), record->invited.end()};
@@ -222,14 +222,14 @@ void RoomPace::append_to(Bytes& snapshot) const {
 Result<RoomPace> RoomPace::read_from(RecordReader& reader) {
   const auto header = reader.next_as<PaceHeader>();
   if (!header) return tl::unexpected<Error>(header.error());
-  if (header->accounts > kMaxAccounts) return fail("the room counts the texts of too many");
+  if (header->accounts > kMaxAccounts) return fail("the room has too many rate-limit records");
   RoomPace pace;
   for (std::uint64_t i = 0; i < header->accounts; ++i) {
     const auto account = reader.next_as<Account>();
     if (!account) return tl::unexpected<Error>(account.error());
     const bool in_order = pace.paid_at_.empty() || pace.paid_at_.rbegin()->first < account->person;
     if (!in_order || !is_secret(account->person) || !is_entry_time(account->paid_at))
-      return fail("the accounts of a room's pace are none, or out of order");
+      return fail("the room's rate-limit records are invalid or out of order");
     pace.paid_at_.emplace(account->person, account->paid_at);
     pace.by_time_.emplace(account->paid_at, account->person);
   }
@@ -319,7 +319,7 @@ Result<RoomLines> RoomLines::read_from(RecordReader& reader, std::size_t keep) {
   if (!header) return tl::unexpected<Error>(header.error());
   if (header->kept > keep || header->last == std::numeric_limits<std::uint64_t>::max() ||
       !is_entry_time(header->last_time))
-    return fail("the room's lines are over their limits");
+    return fail("the room's history exceeds its limits");
   RoomLines lines;
   lines.last_ = header->last;
   lines.last_time_ = header->last_time;
@@ -328,13 +328,13 @@ Result<RoomLines> RoomLines::read_from(RecordReader& reader, std::size_t keep) {
     if (!line) return tl::unexpected<Error>(line.error());
     const std::uint64_t before = lines.kept_.empty() ? 0 : lines.kept_.back().number;
     if (!is_sound(*line) || line->number <= before || line->number > lines.last_)
-      return fail("the room's lines are none that are kept, or out of order");
+      return fail("the room's history is invalid or out of order");
     lines.text_ += line->text.size();
     lines.bids_ += line->kind == chat::LineKind::bid ? 1 : 0;
     lines.kept_.push_back(*std::move(line));
   }
   if (lines.bids_ > kKeptBids || lines.text_ > chat::kMostKeptText)
-    return fail("the room's lines are over their limits");
+    return fail("the room's history exceeds its limits");
   return lines;
 }
 
@@ -371,7 +371,7 @@ void RoomBook::append_to(Bytes& snapshot) const {
 Result<RoomBook> RoomBook::read_from(RecordReader& reader) {
   auto record = reader.next_as<RoomRecord>();
   if (!record) return tl::unexpected<Error>(record.error());
-  if (!is_sound(*record)) return fail("a room that is none");
+  if (!is_sound(*record)) return fail("the snapshot contains an invalid room");
   auto members = RoomMembers::read_from(reader);
   if (!members) return tl::unexpected<Error>(members.error());
   auto standing = RoomStanding::read_from(reader);

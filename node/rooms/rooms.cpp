@@ -5,6 +5,8 @@
 
 #include "common/text/room_rules.hpp"
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
+#include "node/rooms/released_words.hpp"
 
 namespace gavel {
 namespace {
@@ -16,9 +18,10 @@ struct RoomsHeader {
 };
 
 RoomObjection unknown_room(const std::string& name) {
-  return {chat::Verdict::unknown_room, "there is no room " + quoted(name) + " here; there is " +
-                                           std::string(chat::kLobby) + ", and private rooms begin with " +
-                                           chat::kPrivateMark};
+  return {
+      chat::Verdict::unknown_room,
+      worded(released::kUnknownRoom, "room {0} does not exist; use {1}, or a private room whose name begins with {2}",
+             {quoted(name), chat::kLobby, std::string(1, chat::kPrivateMark)})};
 }
 
 /// Of no room in particular.
@@ -37,6 +40,7 @@ RoomsService::RoomsService() { rooms_.emplace(chat::kLobby, Room(public_room(std
 // ---- commands ---------------------------------------------------------------------------------------------------
 
 Bytes RoomsService::apply(const Context& context, BytesView command, Events& events) {
+  const WordingScope wording(context.level);
   Bytes reply = wire::encode_any(execute(context, command, events));
   digest_ = fold(digest_, context, command, reply);
   return reply;
@@ -44,7 +48,9 @@ Bytes RoomsService::apply(const Context& context, BytesView command, Events& eve
 
 chat::Reply RoomsService::execute(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<chat::Command>(bytes, context.level);
-  if (!command) return chat::Refused{"not a command of the chat: " + command.error().message};
+  if (!command)
+    return chat::Refused{
+        worded(released::kMalformedChatCommand, "invalid chat command: {0}", {command.error().message})};
   return std::visit([&](const auto& one) { return on(context, one, events); }, *command);
 }
 
@@ -64,21 +70,28 @@ chat::RoomReply RoomsService::on(const Context& context, const chat::OpenRoom& o
 
 MaybeRefused RoomsService::check_opening(const chat::OpenRoom& open) const {
   if (!is_private_room(open.room))
-    return RoomObjection{chat::Verdict::bad_room, quoted(open.room) +
-                                                      " is no name for a private room: '@', then lower-case letters, "
-                                                      "digits and single dashes, like @friends"};
+    return RoomObjection{chat::Verdict::bad_room,
+                         worded(released::kInvalidRoomName,
+                                "{0} is not a valid name for a private room; use '@' followed by lower-case letters, "
+                                "digits and single dashes, such as @friends",
+                                {quoted(open.room)})};
   if (auto objection = check_speaker(open.who)) return objection;
   if (!is_secret(open.key))
-    return RoomObjection{chat::Verdict::bad_secret, "a room's key has " + std::to_string(chat::kSecretBytes) +
-                                                        " bytes, this one has " +
-                                                        std::to_string(open.key.bytes.size())};
+    return RoomObjection{chat::Verdict::bad_secret,
+                         worded(released::kInvalidRoomKey, "the room's key must have {0} bytes, but has {1}",
+                                {chat::kSecretBytes, open.key.bytes.size()})};
   if (rooms_.contains(open.room))
-    return RoomObjection{chat::Verdict::room_taken, "there is a room " + open.room + " already; take another name"};
+    return RoomObjection{chat::Verdict::room_taken,
+                         worded(released::kRoomExists, "room {0} already exists; choose another name", {open.room})};
   if (has_topic(topic_of_private_room(open.key)))
-    return RoomObjection{chat::Verdict::bad_secret, "another room has this key; draw one at random"};
+    return RoomObjection{
+        chat::Verdict::bad_secret,
+        worded(released::kRoomKeyTaken, "another room already uses this key; generate a new random key")};
   if (rooms_.size() > chat::kMaxRooms && empty_.empty())
-    return RoomObjection{chat::Verdict::limit_exceeded, "there are " + std::to_string(chat::kMaxRooms) +
-                                                            " private rooms with people in them, more there cannot be"};
+    return RoomObjection{chat::Verdict::limit_exceeded,
+                         worded(released::kTooManyRooms,
+                                "cannot create the room: all {0} private rooms are in use; try again when one is empty",
+                                {chat::kMaxRooms})};
   return {};
 }
 
@@ -151,8 +164,7 @@ Bytes RoomsService::deadline_command() const { return wire::encode_any(chat::Com
 
 Bytes RoomsService::query(BytesView question) const {
   const auto asked = wire::decode_any<chat::Question>(question);
-  if (!asked)
-    return wire::encode_any(chat::Answer{chat::Refused{"not a question to the chat: " + asked.error().message}});
+  if (!asked) return wire::encode_any(chat::Answer{chat::Refused{"invalid chat query: " + asked.error().message}});
   return wire::encode_any(std::visit([this](const auto& ask) { return answer(ask); }, *asked));
 }
 
@@ -193,8 +205,8 @@ Result<void> RoomsService::restore(BytesView snapshot) {
   if (!head) return tl::unexpected<Error>(head.error());
   auto header = reader.next_as<RoomsHeader>();
   if (!header) return tl::unexpected<Error>(header.error());
-  if (header->rooms > chat::kMaxRooms + 1) return fail("there are too many rooms");
-  if (!header->serving.is_sound()) return fail("the rooms' group is served by nobody that could be");
+  if (header->rooms > chat::kMaxRooms + 1) return fail("the snapshot contains too many rooms");
+  if (!header->serving.is_sound()) return fail("the snapshot's list of replicas is invalid");
   RoomsService restored;
   restored.rooms_.clear();
   restored.serving_ = std::move(header->serving);
@@ -205,11 +217,11 @@ Result<void> RoomsService::restore(BytesView snapshot) {
     if (!book) return tl::unexpected<Error>(book.error());
     const bool in_order = restored.rooms_.empty() || restored.rooms_.rbegin()->first < book->name;
     if (!in_order || !topics.insert(book->topic).second || book->by_invitation == (book->name == chat::kLobby))
-      return fail("the rooms are out of order, or none that could be here");
+      return fail("the snapshot's rooms are invalid or out of order");
     restored.rooms_.emplace(book->name, Room(*book));
   }
-  if (!restored.rooms_.contains(std::string(chat::kLobby))) return fail("there is no lobby");
-  if (!reader.done()) return fail("the snapshot goes on after its end");
+  if (!restored.rooms_.contains(std::string(chat::kLobby))) return fail("the snapshot has no lobby");
+  if (!reader.done()) return fail("the snapshot has unexpected data after its last record");
   for (const auto& [name, room] : restored.rooms_) restored.file(room);
   *this = std::move(restored);
   return {};

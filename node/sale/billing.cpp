@@ -8,6 +8,8 @@
 #include "common/sale/charges.hpp"
 #include "common/sale/mistakes.hpp"
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
+#include "node/sale/released_words.hpp"
 #include "node/sale/sale_book.hpp"
 
 namespace gavel::sale {
@@ -49,6 +51,10 @@ bool is_within_bounds(const Invoice& invoice) {
          is_within(invoice.credited, kMostOfInvoice);
 }
 
+std::string nothing_due() {
+  return worded(released::kNothingDue, "the invoice has no balance due, so there is nothing to pay");
+}
+
 }  // namespace
 
 // ---- invoices ---------------------------------------------------------------------------------------------------
@@ -84,7 +90,10 @@ std::vector<Invoice> Billing::due(const SaleBook& book, Paddle only) const {
 }
 
 Result<void> Billing::issue(const SaleBook& book, std::vector<Invoice> due) {
-  if (!due.empty() && lines_ >= kMostLinesInAll) return fail("the sale was billed anew too often");
+  if (!due.empty() && lines_ >= kMostLinesInAll)
+    return fail(worded(released::kTooManyInvoices,
+                       "cannot issue invoices: the sale has reached its limit of {0} invoice lines",
+                       {kMostLinesInAll}));
   for (Invoice& invoice : due) {
     if (invoice.corrects != 0) {
       invoices_[invoice.corrects - 1].credited -= sum_of(invoice).total();
@@ -149,8 +158,12 @@ Result<Invoice*> Billing::payable(const SaleBook& book, std::uint32_t number) {
   if (number == 0 || number > invoices_.size()) return fail("there is no invoice " + std::to_string(number));
   Invoice& invoice = invoices_[number - 1];
   if (invoice.corrects != 0)
-    return fail(book.invoice_name(number) + " is a credit note: it counts with " + book.invoice_name(invoice.corrects));
-  if (invoice.payments.size() >= kMostPayments) return fail("the invoice has as many payments as it can have");
+    return fail(worded(released::kCreditNote,
+                       "{0} is a credit note and cannot be paid; use the invoice that it corrects, {1}",
+                       {book.invoice_name(number), book.invoice_name(invoice.corrects)}));
+  if (invoice.payments.size() >= kMostPayments)
+    return fail(worded(released::kTooManyPayments,
+                       "cannot add a payment: the invoice has reached its limit of {0} payments", {kMostPayments}));
   return &invoice;
 }
 
@@ -158,22 +171,29 @@ Result<void> Billing::enter(const SaleBook& book, const EnterPayment& payment) {
   const auto found = payable(book, payment.invoice);
   if (!found) return fail(found.error().message);
   Invoice& invoice = **found;
-  if (payment.method >= Method::service) return fail("only payments by bank and in cash are entered");
+  if (payment.method >= Method::service)
+    return fail(worded(released::kInvalidPaymentMethod, "you can record only payments by bank transfer or in cash"));
   if (!is_plain_text(payment.reference, 0, kMaxName))
-    return fail("a reference is text of " + std::to_string(kMaxName) + " bytes at most");
+    return fail(worded(released::kInvalidReference, "the payment reference must be plain text of at most {0} bytes",
+                       {kMaxName}));
   const auto is_same = [&](const Payment& one) {
     return one.reference == payment.reference && (one.amount < 0) == payment.refund;
   };
   if (!payment.reference.empty() && std::any_of(invoice.payments.begin(), invoice.payments.end(), is_same))
-    return fail("the payment " + gavel::quoted(payment.reference) + " was entered before");
+    return fail(worded(released::kDuplicatePayment,
+                       "payment {0} is already recorded on this invoice; use another reference for a new payment",
+                       {gavel::quoted(payment.reference)}));
   const Amount open = open_of(invoice);
   const Amount amount = payment.amount != 0 ? payment.amount : payment.refund ? -open : open;
+  if (amount <= 0 && !payment.refund) return fail(nothing_due());
   if (amount <= 0)
-    return fail(payment.refund ? "nothing was paid too much: name the amount that is paid back"
-                               : "nothing of the invoice is open");
-  if (const Amount most = payment.refund ? paid_of(invoice) : open; amount > most)
-    return fail("that is more than the " + format({std::max<Amount>(most, 0), book.terms().limit.currency}) +
-                (payment.refund ? " that were paid" : " that are open"));
+    return fail(worded(released::kNotOverpaid, "the invoice is not overpaid; specify the amount to refund"));
+  if (const Amount most = payment.refund ? paid_of(invoice) : open; amount > most) {
+    const std::string limit = format({std::max<Amount>(most, 0), book.terms().limit.currency});
+    if (payment.refund)
+      return fail(worded(released::kRefundTooLarge, "the refund exceeds the {0} paid on this invoice", {limit}));
+    return fail(worded(released::kPaymentTooLarge, "the payment exceeds the balance due of {0}", {limit}));
+  }
   cancel_charge(invoice);
   invoice.payments.push_back(
       {book.record().now, payment.refund ? -amount : amount, payment.method, PaymentState::made, payment.reference});
@@ -184,12 +204,18 @@ Result<void> Billing::begin(const SaleBook& book, const Pay& pay) {
   const auto found = payable(book, pay.invoice);
   if (!found) return fail(found.error().message);
   Invoice& invoice = **found;
-  if (invoice.bidder != pay.bidder) return fail("that is no invoice of " + gavel::quoted(pay.bidder));
+  if (invoice.bidder != pay.bidder)
+    return fail(worded(released::kNotOwnInvoice, "the invoice does not belong to {0}; check the invoice number",
+                       {gavel::quoted(pay.bidder)}));
   if (is_being_paid(invoice) && !broken(Mistake::charges_twice)) return {};
-  if (open_of(invoice) <= 0) return fail("nothing of the invoice is open");
+  if (open_of(invoice) <= 0) return fail(nothing_due());
   if (awaits_credit(book, invoice))
-    return fail("a result or the terms have changed since that invoice: pay when the house has corrected it");
-  if (invoice.payments.size() >= kMostPayments / 2) return fail("it was tried too often: pay by bank or in cash");
+    return fail(worded(released::kInvoiceOutdated,
+                       "the invoice is out of date because a result or the terms changed; pay after the auction house "
+                       "has corrected it"));
+  if (invoice.payments.size() >= kMostPayments / 2)
+    return fail(worded(released::kTooManyAttempts,
+                       "the invoice has too many payment attempts; pay by bank transfer or in cash"));
   // An invoice that is in a backup has the same keys after a restore, which prevents a second charge. Later invoices
   // have the restore's series in their keys, because other buyers may have used the plain ones.
   const auto [series, serial] = place_in_series(book.record().restores, invoice.number);
@@ -235,7 +261,7 @@ Result<void> Billing::read_from(RecordReader& reader, const SaleBook& book) {
   for (Invoice& invoice : record->invoices) {
     if (invoice.number != invoices_.size() + 1 || invoice.corrects >= invoice.number || invoice.paddle == 0 ||
         invoice.paddle > book.bidders() || !is_within_bounds(invoice))
-      return fail("an invoice that cannot be");
+      return fail("the snapshot contains an invalid invoice");
     file(std::move(invoice));
   }
   return {};

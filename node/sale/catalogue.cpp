@@ -6,12 +6,21 @@
 #include <utility>
 
 #include "common/sale/charges.hpp"
+#include "common/text/wording.hpp"
+#include "node/sale/released_words.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
 namespace {
 
-constexpr const char* kChangedMeanwhile = "somebody else has changed the catalogue meanwhile: try again";
+std::string catalogue_changed() {
+  return worded(released::kCatalogueChanged, "another user changed the catalogue at the same time; try again");
+}
+
+std::string too_many_lots() {
+  return worded(released::kTooManyLots, "a sale can have at most {0} lots; put the other lots in another sale",
+                {kMaxLots});
+}
 
 /// Somebody may rely on its terms.
 bool is_on_offer(const Lot& lot) { return lot.state() != State::planned || lot.size() > 0; }
@@ -19,7 +28,8 @@ bool is_on_offer(const Lot& lot) { return lot.state() != State::planned || lot.s
 Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::string& reason, bool imported) {
   if (auto sound = check_lot(after, book.terms()); !sound) return sound;
   if (!after.picture_hash.empty() && book.pictures().find(after.picture_hash).empty())
-    return fail("lot " + after.number + ": its picture has not come");
+    return fail(
+        worded(released::kPictureMissing, "lot {0}: its picture was not uploaded; upload it again", {after.number}));
   const auto known = book.find(after.number);
   if (!known || book.lot(*known).terms() == after) return {};
   const Lot& lot = book.lot(*known);
@@ -28,9 +38,12 @@ Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::s
     return fits;
   for (const Paddle paddle : lot.paddles())
     if (is_seller(book.bidder(paddle).name, after) && lot.highest_of(paddle) != 0)
-      return fail("lot " + after.number + ": that seller has bid for it; void those bids first");
-  if (is_on_offer(lot) && !is_reason(reason)) return fail(kNoReason);
-  if (lot.record().notes.size() >= kMaxNotes) return fail("lot " + after.number + " was corrected too often");
+      return fail(worded(released::kSellerHasBid, "lot {0}: the new seller has bid on this lot; void those bids first",
+                         {after.number}));
+  if (is_on_offer(lot) && !is_reason(reason)) return fail(reason_required());
+  if (lot.record().notes.size() >= kMaxNotes)
+    return fail(
+        worded(released::kTooManyCorrections, "cannot correct lot {0}: its audit trail is full", {after.number}));
   return {};
 }
 
@@ -89,16 +102,22 @@ Reply SaleService::on(const Context& context, const SetTerms& set, Events& event
   if (set.from_level_2) after.full_disclosure = record.terms.full_disclosure;
   if (after == record.terms) return Done{};
   if (auto sound = check_terms(after); !sound) return done_if(sound);
-  if (set.revision != record.revision) return refused("somebody else has just changed the terms: try again");
+  if (set.revision != record.revision)
+    return refused(
+        worded(released::kTermsChanged, "another user changed the sale's terms at the same time; try again"));
   if (book_->size() + book_->bidders() > 0 && after.limit.currency != record.terms.limit.currency)
-    return refused("the sale has lots or bidders: its currency is fixed");
+    return refused(
+        worded(released::kCurrencyFixed,
+               "cannot change the currency: the sale already has lots or bidders; create a new sale instead"));
   if (book_->offers() > 0 && after.steps != record.terms.steps)
-    return refused("the sale has bids: its steps are fixed");
+    return refused(worded(released::kIncrementsFixed, "cannot change the bid increments: the sale already has bids"));
   if (book_->offers() > 0 && is_dearer(after.premium, record.terms.premium))
-    return refused("the sale has bids: its premium may only fall");
+    return refused(worded(released::kPremiumOnlyFalls,
+                          "cannot raise the buyer's premium: the sale already has bids; you can only lower it"));
   for (LotIndex i = 0; i < book_->size() && after.cap != record.terms.cap; ++i)
-    if (book_->lot(i).state() != State::planned) return refused("lots have opened: the cap is fixed");
-  if ((book_->offers() > 0 || !set.reason.empty()) && !is_reason(set.reason)) return refused(kNoReason);
+    if (book_->lot(i).state() != State::planned)
+      return refused(worded(released::kCapFixed, "cannot change the soft-close cap: lots have already opened"));
+  if ((book_->offers() > 0 || !set.reason.empty()) && !is_reason(set.reason)) return refused(reason_required());
   if (context.level >= 3) book_->billing().freeze(record.terms, {});
   const bool discloses = after.full_disclosure && !record.terms.full_disclosure;
   record.terms = std::move(after);
@@ -108,7 +127,7 @@ Reply SaleService::on(const Context& context, const SetTerms& set, Events& event
 }
 
 Reply SaleService::on(const Context& context, const PutLot& put, Events& events) {
-  if (put.edition && put.edition != book_->record().edition) return refused(kChangedMeanwhile);
+  if (put.edition && put.edition != book_->record().edition) return refused(catalogue_changed());
   return put_lots(context, {put.from_level_2 ? with_newer_fields(*book_, put.lot) : put.lot}, put.reason, false,
                   events);
 }
@@ -121,16 +140,16 @@ Reply SaleService::on(const Context& context, const Import& part, Events& events
     if (!part.last) drop_unused_pictures(*book_);  // of an import that was given up
   }
   if (part.token != import.token || part.part != import.part)
-    return refused("somebody else has begun an import meanwhile: try again");
-  if (import.lots.size() + part.lots.size() > kMaxLots)
-    return refused("a sale has " + std::to_string(kMaxLots) + " lots at most");
+    return refused(worded(released::kImportInterrupted,
+                          "another user started an import at the same time; try again when it has finished"));
+  if (import.lots.size() + part.lots.size() > kMaxLots) return refused(too_many_lots());
   for (const LotTerms& lot : part.lots)
     if (auto sound = check_lot(lot, book_->terms()); !sound) return done_if(sound);
   for (const LotTerms& lot : part.lots) import.lots.push_back(part.from_level_2 ? with_newer_fields(*book_, lot) : lot);
   ++import.part;
   if (!part.last) return Done{};
   auto lots = std::exchange(import, {}).lots;
-  if (part.edition != book_->record().edition) return refused(kChangedMeanwhile);
+  if (part.edition != book_->record().edition) return refused(catalogue_changed());
   return put_lots(context, std::move(lots), part.reason, true, events);
 }
 
@@ -148,9 +167,11 @@ Reply SaleService::put_lots(const Context& context, std::vector<LotTerms> lots, 
     else
       ++added;
     if (auto fits = check_put(*book_, lot, reason, imported); !fits) return done_if(fits);
-    if (!seen.insert(lot_key(lot.number)).second) return refused("lot " + lot.number + " comes twice");
+    if (!seen.insert(lot_key(lot.number)).second)
+      return refused(
+          worded(released::kDuplicateLot, "lot {0} appears twice; give each lot its own number", {lot.number}));
   }
-  if (book_->size() + added > kMaxLots) return refused("a sale has " + std::to_string(kMaxLots) + " lots at most");
+  if (book_->size() + added > kMaxLots) return refused(too_many_lots());
   bool changed = added > 0;
   for (const LotTerms& lot : lots) {
     const auto known = book_->find(lot.number);

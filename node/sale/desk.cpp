@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
+#include "node/sale/released_words.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
@@ -24,6 +26,10 @@ std::string words_for(const DeskStep& step) {
                                     : "hammer";
 }
 
+std::string changed_since_step() {
+  return worded(released::kUndoAfterChange, "cannot undo: the lot has changed since that step");
+}
+
 }  // namespace
 
 /// Why it cannot be, or empty, is what the functions here return.
@@ -40,8 +46,9 @@ Reply SaleService::on(const Context& context, const Desk& desk, Events& events) 
     if (record.steps.empty()) return refused("there is nothing to undo");
     lot = record.steps.back().lot;
     undone = words_for(record.steps.back());
-    why = book_->lot(*lot).record().notes.size() < kMaxNotes ? undo(context, record.steps.back())
-                                                             : "too much was undone at this lot";
+    why = book_->lot(*lot).record().notes.size() < kMaxNotes
+              ? undo(context, record.steps.back())
+              : worded(released::kTooManyUndos, "cannot undo: the lot's audit trail is full");
     if (why.empty()) record.steps.pop_back();
   } else if (desk.call == Call::next) {
     const auto opened = open_next(context, desk);
@@ -64,7 +71,8 @@ Reply SaleService::on(const Context& context, const Desk& desk, Events& events) 
 
 Result<LotIndex> SaleService::open_next(const Context& context, const Desk& desk) {
   if (book_->record().live)
-    return fail("lot " + book_->lot(*book_->record().live).terms().number + " is still on the desk");
+    return fail(worded(released::kLotStillOnDesk, "lot {0} is still on the desk; sell or pass it first",
+                       {book_->lot(*book_->record().live).terms().number}));
   if (context.time < book_->record().start) return fail("the sale has not begun yet");
   std::optional<LotIndex> next;
   if (!desk.lot.empty()) {
@@ -77,12 +85,16 @@ Result<LotIndex> SaleService::open_next(const Context& context, const Desk& desk
       next = index;
       break;
     }
-    if (!next) return fail("no lot is left");
+    if (!next) return fail(worded(released::kNoLotLeft, "no lots are left to sell live"));
   }
   const auto& lot = book_->lot(*next);
   if (lot.state() != State::planned || lot.record().end != WallTime{})
-    return fail("lot " + lot.terms().number + " does not wait for the clerk");
-  if (lot.terms().kind != Kind::english) return fail("a clerk sells by rising bids");
+    return fail(worded(released::kNotALiveLot,
+                       "cannot open lot {0} live: it has already opened, has ended, or has a closing time",
+                       {lot.terms().number}));
+  if (lot.terms().kind != Kind::english)
+    return fail(worded(released::kLiveIsEnglish,
+                       "only an English auction can be sold live; give this lot a closing time instead"));
   book_->change(*next, [&](Lot& one) { one.open(context.time, {}); });
   if (has_ended(lot.state())) return *next;  // a maximum has bought it
   put_on_desk(context.time, *next);
@@ -98,7 +110,8 @@ void SaleService::put_on_desk(WallTime now, LotIndex index) {
 std::string SaleService::call(const Context& context, LotIndex index, const Desk& desk) {
   const Lot& lot = book_->lot(index);
   if (lot.state() != State::open) return "the lot is paused: resume it first";
-  if (lot.record().notes.size() >= kMaxNotes) return "the lot was hammered and undone too often";
+  if (lot.record().notes.size() >= kMaxNotes)
+    return worded(released::kTooManyHammers, "cannot continue with this lot: its audit trail is full");
   if (const auto seen = lot.view(context.time);
       desk.bids && (desk.bids != seen.bids || desk.amount != seen.price.minor))
     return "another bid has just come in";
@@ -107,16 +120,19 @@ std::string SaleService::call(const Context& context, LotIndex index, const Desk
     case Call::ask: {
       const Amount least = standing.offer == 0 ? lot.terms().start_price.minor : standing.price + 1;
       if (desk.amount < least || desk.amount > kMaxAmount)
-        return "ask more than the price, and the start price at least";
+        return worded(released::kAskTooLow, "the asking price must be between {0} and {1}",
+                      {format({least, lot.terms().start_price.currency}),
+                       format({kMaxAmount, lot.terms().start_price.currency})});
       book_->change(index, [&](Lot& one) { one.ask(desk.amount); });
       return {};
     }
     case Call::going:
-      if (lot.record().calls >= 2) return "it was called twice: hammer, or pass";
+      if (lot.record().calls >= 2)
+        return worded(released::kCalledTwice, "the lot has already been called twice; sell or pass it");
       book_->change(index, [&](Lot& one) { one.set_calls(lot.record().calls + 1); });
       break;
     case Call::hammer: {
-      if (standing.offer == 0) return "nobody has bid: pass the lot";
+      if (standing.offer == 0) return worded(released::kNoBids, "the lot has no bids; pass it instead");
       if (!standing.met) return "the reserve is not met: pass the lot, or lower its reserve";
       if (auto why = check_floor(lot, standing, desk.paddle); !why.empty()) return why;
       book_->change(index, [&](Lot& one) { one.close(context.time, desk.paddle); });
@@ -136,12 +152,20 @@ std::string SaleService::call(const Context& context, LotIndex index, const Desk
 
 /// Whether this is the paddle of who leads, if that is somebody on the floor.
 std::string SaleService::check_floor(const Lot& lot, const Standing& standing, Paddle paddle) const {
-  if (standing.leader != 0) return paddle == 0 || paddle == standing.leader ? "" : "another bidder leads";
-  if (paddle > book_->bidders()) return "nobody has paddle " + std::to_string(paddle);
-  if (paddle == 0) return "the leading bid came from the floor: its paddle is needed";
+  if (standing.leader != 0)
+    return paddle == 0 || paddle == standing.leader
+               ? ""
+               : worded(released::kWrongPaddle, "that paddle is not the high bidder; check the paddle number");
+  if (paddle > book_->bidders())
+    return worded(released::kUnknownPaddle, "paddle {0} is not registered; check the number or register the bidder",
+                  {paddle});
+  if (paddle == 0)
+    return worded(released::kPaddleRequired, "the high bid came from the floor; enter the buyer's paddle number");
   if (is_seller(book_->bidder(paddle).name, lot.terms())) return "the seller cannot buy the lot";
   const Amount limit = book_->limit(paddle);
-  if (limit != 0 && book_->committed(paddle) + standing.price > limit) return "that is beyond the bidder's limit";
+  if (limit != 0 && book_->committed(paddle) + standing.price > limit)
+    return worded(released::kHammerOverLimit,
+                  "the price would exceed the buyer's bidding limit; raise the limit or undo the bid");
   return {};
 }
 
@@ -166,21 +190,23 @@ std::string SaleService::undo(const Context& context, const DeskStep& step) {
       book_->change(step.lot, [&](Lot& one) { one.set_calls(lot.record().calls - 1); });
       return {};
     case Call::next:
-      if (!on_desk) return "the lot is no longer as the clerk has left it";
+      if (!on_desk) return changed_since_step();
       for (auto ordinal = step.offers + 1; ordinal <= lot.offers().size(); ++ordinal)
-        if (!lot.is_voided(ordinal)) return "the lot has had bids since it was opened";
+        if (!lot.is_voided(ordinal))
+          return worded(released::kUndoAfterBids,
+                        "cannot undo the opening: the lot has received bids; void them first");
       book_->change(step.lot, [](Lot& one) { one.back_to_planned(); });
       record.live.reset();
       return {};
     case Call::hammer:
     case Call::pass:
       if (record.live || (lot.state() != State::sold && lot.state() != State::passed) || lot.record().offered_on)
-        return "the lot is no longer as the clerk has left it";
+        return changed_since_step();
       reopen();
       return {};
     case Call::ask: {  // a bid from the floor
       const bool had_ended = has_ended(lot.state());
-      if (had_ended && (record.live || lot.record().offered_on)) return "the lot is no longer as the clerk has left it";
+      if (had_ended && (record.live || lot.record().offered_on)) return changed_since_step();
       book_->change(step.lot, [&](Lot& one) { one.void_offer(step.offers); });
       if (had_ended) reopen();  // the bid had bought it
       return {};

@@ -405,20 +405,20 @@ Result<void> Lot::check(std::size_t bidders) const {
   const auto& r = record_;
   if (!is_amount(r.price) || r.ask < 0 || r.ask > 2 * kMaxAmount || !is_bidder(r.buyer) || !is_bidder(r.floor) ||
       !is_bidder(r.offered_to) || !std::all_of(r.out.begin(), r.out.end(), is_bidder) || r.out.size() > bidders)
-    return fail("a number out of bounds");
+    return fail("an amount or paddle is out of range");
   for (const WallTime time : {r.start, r.end, r.latest, r.paused, r.closed, r.until})
-    if (!is_time(time)) return fail("a time out of bounds");
-  if (r.chain.size() != kHashBytes || r.round > r.notes.size()) return fail("no proof");
+    if (!is_time(time)) return fail("a time is out of range");
+  if (r.chain.size() != kHashBytes || r.round > r.notes.size()) return fail("the hash chain is invalid");
   if (r.notes.size() > 2 * kMaxNotes) return fail("too many notes");
-  if ((r.state == State::sold) != (r.buyer != 0)) return fail("sold to nobody");
-  if (r.offered_to != 0 && r.state != State::passed) return fail("offered and not passed");
+  if ((r.state == State::sold) != (r.buyer != 0)) return fail("the state and the buyer do not match");
+  if (r.offered_to != 0 && r.state != State::passed) return fail("an offer is pending, but the lot is not passed");
   for (std::size_t i = 0; i < r.voided.size(); ++i)
     if (r.voided[i] == 0 || r.voided[i] > r.offers || (i > 0 && r.voided[i] <= r.voided[i - 1]))
-      return fail("a voided bid that is none");
+      return fail("the list of voided bids is invalid");
   for (std::size_t i = 0; i < offers_.size(); ++i)
     if (offers_[i].ordinal != i + 1 || !is_bidder(offers_[i].paddle) || !is_amount(offers_[i].amount) ||
         !is_time(offers_[i].time))
-      return fail("a bid out of bounds");
+      return fail("a bid is out of range");
   return {};
 }
 
@@ -436,7 +436,7 @@ Result<std::unique_ptr<Lot>> Lot::read_from(RecordReader& reader, const Terms& s
     wire::Cursor cursor(*bytes);
     for (Offer offer; !cursor.done(); lot->keep(offer))
       if (!wire::take(cursor, offer) || lot->offers_.size() == lot->record_.offers)
-        return fail(which + "a bid that is none");
+        return fail(which + "a bid is invalid");
   }
   if (auto sound = lot->check(bidders); !sound) return fail(which + sound.error().message);
   const auto held = walk_chain(lot->proof(), lot->offers_, [&](const Bytes& chain) { lot->links_ += chain; });

@@ -65,7 +65,7 @@ Result<void> NoticeBoard::read_from(RecordReader& reader, std::size_t lots) {
   const auto& all = record->entries;
   if (all.size() != std::min<std::uint64_t>(record->last, kMost) ||
       std::any_of(all.begin(), all.end(), [lots](const Entry& entry) { return entry.lot >= lots; }))
-    return fail("notices that cannot be");
+    return fail("the snapshot contains invalid notices");
   entries_.assign(all.begin(), all.end());
   last_ = record->last;
   return {};

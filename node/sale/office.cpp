@@ -9,12 +9,18 @@
 #include "common/base/check.hpp"
 #include "common/sale/charges.hpp"
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
+#include "node/sale/released_words.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
 namespace {
 
 constexpr const char* kPausedSale = "the sale is paused: resume it first";
+
+std::string audit_trail_full() {
+  return worded(released::kTooManyInterventions, "cannot change the lot: its audit trail is full");
+}
 
 std::string unknown(const std::string& lot) { return "there is no lot " + gavel::quoted(lot); }
 
@@ -29,17 +35,26 @@ std::string what_happens(Action action) {
 
 Done admit(SaleBook& book, Bidder bidder) {
   if (!is_plain_text(bidder.name, 1, kMaxName))
-    return refused("a bidder's name is text of 1 to " + std::to_string(kMaxName) + " bytes", Verdict::bad_name);
+    return refused(
+        worded(released::kInvalidBidderName, "a bidder's name must be plain text of 1 to {0} bytes", {kMaxName}),
+        Verdict::bad_name);
   if (book.paddle_of(bidder.name) == 0 && book.bidders() >= kMaxBidders)
-    return refused("the sale has as many bidders as it can have");
+    return refused(worded(released::kTooManyBidders,
+                          "cannot register the bidder: the sale has reached its limit of {0} bidders", {kMaxBidders}));
   return {Verdict::accepted, {}, {}, book.put_bidder(std::move(bidder))};
 }
 
 }  // namespace
 
+std::string reason_required() {
+  return worded(released::kReasonRequired,
+                "a reason is required; give one line of at most {0} bytes, which will be public", {kMaxReason});
+}
+
 Reply SaleService::on(const Context& /*context*/, const Register& registration, Events& /*events*/) {
   if (registration.limit.value_or(0) < 0 || registration.limit > kMaxAmount)
-    return refused("a limit is " + format({kMaxAmount, book_->terms().limit.currency}) + " at most");
+    return refused(worded(released::kInvalidBidderLimit, "the bidding limit must be between 0 and {0}",
+                          {format({kMaxAmount, book_->terms().limit.currency})}));
   Bidder bidder = book_->bidder_named(registration.bidder);
   bidder.limit = registration.limit.value_or(bidder.limit);
   bidder.cover = book_->cover_of(registration.cover);
@@ -48,7 +63,9 @@ Reply SaleService::on(const Context& /*context*/, const Register& registration, 
 }
 
 Reply SaleService::on(const Context& context, const Enrol& enrolment, Events& /*events*/) {
-  if (enrolment.revision != book_->record().revision) return refused("the terms have just changed: read them again");
+  if (enrolment.revision != book_->record().revision)
+    return refused(
+        worded(released::kTermsOutdated, "the sale's terms have just changed; read them and register again"));
   Bidder bidder = book_->bidder_named(enrolment.bidder);
   bidder.cover = book_->cover_of(enrolment.cover);
   bidder.accepted = context.time;
@@ -59,12 +76,17 @@ Reply SaleService::on(const Context& context, const Schedule& schedule, Events& 
   if (book_->is_paused()) return refused(kPausedSale);
   const WallTime start = schedule.start == WallTime{} ? context.time : schedule.start;
   if (start != context.time && !is_ahead(start, context.time))
-    return refused(start < context.time ? "that start is in the past" : "a sale starts within a year");
+    return refused(
+        start < context.time
+            ? worded(released::kStartInPast, "the start time is in the past; choose a later time")
+            : worded(released::kStartTooLate, "the start time is more than a year away; choose an earlier time"));
   WallTime end =
       schedule.length == Duration{} ? schedule.end : start + std::clamp(schedule.length, Duration{}, 2 * kMaxSpan);
   const bool by_hand = end == WallTime{};
   if (!by_hand && (!is_ahead(end, start) || schedule.every < Duration{} || schedule.every > std::chrono::hours(24)))
-    return refused("lots end after their start, within a year, and at most a day after one another");
+    return refused(worded(released::kInvalidSchedule,
+                          "invalid schedule: the first lot must close within a year after the start, and lots must "
+                          "close at most 24 hours apart"));
   std::size_t planned = 0;
   for (const auto& [number, index] : book_->by_number()) {
     if (book_->lot(index).state() != State::planned) continue;
@@ -72,7 +94,9 @@ Reply SaleService::on(const Context& context, const Schedule& schedule, Events& 
     book_->change(index, [&](Lot& lot) { lot.schedule(by_hand ? WallTime{} : start, end); });
     if (!by_hand) end = end + schedule.every;
   }
-  if (planned == 0) return refused("the sale has no lot that is still planned");
+  if (planned == 0)
+    return refused(
+        worded(released::kNothingToStart, "cannot start the sale: it has no planned lots; add or import lots first"));
   push_note(context, "scheduled", std::to_string(planned) + (planned == 1 ? " lot" : " lots"), events);
   book_->record().start = start;
   advance(context, context.time, events);
@@ -82,11 +106,11 @@ Reply SaleService::on(const Context& context, const Schedule& schedule, Events& 
 // ---- stepping in ------------------------------------------------------------------------------------------------
 
 Reply SaleService::on(const Context& context, const Intervene& intervene, Events& events) {
-  if (!is_reason(intervene.reason)) return refused(kNoReason);
+  if (!is_reason(intervene.reason)) return refused(reason_required());
   if (intervene.lot.empty()) return intervene_in_sale(context, intervene, events);
   const auto index = book_->find(intervene.lot);
   if (!index) return refused(unknown(intervene.lot), Verdict::unknown_lot);
-  if (book_->lot(*index).record().notes.size() >= kMaxNotes) return refused("the house has stepped in too often");
+  if (book_->lot(*index).record().notes.size() >= kMaxNotes) return refused(audit_trail_full());
   if (auto why = act(context, *index, intervene); !why.empty()) return refused(std::move(why));
   std::string what = what_happens(intervene.action);
   if (const auto& lot = book_->lot(*index).record(); intervene.action == Action::offer_next)
@@ -112,7 +136,11 @@ Reply SaleService::intervene_in_sale(const Context& context, const Intervene& in
       if (goes_on && pause > Duration{}) book_->change(i, [pause](Lot& lot) { lot.shift(pause); });
     }
   } else if (intervene.action == Action::end) {
-    if (record.live) return refused("the clerk sells a lot: it ends by the hammer");
+    if (record.live)
+      return refused(
+          worded(released::kLiveLotInSale,
+                 "cannot end sale {0}: lot {1} is still open; sell or pass it at the clerk's desk, then try again",
+                 {book_->terms().sale, book_->lot(*record.live).terms().number}));
     for (LotIndex i = 0; i < book_->size(); ++i) {
       if (has_ended(book_->lot(i).state())) continue;
       book_->change(
@@ -121,7 +149,8 @@ Reply SaleService::intervene_in_sale(const Context& context, const Intervene& in
     }
     record.paused = {};
   } else {
-    return refused("a whole sale can be paused, resumed and ended; for all else name the lot");
+    return refused(worded(released::kLotRequired,
+                          "this action requires a lot; a whole sale can only be paused, resumed or ended"));
   }
   push_note(context, what_happens(intervene.action), intervene.reason, events);
   return Done{};
@@ -146,26 +175,38 @@ std::string SaleService::act(const Context& context, LotIndex index, const Inter
       return {};
     case Action::end:
       if (state != State::open && state != State::paused) return "the lot is not open";
-      if (lot.record().live) return "the clerk sells this lot: it ends by the hammer";
+      if (lot.record().live)
+        return worded(released::kLiveLot,
+                      "cannot end the lot: it is being sold live; sell or pass it at the clerk's desk");
       book_->change(index, [now](Lot& one) { one.close(now); });
       return {};
     case Action::withdraw:
-      if (state == State::withdrawn) return "the lot was withdrawn before";
+      if (state == State::withdrawn) return worded(released::kAlreadyWithdrawn, "the lot is already withdrawn");
       book_->change(index, [now](Lot& one) { one.withdraw(now); });
       return {};
     case Action::reopen:
-      if (!has_ended(state)) return "the lot has not ended";
-      if (lot.standing().ended) return "a bid has bought the lot: void it first";
-      if (intervene.until == WallTime{} && lot.terms().kind != Kind::english) return "a clerk sells by rising bids";
-      if (intervene.until == WallTime{} && book_->record().live) return "the clerk sells another lot";
-      if (intervene.until != WallTime{} && !is_ahead(intervene.until, now)) return "a lot opens until a later time";
+      if (!has_ended(state)) return worded(released::kReopenBeforeEnd, "cannot reopen the lot: it has not ended");
+      if (lot.standing().ended)
+        return worded(released::kReopenBought, "cannot reopen the lot: a bid bought it outright; void that bid first");
+      if (intervene.until == WallTime{} && lot.terms().kind != Kind::english)
+        return worded(released::kLiveIsEnglish,
+                      "only an English auction can be sold live; reopen the lot with a duration instead");
+      if (intervene.until == WallTime{} && book_->record().live)
+        return worded(released::kDeskBusy,
+                      "cannot reopen the lot live: another lot is on the clerk's desk; sell or pass that lot first");
+      if (intervene.until != WallTime{} && !is_ahead(intervene.until, now))
+        return worded(released::kInvalidReopenTime, "the new closing time must be in the future, and within a year");
       book_->change(index, [&](Lot& one) { one.open(now, intervene.until); });
       if (intervene.until == WallTime{}) put_on_desk(now, index);
       return {};
     case Action::offer_next:
-      if (state != State::sold && state != State::passed) return "only a lot that was sold or passed can be offered";
-      if (!is_ahead(intervene.until, now)) return "the bidder needs time to answer";
-      if (!lot.next_bidder()) return "nobody else has bid for the lot";
+      if (state != State::sold && state != State::passed)
+        return worded(released::kOfferBeforeEnd,
+                      "cannot offer the lot to the next bidder: it must be sold or passed first");
+      if (!is_ahead(intervene.until, now))
+        return worded(released::kInvalidOfferTime, "the offer's deadline must be in the future, and within a year");
+      if (!lot.next_bidder())
+        return worded(released::kNoNextBidder, "cannot offer the lot: no other bidder is left to offer it to");
       book_->change(index, [&](Lot& one) { one.offer_to_next(intervene.until); });
       return {};
   }
@@ -173,16 +214,20 @@ std::string SaleService::act(const Context& context, LotIndex index, const Inter
 }
 
 Reply SaleService::on(const Context& context, const VoidBid& voided, Events& events) {
-  if (!is_reason(voided.reason)) return refused(kNoReason);
+  if (!is_reason(voided.reason)) return refused(reason_required());
   const auto index = book_->find(voided.lot);
   if (!index) return refused(unknown(voided.lot), Verdict::unknown_lot);
   const Lot& lot = book_->lot(*index);
   const auto& all = lot.record().voided;
   if (voided.ordinal == 0 || voided.ordinal > lot.offers().size() ||
       std::binary_search(all.begin(), all.end(), voided.ordinal))
-    return refused("the lot has no such bid that counts");
-  if (lot.record().offered_on) return refused("the lot was offered to others since: open it again first");
-  if (lot.record().notes.size() >= kMaxNotes) return refused("the house has stepped in too often");
+    return refused(worded(released::kUnknownBid,
+                          "cannot void bid {0}: it does not exist or is already void; check the lot's list of bids",
+                          {voided.ordinal}));
+  if (lot.record().offered_on)
+    return refused(worded(released::kVoidAfterOffer,
+                          "cannot void the bid: the lot has been offered to another bidder; reopen the lot first"));
+  if (lot.record().notes.size() >= kMaxNotes) return refused(audit_trail_full());
   book_->change(*index, [&](Lot& one) { one.void_offer(voided.ordinal); });
   tell(context, *index, events,
        Note{context.slot, context.time, "bid " + std::to_string(voided.ordinal) + " voided", voided.reason});
@@ -198,7 +243,9 @@ Reply SaleService::on(const Context& context, const Respond& response, Events& e
     return refused("the lot is not offered to " + gavel::quoted(response.bidder));
   const Amount limit = book_->limit(paddle);
   if (response.takes && limit != 0 && book_->committed(paddle) + lot.price > limit)
-    return refused("lots won and led leave too little of the limit", Verdict::limit_exceeded);
+    return refused(worded(released::kOfferOverLimit,
+                          "accepting the offer would exceed your bidding limit; ask the auction house to raise it"),
+                   Verdict::limit_exceeded);
   book_->change(*index, [&](Lot& one) { one.answer(response.takes); });
   tell(context, *index, events);
   return Done{Verdict::accepted, {}, view_for_bidder(context, book_->lot(*index)), 0};
@@ -227,7 +274,8 @@ Reply SaleService::on(const Context& /*context*/, const Pay& pay, Events& /*even
 }
 
 Reply SaleService::on(const Context& context, const Charged& charged, Events& /*events*/) {
-  if (context.session) return refused("only nodes tell what the payment service has answered");
+  if (context.session)
+    return refused(worded(released::kChargedByClient, "only a node can record the payment service's response"));
   book_->billing().end(charged);
   return Done{};
 }
@@ -235,13 +283,21 @@ Reply SaleService::on(const Context& context, const Charged& charged, Events& /*
 Reply SaleService::on(const Context& context, const Archive& archive, Events& events) {
   for (const auto& [number, index] : book_->by_number())
     if (!has_ended(book_->lot(index).state()) || book_->lot(index).record().offered_to != 0)
-      return refused("lot " + number + " has not ended");
+      return refused(worded(released::kArchiveOpenLot,
+                            "cannot archive the sale: lot {0} has not ended, or an offer for it is pending", {number}));
   if (std::ranges::any_of(book_->billing().invoices(), is_being_paid))
-    return refused("the payment service has yet to answer for an invoice");
+    return refused(
+        worded(released::kArchivePendingPayment,
+               "cannot archive the sale: a payment is pending; try again after the payment service responds"));
   if (!archive.unsettled) {
-    if (!book_->billing().due(*book_, 0).empty()) return refused("not all that is sold is billed");
+    // The client of 1.0.0 suggests --unsettled if the message ends with "billed" or "settled".
+    if (!book_->billing().due(*book_, 0).empty())
+      return refused(
+          worded(released::kArchiveUnbilled, "cannot archive the sale: some sold lots or corrections are not billed"));
     for (const Invoice& invoice : book_->billing().invoices())
-      if (open_of(invoice) != 0) return refused(book_->invoice_name(invoice.number) + " is not settled");
+      if (open_of(invoice) != 0)
+        return refused(worded(released::kArchiveUnsettled, "cannot archive the sale: invoice {0} is not settled",
+                              {book_->invoice_name(invoice.number)}));
   }
   book_->record().archived = context.time;
   push_note(context, "archived", {}, events);

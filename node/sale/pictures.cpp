@@ -5,6 +5,8 @@
 #include <vector>
 
 #include "common/sale/proof.hpp"
+#include "common/text/wording.hpp"
+#include "node/sale/released_words.hpp"
 
 namespace gavel::sale {
 namespace {
@@ -23,18 +25,21 @@ Result<void> Pictures::put(const PutPicture& put) {
     std::size_t all = put.size;
     for (const auto& [hash, record] : records_) all += record->size();
     if (put.size == 0 || put.size > kMaxPicture || all > kMaxPictures || records_.size() >= 2 * kMaxLots)
-      return fail("a sale keeps pictures of " + std::to_string(kMaxPicture >> 20U) + " MiB each and " +
-                  std::to_string(kMaxPictures >> 20U) + " MiB in all: make them smaller, or give their addresses");
+      return fail(worded(released::kPicturesTooLarge,
+                         "cannot store the picture: a sale allows {0} MiB per picture and {1} MiB in total; use "
+                         "smaller files or link to URLs",
+                         {kMaxPicture >> 20U, kMaxPictures >> 20U}));
     coming_ = put;
   } else if (put.hash == coming_.hash && put.offset == coming_.piece.size()) {
     coming_.piece += put.piece;
   } else {
-    return fail("somebody else is sending a picture: try again");
+    return fail(worded(released::kPictureInterrupted, "another user is uploading a picture; try again"));
   }
   if (coming_.piece.size() < coming_.size) return {};
   const PutPicture whole = std::exchange(coming_, {});
   if (whole.piece.size() != whole.size || hash_of(whole.piece) != whole.hash)
-    return fail("the pieces do not make up the picture");
+    return fail(
+        worded(released::kPictureCorrupt, "the uploaded picture does not match its size or checksum; upload it again"));
   keep(whole.hash, whole.piece);
   return {};
 }
@@ -67,7 +72,7 @@ Result<void> Pictures::read_from(RecordReader& reader) {
   coming_ = std::move(head->coming);
   for (const Bytes& hash : head->hashes) {
     const auto picture = reader.next();
-    if (!picture || picture->size() > kMaxPicture) return fail("a picture that cannot be");
+    if (!picture || picture->size() > kMaxPicture) return fail("the snapshot contains an invalid picture");
     keep(hash, *picture);
   }
   return {};

@@ -150,7 +150,8 @@ Answer answer_of_lot(const SaleBook& book, const Query& /*reader*/, const Lot& l
     return one.paddle == paddle && (ask.ordinal == 0 || one.ordinal == ask.ordinal);
   });
   if (bid == lot.offers().rend() || (paddle == 0 && !ask.bidder.empty()))
-    return Refused{"lot " + lot.terms().number + " has no such bid of " + gavel::quoted(ask.bidder)};
+    return Refused{"lot " + lot.terms().number + " has no such bid by " + gavel::quoted(ask.bidder) +
+                   "; check the bid number"};
   const BytesView chain = lot.chain_at(bid->ordinal);
   if (lot.is_sealed() && !ask.vouched && ask.chain != chain)
     return Refused{"the bid is sealed. Until the lot ends, you must log in as its bidder to get its receipt"};
@@ -261,8 +262,11 @@ void name_by_paddles(const SaleBook& book, chat::RoomState& room) {
     const Paddle paddle = book.paddle_of(name);
     return paddle == 0 ? name : paddle_name(paddle);
   };
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 4> kAroundName{
-      {{"mutes ", " for "}, {"lets ", " speak again"}, {"makes ", " a moderator"}, {"takes moderating from ", ""}}};
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kAroundName{{{"mutes ", " for "},
+                                                                                      {"lets ", " speak again"},
+                                                                                      {"makes ", " a moderator"},
+                                                                                      {"takes moderating from ", ""},
+                                                                                      {"removes ", " as a moderator"}}};
   for (auto& member : room.members) member.name = shown(member.name);
   for (chat::Line& line : room.lines) {
     line.who = shown(line.who);
@@ -277,7 +281,7 @@ void name_by_paddles(const SaleBook& book, chat::RoomState& room) {
 
 Answer answer_to(const SaleBook& book, const Query& reader) {
   auto asked = wire::decode_any<Question>(reader.question);
-  if (!asked) return Refused{"not a question to a sale: " + asked.error().message};
+  if (!asked) return Refused{"invalid sale query: " + asked.error().message};
   if (const Currency currency = book.terms().limit.currency; currency.since() > reader.level)
     return Refused{"sale " + book.terms().sale + " is in " + std::string(currency.code()) +
                    ", which this client does not know. Upgrade the client"};

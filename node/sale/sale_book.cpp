@@ -151,22 +151,23 @@ Result<std::unique_ptr<SaleBook>> SaleBook::read_from(RecordReader& reader) {
   const auto is_step = [&](const DeskStep& step) { return is_lot(step.lot); };
   if (record->lots > kMaxLots || (record->live && !is_lot(*record->live)) || record->steps.size() > kMaxUndo ||
       !std::all_of(record->steps.begin(), record->steps.end(), is_step) || record->notes.size() > kMaxNotes)
-    return fail("a sale over its limits");
+    return fail("the snapshot exceeds the limits of a sale");
   for (const WallTime time : {record->paused, record->clerk, record->now})
-    if (time.micros < 0 || time.micros >= std::int64_t{1} << 60U) return fail("a sale at no time that could be");
+    if (time.micros < 0 || time.micros >= std::int64_t{1} << 60U) return fail("the snapshot contains an invalid time");
   auto bidders = reader.next_as<BiddersRecord>();
   if (!bidders) return tl::unexpected<Error>(bidders.error());
-  if (bidders->bidders.size() > kMaxBidders) return fail("a sale with too many bidders");
+  if (bidders->bidders.size() > kMaxBidders) return fail("the snapshot contains too many bidders");
   auto book = std::make_unique<SaleBook>(record->terms);
   for (const auto& bidder : bidders->bidders) {
     if (book->paddle_of(bidder.name) != 0 || bidder.limit < 0 || bidder.limit > kMaxAmount)
-      return fail("a bidder that cannot be");
+      return fail("the snapshot contains an invalid bidder");
     book->put_bidder(bidder);
   }
   for (LotIndex index = 0; index < record->lots; ++index) {
     auto lot = Lot::read_from(reader, book->terms(), book->bidders());
     if (!lot) return tl::unexpected<Error>(lot.error());
-    if (!book->by_number_.try_emplace((*lot)->terms().number, index).second) return fail("two lots of one number");
+    if (!book->by_number_.try_emplace((*lot)->terms().number, index).second)
+      return fail("the snapshot contains two lots with the same number");
     book->by_key_.emplace(lot_key((*lot)->terms().number), index);
     book->lots_.push_back(*std::move(lot));
     book->note(index);
@@ -179,7 +180,7 @@ Result<std::unique_ptr<SaleBook>> SaleBook::read_from(RecordReader& reader) {
   if (!read) return fail(read.error().message);
   if (record->live && book->lot(*record->live).state() != State::open &&
       book->lot(*record->live).state() != State::paused)
-    return fail("the clerk sells a lot that is not open");
+    return fail("the snapshot's live lot is not open");
   // The lots look at the terms, which therefore stay where they are.
   record->terms = book->record_.terms;
   book->record_ = *std::move(record);

@@ -4,6 +4,9 @@
 #include <utility>
 #include <variant>
 
+#include "common/text/wording.hpp"
+#include "node/sale/released_words.hpp"
+
 namespace gavel::sale {
 namespace {
 
@@ -20,7 +23,9 @@ SaleRoom::SaleRoom(const std::string& sale) : room_(room_of_sale(sale)) {}
 
 chat::Reply SaleRoom::execute(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<chat::Command>(bytes, context.level);
-  if (!command) return chat::Refused{"not a command of the chat: " + command.error().message};
+  if (!command)
+    return chat::Refused{
+        worded(released::kMalformedSaleChatCommand, "invalid chat command: {0}", {command.error().message})};
   return std::visit(
       [&](const auto& one) -> chat::Reply {
         if constexpr (requires { room_.on(context, one, events); })
@@ -39,7 +44,7 @@ void SaleRoom::on_view(const Context& context, const GroupView& view, Events& ev
 
 chat::Answer SaleRoom::answer(BytesView question) const {
   const auto asked = wire::decode_any<chat::Question>(question);
-  if (!asked) return chat::Refused{"not a question to the chat: " + asked.error().message};
+  if (!asked) return chat::Refused{"invalid chat query: " + asked.error().message};
   const auto* ask = std::get_if<chat::AskRoom>(&*asked);
   if (ask && is_here(ask->room)) return room_.state(*ask, serving_);
   return chat::NoRoom{chat::Verdict::unknown_room, only_room()};
@@ -65,7 +70,7 @@ Result<void> SaleRoom::restore(RecordReader& reader) {
   auto book = RoomBook::read_from(reader);
   if (!book) return tl::unexpected<Error>(book.error());
   if (!serving->is_sound() || book->name != room_.book().name || book->by_invitation)
-    return fail("a room of another sale");
+    return fail("the snapshot's chat room is invalid or belongs to another sale");
   room_ = Room(*std::move(book));
   serving_ = *std::move(serving);
   return {};

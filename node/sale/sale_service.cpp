@@ -9,8 +9,10 @@
 #include "common/sale/charges.hpp"
 #include "common/sale/mistakes.hpp"
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
 #include "node/auction/auctioneer.hpp"
 #include "node/sale/privacy.hpp"
+#include "node/sale/released_words.hpp"
 #include "node/services/serving.hpp"
 
 namespace gavel::sale {
@@ -67,28 +69,49 @@ Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& 
   const auto money = [&](Amount amount) { return format({amount, book.terms().limit.currency}); };
   if (const Verdict verdict = check_state(book, lot, bid); verdict != Verdict::accepted) return {verdict, {}};
   if (bid.bidder.empty() && (!lot.record().live || bid.maximum))
-    return {Verdict::not_registered, "a bid without a bidder comes from the floor of a lot that the clerk sells"};
+    return {Verdict::not_registered,
+            worded(released::kFloorBidNotLive,
+                   "the bid has no bidder; floor bids are allowed only on a live lot, and cannot be maximum bids")};
   if (!bid.bidder.empty() && offer.paddle == 0)
-    return {Verdict::not_registered, "only who is registered for the sale can bid"};
+    return {Verdict::not_registered,
+            worded(released::kNotRegistered, "you must register for the sale before you can bid")};
   if (!bid.bidder.empty() && is_seller(bid.bidder, lot.terms())) return {Verdict::own_item, {}};
   if (bid.amount.currency != book.terms().limit.currency)
     return {Verdict::wrong_currency, "the sale is in " + std::string(book.terms().limit.currency.code())};
-  if (offer.amount > kMaxAmount) return {Verdict::limit_exceeded, "a bid is " + money(kMaxAmount) + " at most"};
-  if (lot.offers().size() >= kMaxOffers) return {Verdict::limit_exceeded, "the lot has as many bids as it can hold"};
-  if (book.offers() >= kMaxSaleOffers) return {Verdict::limit_exceeded, "the sale has as many bids as it can hold"};
+  if (offer.amount > kMaxAmount)
+    return {Verdict::limit_exceeded, worded(released::kBidTooLarge, "a bid must not exceed {0}", {money(kMaxAmount)})};
+  if (lot.offers().size() >= kMaxOffers)
+    return {Verdict::limit_exceeded,
+            worded(released::kLotFull, "the lot has reached its limit of {0} bids; contact the auction house",
+                   {kMaxOffers})};
+  if (book.offers() >= kMaxSaleOffers)
+    return {Verdict::limit_exceeded,
+            worded(released::kSaleFull, "the sale has reached its limit of {0} bids; contact the auction house",
+                   {kMaxSaleOffers})};
   if (offer.amount < 1) return {Verdict::too_low, {}};
+  // The web pages, including those of 1.0.0, compare the text about a maximum.
   if (const auto judgement = lot.judge(offer); judgement != Judgement::good)
     return {verdict_of(judgement), judgement == Judgement::own_maximum ? "a maximum can only be raised" : ""};
-  if (!bid.meant && is_far_above(book, lot, offer))
-    return {Verdict::far_above,
-            money(lot.enough(offer.time)) + (lot.is_sealed() ? " is the start price" : " would be enough")};
+  if (!bid.meant && is_far_above(book, lot, offer)) {
+    const std::string least = money(lot.enough(offer.time));
+    if (lot.is_sealed()) return {Verdict::far_above, least + " is the start price"};
+    return {Verdict::far_above, worded(released::kFarAbove, "the minimum bid is only {0}", {least})};
+  }
   if (offer.paddle == 0) return {};
   if (bid.cover.minor != 0 && bid.cover.currency != bid.amount.currency && book.bidder(offer.paddle).limit == 0)
-    return {Verdict::limit_exceeded, "the account's limit is in another currency: ask the house for one in this sale"};
+    return {
+        Verdict::limit_exceeded,
+        worded(
+            released::kLimitInOtherCurrency,
+            "your account's bidding limit is in another currency; ask the auction house to set a limit for this sale")};
   const Amount limit = book.limit(offer.paddle);
   const Amount others = book.committed(offer.paddle) - lot.claim(offer.paddle);
   if (limit != 0 && others + claim_with(lot, offer) > limit)
-    return {Verdict::limit_exceeded, "the limit is " + money(limit) + ", for lots won and the full maxima of lots led"};
+    return {Verdict::limit_exceeded,
+            worded(released::kBidOverLimit,
+                   "the bid would exceed your bidding limit of {0}, which covers the lots that you won and your "
+                   "maximum bids on the lots that you lead; ask the auction house to raise it",
+                   {money(limit)})};
   return {};
 }
 
@@ -106,6 +129,7 @@ SaleService::SaleService(Terms terms) : SaleService(std::make_unique<SaleBook>(s
 }
 
 Bytes SaleService::apply(const Context& context, BytesView command, Events& events) {
+  const WordingScope wording(context.level);
   book_->record().now = context.time;
   const auto notices = book_->notices().last();
   advance(context, context.time, events);
@@ -121,17 +145,18 @@ Bytes SaleService::apply(const Context& context, BytesView command, Events& even
 
 Reply SaleService::execute(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<Command>(bytes, context.level);
-  if (!command) return Refused{"not a command of a sale: " + command.error().message};
+  if (!command)
+    return Refused{worded(released::kMalformedSaleCommand, "invalid sale command: {0}", {command.error().message})};
   if (book_->record().archived != WallTime{} && !std::holds_alternative<Bid>(*command))
     return refused("the sale is archived", Verdict::closed);
   return std::visit(
       [&](const auto& one) -> Reply {
         if constexpr (requires { one.vouched; })
           if (one.vouched && book_->has_no_account(one.bidder))
-            return refused(
-                "the house has given a paddle to somebody of your name without an account: if that is you, ask it to "
-                "link them",
-                Verdict::not_registered);
+            return refused(worded(released::kNamesakeHasPaddle,
+                                  "a bidder with your name has a paddle but no account; if that is you, ask the "
+                                  "auction house to link the paddle to your account"),
+                           Verdict::not_registered);
         return on(context, one, events);
       },
       *command);
@@ -261,7 +286,8 @@ void SaleService::rest_without_clerk(const Context& context, WallTime now, Event
   const LotIndex live = *record.live;
   if (book_->lot(live).state() != State::open || now < record.clerk + patience) return;
   book_->change(live, [&](Lot& lot) { lot.pause(record.clerk + patience); });
-  tell(context, live, events, Note{context.slot, context.time, "paused", "nobody is at the clerk's desk"});
+  tell(context, live, events,
+       Note{context.slot, context.time, "paused", worded(released::kClerkAbsent, "the clerk is disconnected")});
 }
 
 std::optional<WallTime> SaleService::next_deadline() const {
@@ -282,6 +308,7 @@ std::optional<WallTime> SaleService::next_deadline() const {
 Bytes SaleService::deadline_command() const { return wire::encode_any(Command{Tick{}}); }
 
 void SaleService::on_view(const Context& context, const GroupView& view, Events& events) {
+  const WordingScope wording(context.level);
   digest_ = fold(digest_, context, view);
   book_->record().now = context.time;
   room_.on_view(context, view, events);
@@ -333,7 +360,7 @@ Result<SaleService> SaleService::read(BytesView snapshot) {
   if (!book) return tl::unexpected<Error>(book.error());
   SaleService sale(*std::move(book));
   if (auto room = sale.room_.restore(reader); !room) return tl::unexpected<Error>(room.error());
-  if (!reader.done()) return fail("the snapshot goes on after its end");
+  if (!reader.done()) return fail("the snapshot has unexpected data after its last record");
   sale.digest_ = head->digest;
   return sale;
 }
@@ -341,7 +368,7 @@ Result<SaleService> SaleService::read(BytesView snapshot) {
 Result<void> SaleService::restore(BytesView snapshot) {
   auto sale = read(snapshot);
   if (!sale) return tl::unexpected<Error>(sale.error());
-  if (sale->book().terms().sale != book_->terms().sale) return fail("a snapshot of another sale");
+  if (sale->book().terms().sale != book_->terms().sale) return fail("the snapshot belongs to another sale");
   *this = *std::move(sale);
   return {};
 }

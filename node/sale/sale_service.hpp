@@ -106,7 +106,8 @@ inline Done refused(std::string why, Verdict verdict = Verdict::refused) { retur
 inline Done done_if(const Result<void>& result) { return result ? Done{} : refused(result.error().message); }
 
 inline bool is_reason(const std::string& reason) { return is_plain_text(reason, 1, kMaxReason); }
-inline constexpr const char* kNoReason = "a reason is needed, of 1 to 256 bytes, which everybody sees";
+/// The refusal of a command whose reason fails is_reason().
+std::string reason_required();
 /// A catalogue may write the name with other capitals than the account does.
 inline bool is_seller(const std::string& bidder, const LotTerms& lot) {
   const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };

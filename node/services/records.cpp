@@ -16,11 +16,11 @@ void append_record(Bytes& out, BytesView record) {
 }
 
 Result<BytesView> RecordReader::next() {
-  if (rest_.size() < kLengthBytes) return fail("the snapshot ends where a record should be");
+  if (rest_.size() < kLengthBytes) return fail("the snapshot is truncated: a record is missing");
   std::size_t length = 0;
   for (std::size_t i = 0; i < kLengthBytes; ++i)
     length |= static_cast<std::size_t>(static_cast<unsigned char>(rest_[i])) << (8 * i);
-  if (rest_.size() - kLengthBytes < length) return fail("the snapshot ends within a record");
+  if (rest_.size() - kLengthBytes < length) return fail("the snapshot is truncated within a record");
   const BytesView record = rest_.substr(kLengthBytes, length);
   rest_.remove_prefix(kLengthBytes + length);
   return record;

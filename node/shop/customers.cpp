@@ -3,6 +3,8 @@
 #include <utility>
 
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
+#include "node/shop/released_words.hpp"
 #include "node/shop/text.hpp"
 
 namespace gavel {
@@ -16,8 +18,10 @@ Refused no_account(const std::string& name) {
   return {Refusal::unknown_account, "there is no account " + gavel::quoted(name)};
 }
 Refused no_session() {
-  return {Refusal::no_session, "you are not logged in: a session ends with the log-out or after " +
-                                   std::to_string(kIdle / std::chrono::minutes(1)) + " minutes of silence"};
+  return {Refusal::no_session,
+          worded(released::kNoSession,
+                 "you are not logged in, or your session expired after {0} minutes of inactivity; log in again",
+                 {kIdle / std::chrono::minutes(1)})};
 }
 
 template <class T>
@@ -36,6 +40,7 @@ CustomersService::CustomersService(SQLite::Database& database)
       book_(database, sum_) {}
 
 Bytes CustomersService::apply(const Context& context, BytesView command, Events& /*events*/) {
+  const WordingScope wording(context.level);
   sum_.load();
   Bytes reply = wire::encode_any(execute(context, command));
   sum_.store();
@@ -44,7 +49,9 @@ Bytes CustomersService::apply(const Context& context, BytesView command, Events&
 
 Reply CustomersService::execute(const Context& context, BytesView bytes) {
   const auto command = wire::decode_any<Command>(bytes, context.level);
-  if (!command) return Refused{Refusal::malformed, "not a command of the customers: " + command.error().message};
+  if (!command)
+    return Refused{Refusal::malformed, worded(released::kMalformedAccountCommand, "invalid account command: {0}",
+                                              {command.error().message})};
   return std::visit(
       [&]<class T>(const T& one) -> Reply {
         if constexpr (FromCaller<T>) {
@@ -71,8 +78,9 @@ Reply CustomersService::on(const Context& /*context*/, const SetRights& set) {
   const auto account = sessions_.account(set.name);
   if (!account) return no_account(set.name);
   if (set.limit && (set.limit->minor < 0 || set.limit->minor > shop::kMaxAmount))
-    return Refused{Refusal::bad_field,
-                   "a limit is 0 (the usual one) to " + format({shop::kMaxAmount, set.limit->currency})};
+    return Refused{Refusal::bad_field, worded(released::kInvalidAccountLimit,
+                                              "the bidding limit must be between 0 (the cluster's default) and {0}",
+                                              {format({shop::kMaxAmount, set.limit->currency})})};
   const auto before = profiles_.of(account->name);
   profiles_.set(account->name, {set.role.value_or(before.role), set.limit.value_or(before.limit), before.alias});
   return AccountNow{told(*account)};
@@ -176,8 +184,7 @@ Reply CustomersService::on(const SessionRow& session, const GiveFeedback& give) 
 Bytes CustomersService::query(BytesView question) const {
   const auto asked = wire::decode_any<Question>(question);
   if (!asked)
-    return wire::encode_any(
-        Answer{Refused{Refusal::malformed, "not a question to the customers: " + asked.error().message}});
+    return wire::encode_any(Answer{Refused{Refusal::malformed, "invalid account query: " + asked.error().message}});
   return wire::encode_any(std::visit([this](const auto& one) { return on(one); }, *asked));
 }
 

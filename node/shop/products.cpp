@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/text/wording.hpp"
+#include "node/shop/released_words.hpp"
 #include "node/shop/text.hpp"
 
 namespace gavel {
@@ -44,7 +46,9 @@ Owned owned(const shop::Shelf& shelf, const Caller& by, std::uint64_t id) {
   auto item = shelf.find(id);
   if (!item) return {{}, unknown_item(id)};
   if (item->seller == by.account) return {std::move(item), {}};
-  return {{}, {Refusal::not_yours, "item " + std::to_string(id) + " is not yours to change"}};
+  return {{},
+          {Refusal::not_yours,
+           worded(released::kNotOwnItem, "cannot change item {0}: it belongs to another seller", {id})}};
 }
 
 /// As many as one answer holds, of one more that were asked for.
@@ -67,6 +71,7 @@ ProductsService::ProductsService(SQLite::Database& database)
       purchasing_(shelf_, book_, declines_) {}
 
 Bytes ProductsService::apply(const Context& context, BytesView command, Events& events) {
+  const WordingScope wording(context.level);
   sum_.load();
   Bytes reply = wire::encode_any(execute(context, command, events));
   sum_.store();
@@ -75,7 +80,9 @@ Bytes ProductsService::apply(const Context& context, BytesView command, Events& 
 
 Reply ProductsService::execute(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<Command>(bytes, context.level);
-  if (!command) return Refused{Refusal::malformed, "not a command of the products: " + command.error().message};
+  if (!command)
+    return Refused{Refusal::malformed,
+                   worded(released::kMalformedShopCommand, "invalid shop command: {0}", {command.error().message})};
   return std::visit([&](const auto& one) { return on(context, one, events); }, *command);
 }
 
@@ -102,9 +109,11 @@ Reply ProductsService::on(const Context& /*context*/, const ChangeUnits& change,
   constexpr auto kMost = std::int64_t{shop::kMaxUnits};
   const auto units = static_cast<std::int64_t>(item->units);
   if (change.difference < -units || (change.difference > 0 && change.difference > kMost - units))
-    return Refused{Refusal::bad_field, "units: item " + std::to_string(item->id) + " has " + std::to_string(units) +
-                                           ", and 0 to " + std::to_string(kMost) + " are allowed: a difference of " +
-                                           std::to_string(change.difference) + " is too much"};
+    return Refused{
+        Refusal::bad_field,
+        worded(released::kInvalidStockChange,
+               "units: cannot change the stock of item {0} by {3}; it has {1}, and the result must be 0 to {2}",
+               {item->id, units, kMost, change.difference})};
   ShopItem now = *item;
   now.units = static_cast<std::uint64_t>(units + change.difference);
   shelf_.update(*item, now);
@@ -139,8 +148,7 @@ Reply ProductsService::on(const Context& /*context*/, const CountFeedback& count
 Bytes ProductsService::query(BytesView question) const {
   const auto asked = wire::decode_any<Question>(question);
   if (!asked)
-    return wire::encode_any(
-        Answer{Refused{Refusal::malformed, "not a question to the products: " + asked.error().message}});
+    return wire::encode_any(Answer{Refused{Refusal::malformed, "invalid shop query: " + asked.error().message}});
   return wire::encode_any(std::visit([this](const auto& one) { return on(one); }, *asked));
 }
 
@@ -181,7 +189,7 @@ Answer ProductsService::on(const AskCategories& ask) const { return shelf_.categ
 Answer ProductsService::on(const AskPurchase& ask) const {
   auto purchase = book_.find_key(ask.key);
   if (!purchase || purchase->buyer != ask.by.account)
-    return Refused{Refusal::unknown_purchase, "you have no purchase of that key"};
+    return Refused{Refusal::unknown_purchase, "you have no purchase with that key"};
   return PurchaseNow{*std::move(purchase)};
 }
 

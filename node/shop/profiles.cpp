@@ -3,7 +3,9 @@
 #include <utility>
 
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
 #include "node/shop/purchase_book.hpp"
+#include "node/shop/released_words.hpp"
 
 namespace gavel::shop {
 
@@ -54,8 +56,10 @@ Objection Profiles::take_alias(const std::string& account, const std::string& al
     if (auto wrong = check_account("alias", alias)) return wrong;
     if (auto wrong = check_free(alias, likeness)) return wrong;
     if (aliases_of(account).size() >= customers::kMaxAliases)
-      return Reason{Refusal::limit_exceeded, "an account has at most " + std::to_string(customers::kMaxAliases) +
-                                                 " aliases: take one of them again"};
+      return Reason{
+          Refusal::limit_exceeded,
+          worded(released::kTooManyAliases, "your account has reached its limit of {0} aliases; reuse one of them",
+                 {customers::kMaxAliases})};
     reserve(alias, likeness);
     aliases_.insert({alias, account});
   }

@@ -4,8 +4,10 @@
 #include <utility>
 
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
 #include "common/wire/payment.hpp"
 #include "common/wire/services/auction.hpp"
+#include "node/shop/released_words.hpp"
 
 namespace gavel::shop {
 namespace {
@@ -54,21 +56,23 @@ Objection Purchasing::add_line(Draft& draft, const products::Wanted& wanted) con
   if (!item) return Reason{Refusal::unknown_item, "there is no " + the_item(wanted.item)};
   const std::string name = the_item(wanted.item) + " (" + item->name + ")";
   if (item->seller == draft.purchase.buyer)
-    return Reason{Refusal::own_item, name + " is your own: nobody buys from themselves"};
+    return Reason{Refusal::own_item, worded(released::kOwnItem, "cannot buy {0}: it is your own item", {name})};
   if (item->price != wanted.price)
     return Reason{Refusal::price_changed, name + " costs " + format(item->price) + " now, not " + format(wanted.price)};
   if (item->units < wanted.units && !broken(Mistake::oversells))
-    return Reason{Refusal::not_enough,
-                  "of " + name + " " + std::to_string(item->units) + " are left, not " + std::to_string(wanted.units)};
+    return Reason{Refusal::not_enough, worded(released::kNotEnoughStock,
+                                              "not enough stock of {0}: you requested {2}, but the seller has {1}",
+                                              {name, item->units, wanted.units})};
   if (draft.purchase.lines.empty()) draft.purchase.total.currency = wanted.price.currency;
   if (draft.purchase.total.currency != wanted.price.currency)
-    return Reason{Refusal::conflict, name + " is sold in " + std::string(wanted.price.currency.code()) +
-                                         ", others of this purchase in " +
-                                         std::string(draft.purchase.total.currency.code()) + ": buy them apart"};
+    return Reason{Refusal::conflict,
+                  worded(released::kMixedPurchase,
+                         "{0} is priced in {1}, but other items of this purchase are in {2}; buy them separately",
+                         {name, wanted.price.currency.code(), draft.purchase.total.currency.code()})};
   if (!add_to(draft.purchase.total, wanted))
-    return Reason{Refusal::limit_exceeded, "a purchase is at most " +
-                                               format({kMaxAmount, draft.purchase.total.currency}) + ", with " + name +
-                                               " it would be more"};
+    return Reason{Refusal::limit_exceeded, worded(released::kPurchaseTooLarge,
+                                                  "{1} would take the total above the limit of {0}; split the purchase",
+                                                  {format({kMaxAmount, draft.purchase.total.currency}), name})};
   draft.purchase.lines.push_back({item->id, item->name, item->seller, wanted.units, item->price});
   draft.items.push_back(*std::move(item));
   return {};
@@ -83,7 +87,10 @@ Purchasing::Draft Purchasing::draft(const products::Buy& buy) const {
     if (draft.objection) break;
     const auto same = [&wanted](const Line& line) { return line.item == wanted.item; };
     if (std::any_of(draft.purchase.lines.begin(), draft.purchase.lines.end(), same))
-      draft.objection = Reason{Refusal::bad_field, the_item(wanted.item) + " comes twice: say how many in one line"};
+      draft.objection =
+          Reason{Refusal::bad_field, worded(released::kDuplicateLine,
+                                            "{0} appears twice in the purchase; list it once with the total quantity",
+                                            {the_item(wanted.item)})};
     else
       draft.objection = add_line(draft, wanted);
   }
@@ -96,7 +103,9 @@ products::Reply Purchasing::buy(const Context& context, const products::Buy& buy
   const auto known = book_.find_key(buy.key);
   if (known && !broken(Mistake::charges_again)) {
     if (known->buyer == buy.by.account && says_the_same(*known, buy)) return PurchaseNow{*known};
-    return refused(Refusal::conflict, "another purchase has the key " + buy.key + " already: draw a new one");
+    return refused(Refusal::conflict,
+                   worded(released::kPurchaseKeyTaken,
+                          "a different purchase already uses the key {0}; generate a new key", {buy.key}));
   }
   Draft draft = this->draft(buy);
   if (draft.objection) return refused(draft.objection);
@@ -120,7 +129,8 @@ products::Reply Purchasing::settle(const Context& context, const products::Settl
   const std::string key = std::string(kAuctionKey) + settle.auction;
   if (const auto known = book_.find_key(key)) return PurchaseNow{*known};
   if (settle.auction.size() > kMaxAuctionId || !is_plain_text(settle.auction, 1, kMaxAuctionId))
-    return refused(Refusal::bad_field, "auction: " + gavel::quoted(settle.auction) + " is no auction's id");
+    return refused(Refusal::bad_field, worded(released::kInvalidAuctionId, "auction: {0} is not a valid auction ID",
+                                              {gavel::quoted(settle.auction)}));
   if (const auto wrong = check_account("winner", settle.winner)) return refused(wrong);
   if (const auto wrong = check_text("seller", settle.seller, 1, auction::kMaxName)) return refused(wrong);
   if (const auto wrong = check_text("title", settle.title, 1, auction::kMaxName)) return refused(wrong);

@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
+#include "node/shop/released_words.hpp"
 
 namespace gavel::shop {
 namespace {
@@ -41,7 +43,9 @@ Objection Sessions::create(const Context& context, const customers::CreateAccoun
     return wrong;
   const AccountRow account{folded(create.name), create.name, create.password, context.time};
   if (accounts_.find(account.folded_name))
-    return Reason{Refusal::name_taken, "there is an account " + gavel::quoted(create.name) + " already"};
+    return Reason{Refusal::name_taken,
+                  worded(released::kAccountExists, "account {0} already exists; choose another name, or log in",
+                         {gavel::quoted(create.name)})};
   accounts_.insert(account);
   return {};
 }
@@ -52,8 +56,9 @@ Sessions::Begun Sessions::log_in(const Context& context, const customers::LogIn&
     return refused(
         *check_number("bytes of the session's key", log_in.session.bytes.size(), kSessionKeyBytes, kSessionKeyBytes));
   if (!is_plain_text(log_in.place, 0, customers::kMaxPlace))
-    return refused({Refusal::bad_field, "place: " + gavel::quoted(log_in.place) + " is no plain text of at most " +
-                                            std::to_string(customers::kMaxPlace) + " bytes"});
+    return refused(
+        {Refusal::bad_field, worded(released::kInvalidPlace, "place: {0} must be plain text of at most {1} bytes",
+                                    {gavel::quoted(log_in.place), customers::kMaxPlace})});
   const auto account = accounts_.find(folded(log_in.name));
   if (!account) return refused(not_matched());
   const std::string place = broken(Mistake::locks_everybody) ? std::string() : log_in.place;
@@ -69,7 +74,8 @@ Sessions::Begun Sessions::log_in(const Context& context, const customers::LogIn&
   if (const auto known = sessions_.find(log_in.session)) {
     if (known->account == account->name && known->until > context.time && log_in.next.bytes.empty())
       return {known, false, {}, {}};
-    return refused({Refusal::conflict, "another session has that key: draw a new one"});
+    return refused({Refusal::conflict,
+                    worded(released::kSessionKeyTaken, "another session already uses that key; generate a new key")});
   }
   Begun begun{session, true, {}, {}};
   if (!log_in.next.bytes.empty()) begun.ended = replace_password(*account, log_in.next);

@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
 #include "common/wire/shop/purchase.hpp"
+#include "node/shop/released_words.hpp"
 
 namespace gavel::shop {
 namespace {
@@ -24,7 +26,9 @@ Reason bad(std::string_view field, const std::string& what) {
 
 Objection check_text(std::string_view field, std::string_view text, std::size_t min, std::size_t max) {
   if (!is_plain_text(text, 0, text.size()))
-    return bad(field, quoted(text) + " is no plain text: UTF-8 without control characters or a space at either end");
+    return bad(field, worded(released::kNotPlainText,
+                             "{0} is not plain text; use UTF-8 without control characters or a space at either end",
+                             {quoted(text)}));
   const std::size_t length = characters(text);
   if (length < min || length > max)
     return bad(field,

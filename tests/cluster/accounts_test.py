@@ -59,7 +59,7 @@ class Accounts(keys_test.KeyedClusterTest):
             self.typed(who, "sale register winter --accept")
         self.assertIn("own item", self.typed("sue", "bid winter/1 200000", REJECTED))
         receipt = self.data("ann", "bid winter/1 876543.21")["receipt"]
-        self.assertIn("the limit is 900000.00", self.typed("ann", "bid winter/2 200000", REJECTED))
+        self.assertIn("bidding limit of 900000.00", self.typed("ann", "bid winter/2 200000", REJECTED))
         for line in ("bid winter/2 200000 --for ann", "lot bids winter/1", "sale bidders winter", "sale export winter catalogue",
                      "sale notices winter", "sale invoices winter --for ann", "receipt get winter/1 --for ann", "clerk winter",
                      "lot void winter/1 1 --reason x", "sale register winter --for sue --limit 5000", "sale bill winter"):

@@ -80,4 +80,4 @@ class OutageOverTheEnd(ClusterTest):
         self.assertEqual((listed["end"], listed["announced_end"]), (later, announced))
         wait_until(f"{auction} is over", lambda: self.client.result(auction), 2 * LENGTH + 10)
         self.assertEqual(self.client.result(auction)["winner"], "ben")
-        wait_until("who watches is told", lambda: all(word in told.read_text() for word in ('"put_off"', "is put off by")), 5)
+        wait_until("who watches is told", lambda: all(word in told.read_text() for word in ('"put_off"', "is extended by")), 5)

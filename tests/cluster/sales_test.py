@@ -230,7 +230,7 @@ class Terminals(SaleTest):
         self.assertEqual(self.data("mine --as bob")["sales"][0]["owed"], "1545.10 EUR")
         press("u", "the floor leads")
         clerk.type("q")
-        view.wait_for("nobody is at the clerk's desk")
+        view.wait_for("the clerk is disconnected")
         fcntl.ioctl(view.fd, termios.TIOCSWINSZ, struct.pack("HHHH", 10, 32, 0, 0))
         view.type("m")
         view.wait_for("7.1 320.00  sold   won")

@@ -26,18 +26,19 @@ TEST_CASE("what was paid for a lot that is taken back is owed to its buyer, also
   room.bid("1", "bob", 100);
   room.bid("1", "ann", 200);
   room.pass(1h);
-  CHECK(room.refusal(Archive{}) == "not all that is sold is billed");
+  CHECK(room.refusal(Archive{}) == "cannot archive the sale: some sold lots or corrections are not billed");
   CHECK(room.done(IssueInvoices{}).invoice == 1);
   CHECK(room.done(IssueInvoices{}).invoice == 0);
   const EnterPayment part{1, 15'000, false, Method::bank, "17"};
   room.done(part);
-  CHECK(room.refusal(part) == "the payment '17' was entered before");
+  CHECK(room.refusal(part) ==
+        "payment '17' is already recorded on this invoice; use another reference for a new payment");
   CHECK(room.refusal(EnterPayment{1, 5'001, false, Method::cash, {}}) ==
-        "that is more than the 50.00 EUR that are open");
-  CHECK(room.refusal(Pay{1, "bob"}) == "that is no invoice of 'bob'");
+        "the payment exceeds the balance due of 50.00 EUR");
+  CHECK(room.refusal(Pay{1, "bob"}) == "the invoice does not belong to 'bob'; check the invoice number");
   room.done(VoidBid{"1", 2, "not of age"});
   const auto stale = room.question<Invoices>(AskInvoices{}).invoices.at(0);
-  CHECK(room.refusal(Pay{1, stale.bidder}).ends_with("pay when the house has corrected it"));
+  CHECK(room.refusal(Pay{1, stale.bidder}).ends_with("pay after the auction house has corrected it"));
   REQUIRE(room.sale.restore(*room.sale.snapshot().joined()));
   room.done(IssueInvoices{"bob"});
   const auto all = room.question<Invoices>(AskInvoices{}).invoices;
@@ -47,7 +48,7 @@ TEST_CASE("what was paid for a lot that is taken back is owed to its buyer, also
   CHECK(open_of(all[2]) == 10'000);
   CHECK(room.question<Invoices>(AskInvoices{"bob"}).invoices.size() == 1);
   room.done(EnterPayment{1, 0, true, Method::bank, {}});
-  CHECK(room.refusal(Archive{}) == "winter-0003 is not settled");
+  CHECK(room.refusal(Archive{}) == "cannot archive the sale: invoice winter-0003 is not settled");
   room.done(Archive{true});
   CHECK(room.refusal(VoidBid{"1", 1, "late"}) == "the sale is archived");
 }
@@ -77,7 +78,7 @@ TEST_CASE("a picture is kept as long as a lot shows it") {
   Saleroom room;
   auto lot = lot_from("1", 100);
   lot.picture_hash = hash_of("abcd");
-  CHECK(room.refusal(PutLot{lot, {}}) == "lot 1: its picture has not come");
+  CHECK(room.refusal(PutLot{lot, {}}) == "lot 1: its picture was not uploaded; upload it again");
   room.refusal(PutPicture{lot.picture_hash, 4, 0, "abce"});
   room.done(PutPicture{lot.picture_hash, 4, 0, "ab"});
   room.done(PutPicture{lot.picture_hash, 4, 2, "cd"});
@@ -203,7 +204,8 @@ TEST_CASE("a buyer pays once: a charge gives way to cash, and a payment follows 
   room.bid("1", "bob", 200);
   room.pass(1h);
   terms.premium = {{50'000, 1}};
-  CHECK(room.refusal(SetTerms{terms, 0, "more"}) == "the sale has bids: its premium may only fall");
+  CHECK(room.refusal(SetTerms{terms, 0, "more"}) ==
+        "cannot raise the buyer's premium: the sale already has bids; you can only lower it");
   room.done(IssueInvoices{});
   room.done(Pay{1, "ann"});
   room.done(EnterPayment{1, 0, false, Method::cash, {}});

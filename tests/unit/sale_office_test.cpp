@@ -14,12 +14,15 @@ TEST_CASE("after the first bid what was bid on is fixed, and the reserve may onl
   room.bid("1", "ann", 400);
   auto other = lot;
   other.start_price = euros(50);
-  CHECK(room.refusal(PutLot{other, "a slip"}) == "lot 1 has bids: its kind, start price, currency and steps are fixed");
+  CHECK(room.refusal(PutLot{other, "a slip"}) ==
+        "lot 1 has bids: you cannot change its kind, start price, currency or bid increments; withdraw it and add a "
+        "new lot");
   other = lot;
   other.reserve = 60'000;
-  CHECK(room.refusal(PutLot{other, "a slip"}) == "lot 1 has bids: its reserve may only fall");
+  CHECK(room.refusal(PutLot{other, "a slip"}) == "lot 1 has bids: you can lower its reserve, but not raise it");
   other.reserve = 30'000;
-  CHECK(room.refusal(PutLot{other, ""}) == "a reason is needed, of 1 to 256 bytes, which everybody sees");
+  CHECK(room.refusal(PutLot{other, ""}) ==
+        "a reason is required; give one line of at most 256 bytes, which will be public");
   room.events.clear();
   CHECK(room.done(PutLot{other, "the seller agrees"}).lot->reserve == Reserve::met);
   REQUIRE(room.events.size() == 2);
@@ -83,7 +86,7 @@ TEST_CASE("a lot is offered to the next bidder at that bidder's own highest bid"
     again.until = room.now + minutes(60);
     room.done(again);
     room.done(Respond{"1", "cleo", false});
-    CHECK(room.refusal(again) == "nobody else has bid for the lot");
+    CHECK(room.refusal(again) == "cannot offer the lot: no other bidder is left to offer it to");
     CHECK(room.view("1").state == State::passed);
   }
 }
@@ -100,7 +103,8 @@ TEST_CASE("a lot below its reserve can be offered to who led, and stays sold wha
   room.done(Intervene{"1", Action::offer_next, room.now + minutes(60), "the seller agrees"});
   room.done(Respond{"1", "ann", true});
   CHECK(room.lead("1") == Lead{"ann", 200});
-  CHECK(room.refusal(VoidBid{"1", 1, "a slip"}) == "the lot was offered to others since: open it again first");
+  CHECK(room.refusal(VoidBid{"1", 1, "a slip"}) ==
+        "cannot void the bid: the lot has been offered to another bidder; reopen the lot first");
   const auto held = verify_lot(room.question<Story>(AskStory{"1"}), room.question<Bids>(AskBids{"1", 1, kMaxPage}).bids,
                                winter_sale().steps);
   CHECK(held.has_value());
@@ -156,14 +160,14 @@ TEST_CASE("the clerk sells lot after lot, with bids from the floor and from afar
   room.maximum("1", "ann", 130);
   CHECK(room.done(clerk(Call::next)).lot->number == "1");
   CHECK(room.lead("1") == Lead{"ann", 100});
-  CHECK(room.refusal(clerk(Call::next)) == "lot 1 is still on the desk");
+  CHECK(room.refusal(clerk(Call::next)) == "lot 1 is still on the desk; sell or pass it first");
   room.done(clerk(Call::ask, {}, 12'500));
   CHECK(room.bid("1", "", 120).verdict == Verdict::below_increment);
   CHECK(room.bid("1", "", 125).verdict == Verdict::outbid);
   CHECK(room.lead("1") == Lead{"ann", 130});
   CHECK(room.done(clerk(Call::going)).lot->calls == 1);
   CHECK(room.bid("1", "", 140).lot->calls == 0);
-  CHECK(room.refusal(clerk(Call::hammer)) == "the leading bid came from the floor: its paddle is needed");
+  CHECK(room.refusal(clerk(Call::hammer)) == "the high bid came from the floor; enter the buyer's paddle number");
   CHECK(room.refusal(clerk(Call::hammer, {}, 0, 4)) == "the seller cannot buy the lot");
   room.done(clerk(Call::hammer, {}, 0, 3));
   CHECK(room.lead("1") == Lead{"cleo", 140});

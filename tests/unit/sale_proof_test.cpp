@@ -37,7 +37,7 @@ TEST_CASE("the proof of a lot shows whatever was left out, added or changed") {
     const auto held = verify_lot(told, offers, steps);
     return held ? "" : held.error().message;
   };
-  constexpr const char* kBroken = "the chain breaks: something was left out, added or changed";
+  constexpr const char* kBroken = "the hash chain is broken: a bid or note was removed, added or changed";
   SECTION("a bid") {
     auto changed = bids;
     changed[1].amount += 1;
@@ -57,7 +57,7 @@ TEST_CASE("the proof of a lot shows whatever was left out, added or changed") {
   SECTION("the price") {
     auto changed = story;
     changed.outcome->price -= 1;
-    CHECK(wrong(changed, bids) == "the outcome is not the one that was recorded");
+    CHECK(wrong(changed, bids) == "the outcome does not match its recorded hash");
     changed.notes.back().outcome = outcome_hash(story.keys[1], *changed.outcome);
     CHECK(wrong(changed, bids) == kBroken);
   }
@@ -74,7 +74,7 @@ TEST_CASE("the proof of a lot shows whatever was left out, added or changed") {
       round = note.round;
       changed.chain = chain_next(story.keys[round], changed.chain, note);
     }
-    CHECK(wrong(changed, bids) == "the bids do not lead to the buyer");
+    CHECK(wrong(changed, bids) == "the recorded buyer is not the winner that the bids produce");
   }
 }
 

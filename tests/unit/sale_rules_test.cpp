@@ -29,7 +29,7 @@ TEST_CASE("the row in which the price lies says the step, its lower bound includ
   CHECK(step_at({{50, 10}}, 0) == 10);
   CHECK(check_steps(steps));
   CHECK(check_steps({{0, 10}, {100, 5}}).error().message ==
-        "row 2 of the increment table: steps do not fall from row to row");
+        "row 2 of the increment table: the increment must not be smaller than in the previous row");
   CHECK_FALSE(check_steps({}));
   CHECK_FALSE(check_steps({{0, 0}}));
   CHECK_FALSE(check_steps({{0, 10}, {0, 10}}));
@@ -179,7 +179,9 @@ TEST_CASE("a limit covers the lots won and the full maxima of those led") {
   CHECK(room.maximum("1", "ann", 700).verdict == Verdict::accepted);
   const auto refused = room.maximum("2", "ann", 400);
   CHECK(refused.verdict == Verdict::limit_exceeded);
-  CHECK(refused.message == "the limit is 1000.00 EUR, for lots won and the full maxima of lots led");
+  CHECK(refused.message ==
+        "the bid would exceed your bidding limit of 1000.00 EUR, which covers the lots that you won and your maximum "
+        "bids on the lots that you lead; ask the auction house to raise it");
   CHECK(room.maximum("2", "ann", 300).verdict == Verdict::accepted);
   room.maximum("1", "bob", 800);  // who is outbid has the limit again
   CHECK(room.maximum("2", "ann", 1000).verdict == Verdict::accepted);

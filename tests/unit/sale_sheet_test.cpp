@@ -88,7 +88,7 @@ TEST_CASE("each bad line of a catalogue is named, with why") {
                                   {"2,\"Mona\" print,5\n3,\"c\",5", "a quote is not closed"},
                                   {"2,b,5 USD", "start: the sale is in EUR"},
                                   {"2,b,", "a new lot needs a start price"},
-                                  {"2,b,9999999999999999", "lot 2: an amount is"}})
+                                  {"2,b,9999999999999999", "lot 2: amounts must be"}})
     CHECK_THAT(read_as(Bytes("lot,title,start\n1,\"a\nb\",5\n") + line), Contains(Bytes("4: ") + why));
   CHECK_THAT(read_as("lot,title,start,reserve\n1,a,5,9\nlot,title,reserve,start\n2,b,9,5"),
              Contains("3: this is a second header"));

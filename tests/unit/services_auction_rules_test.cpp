@@ -136,7 +136,7 @@ TEST_CASE("a snapshot with bids that the rules of its kind do not allow is refus
   Driver<FloorPlay> english;
   const auto before = english.machine.snapshot();
   CHECK(english.machine.restore(snapshot).error().message ==
-        "a bid that the rules do not allow, in the snapshot's bids from 1 on");
+        "a bid that the rules do not allow, in the snapshot's bids starting at bid 1");
   CHECK(english.machine.snapshot() == before);
 }
 

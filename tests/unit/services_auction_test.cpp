@@ -154,7 +154,7 @@ TEST_CASE("those who watch hear of each new highest bid, of who comes and goes, 
   CHECK(service.events.empty());
   const auto gone = service.expect<Presence>(Leave{"ada"});
   CHECK_FALSE(gone.present);
-  CHECK(gone.message == "'ada' has left; the leading bid of 100.00 EUR stands");
+  CHECK(gone.message == "'ada' has left; the high bid of 100.00 EUR remains valid");
   CHECK(service.told<Left>().at(0).name == "ada");
 }
 
@@ -287,7 +287,7 @@ TEST_CASE("a broken snapshot, or that of another auction, is refused and changes
   CHECK_FALSE(other.machine.restore(good + "x").has_value());
   auto terms = lot_7();
   terms.auction = "lot-8";
-  CHECK(AuctionService(terms).restore(good).error().message == "a snapshot of another auction than lot-8");
+  CHECK(AuctionService(terms).restore(good).error().message == "the snapshot does not belong to auction lot-8");
   CHECK(other.machine.snapshot() == before);
 }
 
@@ -296,12 +296,12 @@ TEST_CASE("bytes that are no command are refused in words, and still count in th
   const auto before = service.machine.digest();
   for (const char* garbage : {"", "garbage", "\x92\x63\x90", "\x92\xcc\x98\x91\xc0"}) {
     const auto reply = wire::decode_any<Reply>(service.bytes(garbage));
-    CHECK(std::get<Refused>(reply.value()).message.starts_with("not a command of an auction: "));
+    CHECK(std::get<Refused>(reply.value()).message.starts_with("invalid auction command: "));
   }
   CHECK(service.machine.digest() != before);
   CHECK(service.events.empty());
   const auto answer = wire::decode_any<Answer>(service.machine.query("garbage"));
-  CHECK(std::get<Refused>(answer.value()).message.starts_with("not a question to an auction: "));
+  CHECK(std::get<Refused>(answer.value()).message.starts_with("invalid auction query: "));
 }
 
 TEST_CASE("a digest tells apart what was done, by whom, when and where") {

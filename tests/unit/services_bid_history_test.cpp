@@ -152,8 +152,9 @@ TEST_CASE("bids that are not a chunk as the history makes it are refused in word
   const auto name = good.find("bidder 4");
   REQUIRE(name != Bytes::npos);
   CHECK(refused(2, [&](Bytes& record) { record.replace(name, 8, "bidder 1"); }) ==
-        "a name is new twice, in the snapshot's bids from 1 on");
-  CHECK(refused(2, [&](Bytes& record) { ++record[6]; }) == "the audit chain breaks, in the snapshot's bids from 1 on");
+        "a bidder's name is listed twice, in the snapshot's bids starting at bid 1");
+  CHECK(refused(2, [&](Bytes& record) { ++record[6]; }) ==
+        "the audit chain is broken, in the snapshot's bids starting at bid 1");
 }
 
 }  // namespace

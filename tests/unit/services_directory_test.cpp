@@ -91,7 +91,7 @@ TEST_CASE("an item is refused by name: its id, its text, its prices") {
   CHECK(service.refusal(AddItem{"", "A lamp", "selma", eur(1), {1, Currency::parse("USD").value()}}) ==
         Refusal::bad_price);
   CHECK(service.expect<Refused>(AddItem{"", "A lamp", "selma", eur(1), eur(0)}).message ==
-        "an increment of 0.00 EUR: from 0.01 EUR to 10000000000000.00 EUR is right");
+        "invalid increment 0.00 EUR; it must be between 0.01 EUR and 10000000000000.00 EUR");
   CHECK(service.machine.items().empty());
 }
 
@@ -132,7 +132,7 @@ TEST_CASE("an auction is led by the highest uid of four nodes, and the item is o
   REQUIRE(service.events.size() == 2);
   CHECK(std::get<AuctionChanged>(service.events[1]).auction.id == "lot-7");
   CHECK(service.expect<Refused>(StartAuction{"lot-7", std::chrono::seconds(60), {}, "olga"}).message ==
-        "item lot-7 is running, not on offer");
+        "cannot start the auction: item lot-7 is already running, so it is not on offer");
 }
 
 TEST_CASE("the answer says what few nodes mean for safety") {
@@ -141,9 +141,9 @@ TEST_CASE("the answer says what few nodes mean for safety") {
     return service.start(service.add());
   };
   CHECK(safety_with(1).failures_survived == 0);
-  CHECK(safety_with(1).safety.starts_with("1 node: no failure is survived"));
-  CHECK(safety_with(2).safety.starts_with("2 nodes: no failure is survived without a pause"));
-  CHECK(safety_with(3).safety == "3 nodes: one failure is survived without a pause");
+  CHECK(safety_with(1).safety.starts_with("1 node: no fault tolerance"));
+  CHECK(safety_with(2).safety.starts_with("2 nodes: every bid is on both disks, but the auction pauses"));
+  CHECK(safety_with(3).safety == "3 nodes: the auction tolerates one node failure");
   CHECK(safety_with(4).failures_survived == 1);
 }
 
@@ -155,7 +155,8 @@ TEST_CASE("nodes with the fewest auctions come first, full and dead ones not at 
   CHECK(service.start(service.add()).auction.members == uids({1, 2, 3}));
   const auto refused = service.expect<Refused>(StartAuction{service.add(), std::chrono::seconds(60), {}, ""});
   CHECK(refused.refusal == Refusal::no_free_node);
-  CHECK(refused.message == "no living node has a free slot for an auction; wait until one ends, or add a node");
+  CHECK(refused.message ==
+        "cannot start the auction: no running node has a free slot; wait until an auction ends, or add a node");
   CHECK(service.machine.items().at("lot-4").state == ItemState::on_offer);
 }
 
@@ -173,7 +174,7 @@ TEST_CASE("an auction lasts for as long as was said, or until then, within bound
   CHECK(with({}, WallTime{std::numeric_limits<std::int64_t>::min()}) == Refusal::bad_time);
   CHECK(with({}, WallTime{std::numeric_limits<std::int64_t>::max()}) == Refusal::bad_time);
   CHECK(service.expect<Refused>(StartAuction{item, std::chrono::milliseconds(5), {}, ""}).message ==
-        "an auction of 0.005 s: from 0.100 s to 31536000.000 s is right");
+        "invalid auction duration (0.005 s); it must be between 0.100 s and 365 days");
   const WallTime end = service.now + std::chrono::hours(1);
   CHECK(service.expect<AuctionStarted>(StartAuction{item, {}, end, ""}).auction.terms.end == end);
 }
@@ -188,7 +189,7 @@ TEST_CASE("a closed auction frees its nodes, and its result stays") {
   CHECK(service.machine.items().at(item).state == ItemState::sold);
   CHECK(service.ask<AuctionAnswer>(AskAuction{item}).auction.outcome->winner == "ada");
   CHECK(service.expect<Refused>(StartAuction{item, std::chrono::seconds(60), {}, ""}).message ==
-        "item lot-1 is sold, not on offer");
+        "cannot start the auction: item lot-1 is already sold, so it is not on offer");
 }
 
 TEST_CASE("a close that is said again changes nothing, and another one is refused") {
@@ -249,7 +250,7 @@ TEST_CASE("a member that leaves for good takes no slot with it, and finds its au
 TEST_CASE("asking for what is not there is answered in words") {
   DirectoryDriver service;
   const auto item = service.add();
-  CHECK(service.ask<Refused>(AskAuction{item}).message == "item lot-1 is on offer, its auction has not been started");
+  CHECK(service.ask<Refused>(AskAuction{item}).message == "the auction of item lot-1 has not been started");
   CHECK(service.ask<Refused>(AskAuction{"nope"}).message == "there is no auction 'nope'");
   CHECK(service.expect<Refused>(StartAuction{"nope", std::chrono::seconds(1), {}, ""}).refusal ==
         Refusal::unknown_item);

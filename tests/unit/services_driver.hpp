@@ -116,6 +116,7 @@ class Driver {
   typename Play::Machine machine = Play::make();
   WallTime now = at_seconds(150);
   Slot slot;
+  Level level = kLevel;
   SessionId session = Play::kSession;
   std::vector<typename Play::Event> events;
   /// Where each of them went.
@@ -124,7 +125,7 @@ class Driver {
   Bytes bytes(BytesView command) {
     Events pushed;
     ++slot;
-    const Bytes reply = machine.apply({slot, now, session, RequestNumber{slot.value}}, command, pushed);
+    const Bytes reply = machine.apply({slot, now, session, RequestNumber{slot.value}, level}, command, pushed);
     keep(pushed);
     return reply;
   }
@@ -132,7 +133,7 @@ class Driver {
   void view(const GroupView& view) {
     Events pushed;
     ++slot;
-    machine.on_view({slot, now, {}, {}}, view, pushed);
+    machine.on_view({slot, now, {}, {}, level}, view, pushed);
     keep(pushed);
   }
   typename Play::Reply apply(const typename Play::Command& command) {

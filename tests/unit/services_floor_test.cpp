@@ -279,7 +279,7 @@ TEST_CASE("a floor's snapshot tells its terms, and a broken one is refused and c
   CHECK_FALSE(other.machine.restore(good + "x").has_value());
   auto terms = lot_7();
   terms.auction = "lot-8";
-  CHECK(FloorService(terms).restore(good).error().message == "a snapshot of another auction than lot-8");
+  CHECK(FloorService(terms).restore(good).error().message == "the snapshot does not belong to auction lot-8");
   CHECK(other.machine.snapshot() == before);
 }
 
@@ -308,9 +308,9 @@ TEST_CASE("what is spoilt is answered by whom it was meant for") {
     const auto* chat = std::get_if<chat::Refused>(&reply);
     return chat ? chat->message : std::get<auction::Refused>(reply).message;
   };
-  CHECK(words("garbage").starts_with("not a command of an auction: "));
-  CHECK(words("\x92\xcc\xc8\x90").starts_with("not a command of the chat: "));
-  CHECK(words("\x92\xcc\xc8").starts_with("not a command of the chat: "));
+  CHECK(words("garbage").starts_with("invalid auction command: "));
+  CHECK(words("\x92\xcc\xc8\x90").starts_with("invalid chat command: "));
+  CHECK(words("\x92\xcc\xc8").starts_with("invalid chat command: "));
 }
 
 }  // namespace

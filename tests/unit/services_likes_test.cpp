@@ -62,7 +62,7 @@ TEST_CASE("a thing is an item or an auction, by the one id that it has") {
     CHECK(service.like(thing).verdict == Verdict::bad_thing);
   CHECK(service.like(std::string(33, 'x')).verdict == Verdict::bad_thing);
   CHECK(service.like("Lot").message ==
-        "'Lot' is neither an item nor an auction: lot-7, or lot-7.2 for its second auction");
+        "'Lot' is not a valid item, auction or lot ID; use an ID such as lot-7, lot-7.2 or winter/12A");
   CHECK(service.events.empty());
 }
 
@@ -74,7 +74,7 @@ TEST_CASE("one likes a thing 1 to 1,000,000 times at once") {
     CHECK(refused.verdict == Verdict::bad_count);
     CHECK(refused.total == kMostAtOnce);
   }
-  CHECK(service.like("lot-7", 0).message == "0 likes at once are not taken, 1 to 1000000 are");
+  CHECK(service.like("lot-7", 0).message == "cannot add 0 likes in one request; send 1 to 1000000");
 }
 
 TEST_CASE("a count that would overflow is refused, and stays what it is") {
@@ -84,7 +84,8 @@ TEST_CASE("a count that would overflow is refused, and stays what it is") {
   const auto refused = service.like("lot-7", 3);
   CHECK(refused.verdict == Verdict::limit_exceeded);
   CHECK(refused.total == kMost - 2);
-  CHECK(refused.message == "lot-7 has 18446744073709551613 likes, and room for 2 more");
+  CHECK(refused.message ==
+        "cannot count the likes: lot-7 has 18446744073709551613, and its counter allows only 2 more");
   CHECK(service.events.empty());
   CHECK(service.like("lot-7", 2).total == kMost);
 }
@@ -138,10 +139,10 @@ TEST_CASE("what is no command or question of the likes is refused in words") {
   LikesDriver service;
   const auto before = service.machine.digest();
   const auto reply = wire::decode_any<Reply>(service.bytes("garbage"));
-  CHECK(std::get<Refused>(reply.value()).message.starts_with("not a command of the likes: "));
+  CHECK(std::get<Refused>(reply.value()).message.starts_with("invalid likes command: "));
   CHECK(service.machine.digest() != before);
   const auto answer = wire::decode_any<Answer>(service.machine.query("garbage"));
-  CHECK(std::get<Refused>(answer.value()).message.starts_with("not a question to the likes: "));
+  CHECK(std::get<Refused>(answer.value()).message.starts_with("invalid likes query: "));
 }
 
 }  // namespace gavel

@@ -50,7 +50,7 @@ TEST_CASE("everybody hears of it, the room too, and the auctioneer calls anew be
     if (const auto* put_off = std::get_if<auction::PutOff>(&event))
       told = put_off->end == at_seconds(245) && put_off->outage == 20s;
     if (const auto* line = std::get_if<chat::Said>(&event))
-      said = said || line->line.text == "nobody could bid for 20 s: the end is put off by 45 s";
+      said = said || line->line.text == "bidding was unavailable for 20 s, so the closing time is extended by 45 s";
   }
   CHECK(told);
   CHECK(said);

@@ -52,8 +52,7 @@ TEST_CASE("a name is one person's at a time, the first one's in the order") {
   CHECK(late.wait == 60s);
   CHECK(late.topic.empty());
   CHECK(late.message ==
-        "ada is somebody else in lobby; take another name, or this one when they have gone, in 60 s if they stay "
-        "silent");
+        "another user in lobby has the name ada; choose another name, or retry in 60 s if that user has disconnected");
   CHECK(lobby.reply(Say{"lobby", {"ada", secret_of('x')}, "I am ada"}).verdict == Verdict::name_taken);
   CHECK(lobby.reply(Leave{"lobby", {"ada", secret_of('x')}}).verdict == Verdict::name_taken);
   CHECK(lobby.events.empty());
@@ -98,7 +97,7 @@ TEST_CASE("what is no name, no secret or no text has a verdict of its own, and c
     CHECK(lobby.say("ada", text).verdict == Verdict::bad_text);
   const auto longer = lobby.say("ada", std::string(501, 'x'));
   CHECK(longer.verdict == Verdict::too_long);
-  CHECK(longer.message == "a text of 501 bytes, at most 500 are allowed in lobby");
+  CHECK(longer.message == "the message has 501 bytes, but lobby allows at most 500; shorten it");
   CHECK(lobby.events.empty());
   CHECK(lobby.say("ada", std::string(500, 'x')).verdict == Verdict::done);
 }
@@ -111,7 +110,7 @@ TEST_CASE("who is not in the room says nothing, and is not spoken of") {
   CHECK(lobby.mute("ada", "bob", 1s).verdict == Verdict::not_present);
   lobby.enter("ada");
   CHECK(lobby.appoint("ada", "bob").verdict == Verdict::not_present);
-  CHECK(lobby.appoint("ada", "bob").message == "nobody in lobby is called 'bob'");
+  CHECK(lobby.appoint("ada", "bob").message == "'bob' is not in lobby; check the name in the list of members");
 }
 
 TEST_CASE("the topic is told to who is in the room only") {
@@ -344,8 +343,9 @@ TEST_CASE("rules are set within their bounds, hold at once, and everybody begins
   lobby.lines();
   const auto set = lobby.set_rules("ada", good);
   CHECK(set.rules == good);
-  CHECK(lobby.told_lines() == Lines{"7 notice ada: sets the rules: texts of at most 10 bytes, 1 in a row and then one "
-                                    "in 5 s; 2 lines are kept; who is silent for 30 s has left"});
+  CHECK(lobby.told_lines() ==
+        Lines{"7 notice ada: sets the rules: messages of at most 10 bytes, 1 in a row and then one every 5 s; the "
+              "history keeps 2 lines; a disconnected member is removed after 30 s"});
   CHECK(lobby.set_rules("ada", good).number == 0);
   CHECK(lobby.machine.next_deadline() == at_seconds(180));
   CHECK(lobby.say("ada", "hello, all").verdict == Verdict::done);

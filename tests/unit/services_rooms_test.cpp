@@ -137,7 +137,7 @@ TEST_CASE("a private room is neither shown nor told to who is not in it, and lis
   CHECK(stranger.topic.empty());
   CHECK(service.ask<NoRoom>(AskRoom{"@none", speaker("ada"), 9}).verdict == Verdict::unknown_room);
   CHECK(service.enter_room("@none", "ada").message ==
-        "there is no room '@none' here; there is lobby, and private rooms begin with @");
+        "room '@none' does not exist; use lobby, or a private room whose name begins with @");
   CHECK(service.enter_room("", "ada").verdict == Verdict::unknown_room);
 }
 
@@ -323,7 +323,7 @@ TEST_CASE("what is refused counts in the digest, and so do views") {
   RoomsDriver service;
   const auto before = service.machine.digest();
   const auto reply = wire::decode_any<Reply>(service.bytes("garbage"));
-  CHECK(std::get<Refused>(reply.value()).message.starts_with("not a command of the chat: "));
+  CHECK(std::get<Refused>(reply.value()).message.starts_with("invalid chat command: "));
   const auto after = service.machine.digest();
   CHECK(after != before);
   service.say("ada", "I am not here");
@@ -332,7 +332,7 @@ TEST_CASE("what is refused counts in the digest, and so do views") {
   service.view({Uid{3}, {Uid{3}}});
   CHECK(service.machine.digest() != then);
   const auto answer = wire::decode_any<Answer>(service.machine.query("garbage"));
-  CHECK(std::get<Refused>(answer.value()).message.starts_with("not a question to the chat: "));
+  CHECK(std::get<Refused>(answer.value()).message.starts_with("invalid chat query: "));
 }
 
 TEST_CASE("there is no auctioneer beside the lobby") {

@@ -154,13 +154,13 @@ TEST_CASE("only a node that is not up is removed, and nobody's auction shrinks b
   service.start(service.add());
   CHECK(service.refusal(RemoveNode{Uid{77}, false}) == Refusal::unknown_node);
   CHECK(service.expect<Refused>(RemoveNode{Uid{4}, true}).message ==
-        "node node-4 is up: drain it, stop it, and remove it when it is down");
+        "cannot remove node node-4: it is still up; drain it, stop it, and try again when it is down");
   service.seen(4, Life::down);
   const auto refused = service.expect<Refused>(RemoveNode{Uid{4}, false});
   CHECK(refused.refusal == Refusal::would_shrink);
   CHECK(refused.message ==
-        "no other node has a slot free for the seat of node-4 in lot-1: add a node, or wait until an auction ends; or "
-        "say that they may go on with fewer members (--shrink)");
+        "cannot remove node node-4: no other node has capacity for its replicas of lot-1; add a node, wait until an "
+        "auction ends, or use --shrink to continue with fewer replicas");
   CHECK(service.record(4).used == 1);
   service.drain(4);
   service.expect<Done>(node_record(5));

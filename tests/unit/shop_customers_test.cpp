@@ -55,7 +55,8 @@ Purchase paid(std::uint64_t number, const std::string& key, const std::string& b
 
 TEST_CASE("an account has a name of its own, whatever the case") {
   CustomersDriver service;
-  CHECK(service.refused(CreateAccount{"ADA", {"hash"}}).message == "there is an account 'ADA' already");
+  CHECK(service.refused(CreateAccount{"ADA", {"hash"}}).message ==
+        "account 'ADA' already exists; choose another name, or log in");
   CHECK(service.refused(CreateAccount{std::string(33, 'x'), {"hash"}}).message ==
         "account: '" + std::string(33, 'x') + "' has 33 characters, 1 to 32 are allowed");
   std::string wide;
@@ -101,7 +102,7 @@ TEST_CASE("a session ends after five minutes of silence, and not before") {
   }
   service.pass(kIdle);
   CHECK(service.refused(Stay{as("Ada")}).message ==
-        "you are not logged in: a session ends with the log-out or after 5 minutes of silence");
+        "you are not logged in, or your session expired after 5 minutes of inactivity; log in again");
   CHECK(service.machine.next_deadline() == service.now);
   service.meet_deadlines();
   CHECK_FALSE(service.is_in(as("Ada")));
@@ -264,9 +265,9 @@ TEST_CASE("no secret is printed") {
 TEST_CASE("what is no command or question of the customers is refused in words") {
   CustomersDriver service;
   const auto reply = wire::decode_any<Reply>(service.bytes("garbage"));
-  CHECK(std::get<Refused>(reply.value()).message.starts_with("not a command of the customers: "));
+  CHECK(std::get<Refused>(reply.value()).message.starts_with("invalid account command: "));
   const auto answer = wire::decode_any<Answer>(service.machine.query("garbage"));
-  CHECK(std::get<Refused>(answer.value()).message.starts_with("not a question to the customers: "));
+  CHECK(std::get<Refused>(answer.value()).message.starts_with("invalid account query: "));
 }
 
 }  // namespace gavel::shop

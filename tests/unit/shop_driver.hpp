@@ -45,13 +45,14 @@ class Driver {
   typename Play::Machine machine;
   WallTime now{1'000'000'000};
   Slot slot;
+  Level level = kLevel;
   Events events;
 
   void pass(Duration time) { now = now + time; }
   Bytes bytes(BytesView command) {
     SQLite::Transaction transaction(database);
     ++slot;
-    Bytes reply = machine.apply({slot, now, SessionId{7}, RequestNumber{slot.value}}, command, events);
+    Bytes reply = machine.apply({slot, now, SessionId{7}, RequestNumber{slot.value}, level}, command, events);
     transaction.commit();
     return reply;
   }

@@ -78,7 +78,7 @@ TEST_CASE("each field of an item has a limit, and the refusal names field, limit
         "name: '" + std::string(33, 'x') + "' has 33 characters, 1 to 32 are allowed");
   CHECK(wrong([](auto& i) { i.name = ""; }) == "name: '' has 0 characters, 1 to 32 are allowed");
   CHECK(wrong([](auto& i) { i.name = "a\nb"; }) ==
-        "name: 'a?b' is no plain text: UTF-8 without control characters or a space at either end");
+        "name: 'a?b' is not plain text; use UTF-8 without control characters or a space at either end");
   CHECK(wrong([](auto& i) { i.category = std::string(33, 'x'); }).starts_with("category: "));
   CHECK(wrong([](auto& i) { i.keywords = {"1", "2", "3", "4", "5", "6"}; }) == "keywords: 6 is not within 0 to 5");
   CHECK(wrong([](auto& i) { i.keywords = {"ninechars"}; }) ==
@@ -111,7 +111,7 @@ TEST_CASE("only its seller changes an item, within its limits") {
   CHECK(service.refused(ChangePrice{{"selma", {}}, 99, eur(1)}).refusal == Refusal::unknown_item);
   CHECK(service.refused(ChangePrice{{"selma", {}}, lamp, eur(-1)}).refusal == Refusal::bad_field);
   CHECK(service.refused(ChangeUnits{{"selma", {}}, lamp, -9}).message ==
-        "units: item 1 has 8, and 0 to 1000000 are allowed: a difference of -9 is too much");
+        "units: cannot change the stock of item 1 by -9; it has 8, and the result must be 0 to 1000000");
   for (const std::int64_t difference :
        {std::numeric_limits<std::int64_t>::min(), std::numeric_limits<std::int64_t>::max(), std::int64_t{kMaxUnits}})
     CHECK(service.refused(ChangeUnits{{"selma", {}}, lamp, difference}).refusal == Refusal::bad_field);
@@ -246,7 +246,7 @@ TEST_CASE("a purchase takes all that was wanted, or nothing") {
   both.wanted.push_back({other, 4, eur(2500)});
   const auto refused = service.refused(both);
   CHECK(refused.refusal == Refusal::not_enough);
-  CHECK(refused.message == "of item 2 (A lamp) 3 are left, not 4");
+  CHECK(refused.message == "not enough stock of item 2 (A lamp): you requested 4, but the seller has 3");
   CHECK(service.units(lamp) == 3);
   both.wanted[1].units = 3;
   CHECK(service.buy(both).total == eur(12500));
@@ -463,9 +463,9 @@ TEST_CASE("of a cart, what is there is shown, sold out or not") {
 TEST_CASE("what is no command or question of the products is refused in words") {
   ProductsDriver service;
   const auto reply = wire::decode_any<Reply>(service.bytes("garbage"));
-  CHECK(std::get<Refused>(reply.value()).message.starts_with("not a command of the products: "));
+  CHECK(std::get<Refused>(reply.value()).message.starts_with("invalid shop command: "));
   const auto answer = wire::decode_any<Answer>(service.machine.query("garbage"));
-  CHECK(std::get<Refused>(answer.value()).message.starts_with("not a question to the products: "));
+  CHECK(std::get<Refused>(answer.value()).message.starts_with("invalid shop query: "));
 }
 
 TEST_CASE("a transaction that is taken back leaves nothing, and what was committed outlives the process") {
