@@ -43,9 +43,9 @@ class Stories(ClusterTest):
         call = next(row["body"] for row in rows if row["type"] == "Call" and row["client"] == refused[0]["client"]
                     and row["body"]["id"] == refused[0]["body"]["id"])
         way = self.read("way", "--follow", f"{call['session']}/{call['number']}").output.read_text()
-        self.assertIn("answer refused (too low)", way)
-        self.assertNotIn("answer ok", way)
-        title, *_, last = way.splitlines()[0], *[line for line in way.splitlines() if "answer refused" in line]
+        self.assertIn("response refused (too low)", way)
+        self.assertNotIn("response ok", way)
+        title, *_, last = way.splitlines()[0], *[line for line in way.splitlines() if "response refused" in line]
         self.assertEqual(title.rpartition(": ")[2], last.split()[1].removeprefix("+").replace("ms", " ms"), way)
 
         elections = self.read("elections", "--list", "-o", "jsonl", f"auction={auction}").rows()
@@ -53,7 +53,7 @@ class Stories(ClusterTest):
         self.assertGreaterEqual(len(won), 3, elections)  # the first one, and one for each that died
         for election in won:
             drawn = self.read("election", "--ladder", "--nth", election["nth"], f"auction={auction}").output.read_text()
-            steps = [drawn.find(word) for word in (" home", "view at slot", "voters: committed")]
+            steps = [drawn.find(word) for word in (" returns", " from index ", "voters after")]
             self.assertEqual(steps, sorted(steps), drawn)
             self.assertNotIn(-1, steps, drawn)
         self.say(f"{len(won)} elections drawn")
@@ -86,17 +86,17 @@ class Stories(ClusterTest):
         self.assertGreaterEqual(len(calls), 4)
         for session, number in calls:
             way = self.read("way", "--follow", f"{session}/{number}").output.read_text()
-            steps = [way.find(word) for word in ("call ", "order: slot", "ack ", "committed: ")]
+            steps = [way.find(word) for word in ("request ", "ordered at index", "ack ", "committed by ")]
             self.assertNotIn(-1, steps, way)
             self.assertEqual(steps, sorted(steps), way)
-            self.assertIn("answer ok", way)
+            self.assertIn("response ok", way)
             self.assertNotIn("not seen", way)
         elections = self.read("elections", "--list", "-o", "jsonl", f"auction={auction}").rows()
         won = [election for election in elections if "won by" in election["title"]]
         self.assertGreaterEqual(len(won), 2, elections)
         for election in won:
             drawn = self.read("election", "--ladder", "--nth", election["nth"], f"auction={auction}").output.read_text()
-            steps = [drawn.find(word) for word in ("would you vote for", "votes for", "view at slot", "own log: committed")]
+            steps = [drawn.find(word) for word in ("requests a pre-vote", "votes for", " from index ", "and the leader after")]
             self.assertNotIn(-1, steps, drawn)
             self.assertEqual(steps, sorted(steps), drawn)
         self.say(f"{len(calls)} bids followed, {len(won)} elections drawn")

@@ -174,7 +174,7 @@ class Forged(unittest.TestCase):
             self.begin()
             self.forger.order(3, TERM, 1, TERM, self.forger.entry(TERM, (4, LIFE, 1)))
             self.forger.order(3, TERM, 1, TERM, self.forger.entry(TERM, (5, LIFE, 1)))
-        self.is_named(lies, "slot 2", "ordered twice")
+        self.is_named(lies, "index 2", "ordered twice")
 
     def test_hole(self):
         """gavel-sniff --check names a hole in a stream that is not repaired and ends with exit code 1"""
@@ -185,21 +185,21 @@ class Forged(unittest.TestCase):
             self.last = 2
             self.forger.batch(1, 3)
             self.lead(3.5)
-        self.is_named(lies, ":2 is not ordered since")
+        self.is_named(lies, ":2 has not been ordered for")
 
     def test_ack_back(self):
         """gavel-sniff --check names an ack that goes back and ends with exit code 1"""
         def lies():
             self.forger.ack(2, TERM, 10)
             self.forger.ack(2, TERM, 9)
-        self.is_named(lies, "acks slot 9 after slot 10")
+        self.is_named(lies, "acknowledges index 9 after index 10")
 
     def test_digests(self):
         """gavel-sniff --check names digests that differ and ends with exit code 1"""
         def lies():
             self.forger.ack(1, TERM, 1030, (1024, 0xaa))
             self.forger.ack(2, TERM, 1030, (1024, 0xbb))
-        self.is_named(lies, "slot 1024", "aa", "bb")
+        self.is_named(lies, "index 1024", "aa", "bb")
 
     def test_acknowledged(self):
         """gavel-sniff --check names an acknowledged bid that is not in the order and ends with exit code 1"""
@@ -210,7 +210,7 @@ class Forged(unittest.TestCase):
             self.forger.order(3, TERM, 1, TERM, self.forger.entry(TERM, (1, LIFE, 1)))
             self.forger.beat(3, TERM, 2, 2, LEADER)
             self.forger.answer(1, 7, 2)
-        self.is_named(lies, "request 21/1", "slot 2")
+        self.is_named(lies, "request 21/1", "index 2")
 
 
 class Watched(ClusterTest):

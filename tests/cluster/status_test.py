@@ -108,7 +108,7 @@ class Status(ClusterTest):
         self.bids(load, 20)
         wait_until("nobody says so any more", lambda: not broken(), 10, 0.1)
         if self.recorder:
-            self.assertIn(f"in {auction}: nothing is committed", self.recorder.said())
+            self.assertIn(f"in {auction}: nothing has been committed", self.recorder.said())
         self.assert_nothing_lost(auction, load)
 
     def test_health_of_a_deaf_member(self):

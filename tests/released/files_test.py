@@ -71,7 +71,7 @@ class Files(unittest.TestCase):
         for election in won:
             drawn = self.run_program(SNIFF, "--read", packed, "--ladder", "--nth", election["nth"])
             self.assertEqual(drawn.splitlines()[0], election["title"])
-            self.assertIn(" home", drawn)
+            self.assertIn(" returns", drawn)
 
 
 if __name__ == "__main__":

@@ -220,7 +220,7 @@ class Files(unittest.TestCase):
             packed.write_bytes(packed.read_bytes()[:-12])
             run = sniff("--read", packed)
             self.assertIn(run.returncode, (1, 2), run.stderr)
-            self.assertIn("decompressed", run.stderr)
+            self.assertIn("decompression failed", run.stderr)
             packed.write_bytes(pack(b"just some text"))
             run = sniff("--read", packed)
             self.assertEqual(run.returncode, 2, run.stderr)

@@ -11,6 +11,7 @@
 #include "client/print/rows.hpp"
 #include "tests/unit/sniffer_frames.hpp"
 #include "tools/sniffer/capture/recording.hpp"
+#include "tools/sniffer/message/filter.hpp"
 #include "tools/sniffer/sniffing.hpp"
 #include "tools/sniffer/stories/ladder.hpp"
 #include "tools/sniffer/view/lines.hpp"
@@ -75,7 +76,7 @@ Sniffed sniff(const std::vector<Capture>& captures, SniffingOptions options = {}
   options.cluster = kCluster;
   std::ostringstream shown;
   std::ostringstream said;
-  Sniffing sniffing(options, *Filter::parse(terms), said);
+  Sniffing sniffing(options, std::make_unique<Filter>(*Filter::parse(terms)), said);
   sniffing.show_in(make_lines(shown, sniffing.names()));
   for (const Capture& capture : captures) {
     sniffing.tick(capture.at);
@@ -257,7 +258,7 @@ TEST_CASE("the summary counts what was shown: messages, or what a view makes of 
   options.cluster = kCluster;
   std::ostringstream shown;
   std::ostringstream said;
-  Sniffing sniffing(options, *Filter::parse({}), said);
+  Sniffing sniffing(options, {}, said);
   sniffing.show_in(make_ladder(shown, sniffing.names(), {}));
   for (const Capture& capture : {ack(1), ack(2)}) REQUIRE(sniffing.take(capture));
   sniffing.end_view();
@@ -265,10 +266,14 @@ TEST_CASE("the summary counts what was shown: messages, or what a view makes of 
   CHECK_THAT(said.str(), Catch::Contains(", 0 elections shown"));
 }
 
-TEST_CASE("quiet leaves out beats and beacons") {
+TEST_CASE("quiet hides heartbeats, clock comparisons and keep-alives") {
   SniffingOptions quiet;
   quiet.quiet = true;
-  CHECK(sniff({on_lane('h', kN1, kLot, wire::Beat{})}, quiet).shown.empty());
+  wire::TappedClient ping;
+  ping.kind = wire::Ping::kKind;
+  for (const Capture& routine : {on_lane('h', kN1, kLot, wire::Beat{}), unicast(kN1, kN2, {}, wire::AskTime{}),
+                                 unicast(kN1, kN2, {}, wire::TellTime{}), tap(kN1, ping)})
+    CHECK(sniff({routine}, quiet).shown.empty());
   CHECK(lines_in(sniff({on_lane('h', kN1, kLot, wire::Beat{}), ack(1)}, quiet).shown) == 1);
 }
 
@@ -277,7 +282,7 @@ TEST_CASE("what was missed is said, and summed up by node") {
   names.learn_node(kN1, "n1");
   const auto sniffed = sniff(
       {{WallTime{1}, Channel::names, {}, names.encode()}, tap(kN1, wire::TapMark{10}), tap(kN1, wire::TapMark{20})});
-  CHECK_THAT(sniffed.said, Catch::Contains("missed 9 of n1") && Catch::Contains("9 missed (n1 9)"));
+  CHECK_THAT(sniffed.said, Catch::Contains("missed 9 from n1") && Catch::Contains("9 missed (n1 9)"));
 }
 
 TEST_CASE("what sniffers themselves ask is not shown, and a name that nobody has is pointed out") {
@@ -296,7 +301,7 @@ TEST_CASE("frames of other clusters are counted, and change nothing else") {
   other.payload = wire::seal(from(kN1, kLot, "elsewhere"), ack_of(1));
   const auto sniffed = sniff({other, ack(2)});
   CHECK(lines_in(sniffed.shown) == 1);
-  CHECK_THAT(sniffed.said, Catch::Contains("1 message seen") && Catch::Contains("1 of other clusters"));
+  CHECK_THAT(sniffed.said, Catch::Contains("1 message seen") && Catch::Contains("1 from other clusters"));
 }
 
 TEST_CASE("a recording's clock that stepped back, or tells what none can, stops nothing") {

@@ -85,9 +85,9 @@ TEST_CASE("the next request is followed from call to answer, hop by hop, and the
   bus.pass(1s);
   CHECK(bus.view->done());
   CHECK(bus.view->told_anything());
-  CHECK(bus.in_order({"request 21/4 of lot-1, slot 41: 6.000 ms", "+0.000ms", "client → n1", "call 21/4", "+1.000ms",
-                      "batch n1:9 with 1 request", "order: slot 41, term 5.n3", "ack 41",
-                      "committed: acks of 2 of 3 that ack", "says that it is committed", "answer ok, slot 41"}));
+  CHECK(bus.in_order({"request 21/4 to lot-1, log index 41: 6.000 ms", "+0.000ms", "client → n1", "request 21/4",
+                      "+1.000ms", "batch n1:9 with 1 request", "ordered at index 41, term 5.n3", "ack 41",
+                      "committed by 2 of 3 replicas", "announces the commit", "response ok, index 41"}));
   CHECK(bus.text().find("not seen") == std::string::npos);
 }
 
@@ -103,7 +103,7 @@ TEST_CASE("the latency is the client's: acks that come after the answer do not c
   bus.now = bus.now + 60ms;
   bus.hear(2, MadeBus::ack(kTerm, 41, 41));
   bus.pass(1s);
-  CHECK(bus.in_order({"request 21/4 of lot-1, slot 41: 5.000 ms", "answer ok, slot 41", "+66.000ms"}));
+  CHECK(bus.in_order({"request 21/4 to lot-1, log index 41: 5.000 ms", "response ok, index 41", "+66.000ms"}));
 }
 
 TEST_CASE("an answer that refuses the command says so, and why") {
@@ -112,8 +112,8 @@ TEST_CASE("an answer that refuses the command says so, and why") {
   bus.see(bus.call(1, 7, 21, 4));
   bus.see(bus.answer(1, 7, 41, wire::AnswerStatus::ok, "too low"));
   bus.pass(1s);
-  CHECK(bus.in_order({"answer refused (too low), slot 41"}));
-  CHECK(bus.text().find("answer ok") == std::string::npos);
+  CHECK(bus.in_order({"response refused (too low), index 41"}));
+  CHECK(bus.text().find("response ok") == std::string::npos);
 }
 
 TEST_CASE("without an answer the time is not taken for one") {
@@ -122,7 +122,7 @@ TEST_CASE("without an answer the time is not taken for one") {
   bus.see(bus.call(1, 7, 21, 4));
   bus.see(bus.answer(1, 7, 0, wire::AnswerStatus::busy));
   bus.pass(20s);
-  CHECK(bus.in_order({"request 21/4 of lot-1: no answer in 1.000 ms", "answer busy"}));
+  CHECK(bus.in_order({"request 21/4 to lot-1: no response in 1.000 ms", "response busy"}));
 }
 
 TEST_CASE("a replica that is no voter acks, and does not count") {
@@ -138,7 +138,7 @@ TEST_CASE("a replica that is no voter acks, and does not count") {
   bus.hear(2, MadeBus::ack(kTerm, 41, 40));
   bus.see(bus.answer(1, 7, 41));
   bus.pass(20s);
-  CHECK(bus.in_order({"ack 41, no voter", "ack 41", "ack 41", "committed: acks of 2 of 3 voters", "answer ok"}));
+  CHECK(bus.in_order({"ack 41 (not a voter)", "ack 41", "ack 41", "committed by 2 of 3 voters", "response ok"}));
 }
 
 TEST_CASE("a request that is named is followed among others, through another gateway too") {
@@ -155,8 +155,8 @@ TEST_CASE("a request that is named is followed among others, through another gat
   bus.hear(3, MadeBus::order(kTerm, 40, kTerm, {MadeBus::entry(kTerm, {MadeBus::ref(2, 3)})}, 40));
   bus.see(bus.answer(2, 1, 41));
   bus.pass(20s);
-  CHECK(bus.in_order({"call 21/4", "batch n1:9", "call 21/4, again", "batch n2:3", "asks for batch n1:9",
-                      "brings batch n1:9", "order: slot 41", "answer ok", "not seen: acks of a majority"}));
+  CHECK(bus.in_order({"request 21/4", "batch n1:9", "request 21/4 (retry)", "batch n2:3", "requests missing batch n1:9",
+                      "resends batch n1:9", "ordered at index 41", "response ok", "not seen: acks from a quorum"}));
 }
 
 TEST_CASE("where the client lane is not seen the way begins with the batch, and that is said") {
@@ -166,7 +166,8 @@ TEST_CASE("where the client lane is not seen the way begins with the batch, and 
   bus.hear(3, MadeBus::order(kTerm, 40, kTerm, {MadeBus::entry(kTerm, {MadeBus::ref(1, 9)})}, 40));
   bus.pass(20s);
   CHECK(bus.view->done());
-  CHECK(bus.in_order({"batch n1:9", "order: slot 41", "not seen: the client's call, acks of a majority, the answer"}));
+  CHECK(bus.in_order(
+      {"batch n1:9", "ordered at index 41", "not seen: the client's request, acks from a quorum, the response"}));
 }
 
 TEST_CASE("an order that arrives before its batch, and acks before the order, are told at the time of their cause") {
@@ -179,8 +180,8 @@ TEST_CASE("an order that arrives before its batch, and acks before the order, ar
   bus.see(bus.answer(1, 7, 41));
   bus.hear(2, MadeBus::ack(kTerm, 41, 40));
   bus.pass(20s);
-  CHECK(bus.in_order({"call 21/4", "+2.000ms", "batch n1:9", "+2.000ms", "order: slot 41", "ack 41", "+5.000ms",
-                      "ack 41", "committed", "+5.000ms", "answer ok"}));
+  CHECK(bus.in_order({"request 21/4", "+2.000ms", "batch n1:9", "+2.000ms", "ordered at index 41", "ack 41", "+5.000ms",
+                      "ack 41", "committed", "+5.000ms", "response ok"}));
 }
 
 TEST_CASE("an order long before the batch that was seen had another one, which was not, and keeps its time") {
@@ -192,7 +193,7 @@ TEST_CASE("an order long before the batch that was seen had another one, which w
   bus.hear(1, MadeBus::batch(MadeBus::ref(1, 9), 21, 4));
   bus.see(bus.answer(1, 7, 41));
   bus.pass(20s);
-  CHECK(bus.in_order({"call 21/4", "order: slot 41", "batch n1:9", "answer ok"}));
+  CHECK(bus.in_order({"request 21/4", "ordered at index 41", "batch n1:9", "response ok"}));
 }
 
 TEST_CASE("orders of thousands of other batches do not push out the one that came last") {
@@ -206,7 +207,7 @@ TEST_CASE("orders of thousands of other batches do not push out the one that cam
   bus.hear(3, MadeBus::order(kTerm, 5041, kTerm, {MadeBus::entry(kTerm, {MadeBus::ref(4, 5001)})}, 40));
   bus.hear(1, MadeBus::batch(MadeBus::ref(1, 9), 21, 4));
   bus.pass(20s);
-  CHECK(bus.in_order({"call 21/4", "order: slot 5041"}));
+  CHECK(bus.in_order({"request 21/4", "ordered at index 5041"}));
 }
 
 TEST_CASE("programs get one JSON object a hop") {
@@ -264,11 +265,11 @@ TEST_CASE("where the leader carries the payload, a request is followed to it, to
   carried_way(bus, 1);
   bus.pass(100ms);
   CHECK(bus.view->done());
-  CHECK(bus.in_order({"request 21/4 of lot-1, slot 41: 7.000 ms", "client → n1", "n1     → n3",
-                      "batch n1:9 with 1 request", "n3     → n1", "order: slot 41, term 5.n3", "n3     → n2",
-                      "order: slot 41, term 5.n3", "n1     → n3", "ack 41",
-                      "committed: acks of 1 of 3 voters, and its own log", "says that it is committed",
-                      "answer ok, slot 41", "n2     → n3", "ack 41"}));
+  CHECK(bus.in_order({"request 21/4 to lot-1, log index 41: 7.000 ms", "client → n1", "n1     → n3",
+                      "batch n1:9 with 1 request", "n3     → n1", "ordered at index 41, term 5.n3", "n3     → n2",
+                      "ordered at index 41, term 5.n3", "n1     → n3", "ack 41",
+                      "committed by 1 of 3 voters and the leader", "announces the commit", "response ok, index 41",
+                      "n2     → n3", "ack 41"}));
   CHECK(bus.text().find("not seen") == std::string::npos);
   CHECK(bus.text().find("again") == std::string::npos);
 }
@@ -283,8 +284,8 @@ TEST_CASE("an ack that is heard before the order counts, and is told after it") 
   bus.hear(3, MadeBus::ack(kTerm, 41, 40));
   bus.see(bus.answer(1, 7, 41));
   bus.pass(1s);
-  CHECK(bus.in_order({"order: slot 41", "n2     → *", "ack 41", "n3     → *", "ack 41",
-                      "committed: acks of 2 of 3 voters", "answer ok"}));
+  CHECK(bus.in_order({"ordered at index 41", "n2     → *", "ack 41", "n3     → *", "ack 41",
+                      "committed by 2 of 3 voters", "response ok"}));
 }
 
 TEST_CASE("a leader that carries the payload sends itself no batch, and none is missing") {
@@ -292,7 +293,7 @@ TEST_CASE("a leader that carries the payload sends itself no batch, and none is 
   carried_way(bus, 3);
   bus.pass(100ms);
   CHECK(bus.view->done());
-  CHECK(bus.in_order({"client → n3", "order: slot 41, term 5.n3", "ack 41", "answer ok, slot 41"}));
+  CHECK(bus.in_order({"client → n3", "ordered at index 41, term 5.n3", "ack 41", "response ok, index 41"}));
   CHECK(bus.text().find("batch") == std::string::npos);
   CHECK(bus.text().find("not seen") == std::string::npos);
 }

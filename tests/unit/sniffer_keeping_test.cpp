@@ -94,7 +94,7 @@ TEST_CASE("a recording without beats gives each message the number that it had, 
   std::erase_if(with_beats, [](const std::string& line) { return line.find("beat") != std::string::npos; });
   REQUIRE(with_beats.size() == 2);
   CHECK(read.lines() == with_beats);
-  CHECK_THAT(read.said.str(), Catch::Contains(" 0 missed") && Catch::Contains("4 left out when it was recorded"));
+  CHECK_THAT(read.said.str(), Catch::Contains(" 0 missed") && Catch::Contains("4 omitted from the recording"));
 }
 
 TEST_CASE("a recording in pieces is read as one, with the numbers and names that it had, and so is each piece") {

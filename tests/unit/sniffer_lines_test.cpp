@@ -60,10 +60,10 @@ TEST_CASE("what people say and like is told in words, but not what they say in a
   const chat::Speaker ann{"ann", {"sixteen letters!"}};
   CHECK(chatting(chat::Say{"lobby", ann, "hello"}) == "propose: says \"hello\" in lobby by ann");
   CHECK(chatting(chat::Say{"", ann, "hello"}) == "propose: says \"hello\" by ann");
-  CHECK(chatting(chat::Say{"@friends", ann, "hello"}) == "propose: says 5 bytes in @friends by ann");
-  CHECK(chatting(chat::Mute{"lobby", ann, "bob", 90s}) == "propose: mute bob for 1m30s in lobby by ann");
-  CHECK(chatting(chat::Mute{"lobby", ann, "bob", 0s}) == "propose: unmute bob in lobby by ann");
-  CHECK(chatting(chat::Call{}) == "propose: call");
+  CHECK(chatting(chat::Say{"@friends", ann, "hello"}) == "propose: private message in @friends by ann");
+  CHECK(chatting(chat::Mute{"lobby", ann, "bob", 90s}) ==
+        "propose: Mute room=lobby who={name=ann} name=bob length=1m30s");
+  CHECK(chatting(chat::Call{}) == "propose: Call");
   CHECK(told(wire::encode_any(likes::Command{likes::Like{"lot-7", 3}})) == "propose: likes lot-7 x3");
   CHECK(told(wire::encode_any(likes::Command{likes::Like{"lot-7", 1}})) == "propose: likes lot-7");
 }
@@ -118,16 +118,16 @@ TEST_CASE("orders, acks and beats are told in the words of the field") {
   CHECK(words_of(on_lane('o', kN1, kLot, order_after(16, 3))) == "3 entries, 3 batches, commit 16");
   wire::Order view = order_after(0, 1);
   view.entries[0].kind = wire::EntryKind::view;
-  CHECK(words_of(on_lane('o', kN1, kLot, view)) == "view of n1, commit 0");
+  CHECK(words_of(on_lane('o', kN1, kLot, view)) == "first entry of leader n1, commit 0");
   CHECK(words_of(on_lane('a', kN1, kLot, ack_of(17))) == "durable 17 applied 17");
   wire::Beat beat;
   beat.role = wire::Role::follower;
   beat.following = {3, kN1};
   beat.eligible = true;
   beat.hears = {kN1, kN3};
-  CHECK(words_of(on_lane('h', kN2, kLot, beat)) == "follower of 3.n1, last 0 commit 0, load 0, hears n1 n3");
+  CHECK(words_of(on_lane('h', kN2, kLot, beat)) == "follower of 3.n1, last 0 commit 0, load 0, reaches n1 n3");
   beat.following = {};
-  CHECK_THAT(words_of(on_lane('h', kN2, kLot, beat)), Catch::StartsWith("follower without leader"));
+  CHECK_THAT(words_of(on_lane('h', kN2, kLot, beat)), Catch::StartsWith("follower without a leader"));
 }
 
 TEST_CASE("a token tells whose votes it has, in their order") {
@@ -147,7 +147,7 @@ TEST_CASE("lines are aligned, and say who, to whom, where and what") {
   std::getline(lines, fetch);
   std::getline(lines, ack);
   CHECK_THAT(fetch, Catch::StartsWith("    1  00:00:01.000000  n2 → n1") && Catch::Contains("unicast") &&
-                        Catch::Contains("3.n1") && Catch::EndsWith("wants entries from 9"));
+                        Catch::Contains("3.n1") && Catch::EndsWith("fetches entries from 9"));
   CHECK(fetch.find("lot-7") == ack.find("lot-7"));
   CHECK(fetch.find('\x1b') == std::string::npos);
 }
@@ -163,9 +163,9 @@ TEST_CASE("an answer that refuses a command says why") {
   answer.kind = wire::Answer::kKind;
   answer.status = wire::AnswerStatus::ok;
   answer.slot = Slot{9};
-  CHECK(words_of(tap(kN1, answer)) == "ok at slot 9");
+  CHECK(words_of(tap(kN1, answer)) == "ok at index 9");
   answer.refusal = "too low";
-  CHECK(words_of(tap(kN1, answer)) == "refused (too low) at slot 9");
+  CHECK(words_of(tap(kN1, answer)) == "refused (too low) at index 9");
   CHECK_THAT(printed({seen(tap(kN1, answer))}, {.jsonl = true}), Catch::Contains("\"refusal\":\"too low\""));
 }
 

@@ -68,11 +68,11 @@ TEST_CASE("a message that names an impossible time is shown like any other, as a
   for (const std::int64_t micros : {std::int64_t{-1}, std::int64_t{-500'000}, kLowest, kHighest}) {
     auto message = seen(start_until(micros));
     message.at = WallTime{micros};
-    CHECK_THAT(words_for(message, names), Catch::StartsWith("start lamp until " + cli::iso(WallTime{micros})));
+    CHECK_THAT(words_for(message, names), Catch::Contains(" end=" + cli::iso(WallTime{micros})));
     for (const bool jsonl : {false, true}) {
       std::ostringstream out;
       make_lines(out, names, {.jsonl = jsonl})->show(message);
-      CHECK_THAT(out.str(), Catch::Contains("start lamp until"));
+      CHECK_THAT(out.str(), Catch::Contains("StartAuction item=lamp duration=0ms end="));
     }
   }
   auto order = order_after(3, 1);

@@ -88,12 +88,12 @@ TEST_CASE("an election is told from the old leader's last beat to the majority's
   bus.pass(200ms);
   REQUIRE(bus.finder->whole());
   CHECK(bus.finder->story().title == "election of lot-1, won by n3 for term 6.n3");
-  CHECK(bus.labels() ==
-        std::vector<std::string>{"n4: last beat, leader of 5.n4", "n1: hears no leader", "n2: hears no leader",
-                                 "n3: hears no leader", "n3: token 6.n3 {n3}: no answer from n4", "n3: token 6.n3 {n3}",
-                                 "n1: token 6.n3 {n3 n1}", "n2: token 6.n3 {n3 n1 n2} home", "n3: log from 10?",
-                                 "n2: entries 10..11", "n3: leads 6.n3: view at slot 12", "n3: ack 12", "n1: ack 12",
-                                 "n2: ack 12", "n3: acks of 3 of 4 voters: committed, 419 ms"});
+  CHECK(bus.labels() == std::vector<std::string>{
+                            "n4: last heartbeat as leader of 5.n4", "n1: lost the leader", "n2: lost the leader",
+                            "n3: lost the leader", "n3: token 6.n3 {n3}: no response from n4", "n3: token 6.n3 {n3}",
+                            "n1: token 6.n3 {n3 n1}", "n2: token 6.n3 {n3 n1 n2} returns", "n3: fetches log from 10",
+                            "n2: entries 10..11", "n3: leader of 6.n3 from index 12", "n3: ack 12", "n1: ack 12",
+                            "n2: ack 12", "n3: committed by 3 of 4 voters after 419 ms"});
 }
 
 TEST_CASE("the token's way home belongs to the election though it is heard after the new leader's view") {
@@ -107,11 +107,11 @@ TEST_CASE("the token's way home belongs to the election though it is heard after
   bus.hear(2, MadeBus::ack(kNew, 10, 9));
   bus.pass(200ms);
   REQUIRE(bus.finder->whole());
-  CHECK(bus.labels() == std::vector<std::string>{"n4: last beat, leader of 5.n4", "n1: hears no leader",
-                                                 "n2: hears no leader", "n3: hears no leader", "n3: token 6.n3 {n3}",
-                                                 "n1: token 6.n3 {n3 n1}", "n2: token 6.n3 {n3 n1 n2} home",
-                                                 "n3: leads 6.n3: view at slot 10", "n3: ack 10", "n1: ack 10",
-                                                 "n2: ack 10", "n3: acks of 3 of 4 voters: committed, 16 ms"});
+  CHECK(bus.labels() == std::vector<std::string>{"n4: last heartbeat as leader of 5.n4", "n1: lost the leader",
+                                                 "n2: lost the leader", "n3: lost the leader", "n3: token 6.n3 {n3}",
+                                                 "n1: token 6.n3 {n3 n1}", "n2: token 6.n3 {n3 n1 n2} returns",
+                                                 "n3: leader of 6.n3 from index 10", "n3: ack 10", "n1: ack 10",
+                                                 "n2: ack 10", "n3: committed by 3 of 4 voters after 16 ms"});
 }
 
 TEST_CASE("the token goes round the ring in order, and no time steps back, in whatever order its hops are heard") {
@@ -128,8 +128,9 @@ TEST_CASE("the token goes round the ring in order, and no time steps back, in wh
     REQUIRE(bus.finder->whole());
     const auto labels = bus.labels();
     REQUIRE(labels.size() == 12);
-    CHECK(std::vector(labels.begin() + 4, labels.begin() + 7) ==
-          std::vector<std::string>{"n3: token 6.n3 {n3}", "n1: token 6.n3 {n3 n1}", "n2: token 6.n3 {n3 n1 n2} home"});
+    CHECK(
+        std::vector(labels.begin() + 4, labels.begin() + 7) ==
+        std::vector<std::string>{"n3: token 6.n3 {n3}", "n1: token 6.n3 {n3 n1}", "n2: token 6.n3 {n3 n1 n2} returns"});
     const auto steps = bus.finder->story().steps;
     CHECK(std::is_sorted(steps.begin(), steps.end(), [](const Step& a, const Step& b) { return a.at < b.at; }));
   } while (std::next_permutation(order.begin(), order.end()));
@@ -151,7 +152,7 @@ TEST_CASE("an election whose view was not seen ends when the new leader is heard
     bus.pass(200ms);
     REQUIRE(bus.finder->whole());
     CHECK(bus.finder->story().title == "election of lot-1, won by n3 for term 6.n3");
-    CHECK(bus.labels().back() == "n3: leads 6.n3; its view was not seen");
+    CHECK(bus.labels().back() == "n3: leader of 6.n3 (first entry not seen)");
   }
 }
 
@@ -296,8 +297,9 @@ TEST_CASE("a recovery is told until the member has caught up, and questions that
   bus.pass(500ms);
   REQUIRE(bus.finder->whole());
   CHECK(bus.finder->story().title == "recovery of n2 in lot-1");
-  CHECK(bus.labels() == std::vector<std::string>{"n2: more of the snapshot? ×3", "n3: snapshot at 20, 900 bytes ×3",
-                                                 "n2: log from 21?", "n3: entries 21..30", "n2: ack 30: caught up"});
+  CHECK(bus.labels() == std::vector<std::string>{"n2: fetches the next chunk ×3", "n3: snapshot at 20, 900 bytes ×3",
+                                                 "n2: fetches log from 21", "n3: entries 21..30",
+                                                 "n2: ack 30: caught up"});
 }
 
 TEST_CASE("an answer that is heard before its question is told after it") {
@@ -311,7 +313,8 @@ TEST_CASE("an answer that is heard before its question is told after it") {
   bus.hear(2, MadeBus::ack(kOld, 30, 20));
   bus.pass(500ms);
   REQUIRE(bus.finder->whole());
-  CHECK(bus.labels() == std::vector<std::string>{"n2: log from 21?", "n3: entries 21..30", "n2: ack 30: caught up"});
+  CHECK(bus.labels() ==
+        std::vector<std::string>{"n2: fetches log from 21", "n3: entries 21..30", "n2: ack 30: caught up"});
 }
 
 TEST_CASE("an election by votes is told from the last beat through trial and votes to the acks of a majority") {
@@ -332,12 +335,13 @@ TEST_CASE("an election by votes is told from the last beat through trial and vot
   REQUIRE(bus.finder->whole());
   CHECK(bus.finder->story().title == "election of lot-1, won by n3 for term 6.n3");
   CHECK(bus.labels() == std::vector<std::string>{
-                            "n4: last beat, leader of 5.n4", "n1: hears no leader", "n2: hears no leader",
-                            "n3: hears no leader", "n3: would you vote for 6.n3?", "n3: would you vote for 6.n3?",
-                            "n3: would you vote for 6.n3?: no answer from n4", "n1: would", "n2: no: promised 5.n4",
-                            "n3: vote for 6.n3?", "n3: vote for 6.n3?", "n3: vote for 6.n3?: no answer from n4",
-                            "n1: votes for 6.n3", "n2: votes for 6.n3", "n3: leads 6.n3: view at slot 10", "n1: ack 10",
-                            "n2: ack 10", "n3: acks of 2 of 4 voters and its own log: committed, 20 ms"});
+                            "n4: last heartbeat as leader of 5.n4", "n1: lost the leader", "n2: lost the leader",
+                            "n3: lost the leader", "n3: requests a pre-vote for 6.n3",
+                            "n3: requests a pre-vote for 6.n3", "n3: requests a pre-vote for 6.n3: no response from n4",
+                            "n1: grants a pre-vote", "n2: refuses: in term 5.n4", "n3: requests a vote for 6.n3",
+                            "n3: requests a vote for 6.n3", "n3: requests a vote for 6.n3: no response from n4",
+                            "n1: votes for 6.n3", "n2: votes for 6.n3", "n3: leader of 6.n3 from index 10",
+                            "n1: ack 10", "n2: ack 10", "n3: committed by 2 of 4 voters and the leader after 20 ms"});
 }
 
 TEST_CASE("a recovery ends when the member has caught up, though its leader sends it whatever follows") {
@@ -350,7 +354,8 @@ TEST_CASE("a recovery ends when the member has caught up, though its leader send
     entries.previous = Slot{slot};
   }
   CHECK(bus.finder->whole());
-  CHECK(bus.labels() == std::vector<std::string>{"n2: log from 21?", "n3: entries 21..21", "n2: ack 21: caught up"});
+  CHECK(bus.labels() ==
+        std::vector<std::string>{"n2: fetches log from 21", "n3: entries 21..21", "n2: ack 21: caught up"});
 }
 
 TEST_CASE("a bid in a group where the leader carries the payload hides no other bid") {

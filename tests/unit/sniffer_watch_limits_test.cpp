@@ -46,7 +46,7 @@ TEST_CASE("P6 a cluster that is wiped and founded anew is judged by its own hist
   bus.see(bus.answer(12, 8, 2));
   bus.hear(11, MadeBus::order(anew, 2, anew, {MadeBus::entry(anew, {MadeBus::ref(12, 2)})}, 2));
   bus.pass(100ms);
-  CHECK(bus.only(Rule::answers, "request 31/2, which n12 acknowledged at slot 2"));
+  CHECK(bus.only(Rule::answers, "request 31/2, which n12 acknowledged at index 2"));
 }
 
 TEST_CASE("P6 an answer is not held against the log of a cluster that was silent for long") {
@@ -80,7 +80,7 @@ TEST_CASE("P2 an old leader that is cut off and goes on with its old members' sl
   first_history(bus);
   bus.hear(1, MadeBus::order(old, 1, old, {MadeBus::entry(old, {MadeBus::ref(1, 1)})}));
   bus.hear(2, MadeBus::order(term(6, 2), 1, kTerm, {MadeBus::view(term(6, 2))}, 1));
-  CHECK(bus.only(Rule::orders, "slot 2 was committed in term 5.n3"));
+  CHECK(bus.only(Rule::orders, "index 2 was committed in term 5.n3"));
 }
 
 TEST_CASE("P9 members that beat once a second are watched too, with a longer patience") {
@@ -96,7 +96,7 @@ TEST_CASE("P9 members that beat once a second are watched too, with a longer pat
     bus.live(9s, kTerm, {1, 2});
     CHECK(bus.found.empty());
     bus.live(6s, kTerm, {1, 2});
-    CHECK(bus.only(Rule::hole, "batch n1:2 is not ordered since"));
+    CHECK(bus.only(Rule::hole, "batch n1:2 has not been ordered for"));
   }
   SECTION("answers") {
     bus.see(bus.call(1, 7, 21, 1));
@@ -104,7 +104,7 @@ TEST_CASE("P9 members that beat once a second are watched too, with a longer pat
     bus.live(9s, kTerm, {1, 2});
     CHECK(bus.found.empty());
     bus.live(6s, kTerm, {1, 2});
-    CHECK(bus.only(Rule::answers, "is not in the order"));
+    CHECK(bus.only(Rule::answers, "is not in the log"));
   }
 }
 
@@ -131,7 +131,7 @@ TEST_CASE("P6 at the end what came last is judged, and what waits is counted") {
   bus.see(bus.answer(1, 8, 3));
   CHECK(bus.found.empty());
   bus.found = bus.watch.end();
-  CHECK(bus.only(Rule::answers, "request 21/1, which n1 acknowledged at slot 2"));
+  CHECK(bus.only(Rule::answers, "request 21/1, which n1 acknowledged at index 2"));
   CHECK(bus.watch.not_checkable() == 1);
 }
 

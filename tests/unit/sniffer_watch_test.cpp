@@ -16,7 +16,7 @@ TEST_CASE("P1 the watch tells of a term that two lives of its leader lead") {
   Watched bus;
   bus.hear(3, MadeBus::leader_beat(kTerm, 1, 0));
   bus.hear(3, MadeBus::leader_beat(kTerm, 1, 0), 0, kNextLife);
-  CHECK(bus.only(Rule::leaders, "is led by two lives of n3"));
+  CHECK(bus.only(Rule::leaders, "is led by two incarnations of n3"));
 }
 
 TEST_CASE("P1 a leader that was restarted may follow its old term and lead a higher one") {
@@ -42,7 +42,7 @@ TEST_CASE("P2 the watch tells of two entries for one slot of one term, in orders
   CHECK(bus.found.empty());
   entries.entries.front().entry.batches = {MadeBus::ref(5, 1)};
   bus.hear(2, entries, 1);
-  CHECK(bus.only(Rule::orders, "slot 2 of term 5.n3 was ordered twice: n4:1 and n5:1"));
+  CHECK(bus.only(Rule::orders, "index 2 of term 5.n3 was ordered twice: n4:1 and n5:1"));
 }
 
 TEST_CASE("P2 an uncommitted tail that a later leader replaces is no second order") {
@@ -64,7 +64,7 @@ TEST_CASE("P3 the watch tells of a later leader that has another entry where one
   bus.hear(2, MadeBus::ack(kTerm, 2));
   bus.hear(3, MadeBus::leader_beat(kTerm, 2, 2));
   bus.hear(2, MadeBus::order(term(6, 2), 1, kTerm, {MadeBus::view(term(6, 2))}, 1));
-  CHECK(bus.only(Rule::orders, "slot 2 was committed in term 5.n3"));
+  CHECK(bus.only(Rule::orders, "index 2 was committed in term 5.n3"));
 }
 
 TEST_CASE("P3 a cluster founded anew from a backup contradicts nothing, as none of its nodes was in the old one") {
@@ -88,10 +88,11 @@ TEST_CASE("P5 the watch tells of a batch that is ordered twice, out of turn, or 
     for (const auto& ref : refs) bus.hear(3, MadeBus::order(kTerm, slot++, kTerm, {MadeBus::entry(kTerm, {ref})}));
     return bus;
   };
-  CHECK(ordered({MadeBus::ref(4, 1), MadeBus::ref(4, 1)}).only(Rule::fifo, "orders batch n4:1 again, after 1"));
-  CHECK(ordered({MadeBus::ref(4, 1), MadeBus::ref(4, 3)}).only(Rule::fifo, "batch n4:3 after 1, and skips 2"));
+  CHECK(ordered({MadeBus::ref(4, 1), MadeBus::ref(4, 1)}).only(Rule::fifo, "orders batch n4:1 again, after batch 1"));
+  CHECK(
+      ordered({MadeBus::ref(4, 1), MadeBus::ref(4, 3)}).only(Rule::fifo, "batch n4:3 after batch 1, skipping batch 2"));
   CHECK(ordered({MadeBus::ref(4, 1), MadeBus::ref(4, 1, kNextLife), MadeBus::ref(4, 2)})
-            .only(Rule::fifo, "a life of its publisher that is closed"));
+            .only(Rule::fifo, "an earlier incarnation of its publisher"));
   CHECK(ordered({MadeBus::ref(4, 1), MadeBus::ref(5, 1), MadeBus::ref(4, 2), MadeBus::ref(4, 1, kNextLife)})
             .found.empty());
 }
@@ -114,7 +115,7 @@ TEST_CASE("P9 the watch tells of a hole in a stream that stays") {
   bus.live(1500ms, kTerm, {1, 2});
   CHECK(bus.found.empty());
   bus.live(1500ms, kTerm, {1, 2});
-  CHECK(bus.only(Rule::hole, "batch n1:2 is not ordered since"));
+  CHECK(bus.only(Rule::hole, "batch n1:2 has not been ordered for"));
 }
 
 TEST_CASE("P9 a hole is excused when its publisher died, came back, is cut off, or messages were missed") {
@@ -174,11 +175,11 @@ TEST_CASE("P6 the watch tells of an ack that goes back, in slots or terms") {
   CHECK(bus.found.empty());
   SECTION("slots") {
     bus.hear(2, MadeBus::ack(kTerm, 9));
-    CHECK(bus.only(Rule::acks, "n2 acks slot 9 after slot 10, in term 5.n3 (message 2, then message 3)"));
+    CHECK(bus.only(Rule::acks, "n2 acknowledges index 9 after index 10, in term 5.n3 (message 2, then message 3)"));
   }
   SECTION("a term") {
     bus.hear(2, MadeBus::ack(term(4, 1), 12));
-    CHECK(bus.only(Rule::acks, "n2 acks in term 4.n1 after it did in the higher term 5.n3"));
+    CHECK(bus.only(Rule::acks, "n2 acknowledges in term 4.n1 after acknowledging in the later term 5.n3"));
   }
 }
 
@@ -207,7 +208,7 @@ TEST_CASE("P6 a beat may overtake an ack that went by unicast, and another such 
   send(10);
   CHECK(bus.found.empty());
   send(9);
-  CHECK(bus.only(Rule::acks, "n2 acks slot 9 after slot 10"));
+  CHECK(bus.only(Rule::acks, "n2 acknowledges index 9 after index 10"));
 }
 
 TEST_CASE("P4 the watch tells of digests that differ at one slot in one term") {
@@ -222,7 +223,7 @@ TEST_CASE("P4 the watch tells of digests that differ at one slot in one term") {
   CHECK(bus.found.empty());
   bus.hear(3, other);
   bus.hear(3, other);
-  CHECK(bus.only(Rule::digests, "n3's state after slot 1024 has the digest bb, that of n1 aa"));
+  CHECK(bus.only(Rule::digests, "n3's state at index 1024 has digest bb, but n1 has aa"));
 }
 
 TEST_CASE("P6 the watch tells of an acknowledged command that is not in the batches of its slot") {
@@ -234,7 +235,7 @@ TEST_CASE("P6 the watch tells of an acknowledged command that is not in the batc
   bus.hear(3, MadeBus::leader_beat(kTerm, 2, 2));
   bus.see(bus.answer(1, 7, 2));
   bus.pass(100ms);
-  CHECK(bus.only(Rule::answers, "request 21/1, which n1 acknowledged at slot 2"));
+  CHECK(bus.only(Rule::answers, "request 21/1, which n1 acknowledged at index 2"));
 }
 
 TEST_CASE("P6 a command that is in its slot is acknowledged rightly, whatever comes first") {
@@ -260,7 +261,7 @@ TEST_CASE("P6 an acknowledged slot that the leader does not have after the patie
   bus.see(bus.call(1, 7, 21, 1));
   bus.see(bus.answer(1, 7, 5000));
   bus.live(3s, kTerm, {1, 2});
-  CHECK(bus.only(Rule::answers, "is not in the order"));
+  CHECK(bus.only(Rule::answers, "is not in the log"));
 }
 
 TEST_CASE("P6 what was not seen whole is not judged, and counted") {
@@ -295,7 +296,7 @@ TEST_CASE("the watch tells once that a group commits nothing while a command wai
   const auto told = bus.watch.standstills();
   REQUIRE(told.size() == 1);
   CHECK(told.front().group == kLot);
-  CHECK(told.front().text.find("1 command waits at n2") != std::string::npos);
+  CHECK(told.front().text.find("1 command is waiting at n2") != std::string::npos);
   CHECK(bus.found.empty());
   CHECK(bus.watch.found() == 0);
 }

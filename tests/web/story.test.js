@@ -16,7 +16,7 @@ assert.deepEqual(scenes.map(scene => scene.say), ['n3 is the leader of winter', 
 assert.deepEqual([0, 1, 9].map(i => [scenes[i].group.leader, scenes[i].nodes[2].alive]), [['n3', true], ['', false], ['n2', false]]);
 assert.deepEqual(phasesOf(election), [3, 6, 10, 15]);
 
-const votes = [['last_beat', 'n3'], ['ask_vote', 'n2', 'n1', 'would you vote for 2.n2?'], ['vote', 'n1', 'n2', 'would'], ['ask_vote', 'n2', 'n1', 'vote for 2.n2?', '2.n2'],
+const votes = [['last_beat', 'n3'], ['ask_vote', 'n2', 'n1', 'requests a pre-vote for 2.n2'], ['vote', 'n1', 'n2', 'grants a pre-vote'], ['ask_vote', 'n2', 'n1', 'requests a vote for 2.n2', '2.n2'],
   ['vote', 'n1', 'n2', 'votes for 2.n2', '2.n2'], ['view', 'n2']].map(([kind, from, to = '', label = '', term = ''], ms) => ({ kind, ms, from, to, label, term }));
 assert.deepEqual(scenesOf({ ...election, steps: votes, answered: null }).slice(2).map(({ say, ballot }) => [say, ballot?.promised.length]),
   [['n2 requests a pre-vote from n1', undefined], ['n1 grants n2 a pre-vote', undefined], ['n2 requests a vote from n1', 1], ['n1 votes for n2', 2], ['n2 becomes the leader', undefined]]);

@@ -4,10 +4,22 @@ find_package(nlohmann_json REQUIRED)
 find_package(LibArchive REQUIRED)  # reads recordings that were compressed
 
 gavel_library(gavel_sniffer . capture message stories view watch)
-target_link_libraries(gavel_sniffer PUBLIC gavel_remote gavel_bus gavel_wire CLI11::CLI11 nlohmann_json::nlohmann_json
-                                    PRIVATE LibArchive::LibArchive)
-gavel_quick_to_build(gavel_sniffer)
+gavel_library(gavel_sniffer_core watch)
+
+# The core is the part that gavel-web needs too. It captures and checks messages, and traces elections and requests.
+get_target_property(rest gavel_sniffer SOURCES)
+set(core ${rest})
+list(FILTER core INCLUDE REGEX
+     "/(sniffing|(capture|watch)/[a-z_]+|message/(decode|names|shown)|stories/(causes|election|request))\\.cpp$")
+list(FILTER core EXCLUDE REGEX "/secrets\\.cpp$")
+list(REMOVE_ITEM rest ${core})
+set_target_properties(gavel_sniffer_core PROPERTIES SOURCES "${core}")
+set_target_properties(gavel_sniffer PROPERTIES SOURCES "${rest}")
+target_link_libraries(gavel_sniffer_core PUBLIC gavel_remote gavel_bus gavel_wire nlohmann_json::nlohmann_json
+                                         PRIVATE LibArchive::LibArchive)
+target_link_libraries(gavel_sniffer PUBLIC gavel_sniffer_core CLI11::CLI11)
+
 add_executable(gavel-sniff main.cpp)
 target_link_libraries(gavel-sniff PRIVATE gavel_sniffer)
-gavel_quick_to_build(gavel-sniff)
+gavel_quick_to_build(gavel_sniffer_core gavel_sniffer gavel-sniff)
 install(TARGETS gavel-sniff)

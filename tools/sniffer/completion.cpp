@@ -1,7 +1,8 @@
 #include "tools/sniffer/completion.hpp"
 
 #include "client/print/output.hpp"
-#include "tools/sniffer/message/decode.hpp"
+#include "tools/sniffer/message/schemas.hpp"
+#include "tools/sniffer/message/seen.hpp"
 
 namespace gavel::sniffer {
 
@@ -9,7 +10,8 @@ std::string bash_completion(const std::vector<std::string>& options) {
   std::vector<std::string> lanes;
   for (std::size_t i = 0; i < kLanes; ++i) lanes.emplace_back(name_of(static_cast<Lane>(i)));
   std::vector<std::string> types;
-  for (const auto& [kind, name] : known_types()) types.push_back(name);
+  for (const Schema* schema : all_schemas())
+    if (schema != nullptr) types.emplace_back(schema->short_name());
   const auto asked = [](const std::string& command, const std::string& key) {
     return "$(gavel --timeout 1 " + command + " -o jsonl 2>/dev/null | sed -n 's/^{\"" + key +
            "\":\"\\([^\"]*\\)\".*/\\1/p')";
@@ -33,6 +35,9 @@ std::string bash_completion(const std::vector<std::string>& options) {
          "    group|auction) words=\"directory " +
          asked("auctions", "id") +
          "\" ;;\n"
+         "    sale) words=\"" +
+         asked("sale list", "sale") +
+         "\" ;;\n"
          "    --ladder) words=\"text mermaid svg\" ;;\n"
          "    '') case $before in\n"
          "      --color) words=\"always never auto\" ;;\n"
@@ -40,7 +45,8 @@ std::string bash_completion(const std::vector<std::string>& options) {
          "      --completion) words=bash ;;\n"
          "      -o|--output) words=\"table json jsonl\" ;;\n"
          "      --record|--read|--out) COMPREPLY=($(compgen -f -- \"$word\")); return ;;\n"
-         "      *) words=\"node= from= to= group= auction= lane= type= slot= client= number= time= and or not " +
+         "      *) words=\"node= from= to= group= auction= sale= lot= lane= type= slot= client= number= time= and or "
+         "not " +
          cli::joined(options, " ") +
          "\"\n"
          "         case $word in -*) ;; *) compopt -o nospace ;; esac ;;\n"

@@ -25,6 +25,7 @@
 #include "tools/sniffer/capture/live.hpp"
 #include "tools/sniffer/capture/pieces.hpp"
 #include "tools/sniffer/capture/recorded.hpp"
+#include "tools/sniffer/capture/secrets.hpp"
 #include "tools/sniffer/options.hpp"
 #include "tools/sniffer/sniffing.hpp"
 #include "tools/sniffer/view/descriptor_buffer.hpp"
@@ -54,13 +55,17 @@ std::unique_ptr<View> make_view(const SniffOptions& options, int fd, std::ostrea
   const Names& names = sniffing.names();
   const bool colour = wants_colour(options.colour, fd);
   const auto terminal = cli::terminal_extent(fd);
+  // A filter on the contents of a request can judge it only after its batch has revealed the command.
+  const auto picks = [&sniffing, needs_command = options.filter.looks_inside()](const Seen& seen) {
+    return !(needs_command && seen.lane == Lane::client && seen.command.empty()) && sniffing.wants(seen);
+  };
   if (options.follow) {
     FollowOptions follow;
     follow.jsonl = options.jsonl;
     follow.colour = colour;
     follow.width = terminal.columns;
     // All of a request's way, whatever lanes and nodes it takes: the filters only say which request.
-    follow.picks = [&sniffing](const Seen& seen) { return sniffing.wants(seen); };
+    follow.picks = picks;
     return make_follow(out, names, *options.follow, follow);
   }
   if (options.ladder || options.list) {
@@ -72,7 +77,7 @@ std::unique_ptr<View> make_view(const SniffOptions& options, int fd, std::ostrea
     ladder.jsonl = options.jsonl;
     ladder.width = terminal.columns;
     ladder.colour = colour;
-    ladder.picks = [&sniffing](const Seen& seen) { return sniffing.wants(seen); };
+    ladder.picks = picks;
     return make_ladder(out, names, ladder);
   }
   if (options.top) {
@@ -178,12 +183,18 @@ void check_key_of_nodes(const cli::Settings& settings, const std::vector<std::st
   cli::fail_with(cli::Exit::no_quorum, said);
 }
 
+Result<void> take_without_secrets(Sniffing& sniffing, const Capture& capture) {
+  auto blanked = capture.channel == Channel::published ? without_secrets(capture.payload) : std::nullopt;
+  return blanked ? sniffing.take({capture.at, capture.channel, capture.topic, *std::move(blanked)})
+                 : sniffing.take(capture);
+}
+
 /// Until it is over, somebody interrupts, or nobody reads any more.
 void sniff_live(const SniffOptions& options, Sniffing& sniffing, Live& live, Sink& sink) {
   const TimePoint give_up = bus::steady_now() + options.settings.timeout;
   Result<void> written;
   const std::function<void(const Capture&)> take = [&](const Capture& capture) {
-    if (written) written = sniffing.take(capture);
+    if (written) written = take_without_secrets(sniffing, capture);
   };
   while (!sniffing.over() && !cli::interrupted()) {
     Duration wait = kTickEvery;
@@ -217,7 +228,7 @@ bool sniff_recorded(Recorded& recording, Sniffing& sniffing, Sink& sink) {
       std::cerr << "gavel-sniff: " << cli::harmless(problem) << '\n';
     if (!capture) break;
     if (sniffing.pace(capture->at) && !sink.flush()) return true;
-    require(sniffing.take(*capture));
+    require(take_without_secrets(sniffing, *capture));
   }
   return !recording.damaged();
 }
@@ -277,7 +288,7 @@ int run(const SniffOptions& options) {
   how.time_limit = options.time_limit;
   how.filters = !options.follow && !((options.ladder || options.list) && options.story == StoryKind::bid);
   how.colours_messages = wants_colour(options.colour, STDERR_FILENO);
-  Sniffing sniffing(std::move(how), options.filter, std::cerr);
+  Sniffing sniffing(std::move(how), std::make_unique<Filter>(options.filter), std::cerr);
   Sink sink(options.out);
   if (!records_only) sniffing.show_in(make_view(options, sink.fd(), sink.out(), sniffing));
   if (!options.record.file.empty()) {

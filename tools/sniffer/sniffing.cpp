@@ -1,13 +1,13 @@
 #include "tools/sniffer/sniffing.hpp"
 
+#include <algorithm>
 #include <exception>
 #include <utility>
 
 #include "client/print/output.hpp"
 #include "common/wire/envelope.hpp"
 #include "tools/sniffer/capture/header.hpp"
-#include "tools/sniffer/capture/secrets.hpp"
-#include "tools/sniffer/view/lines.hpp"
+#include "tools/sniffer/message/shown.hpp"
 
 namespace gavel::sniffer {
 namespace {
@@ -25,14 +25,22 @@ bool is_foreign(BytesView frame, const std::string& cluster) {
   return !opened && opened.error().kind != wire::RefusalKind::malformed;
 }
 
+/// Whether an idle cluster sends this too: heartbeats, discovery, clock comparisons and keep-alives.
+bool is_routine(const Seen& seen) {
+  constexpr std::uint64_t kRoutine[]{wire::Beat::kKind,    wire::Beacon::kKind,   wire::Probe::kKind,
+                                     wire::AskTime::kKind, wire::TellTime::kKind, wire::Ping::kKind,
+                                     wire::Pong::kKind};
+  return seen.lane == Lane::beat || seen.lane == Lane::beacon || std::ranges::count(kRoutine, seen.kind) != 0;
+}
+
 void not_for_us(Seen& seen, const std::exception& error) {
-  seen.body = {};
+  seen.body.emplace<std::monostate>();
   seen.fault = "internal error in gavel-sniff: " + std::string(error.what());
 }
 
 }  // namespace
 
-Sniffing::Sniffing(SniffingOptions options, Filter filter, std::ostream& messages)
+Sniffing::Sniffing(SniffingOptions options, std::unique_ptr<Selection> filter, std::ostream& messages)
     : options_(std::move(options)),
       filter_(std::move(filter)),
       messages_(messages),
@@ -40,12 +48,6 @@ Sniffing::Sniffing(SniffingOptions options, Filter filter, std::ostream& message
       watch_(names_) {}
 
 Result<void> Sniffing::take(const Capture& capture) {
-  auto blanked = capture.channel == Channel::published ? without_secrets(capture.payload) : std::nullopt;
-  return blanked ? take_harmless({capture.at, capture.channel, capture.topic, *std::move(blanked)})
-                 : take_harmless(capture);
-}
-
-Result<void> Sniffing::take_harmless(const Capture& capture) {
   const auto header = capture.channel == Channel::names ? std::nullopt : peek(capture.payload);
   const auto before = seen_;
   if (capture.channel == Channel::names) {
@@ -113,7 +115,7 @@ void Sniffing::look(const Capture& capture) {
   if (options_.watches) watch(*seen);
   if (!seen->fault.empty()) ++not_understood_;
   if (!view_) return;
-  if (options_.filters && options_.quiet && (seen->lane == Lane::beat || seen->lane == Lane::beacon)) return;
+  if (options_.filters && options_.quiet && is_routine(*seen)) return;
   if (options_.filters && !wants(*seen)) return;
   show(*seen);
   ++shown_;
@@ -205,15 +207,15 @@ void Sniffing::say_missed() {
   if (unsaid_.empty()) return;
   messages_ << kMe << "missed";
   for (const auto& [node, count] : std::exchange(unsaid_, {}))
-    messages_ << ' ' << count << " of " << names_.node(node) << (losses_.missed().at(node) > count ? " more" : "");
+    messages_ << ' ' << count << (losses_.missed().at(node) > count ? " more" : "") << " from " << names_.node(node);
   messages_ << ": messages arrived faster than the sniffer could read them, or the connection dropped" << std::endl;
 }
 
 void Sniffing::say_summary() {
-  messages_ << kMe << cli::plural(seen_, "message") << " seen of " << cli::plural(nodes_heard(), "node");
+  messages_ << kMe << cli::plural(seen_, "message") << " seen from " << cli::plural(nodes_heard(), "node");
   if (view_) messages_ << ", " << (view_->shown().empty() ? std::to_string(shown_) : view_->shown()) << " shown";
   if (recording_) messages_ << ", " << recording_->written() << " recorded";
-  if (left_out_ > 0) messages_ << ", " << left_out_ << " left out when it was recorded";
+  if (left_out_ > 0) messages_ << ", " << left_out_ << " omitted from the recording";
   messages_ << ", " << losses_.total() << " missed";
   if (losses_.total() > 0) {
     const char* before = " (";
@@ -222,13 +224,13 @@ void Sniffing::say_summary() {
     messages_ << ')';
   }
   if (view_ || options_.watches) messages_ << ", " << not_understood_ << " not understood";
-  messages_ << ", " << foreign_ << " of other clusters";
+  messages_ << ", " << foreign_ << " from other clusters";
   if (options_.watches)
     messages_ << "; " << cli::plural(watch_.found(), "violation")
               << (watch_.not_checkable() > 0 ? ", " + std::to_string(watch_.not_checkable()) + " not checkable" : "");
   messages_ << std::endl;
-  if (!view_ || (shown_ > 0 && view_->told_anything())) return;
-  for (const std::string& text : filter_.unknown(names_))
+  if (!view_ || !filter_ || (shown_ > 0 && view_->told_anything())) return;
+  for (const std::string& text : filter_->unknown(names_))
     messages_ << kMe << "saw no node or group named '" << cli::harmless(text) << "'; check the filter" << std::endl;
 }
 

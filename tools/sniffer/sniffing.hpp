@@ -11,8 +11,8 @@
 #include "tools/sniffer/capture/keeping.hpp"
 #include "tools/sniffer/capture/losses.hpp"
 #include "tools/sniffer/message/decode.hpp"
-#include "tools/sniffer/message/filter.hpp"
 #include "tools/sniffer/message/names.hpp"
+#include "tools/sniffer/message/selection.hpp"
 #include "tools/sniffer/view/view.hpp"
 #include "tools/sniffer/watch/watch.hpp"
 
@@ -30,20 +30,23 @@ struct SniffingOptions {
 
 class Sniffing {
  public:
-  /// `messages` outlives this.
-  Sniffing(SniffingOptions options, Filter filter, std::ostream& messages);
+  /// `messages` outlives this. Without a filter, the view receives everything but the tap's own marks.
+  Sniffing(SniffingOptions options, std::unique_ptr<Selection> filter, std::ostream& messages);
 
   /// For views, which are made with them.
   const Names& names() const { return names_; }
   /// What nodes and groups are called, before the first capture comes; nothing happens if it is not understood.
   void learn_names(BytesView encoded) { names_.learn_encoded(encoded); }
   /// By the filters.
-  bool wants(const Seen& seen) { return filter_.passes(seen, names_); }
+  bool wants(const Seen& seen) {
+    return filter_ ? filter_->passes(seen, names_) : seen.lane != Lane::tap || !seen.fault.empty();
+  }
   /// Without a view nothing is shown.
   void show_in(std::unique_ptr<View> view) { view_ = std::move(view); }
   void record_in(Keeping recording) { recording_.emplace(std::move(recording)); }
 
-  /// Error: the recording cannot be written.
+  /// Error: the recording cannot be written. A caller that records frames or shows their bytes must first pass them
+  /// through without_secrets().
   Result<void> take(const Capture& capture);
   /// Time passes: several times a second live, and at least before each capture of a recording.
   void tick(WallTime now);
@@ -71,7 +74,6 @@ class Sniffing {
   std::size_t nodes_heard() const { return losses_.missed().size(); }
 
  private:
-  Result<void> take_harmless(const Capture& capture);
   void learn(const Capture& names);
   void notice(const Capture& capture, const Header& header);
   void count(const Capture& capture, const std::optional<Header>& header);
@@ -86,7 +88,7 @@ class Sniffing {
   void say_summary();
 
   const SniffingOptions options_;
-  Filter filter_;
+  const std::unique_ptr<Selection> filter_;
   std::ostream& messages_;
   Names names_;
   Decoder decoder_;

@@ -62,21 +62,38 @@ Result<void> write_record(const Shape& shape, const Json& json, wire::Writer& ou
   return {};
 }
 
-}  // namespace
-
-Shape shape_of(const std::string& /*initial*/, std::string_view field) {
+/// Bytes and text are one type in a message; the field's name tells them apart.
+bool is_binary(std::string_view field) {
   constexpr std::array<std::string_view, 14> kBinary{"chain",     "endorsement",  "hash",  "keys",   "outcome",
                                                      "person",    "picture_hash", "piece", "secret", "session",
                                                      "signature", "signer",       "topic", "value"};
-  return {std::ranges::binary_search(kBinary, field) ? Form::bytes : Form::text, field};
+  return std::ranges::binary_search(kBinary, field);
 }
 
-Shape shape_of(const Money& /*initial*/, std::string_view field) {
+}  // namespace
+
+Shape shape_from(const cli::Schema& schema, std::string_view field) {
+  using enum cli::FieldType;
+  Shape shape{Form::id, field, schema.short_name()};
+  for (const cli::Schema* part : schema.parts)
+    shape.parts.push_back(
+        shape_from(*part, schema.type != record || schema.wraps_bytes() ? field : schema.field(shape.parts.size())));
+  for (std::size_t i = 0; !schema.word(i).empty(); ++i) shape.words.emplace_back(schema.word(i));
+  shape.least = std::max(schema.least, -Shape::kMaxExact);
+  shape.most = std::min(schema.most, Shape::kMaxExact);
+  if (schema.type == boolean) shape.form = Form::boolean;
+  if (schema.type == number) shape.form = Form::number;
+  if (schema.type == time) shape.form = Form::time;
+  if (schema.type == duration) shape.form = Form::duration;
+  if (schema.type == bytes) shape.form = is_binary(field) ? Form::bytes : Form::text;
+  if (schema.type == enumeration) shape.form = Form::word;
+  if (schema.type == optional) shape.form = Form::optional;
+  if (schema.type == list) shape.form = Form::list;
+  if (schema.type == record) shape.form = schema.wraps_bytes() ? Form::wrapper : Form::record;
+  if (schema.type != money) return shape;
   return {
       Form::record, field, "Money", {shape_of(std::int64_t{}, "minor"), {.field = "currency", .initial_text = "EUR"}}};
 }
-
-Shape shape_around(Form form, Shape part) { return {form, part.field, {}, {std::move(part)}}; }
 
 Result<void> write_as(const Shape& shape, const Json& json, wire::Writer& out) {
   switch (shape.form) {

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "client/print/schema.hpp"
 #include "client/web/api/json.hpp"
 #include "common/wire/describe.hpp"
 #include "common/wire/money_field.hpp"
@@ -40,37 +41,28 @@ struct Shape {
   static constexpr std::int64_t kMaxExact = (std::int64_t{1} << 53) - 1;
 };
 
-/// Bytes and text are one type in a message; the field's name tells them apart.
-Shape shape_of(const std::string& initial, std::string_view field);
-Shape shape_of(const Money& initial, std::string_view field);
-Shape shape_around(Form form, Shape part);
+/// The shape of any value with this schema, without initial values.
+Shape shape_from(const cli::Schema& schema, std::string_view field);
+
+/// Copies the numbers in `value` to the shape of its type, as initial values.
+template <class T>
+void set_initial(const T& value, Shape& shape) {
+  constexpr cli::FieldType kType = cli::kSchema<T>.type;
+  if constexpr (kType == cli::FieldType::record)
+    value.visit_fields([next = shape.parts.data()](const auto&... part) mutable {
+      static_cast<void>(next);
+      (set_initial(part, *next++), ...);
+    });
+  else if constexpr (kType == cli::FieldType::list || kType == cli::FieldType::optional)
+    set_initial(typename T::value_type{}, shape.parts.front());
+  else if constexpr (std::is_enum_v<T> || std::is_integral_v<T>)
+    shape.initial = static_cast<std::int64_t>(value);
+}
 
 template <class T>
 Shape shape_of(const T& initial, std::string_view field = {}) {
-  Shape shape{Form::number, field};
-  if constexpr (wire::Fielded<T>) {
-    constexpr bool kWraps = T::kFieldNames == "bytes";
-    shape.form = kWraps ? Form::wrapper : Form::record;
-    shape.type = wire::type_name<T>();
-    initial.visit_fields([&](const auto&... part) {
-      (shape.parts.push_back(shape_of(part, kWraps ? field : wire::field_name(T::kFieldNames, shape.parts.size()))),
-       ...);
-    });
-  } else if constexpr (requires { typename T::value_type; }) {
-    constexpr bool kList = requires { initial.size(); };
-    return shape_around(kList ? Form::list : Form::optional, shape_of(typename T::value_type{}, field));
-  } else if constexpr (std::is_enum_v<T>) {
-    shape.form = Form::word;
-    shape.initial = static_cast<std::int64_t>(initial);
-    for (std::uint8_t i = 0; is_known(static_cast<T>(i)); ++i) shape.words.push_back(wire::shown(static_cast<T>(i)));
-  } else if constexpr (std::is_integral_v<T>) {
-    if (std::same_as<T, bool>) shape.form = Form::boolean;
-    if (std::is_signed_v<T>) shape.least = -Shape::kMaxExact;
-    if constexpr (sizeof(T) < sizeof(std::int64_t)) shape.most = std::numeric_limits<T>::max();
-    shape.initial = static_cast<std::int64_t>(initial);
-  } else {
-    shape.form = std::same_as<T, WallTime> ? Form::time : std::same_as<T, Duration> ? Form::duration : Form::id;
-  }
+  Shape shape = shape_from(cli::kSchema<T>, field);
+  set_initial(initial, shape);
   return shape;
 }
 

@@ -5,13 +5,10 @@
 #include "common/wire/cursor.hpp"
 #include "common/wire/services/catalogue.hpp"
 #include "tools/sniffer/capture/header.hpp"
+#include "tools/sniffer/message/schemas.hpp"
 
 namespace gavel::sniffer {
 namespace {
-
-template <class T>
-concept Secret = std::same_as<T, chat::Secret> || std::same_as<T, shop::SessionKey> ||
-    std::same_as<T, shop::PasswordHash> || std::same_as<T, desk::Password>;
 
 /// Of sales: what holds a maximum, a bid under seal, a reserve or the sale's secret. No type marks these, and a frame
 /// does not say whether a lot is sealed.
@@ -19,20 +16,19 @@ using WithSecretAmounts =
     std::variant<sale::Bid, sale::PutLot, sale::Import, sale::Mine, sale::Bids, sale::Catalogue, sale::Receipt>;
 using WithSecretBytes = std::variant<directory::AddSale, sale::BidReply, sale::AskReceipt, sale::Receipt>;
 
+constexpr int kMostNesting = 3;  // a request in a batch in a frame that the tap has copied
+
 class Blanking {
  public:
   explicit Blanking(BytesView frame) : frame_(frame) {}
 
   /// A frame, a list of requests, a service's message, or bytes that are none of these.
   void look_into(BytesView bytes, int depth) {
-    constexpr int kDeepest = 3;  // a request in a batch in a frame that the tap has copied
     blank_in_sale(bytes);
-    if (const auto kind = wire::claimed_kind(bytes))
-      return look_at_message<chat::Command, chat::Question, customers::Command, customers::Question, customers::Answer,
-                             products::Command, products::Question, desk::Request>(*kind, bytes);
+    if (const auto kind = wire::claimed_kind(bytes)) return look_at_message(*kind, bytes, depth);
     wire::Cursor cursor(bytes);
     std::size_t elements = 0;
-    if (depth == kDeepest || !cursor.array(elements)) return;
+    if (depth >= kMostNesting || !cursor.array(elements)) return;
     const auto header = peek(bytes);
     const bool is_snapshot = header && header->kind == wire::SnapshotChunk::kKind;
     for (BytesView inner; !cursor.done();) {
@@ -71,39 +67,26 @@ class Blanking {
     }
   }
 
-  template <class... Family>
-  void look_at_message(std::uint64_t kind, BytesView bytes) {
-    const auto look_at = [&]<class One>(std::type_identity<One> message) {
-      if (One::kKind != kind) return;
-      const auto document = wire::Document::parse(bytes);
-      document ? look_at_value(document->root()[1], message) : blank(bytes);
-    };
-    const auto each = [&]<class... One>(std::type_identity<std::variant<One...>>) {
-      (look_at(std::type_identity<One>{}), ...);
-    };
-    (each(std::type_identity<Family>{}), ...);
+  void look_at_message(std::uint64_t kind, BytesView bytes, int depth) {
+    const Schema* schema = schema_of_kind(kind);
+    const bool wraps = kind == sale::Query::kKind;
+    if (schema == nullptr || !(schema->holds_secret || wraps)) return;
+    const auto document = wire::Document::parse(bytes);
+    if (!document || depth > kMostNesting) return blank(bytes);
+    const wire::Value body = document->root()[1];
+    if (wraps && body.elements() > 0) look_into(body[0].bin().value_or(""), depth + 1);
+    look_at_value(*schema, body);
   }
 
   /// The type says where secrets stand, whatever else is wrong with the message.
-  template <class T>
-  void look_at_value(wire::Value value, std::type_identity<T> /*type*/) {
-    [[maybe_unused]] const std::size_t elements = value.elements().value_or(0);
-    if constexpr (Secret<T>) {
-      if (const auto secret = (elements > 0 ? value[0] : value).bin()) blank(*secret);
-    } else if constexpr (wire::Fielded<T>) {
-      [&]<class... Field>(std::type_identity<std::tuple<Field&...>>) {
-        [[maybe_unused]] std::size_t at = 0;
-        ((at < elements ? look_at_value(value[at++], std::type_identity<Field>{}) : void()), ...);
-      }(std::type_identity<decltype(std::declval<T&>().fields())>{});
-    }
-  }
-  template <class T>
-  void look_at_value(wire::Value value, std::type_identity<std::optional<T>> /*type*/) {
-    look_at_value(value, std::type_identity<T>{});
-  }
-  template <class T>
-  void look_at_value(wire::Value value, std::type_identity<std::vector<T>> /*type*/) {
-    for (std::size_t i = 0; i < value.elements().value_or(0); ++i) look_at_value(value[i], std::type_identity<T>{});
+  void look_at_value(const Schema& schema, wire::Value value) {
+    if (!schema.holds_secret) return;
+    const std::size_t elements = value.elements().value_or(0);
+    if (schema.is_secret()) return blank((elements > 0 ? value[0] : value).bin().value_or(""));
+    if (schema.type == FieldType::optional) return look_at_value(*schema.parts[0], value);
+    const bool is_list = schema.type == FieldType::list;
+    for (std::size_t i = 0; i < elements && (is_list || i < schema.parts.size()); ++i)
+      look_at_value(*schema.parts[is_list ? 0 : i], value[i]);
   }
 
   /// `part` lies within the frame.

@@ -82,7 +82,7 @@ bool Source::unpack() {
                      archive_read_next_header(unpacked, &entry) == ARCHIVE_OK;
   if (ready || interrupted_) return ready;
   const char* why = unpacked == nullptr ? nullptr : archive_error_string(unpacked);
-  problem_ = "it cannot be decompressed: " + std::string(why == nullptr ? "it is empty" : why);
+  problem_ = "decompression failed: " + std::string(why == nullptr ? "the file is empty" : why);
   return false;
 }
 
@@ -93,7 +93,7 @@ std::optional<std::size_t> Source::read(char* to, std::size_t bytes) {
   if (got >= 0) return static_cast<std::size_t>(got);
   if (!interrupted_) {
     const char* why = archive_error_string(unpacked_.get());
-    problem_ = "it cannot be decompressed further: " + std::string(why == nullptr ? "it is corrupt" : why);
+    problem_ = "decompression failed: " + std::string(why == nullptr ? "the file is corrupt" : why);
   }
   return std::nullopt;
 }

@@ -1,156 +1,160 @@
 #include "tools/sniffer/message/body_json.hpp"
 
-#include "client/print/rows.hpp"
+#include "client/print/times.hpp"
 #include "common/wire/describe.hpp"
+#include "common/wire/kind_ranges.hpp"
+#include "common/wire/money_field.hpp"
+#include "common/wire/services/chat.hpp"
+#include "tools/sniffer/message/contents.hpp"
+#include "tools/sniffer/message/public_fields.hpp"
 #include "tools/sniffer/message/words.hpp"
 
 namespace gavel::sniffer {
 namespace {
 
 using cli::Row;
+/// Nothing stands for a field that an older sender does not have.
+using FieldValue = std::optional<wire::Value>;
 
-/// Messages whose fields may be told, all of them. What is not here is not told.
-template <class Message>
-inline constexpr bool kMayBeTold = false;
-template <>
-inline constexpr bool kMayBeTold<wire::Batch> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::Order> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::Ack> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::Beat> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::Rouse> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::Missing> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::Repair> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::Token> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::TokenAck> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::Rejected> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::HandOver> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::AskVote> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::Voted> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::Fetch> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::Entries> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::SnapshotChunk> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::SnapshotFetch> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::Beacon> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::Probe> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::AskTime> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::TellTime> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::Returning> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::Remembered> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::TappedClient> = true;
-template <>
-inline constexpr bool kMayBeTold<wire::TapMark> = true;
-
-class ToJson {
+class JsonWalker {
  public:
-  explicit ToJson(const Names& names) : names_(names) {}
+  JsonWalker(const Names& names, bool in_frame) : names_(names), in_frame_(in_frame) {}
 
-  Row operator()(bool value) const { return value; }
-  template <std::integral T>
-  requires(!std::same_as<T, bool>) Row operator()(T value) const { return value; }
-  template <class E>
-  requires std::is_enum_v<E> Row operator()(E value) const { return wire::shown(value); }
-  Row operator()(const std::string& text) const { return cli::harmless(text); }
-  Row operator()(const SharedBytes& bytes) const { return {{"bytes", bytes ? bytes->size() : 0}}; }
-  Row operator()(Duration duration) const { return wire::shown(duration); }
-  Row operator()(WallTime time) const { return cli::iso(time); }
-  Row operator()(Uid uid) const { return uid ? Row(names_.node(uid)) : Row(); }
-  Row operator()(GroupId group) const { return group.value; }
-  Row operator()(SessionId session) const { return session.value; }
-  template <class Tag>
-  Row operator()(Id<Tag> id) const {
-    return print(id);
-  }
-  template <class Tag>
-  Row operator()(Position<Tag> position) const {
-    return position.value;
-  }
-  Row operator()(const wire::Term& term) const { return term ? Row(shown_term(term, names_)) : Row(); }
-  template <class T>
-  Row operator()(const std::optional<T>& value) const {
-    return value ? (*this)(*value) : Row();
-  }
-  template <class T>
-  Row operator()(const std::vector<T>& values) const {
-    Row all = Row::array();
-    for (const T& value : values) all.push_back((*this)(value));
-    return all;
-  }
-  Row operator()(const wire::Batch& batch) const {
-    Row row{{"ref", (*this)(batch.ref)}, {"payload", (*this)(batch.payload)}, {"requests", Row::array()}};
-    for (const wire::Request& request : requests_of(batch)) row["requests"].push_back(words_for(request, names_));
-    return row;
-  }
-  Row operator()(const wire::FullEntry& entry) const {
-    Row row = fields_of(entry);
-    row["requests"] = Row::array();
-    for (const wire::Request& request : requests_of(entry)) row["requests"].push_back(words_for(request, names_));
-    return row;
-  }
-  // A text for people in everything but the type: an authenticator is bytes.
-  Row operator()(const wire::Beacon& beacon) const {
-    Row row = fields_of(beacon);
-    row["authenticator"] = {{"bytes", beacon.authenticator.size()}};
-    return row;
-  }
-  template <wire::Fielded T>
-  Row operator()(const T& message) const {
-    return fields_of(message);
+  /// False if the walk met a value that contradicts its schema.
+  bool fits() const { return fits_; }
+
+  Row walk(const Schema& schema, FieldValue value) {
+    switch (schema.type) {
+      case FieldType::boolean:
+        return value && checked(value->boolean());
+      case FieldType::number:
+        return schema.least < 0 ? Row(signed_number(value)) : Row(number(value));
+      case FieldType::counter:
+        return number(value);
+      case FieldType::node:
+        return number(value) == 0 ? Row() : Row(names_.node(Uid{number(value)}));
+      case FieldType::id:
+        return hex(number(value));
+      case FieldType::time:
+        return cli::iso(WallTime{signed_number(value)});
+      case FieldType::duration:
+        return in_frame_ ? wire::shown(Duration(signed_number(value))) : cli::print(Duration(signed_number(value)));
+      case FieldType::money:
+        return money(value);
+      case FieldType::bytes:
+        return cli::harmless(std::string(bytes(value)));
+      case FieldType::enumeration: {
+        const std::uint64_t index = number(value);
+        const std::string_view word = schema.word(index);
+        return word.empty() ? std::to_string(index) : std::string(word);
+      }
+      case FieldType::optional:
+        return value && !value->is_nil() ? walk(*schema.parts[0], value) : Row();
+      case FieldType::list: {
+        Row all = Row::array();
+        for (std::size_t i = 0; i < elements(value); ++i) all.push_back(field(*schema.parts[0], at(value, i), false));
+        return all;
+      }
+      case FieldType::record:
+        break;
+    }
+    return record(schema, value);
   }
 
  private:
-  template <wire::Fielded T>
-  Row fields_of(const T& message) const {
+  template <class T>
+  T checked(std::optional<T> value) {
+    fits_ = fits_ && value.has_value();
+    return value.value_or(T{});
+  }
+  std::uint64_t number(FieldValue value) { return value ? checked(value->number()) : 0; }
+  std::int64_t signed_number(FieldValue value) { return value ? checked(value->signed_number()) : 0; }
+  BytesView bytes(FieldValue value) { return value ? checked(value->bin()) : BytesView(); }
+  std::size_t elements(FieldValue value) { return value ? checked(value->elements()) : 0; }
+  FieldValue at(FieldValue value, std::size_t i) { return value && i < elements(value) ? (*value)[i] : FieldValue(); }
+
+  Row money(FieldValue value) {
+    Money amount;
+    wire::Fault fault;
+    if (value && !wire::get(*value, amount, fault)) fits_ = false;
+    return format(amount);
+  }
+
+  /// In a frame, a byte string that is not listed as public shows only its length.
+  Row field(const Schema& schema, FieldValue value, bool listed) {
+    if (!in_frame_ || listed || schema.type != FieldType::bytes) return walk(schema, value);
+    Row length;
+    length["bytes"] = bytes(value).size();
+    return length;
+  }
+
+  Row record(const Schema& schema, FieldValue value) {
+    if (elements(value) < schema.required_fields || elements(value) > schema.parts.size()) fits_ = false;
+    if (&schema == &cli::kSchema<wire::Term>) {
+      const wire::Term term{number(at(value, 0)), Uid{number(at(value, 1))}};
+      return term ? Row(shown_term(term, names_)) : Row();
+    }
+    const bool whispers = schema.kind == chat::Say::kKind && bytes(at(value, 0)).starts_with(chat::kPrivateMark);
     Row row = Row::object();
-    message.visit_fields([&](const auto&... field) {
-      std::size_t index = 0;
-      [[maybe_unused]] const auto one = [&](const auto& value) {
-        row[std::string(wire::field_name(T::kFieldNames, index++))] = (*this)(value);
-      };
-      (one(field), ...);
-    });
+    for (std::size_t i = 0; i < schema.parts.size(); ++i) {
+      const std::string name(schema.field(i));
+      const bool matters = !in_frame_ || schema.parts[i]->type == FieldType::bytes;
+      const bool listed = matters && is_public(schema, name) && !(whispers && name == "text");
+      if (!in_frame_ && !listed)
+        row[name] = kPrivate;
+      else if (in_frame_ || at(value, i))
+        row[name] = field(*schema.parts[i], at(value, i), listed);
+    }
+    const bool is_batch = &schema == &cli::kSchema<wire::Batch>;
+    if (!is_batch && &schema != &cli::kSchema<wire::FullEntry>) return row;
+    row["requests"] = Row::array();
+    row["decoded"] = Row::array();
+    const FieldValue payloads = at(value, 1);
+    for (std::size_t i = 0; i < (is_batch ? 1 : elements(payloads)); ++i)
+      add_requests(bytes(is_batch ? payloads : at(payloads, i)), row);
     return row;
   }
 
+  void add_requests(BytesView payload, Row& row) const {
+    for (const wire::Request& request : requests_of(wire::Batch{{}, share(Bytes(payload))})) {
+      row["requests"].push_back(words_for(request, names_));
+      const Bytes message = unwrapped(request.body);
+      Row decoded;
+      if (Row fields = fields_as_json(message, names_); !fields.is_null()) {
+        const Schema& schema = *schema_claimed_by(message);
+        decoded["service"] = wire::service_of_kind(schema.kind);
+        decoded["type"] = schema.short_name();
+        decoded["fields"] = std::move(fields);
+      }
+      row["decoded"].push_back(std::move(decoded));
+    }
+  }
+
   const Names& names_;
+  const bool in_frame_;
+  bool fits_ = true;
 };
 
-template <class Message>
-Row told_as_json(const Message& message, const Names& names) {
-  if constexpr (kMayBeTold<Message>)
-    return ToJson(names)(message);
-  else
-    return {};
-}
-template <class... T>
-Row told_as_json(const std::variant<T...>& any, const Names& names) {
-  return std::visit([&names](const auto& message) { return told_as_json(message, names); }, any);
+/// Frames and the messages of services both end with their kind and their body.
+Row message_as_json(BytesView message, bool in_frame, const Names& names) {
+  const auto document = wire::Document::parse(message);
+  const std::size_t size = document ? document->root().elements().value_or(0) : 0;
+  const Schema* schema = size < 2 ? nullptr : schema_of_kind(document->root()[size - 2].number().value_or(0));
+  if (schema == nullptr || is_frame(schema->kind) != in_frame) return {};
+  JsonWalker walker(names, in_frame);
+  Row row = walker.walk(*schema, document->root()[size - 1]);
+  if (!walker.fits()) row = nullptr;
+  return row;
 }
 
 }  // namespace
 
-Row body_as_json(const Seen& seen, const Names& names) { return told_as_json(seen.body, names); }
+Row body_as_json(const Seen& seen, const Names& names) {
+  return seen.fault.empty() ? message_as_json(seen.frame, true, names) : Row();
+}
+
+Row fields_as_json(BytesView message, const Names& names) {
+  return schema_claimed_by(message) == nullptr ? Row() : message_as_json(message, false, names);
+}
 
 }  // namespace gavel::sniffer

@@ -1,6 +1,4 @@
-// A message's body as JSON: the very fields that it has on the wire, under their own names, for the messages that are
-// listed in body_json.cpp. Byte strings are told by their length only ("bytes"); a batch's requests in words
-// (words.hpp).
+// A message as JSON: the fields that it has on the wire, under their own names, as far as public_fields.hpp allows.
 #pragma once
 
 #include "client/print/output.hpp"
@@ -9,7 +7,12 @@
 
 namespace gavel::sniffer {
 
-/// Null if there is none, or none that may be told.
+/// Replaces the value of a private field.
+inline constexpr std::string_view kPrivate = "(private)";
+
+/// The body of a frame. Null if it was not captured or is malformed.
 cli::Row body_as_json(const Seen& seen, const Names& names);
+/// The fields of a service's message. Null if these bytes are not a known message.
+cli::Row fields_as_json(BytesView message, const Names& names);
 
 }  // namespace gavel::sniffer

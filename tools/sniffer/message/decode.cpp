@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
 
 #include "common/wire/envelope.hpp"
 #include "common/wire/passed_messages.hpp"
@@ -30,24 +29,24 @@ Lane lane_of_topic(BytesView topic) {
 }
 
 template <class... T>
-void learn_names(std::map<std::uint64_t, std::string>& names, std::type_identity<std::variant<T...>> /*family*/) {
-  (names.emplace(T::kKind, wire::type_name<T>()), ...);
-}
-
-template <class... T>
 bool is_one_of(std::uint64_t kind, std::type_identity<std::variant<T...>> /*family*/) {
   return ((kind == T::kKind) || ...);
 }
 
-std::map<std::uint64_t, std::string> all_names() {
-  std::map<std::uint64_t, std::string> names;
-  learn_names(names, std::type_identity<wire::OrderMessage>{});
-  learn_names(names, std::type_identity<wire::Discovery>{});
-  learn_names(names, std::type_identity<wire::Passed>{});
-  learn_names(names, std::type_identity<wire::FromClient>{});
-  learn_names(names, std::type_identity<wire::ToClient>{});
-  learn_names(names, std::type_identity<wire::TapMessage>{});
-  return names;
+template <class... T>
+void find_name(std::uint64_t kind, std::string_view& name, std::type_identity<std::variant<T...>> /*family*/) {
+  static_cast<void>(((kind == T::kKind && !(name = wire::kNameOf<T>).empty()) || ...));
+}
+
+std::string_view name_of_frame(std::uint64_t kind) {
+  std::string_view name;
+  find_name(kind, name, std::type_identity<wire::OrderMessage>{});
+  find_name(kind, name, std::type_identity<wire::Discovery>{});
+  find_name(kind, name, std::type_identity<wire::Passed>{});
+  find_name(kind, name, std::type_identity<wire::FromClient>{});
+  find_name(kind, name, std::type_identity<wire::ToClient>{});
+  find_name(kind, name, std::type_identity<wire::TapMessage>{});
+  return name;
 }
 
 std::optional<Slots> following(Slot previous, std::size_t count) {
@@ -101,14 +100,10 @@ std::optional<Lane> lane_of(std::string_view name) {
   return static_cast<Lane>(at - kLaneNames.begin());
 }
 
-const std::map<std::uint64_t, std::string>& known_types() {
-  static const auto kNames = all_names();
-  return kNames;
-}
+bool is_known_frame(std::uint64_t kind) { return !name_of_frame(kind).empty(); }
 
 std::string type_of(std::uint64_t kind) {
-  const auto at = known_types().find(kind);
-  return at == known_types().end() ? "kind " + std::to_string(kind) : at->second;
+  return is_known_frame(kind) ? std::string(name_of_frame(kind)) : "kind " + std::to_string(kind);
 }
 
 std::vector<wire::Request> requests_of(const wire::Batch& batch) {
@@ -142,7 +137,7 @@ bool Decoder::decode_frame(BytesView frame, Seen& seen) {
   const auto take = [&]<class Variant>(std::type_identity<Variant> /*family*/) {
     auto body = opened->body<Variant>();
     if (body)
-      seen.body = *std::move(body);
+      seen.body.template emplace<Variant>(*std::move(body));
     else
       seen.fault = body.error().message;
   };
@@ -208,10 +203,10 @@ std::optional<Seen> Decoder::decode(const Capture& capture) {
     seen.size = client->size;
     if (client->slot) seen.slots = Slots{client->slot, client->slot};
     seen.published = client->published;
-    seen.body = *client;
+    seen.body.emplace<wire::TappedClient>(*client);
   } else if (const auto* at = std::get_if<wire::TapMark>(&*said)) {
     seen.published = at->published;
-    seen.body = *at;
+    seen.body.emplace<wire::TapMark>(*at);
   }
   return seen;
 }

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <algorithm>
-#include <map>
 #include <optional>
 #include <string>
 
@@ -34,7 +33,6 @@ class Decoder {
 
 /// The message's name; "kind 99" if there is none.
 std::string type_of(std::uint64_t kind);
-/// All kinds that can be seen, by number, with their names.
-const std::map<std::uint64_t, std::string>& known_types();
+bool is_known_frame(std::uint64_t kind);
 
 }  // namespace gavel::sniffer

@@ -7,14 +7,15 @@
 
 #include "client/print/output.hpp"
 #include "common/wire/describe.hpp"
-#include "tools/sniffer/message/decode.hpp"
+#include "common/wire/kind_ranges.hpp"
+#include "tools/sniffer/message/contents.hpp"
 #include "tools/sniffer/message/nearest.hpp"
 
 namespace gavel::sniffer {
 namespace {
 
-constexpr std::array<std::string_view, 11> kKeys{"node", "from", "to",     "group",  "auction", "lane",
-                                                 "type", "slot", "client", "number", "time"};
+constexpr std::array<std::string_view, 13> kKeys{"node", "from",   "to",     "group", "auction", "lane", "type",
+                                                 "slot", "client", "number", "time",  "sale",    "lot"};
 /// Hexadecimal digits that a client's id has, and that are enough to name it.
 constexpr std::size_t kIdDigits = 16;
 constexpr std::size_t kFewestDigits = 4;
@@ -29,8 +30,33 @@ std::vector<std::string> lane_names() {
 
 std::vector<std::string> type_names() {
   std::vector<std::string> names;
-  for (const auto& [kind, name] : known_types()) names.push_back(name);
+  for (const Schema* schema : all_schemas())
+    if (schema != nullptr && is_frame(schema->kind)) names.emplace_back(schema->short_name());
   return names;
+}
+
+/// Adds the kinds that a name such as "Order", "Bid" or "sale.Bid" means. Returns false if there are none.
+bool add_kinds_named(const std::string& name, bool of_frames, std::set<std::uint64_t>& kinds) {
+  const auto dot = name.find('.');
+  bool found = false;
+  for (const Schema* schema : all_schemas()) {
+    if (schema == nullptr || is_frame(schema->kind) != of_frames) continue;
+    if (dot != std::string::npos && !same_word(name.substr(0, dot), wire::service_of_kind(schema->kind))) continue;
+    if (!same_word(name.substr(dot + 1), schema->short_name())) continue;
+    kinds.insert(schema->kind);
+    found = true;
+  }
+  return found;
+}
+
+/// Whether the frame carries a request about one of these lots, each written as "3" or "spring/3".
+bool is_about_lot(const std::vector<std::string>& lots, const Seen& seen, const Names& names) {
+  for (const Bytes& message : messages_in(seen))
+    for (const std::string_view path : {"lot", "lot.number", "lots.number"})
+      for (const Bytes& number : values_at(message, path))
+        for (const std::string& lot : lots)
+          if (same_word(lot, number) || same_word(lot, names.group(seen.group) + "/" + number)) return true;
+  return false;
 }
 
 std::string quoted(const std::string& text) { return "'" + cli::harmless(text.substr(0, 60)) + "'"; }
@@ -71,6 +97,7 @@ Result<Filter> Filter::parse(const std::vector<std::string>& terms) {
     if (term->key == Key::lane && !term->negated && term->lanes.contains(Lane::tap)) filter.shows_tap_ = true;
     if (term->key == Key::type && !term->negated && term->kinds.contains(wire::TapMark::kKind))
       filter.shows_tap_ = true;
+    filter.looks_inside_ = filter.looks_inside_ || term->looks_inside;
     filter.terms_.push_back(*std::move(term));
     return {};
   });
@@ -107,14 +134,12 @@ Result<void> Filter::take_value(Term& term, const std::string& value) {
       return {};
     }
     case Key::type: {
-      if (const auto number = number_of(value)) return term.kinds.insert(*number), Result<void>{};
-      bool found = false;
-      for (const auto& [kind, name] : known_types()) {
-        if (!same_word(name, value)) continue;
-        term.kinds.insert(kind);
-        found = true;
-      }
-      if (!found) return fail(unknown_word(value, "message type", type_names()));
+      if (const auto number = number_of(value))
+        term.kinds.insert(*number);
+      else if (!add_kinds_named(value, true, term.kinds) && !add_kinds_named(value, false, term.kinds))
+        return fail(unknown_word(value, "message type", type_names()) +
+                    "; a request such as Bid or sale.Bid is valid too");
+      term.looks_inside = !std::all_of(term.kinds.begin(), term.kinds.end(), is_frame);
       return {};
     }
     case Key::slot:
@@ -138,6 +163,7 @@ Result<void> Filter::take_value(Term& term, const std::string& value) {
       return {};
     }
     default:
+      term.looks_inside = term.key == Key::lot;
       term.texts.push_back(value);
       return {};
   }
@@ -165,13 +191,13 @@ void Filter::resolve(const Names& names) {
     for (const std::string& text : term.texts) {
       if (term.key == Key::node || term.key == Key::from || term.key == Key::to)
         for (const Uid node : names.nodes_called(text)) term.nodes.insert(node);
-      if (term.key == Key::group || term.key == Key::auction)
+      if (term.key == Key::group || term.key == Key::auction || term.key == Key::sale)
         for (const GroupId group : names.groups_called(text)) term.groups.insert(group);
     }
   }
 }
 
-bool Filter::matches(const Term& term, const Seen& seen) {
+bool Filter::matches(const Term& term, const Seen& seen, const Names& names) {
   switch (term.key) {
     case Key::node:
       return term.nodes.contains(sender(seen)) || term.nodes.contains(receiver(seen));
@@ -181,10 +207,17 @@ bool Filter::matches(const Term& term, const Seen& seen) {
       return term.nodes.contains(receiver(seen));
     case Key::group:
     case Key::auction:
+    case Key::sale:
       return term.groups.contains(seen.group);
+    case Key::lot:
+      return is_about_lot(term.texts, seen, names);
     case Key::lane:
       return term.lanes.contains(seen.lane);
     case Key::type:
+      if (term.looks_inside)
+        for (const Bytes& message : messages_in(seen))
+          if (const Schema* schema = schema_claimed_by(message); schema && term.kinds.contains(schema->kind))
+            return true;
       return term.kinds.contains(seen.kind);
     case Key::slot:
       return seen.slots && std::any_of(term.ranges.begin(), term.ranges.end(), [&seen](const Range& range) {
@@ -210,14 +243,15 @@ bool Filter::matches(const Term& term, const Seen& seen) {
 bool Filter::passes(const Seen& seen, const Names& names) {
   if (seen.lane == Lane::tap && seen.fault.empty() && !shows_tap_) return false;
   resolve(names);
-  return expression_.evaluate([&](std::size_t term) { return matches(terms_[term], seen) != terms_[term].negated; });
+  return expression_.evaluate(
+      [&](std::size_t term) { return matches(terms_[term], seen, names) != terms_[term].negated; });
 }
 
 std::vector<std::string> Filter::unknown(const Names& names) {
   std::vector<std::string> found;
   for (const Term& term : terms_) {
     const bool of_nodes = term.key == Key::node || term.key == Key::from || term.key == Key::to;
-    const bool of_groups = term.key == Key::group || term.key == Key::auction;
+    const bool of_groups = term.key == Key::group || term.key == Key::auction || term.key == Key::sale;
     for (const std::string& text : term.texts)
       if ((of_nodes && names.nodes_called(text).empty()) || (of_groups && names.groups_called(text).empty()))
         found.push_back(text);

@@ -12,22 +12,25 @@
 #include "tools/sniffer/message/moments.hpp"
 #include "tools/sniffer/message/names.hpp"
 #include "tools/sniffer/message/seen.hpp"
+#include "tools/sniffer/message/selection.hpp"
 
 namespace gavel::sniffer {
 
-class Filter {
+class Filter final : public Selection {
  public:
   /// Error: what is wrong with a term, and what would be right.
   static Result<Filter> parse(const std::vector<std::string>& terms);
 
   /// Tap marks pass only where a term asks for their lane.
-  bool passes(const Seen& seen, const Names& names);
+  bool passes(const Seen& seen, const Names& names) override;
+  /// Whether a term examines the commands and queries that frames carry.
+  bool looks_inside() const { return looks_inside_; }
 
   /// Nodes, groups and auctions that the terms name and that are not known (so far), as they were written.
-  std::vector<std::string> unknown(const Names& names);
+  std::vector<std::string> unknown(const Names& names) override;
 
  private:
-  enum class Key : std::uint8_t { node, from, to, group, auction, lane, type, slot, client, number, time };
+  enum class Key : std::uint8_t { node, from, to, group, auction, lane, type, slot, client, number, time, sale, lot };
   /// Of slots or of messages' numbers, both ends included.
   struct Range {
     std::uint64_t first = 0;
@@ -36,6 +39,7 @@ class Filter {
   struct Term {
     Key key = Key::node;
     bool negated = false;
+    bool looks_inside = false;
     std::vector<std::string> texts;
     std::set<Lane> lanes;
     std::set<std::uint64_t> kinds;
@@ -49,12 +53,13 @@ class Filter {
   static Result<Term> parse_term(const std::string& text);
   static Result<void> take_value(Term& term, const std::string& value);
   static Result<Range> parse_range(const std::string& value, const std::string& what);
-  static bool matches(const Term& term, const Seen& seen);
+  static bool matches(const Term& term, const Seen& seen, const Names& names);
   void resolve(const Names& names);
 
   std::vector<Term> terms_;
   Expression expression_;  ///< of those, by their places
   bool shows_tap_ = false;
+  bool looks_inside_ = false;
   std::uint64_t resolved_ = 0;  ///< the version of the names by which that was done
 };
 

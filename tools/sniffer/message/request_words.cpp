@@ -1,127 +1,99 @@
-// What is asked of the services, in words: commands and questions within batches. This is the list of what may be told;
-// see words.hpp.
-#include "client/print/output.hpp"
-#include "client/print/rows.hpp"
-#include "common/wire/codec.hpp"
-#include "common/wire/sale/messages.hpp"
-#include "common/wire/services/auction.hpp"
-#include "common/wire/services/chat.hpp"
-#include "common/wire/services/directory.hpp"
-#include "common/wire/services/likes.hpp"
+// Summarizes the commands and queries in a batch. A summary is built from the message's public fields only.
+#include "common/wire/services/catalogue.hpp"
+#include "tools/sniffer/message/body_json.hpp"
+#include "tools/sniffer/message/contents.hpp"
 #include "tools/sniffer/message/words.hpp"
 
 namespace gavel::sniffer {
 namespace {
 
-/// What is not in the list below.
-template <class Message>
-std::string wanted(const Message& /*message*/, const Names& /*names*/) {
-  return std::string(wire::type_name<Message>());
+using cli::Row;
+
+/// For example "item=3 price=25.00 EUR". Private and empty fields are left out, and long lists are shortened.
+std::string field_text(const Row& value) {
+  if (value.is_string()) return value.get_ref<const std::string&>();
+  if (!value.is_structured()) return value.is_null() ? "" : value.dump();
+  std::string text;
+  std::size_t count = 0;
+  for (auto part = value.begin(); part != value.end(); ++part) {
+    if (value.is_array() && count++ == kToldOfEach)
+      return text + " " + std::to_string(value.size() - kToldOfEach) + " more";
+    const std::string inner = field_text(*part);
+    if (inner.empty() || inner == kPrivate) continue;
+    if (!text.empty()) text += ' ';
+    if (value.is_object()) text.append(part.key()).append("=");
+    text.append(part->is_array() ? "[" : part->is_object() ? "{" : "").append(inner);
+    text += part->is_array() ? "]" : part->is_object() ? "}" : "";
+  }
+  return text;
 }
 
-std::string wanted(const auction::Join& m, const Names& /*names*/) { return "join as " + m.name; }
-std::string wanted(const auction::Leave& m, const Names& /*names*/) { return "leave as " + m.name; }
-// Bids in the open, as long as there are no others: a sealed one must not come here.
-std::string wanted(const auction::Bid& m, const Names& /*names*/) {
-  return "bid " + format(m.amount) + " by " + m.bidder;
-}
-std::string wanted(const auction::Close& /*m*/, const Names& /*names*/) { return "close"; }
-
-std::string wanted(const directory::RegisterNode& m, const Names& /*names*/) {
-  return "node " + m.name + " is here, " + std::to_string(m.slots) + " slots";
-}
-std::string wanted(const directory::NodeState& m, const Names& names) {
-  return names.node(m.uid) + " is " + std::string(directory::words_for(m.life));
-}
-std::string wanted(const directory::LeaveNode& m, const Names& names) { return names.node(m.uid) + " leaves"; }
-std::string wanted(const directory::AddItem& m, const Names& /*names*/) {
-  return "item " + (m.id.empty() ? "" : m.id + " ") + "\"" + m.title + "\" from " + format(m.start_price);
-}
-std::string wanted(const directory::StartAuction& m, const Names& /*names*/) {
-  return "start " + m.item + (m.end ? " until " + cli::iso(*m.end) : " for " + cli::print(m.duration)) +
-         (m.order == wire::Policy::sequencer ? "" : ", ordered by " + std::string(words_for(m.order)));
-}
-std::string wanted(const directory::AuctionClosed& m, const Names& /*names*/) {
-  return m.auction +
-         " is closed: " + (m.outcome.winner ? *m.outcome.winner + " won for " + format(m.outcome.price) : "nobody bid");
-}
-std::string wanted(const directory::AuctionLed& m, const Names& names) {
-  return m.auction + " is led by " + names.node(m.active) + " since slot " + std::to_string(m.since.value);
-}
-std::string wanted(const directory::DrainNode& m, const Names& names) {
-  return (m.draining ? "drain " : "undrain ") + names.node(m.uid);
-}
-std::string wanted(const directory::RemoveNode& m, const Names& names) { return "remove " + names.node(m.uid); }
-std::string wanted(const directory::RestoreAuction& m, const Names& names) {
-  return "restore " + m.auction + " at " + names.node(m.uid);
+/// The text of the field at a path such as "who.name".
+std::string text_at(const Row& fields, std::string_view path) {
+  const auto dot = path.find('.');
+  const auto found = fields.find(std::string(path.substr(0, dot)));
+  if (found == fields.end()) return {};
+  return dot == std::string_view::npos ? field_text(*found) : text_at(*found, path.substr(dot + 1));
 }
 
-std::string in_room(const std::string& room, const chat::Speaker& who) {
-  return (room.empty() ? " by " : " in " + room + " by ") + who.name;
-}
-std::string wanted(const chat::Enter& m, const Names& /*names*/) { return "enter" + in_room(m.room, m.who); }
-std::string wanted(const chat::Leave& m, const Names& /*names*/) { return "leave" + in_room(m.room, m.who); }
-std::string wanted(const chat::Stay& m, const Names& /*names*/) { return "stay" + in_room(m.room, m.who); }
-// What is said in a private room is for those who were invited.
-std::string wanted(const chat::Say& m, const Names& /*names*/) {
-  const bool is_private = m.room.starts_with(chat::kPrivateMark);
-  return "says " + (is_private ? std::to_string(m.text.size()) + " bytes" : "\"" + m.text + "\"") +
-         in_room(m.room, m.who);
-}
-std::string wanted(const chat::OpenRoom& m, const Names& /*names*/) { return "open " + m.room + " by " + m.who.name; }
-std::string wanted(const chat::Invite& m, const Names& /*names*/) {
-  return (m.invited ? "invite " : "uninvite ") + m.name + in_room(m.room, m.who);
-}
-std::string wanted(const chat::Mute& m, const Names& /*names*/) {
-  const bool muted = m.length > Duration::zero();
-  return (muted ? "mute " + m.name + " for " + cli::print(m.length) : "unmute " + m.name) + in_room(m.room, m.who);
-}
-std::string wanted(const chat::Appoint& m, const Names& /*names*/) {
-  return (m.moderator ? "appoint " : "dismiss ") + m.name + in_room(m.room, m.who);
-}
-std::string wanted(const chat::SetRules& m, const Names& /*names*/) { return "set rules" + in_room(m.room, m.who); }
-std::string wanted(const chat::Sweep& /*m*/, const Names& /*names*/) { return "sweep"; }
-std::string wanted(const chat::Call& /*m*/, const Names& /*names*/) { return "call"; }
-
-std::string wanted(const likes::Like& m, const Names& /*names*/) {
-  return "likes " + m.thing + (m.count == 1 ? "" : " x" + std::to_string(m.count));
-}
-
-// Without its amount, which may be secret.
-std::string wanted(const sale::Bid& m, const Names& /*names*/) {
-  return "bid for lot " + m.lot + " by " + (m.bidder.empty() ? "the floor" : m.bidder);
-}
-
-/// The first family that has such a message says it; kinds of different services never meet.
-template <class... Family>
-std::string in_words(const Bytes& body, const Names& names) {
-  std::string said;
-  const auto attempt = [&]<class Variant>(std::type_identity<Variant> /*family*/) {
-    if (!said.empty()) return;
-    if (const auto message = wire::decode_any<Variant>(body))
-      said = std::visit([&names](const auto& m) { return wanted(m, names); }, *message);
-  };
-  (attempt(std::type_identity<Family>{}), ...);
-  return said.empty() ? std::to_string(body.size()) + " bytes" : cli::harmless(std::move(said));
-}
-std::string command_in_words(const Bytes& body, const Names& names) {
-  return in_words<auction::Command, directory::Command, chat::Command, likes::Command, sale::Command>(body, names);
+/// The sentence for a common message, with paths in braces. Empty for a message that is shown as a list of fields.
+std::string_view sentence_for(std::uint64_t kind, const Row& fields) {
+  const auto is = [&fields](std::string_view path, std::string_view text) { return text_at(fields, path) == text; };
+  switch (kind) {
+    case auction::Join::kKind:
+      return "join as {name}";
+    case auction::Leave::kKind:
+      return "leave as {name}";
+    case auction::Bid::kKind:
+      return "bid {amount} by {bidder}";
+    case sale::Bid::kKind:
+      return is("bidder", "") ? "bid for lot {lot} by the floor" : "bid for lot {lot} by {bidder}";
+    case directory::NodeState::kKind:
+      return "{uid} is {life}";
+    case directory::AuctionLed::kKind:
+      return "{active} leads {auction} from index {since}";
+    case chat::Say::kKind:
+      return is("room", "")         ? "says \"{text}\" by {who.name}"
+             : is("text", kPrivate) ? "private message in {room} by {who.name}"
+                                    : "says \"{text}\" in {room} by {who.name}";
+    case likes::Like::kKind:
+      return is("count", "1") ? "likes {thing}" : "likes {thing} x{count}";
+    default:
+      return {};
+  }
 }
 
 }  // namespace
+
+std::string words_for_message(const Bytes& message, const Names& names) {
+  const Row fields = fields_as_json(message, names);
+  if (fields.is_null()) return std::to_string(message.size()) + " bytes";
+  const Schema& schema = *schema_claimed_by(message);
+  std::string_view sentence = sentence_for(schema.kind, fields);
+  std::string words;
+  if (sentence.empty()) {
+    words = field_text(fields);
+    return std::string(schema.short_name()).append(words.empty() ? "" : " ").append(words);
+  }
+  for (auto open = sentence.find('{'); open != std::string_view::npos; open = sentence.find('{')) {
+    const auto close = sentence.find('}');
+    words.append(sentence.substr(0, open)).append(text_at(fields, sentence.substr(open + 1, close - open - 1)));
+    sentence.remove_prefix(close + 1);
+  }
+  return words.append(sentence);
+}
 
 std::string words_for(const wire::Request& request, const Names& names) {
   switch (request.kind) {
     case wire::RequestKind::open:
       return "open a session";
     case wire::RequestKind::command:
-      return command_in_words(request.body, names) + " (session " + std::to_string(request.session.value) + " #" +
+      return words_for_message(request.body, names) + " (session " + std::to_string(request.session.value) + " #" +
              std::to_string(request.number.value) + ")";
     case wire::RequestKind::query:
-      return "ask " + in_words<auction::Question, directory::Question, chat::Question, likes::Question, sale::Question>(
-                          request.body, names);
+      return "query: " + words_for_message(unwrapped(request.body), names);
     case wire::RequestKind::proposal:
-      return "propose: " + command_in_words(request.body, names);
+      return "propose: " + words_for_message(request.body, names);
     case wire::RequestKind::mark:
       return "mark";
     case wire::RequestKind::raise:

@@ -30,6 +30,11 @@ struct Slots {
   bool operator==(const Slots&) const = default;
 };
 
+template <class Message, class Family>
+inline constexpr bool kIsIn = false;
+template <class Message, class... T>
+inline constexpr bool kIsIn<Message, std::variant<T...>> = (std::is_same_v<Message, T> || ...);
+
 struct Seen {
   std::uint64_t number = 0;  ///< 1, 2, 3, … in the order of arrival
   WallTime at;               ///< when it arrived, by the sniffer's clock
@@ -54,23 +59,18 @@ struct Seen {
   Body body;          ///< monostate: unknown, damaged, or left out by the tap for its size
   std::string fault;  ///< why the body could not be understood; empty if it could
   Bytes frame;        ///< as it was sent; empty where the tap left it out
+  /// The command of a client's request. The tap omits it, but a trace fills it in from the request's batch.
+  Bytes command;
 
   /// The body as that message; null if it is another one.
   template <class Message>
   const Message* as() const {
-    return as_of<Message>(body);
-  }
-
- private:
-  template <class Message, class... T>
-  static const Message* as_of(const std::variant<T...>& any) {
-    const Message* found = nullptr;
-    const auto look = [&found]<class Alternative>(const Alternative& alternative) {
-      if constexpr (std::is_same_v<Alternative, Message>) found = &alternative;
-      if constexpr (requires { std::variant_size<Alternative>::value; }) found = as_of<Message>(alternative);
-    };
-    std::visit(look, any);
-    return found;
+    if constexpr (kIsIn<Message, wire::OrderMessage>)
+      return std::get_if<Message>(std::get_if<wire::OrderMessage>(&body));
+    else if constexpr (kIsIn<Message, wire::Discovery>)
+      return std::get_if<Message>(std::get_if<wire::Discovery>(&body));
+    else
+      return std::get_if<Message>(&body);
   }
 };
 

@@ -5,6 +5,22 @@
 #include "common/wire/describe.hpp"
 
 namespace gavel::sniffer {
+namespace {
+
+std::string two_digits(std::int64_t number) {
+  return {static_cast<char>('0' + number / 10 % 10), static_cast<char>('0' + number % 10)};
+}
+
+}  // namespace
+
+std::string shown_time(WallTime at) {
+  const std::int64_t day = 24LL * 3600 * 1'000'000;
+  const std::int64_t micros = ((at.micros % day) + day) % day;
+  const std::int64_t seconds = micros / 1'000'000;
+  const std::string fraction = std::to_string(micros % 1'000'000);
+  return two_digits(seconds / 3600) + ":" + two_digits(seconds / 60 % 60) + ":" + two_digits(seconds % 60) + "." +
+         std::string(6 - fraction.size(), '0') + fraction;
+}
 
 std::string shown_term(const wire::Term& term, const Names& names) {
   return term ? std::to_string(term.round) + "." + names.node(term.uid) : "-";
@@ -14,7 +30,7 @@ std::string shown_entry(const wire::Entry& entry, const Names& names) {
   const auto named = [&names](Uid uid) { return names.node(uid); };
   switch (entry.kind) {
     case wire::EntryKind::view:
-      return "view of " + names.node(entry.term.uid);
+      return "first entry of leader " + names.node(entry.term.uid);
     case wire::EntryKind::batches:
       return each_of(entry.batches, " ", [&names](const wire::BatchRef& ref) { return shown_batch(ref, names); });
     case wire::EntryKind::config: {

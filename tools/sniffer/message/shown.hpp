@@ -11,6 +11,8 @@
 
 namespace gavel::sniffer {
 
+/// "16:20:00.123456", UTC.
+std::string shown_time(WallTime at);
 /// "3.n4"; "-" for none.
 std::string shown_term(const wire::Term& term, const Names& names);
 /// "17", "17..20", or "-".

@@ -5,6 +5,8 @@
 #include "client/print/output.hpp"
 #include "client/print/rows.hpp"
 #include "common/wire/describe.hpp"
+#include "common/wire/passed_messages.hpp"
+#include "tools/sniffer/message/contents.hpp"
 
 namespace gavel::sniffer {
 namespace {
@@ -16,7 +18,7 @@ std::string counted_entries(std::size_t number) { return count(number, "entry", 
 std::string counted_bytes(std::size_t number) { return count(number, "byte", "bytes"); }
 std::string shown_slot(Slot slot) { return std::to_string(slot.value); }
 
-std::size_t batches_in(const std::vector<wire::Entry>& entries) {
+std::size_t count_batches(const std::vector<wire::Entry>& entries) {
   std::size_t sum = 0;
   for (const auto& entry : entries) sum += entry.batches.size();
   return sum;
@@ -34,7 +36,8 @@ std::string told(const wire::Order& m, const Names& names) {
   const bool plain = std::all_of(m.entries.begin(), m.entries.end(),
                                  [](const wire::Entry& e) { return e.kind == wire::EntryKind::batches; });
   if (plain && m.entries.size() > 1)
-    return counted_entries(m.entries.size()) + ", " + count(batches_in(m.entries), "batch", "batches") + ", " + commit;
+    return counted_entries(m.entries.size()) + ", " + count(count_batches(m.entries), "batch", "batches") + ", " +
+           commit;
   return each_of(m.entries, ", ", [&names](const wire::Entry& e) { return shown_entry(e, names); }) + ", " + commit;
 }
 
@@ -47,26 +50,26 @@ std::string told(const wire::Ack& m, const Names& /*names*/) {
 std::string told(const wire::Beat& m, const Names& names) {
   std::string said = wire::shown(m.role);
   if (m.role != wire::Role::leader)
-    said += m.following ? " of " + shown_term(m.following, names) : std::string(" without leader");
+    said += m.following ? " of " + shown_term(m.following, names) : std::string(" without a leader");
   said += ", last " + shown_slot(m.last) + " commit " + shown_slot(m.commit);
   if (m.ack) said += " acked " + shown_slot(m.ack->durable);
   said += ", load " + std::to_string(m.load);
-  said += ", hears " + (m.hears.empty() ? std::string("nobody")
-                                        : each_of(m.hears, " ", [&names](Uid uid) { return names.node(uid); }));
-  if (m.heard_promise > m.promised) said += ", heard of " + shown_term(m.heard_promise, names);
-  if (m.rest > Duration{}) said += ", resting";
+  said += ", reaches " + (m.hears.empty() ? std::string("no peer")
+                                          : each_of(m.hears, " ", [&names](Uid uid) { return names.node(uid); }));
+  if (m.heard_promise > m.promised) said += ", saw term " + shown_term(m.heard_promise, names);
+  if (m.rest > Duration{}) said += ", idle";
   if (m.draining) said += ", draining";
   if (!m.eligible) said += ", not eligible";
   return said;
 }
 
 std::string told(const wire::Missing& m, const Names& names) {
-  return "lacks " + names.node(m.publisher) + ":" + std::to_string(m.from.value) +
+  return "requests missing batch " + names.node(m.publisher) + ":" + std::to_string(m.from.value) +
          (m.to == m.from ? "" : ".." + std::to_string(m.to.value));
 }
 std::string told(const wire::Repair& m, const Names& names) {
   if (m.batches.empty()) return "no batch";
-  return "brings " + each_of(m.batches, " ", [&names](const wire::Batch& b) { return shown_batch(b.ref, names); });
+  return "resends " + each_of(m.batches, " ", [&names](const wire::Batch& b) { return shown_batch(b.ref, names); });
 }
 
 std::string told(const wire::Token& m, const Names& names) {
@@ -85,22 +88,25 @@ std::string told(const wire::Token& m, const Names& names) {
   if (m.direct) said += ", direct";
   return said + ", hop " + std::to_string(m.hops);
 }
-std::string told(const wire::TokenAck& /*m*/, const Names& /*names*/) { return "token taken"; }
-std::string told(const wire::Rejected& m, const Names& names) { return "promised " + shown_term(m.promised, names); }
+std::string told(const wire::Rouse& /*m*/, const Names& /*names*/) { return "requests heartbeats from idle peers"; }
+std::string told(const wire::TokenAck& /*m*/, const Names& /*names*/) { return "token received"; }
+std::string told(const wire::Rejected& m, const Names& names) {
+  return "already in term " + shown_term(m.promised, names);
+}
 std::string told(const wire::HandOver& m, const Names& /*names*/) {
-  return m.appointed ? "lead, by the operator's word" : "lead";
+  return m.appointed ? "transfers leadership on an operator's request" : "transfers leadership";
 }
 std::string told(const wire::AskVote& m, const Names& names) {
-  return (m.trial ? "would vote for " : "vote for ") + names.node(m.term.uid) + "? at " + shown_slot(m.own.last_slot) +
-         (m.hand_over ? ", hand-over" : "");
+  return (m.trial ? "requests a pre-vote for " : "requests a vote for ") + names.node(m.term.uid) + ", last index " +
+         shown_slot(m.own.last_slot) + (m.hand_over ? ", leadership transfer" : "");
 }
 std::string told(const wire::Voted& m, const Names& names) {
-  const std::string answer = m.granted ? "yes" : "no, promised " + shown_term(m.promised, names);
-  return answer + (m.trial ? ", on trial" : "");
+  const std::string answer = m.granted ? "granted" : "refused, in term " + shown_term(m.promised, names);
+  return answer + (m.trial ? " (pre-vote)" : "");
 }
 std::string told(const wire::Fetch& m, const Names& /*names*/) {
   const std::string what = m.from ? "entries from " + shown_slot(m.from) : std::string("the snapshot");
-  return "wants " + what + (m.recovery ? ", recovery" : "");
+  return "fetches " + what + (m.recovery ? ", recovery" : "");
 }
 std::string told(const wire::Entries& m, const Names& names) {
   const auto said = counted_entries(m.entries.size()) + " after " + shown_slot(m.previous) + ", commit " +
@@ -116,44 +122,39 @@ std::string told(const wire::SnapshotChunk& m, const Names& /*names*/) {
          std::to_string(m.size) + (m.recovery ? ", recovery" : "");
 }
 std::string told(const wire::SnapshotFetch& m, const Names& /*names*/) {
-  return "wants a snapshot from byte " + std::to_string(m.offset) + (m.recovery ? ", recovery" : "");
+  return "fetches a snapshot from byte " + std::to_string(m.offset) + (m.recovery ? ", recovery" : "");
 }
 
 std::string told(const wire::Beacon& m, const Names& /*names*/) {
   return m.name + " at " + m.client + (m.member ? ", member" : ", not yet a member") + ", " +
          count(m.clients, "client", "clients");
 }
-std::string told(const wire::Probe& /*m*/, const Names& /*names*/) { return "who is there?"; }
-std::string told(const wire::AskTime& /*m*/, const Names& /*names*/) { return "what time is it?"; }
+std::string told(const wire::Probe& /*m*/, const Names& /*names*/) { return "searches for nodes"; }
+std::string told(const wire::AskTime& /*m*/, const Names& /*names*/) { return "requests the time"; }
 std::string told(const wire::TellTime& m, const Names& /*names*/) {
-  const std::string machine = "its machine says " + cli::iso(m.machine);
-  return m.house == WallTime{} ? "it has not been told, " + machine : "it is " + cli::iso(m.house) + ", " + machine;
+  const std::string machine = "system clock " + cli::iso(m.machine);
+  return m.house == WallTime{} ? "cluster time unknown, " + machine
+                               : "cluster time " + cli::iso(m.house) + ", " + machine;
 }
 
 std::string told(const wire::Returning& m, const Names& /*names*/) {
-  return "starts again with " + count(m.groups.size(), "group", "groups") + ": does anybody know better?";
+  return "restarted with " + count(m.groups.size(), "group", "groups") + ", checks whether its data is stale";
 }
 std::string told(const wire::Remembered& m, const Names& /*names*/) {
-  std::string said = "knows " + count(m.groups.size(), "group", "groups");
-  if (m.another) said += ", and another life of it";
-  return m.running ? said + ", and heard another process under its uid" : said;
+  std::string said = "has records of " + count(m.groups.size(), "group", "groups");
+  if (m.another) said += ", saw another incarnation of that node";
+  return m.running ? said + ", saw another process with that node's ID" : said;
 }
 
 std::string told(const wire::TappedClient& m, const Names& /*names*/) {
   std::string said;
   const auto add = [&said](const std::string& more) { said += (said.empty() ? "" : ", ") + more; };
-  if (m.status) add(shown_outcome(m) + (m.slot ? " at slot " + shown_slot(m.slot) : std::string()));
-  if (m.id != 0) add("call " + std::to_string(m.id));
+  if (m.status) add(shown_outcome(m) + (m.slot ? " at index " + shown_slot(m.slot) : std::string()));
+  if (m.id != 0) add("request " + std::to_string(m.id));
   if (m.session || m.number) add("session " + std::to_string(m.session.value) + " #" + std::to_string(m.number.value));
   return said;
 }
 std::string told(const wire::TapMark& m, const Names& /*names*/) { return std::to_string(m.published) + " published"; }
-
-/// Whatever comes to be a message later and is not in the list above.
-template <class Message>
-std::string told(const Message& /*message*/, const Names& /*names*/) {
-  return {};
-}
 
 template <class... T>
 std::string told_any(const std::variant<T...>& any, const Names& names) {
@@ -164,7 +165,13 @@ std::string told_any(const std::variant<T...>& any, const Names& names) {
 
 std::string words_for(const Seen& seen, const Names& names) {
   if (!seen.fault.empty()) return "not understood: " + cli::harmless(seen.fault);
-  if (std::holds_alternative<std::monostate>(seen.body)) return "body left out";
+  if (seen.kind == wire::PassedCalls::kKind && !seen.frame.empty())
+    return "forwards: " + each_of(messages_in(seen), "; ", [&names](const Bytes& message) {
+             return message.empty() ? "open a session" : words_for_message(message, names);
+           });
+  if (seen.kind == wire::PassedAnswers::kKind && !seen.frame.empty())
+    return "returns " + count(values_at(seen.frame, "answers.id").size(), "response", "responses");
+  if (std::holds_alternative<std::monostate>(seen.body)) return "body not captured";
   return cli::harmless(std::visit(
       [&names]<class Body>(const Body& body) -> std::string {
         if constexpr (std::is_same_v<Body, std::monostate>)

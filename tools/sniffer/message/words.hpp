@@ -1,7 +1,5 @@
-// What a message says, in a few words of the field, for people: "bid 25.00 EUR by ann (session 12 #3)", "durable 17
-// applied 17". Only what is listed in words.cpp is ever put into words: everything else, and every byte string whose
-// meaning is not known here, is told by its length alone, so that no secret leaves by a message that came later than
-// this program.
+// Summarizes a message in one line, such as "bid 25.00 EUR by ann (session 12 #3)" or "durable 17 applied 17". A
+// summary contains only public fields (public_fields.hpp). Bytes of unknown meaning show only their length.
 #pragma once
 
 #include <string>
@@ -16,4 +14,7 @@ namespace gavel::sniffer {
 std::string words_for(const Seen& seen, const Names& names);
 /// A request of a batch: what a client or a node wants.
 std::string words_for(const wire::Request& request, const Names& names);
+/// A service's command or query.
+std::string words_for_message(const Bytes& message, const Names& names);
+
 }  // namespace gavel::sniffer

@@ -46,6 +46,24 @@ Told noted(Uid node, WallTime at, Told::Kind kind, std::string label, bool key =
 
 }  // namespace
 
+// The same step again right after itself is one step; so are a question and its answer that repeat.
+void Story::add(Step step) {
+  const auto same = [&step](const Step& other) {
+    return other.shape == step.shape && other.from == step.from && other.to == step.to && other.label == step.label;
+  };
+  for (std::size_t back = 1; back <= 2 && back <= steps.size(); ++back) {
+    auto& earlier = steps[steps.size() - back];
+    if (!same(earlier) || (back == 2 && steps.back().from != earlier.to)) continue;
+    ++earlier.times;
+    return;
+  }
+  if (steps.size() >= kSteps) {
+    ++left_out;
+    return;
+  }
+  steps.push_back(std::move(step));
+}
+
 void Election::take(const Seen& seen) {
   now_ = std::max(now_, seen.at);
   if (heard_.size() < kElectionNodes || heard_.contains(seen.from)) heard_[seen.from] = seen.at;
@@ -82,7 +100,7 @@ void Election::on_beat(const Seen& seen, const wire::Beat& beat) {
     const bool first = room && before_.hears_none.emplace(seen.from, seen.at).second;
     if (began_ && first && !new_term_) {
       old_.hears_none.emplace(seen.from, seen.at);
-      tell(noted(seen.from, seen.at, Told::Kind::silent, "hears no leader"));
+      tell(noted(seen.from, seen.at, Told::Kind::silent, "lost the leader"));
     }
   } else if (beat.following) {
     before_.hears_none.erase(seen.from);
@@ -95,12 +113,12 @@ void Election::begin(WallTime at) {
   began_ = at;
   old_ = before_;
   if (!old_.leader || old_.hears_none.empty()) return;
-  tell(noted(old_.leader, old_.led_at, Told::Kind::last_beat, "last beat, leader of " + shown_term(old_.term, names_),
-             true));
+  tell(noted(old_.leader, old_.led_at, Told::Kind::last_beat,
+             "last heartbeat as leader of " + shown_term(old_.term, names_), true));
   std::vector<std::pair<WallTime, Uid>> silent;
   for (const auto& [uid, since] : old_.hears_none) silent.emplace_back(since, uid);
   std::sort(silent.begin(), silent.end());
-  for (const auto& [since, uid] : silent) tell(noted(uid, since, Told::Kind::silent, "hears no leader"));
+  for (const auto& [since, uid] : silent) tell(noted(uid, since, Told::Kind::silent, "lost the leader"));
 }
 
 void Election::on_unicast(const Seen& seen) {
@@ -113,8 +131,8 @@ void Election::on_unicast(const Seen& seen) {
   if (const auto* hand_over = seen.as<wire::HandOver>()) {
     if (!began_ && hand_over->term < before_.term) return;
     begin(seen.at);
-    return tell(
-        told_of(seen, Told::Kind::hand_over, hand_over->appointed ? "take over, as appointed" : "take over", true));
+    return tell(told_of(seen, Told::Kind::hand_over,
+                        hand_over->appointed ? "transfers leadership on request" : "transfers leadership", true));
   }
   if (!began_) return;
   if (const auto* answer = seen.as<wire::Voted>()) return on_voted(seen, *answer);
@@ -123,7 +141,8 @@ void Election::on_unicast(const Seen& seen) {
     return on_commit(entries->term, entries->commit, seen.at);
   }
   if (const auto* rejected = seen.as<wire::Rejected>())
-    return tell(told_of(seen, Told::Kind::rejected, "rejected: promised " + shown_term(rejected->promised, names_)));
+    return tell(
+        told_of(seen, Told::Kind::rejected, "rejects: already in term " + shown_term(rejected->promised, names_)));
   const auto ask = [&](const wire::Term& term, std::string label) {
     auto told = told_of(seen, Told::Kind::question, std::move(label));
     told.term = term;
@@ -137,9 +156,9 @@ void Election::on_unicast(const Seen& seen) {
     tell(std::move(told));
   };
   if (const auto* fetch = seen.as<wire::Fetch>(); fetch && fetch->recovery)
-    ask(fetch->term, "log from " + print(fetch->from) + "?");
+    ask(fetch->term, "fetches log from " + print(fetch->from));
   if (const auto* entries = seen.as<wire::Entries>(); entries && entries->recovery)
-    answer(entries->term, entries->entries.empty() ? "nothing more"
+    answer(entries->term, entries->entries.empty() ? "no more entries"
                                                    : "entries " + print(entries->previous.next()) + ".." +
                                                          print(entries->previous + entries->entries.size()));
   if (const auto* chunk = seen.as<wire::SnapshotChunk>(); chunk && chunk->recovery)
@@ -154,7 +173,7 @@ void Election::on_token(const Seen& seen, const wire::Token& token) {
   std::sort(ring_.begin(), ring_.end());
   std::string voters;
   for (const auto& vote : token.votes) voters += (voters.empty() ? "" : " ") + names_.node(vote.voter);
-  const std::string what = token.hand_over ? "hand-over token " : token.direct ? "asks: " : "token ";
+  const std::string what = token.hand_over ? "transfer token " : token.direct ? "direct token " : "token ";
   const bool home = seen.to == token.term.uid;
   auto told = told_of(seen, Told::Kind::token, what + shown_term(token.term, names_) + " {" + voters + "}", home);
   told.term = token.term;
@@ -175,17 +194,18 @@ void Election::on_ask_vote(const Seen& seen, const wire::AskVote& question) {
     if (const auto place = std::lower_bound(ring_.begin(), ring_.end(), voter);
         ring_.size() < kElectionNodes && (place == ring_.end() || *place != voter))
       ring_.insert(place, voter);
-  auto told = told_of(seen, Told::Kind::ask_vote,
-                      (question.trial ? "would you vote for " : "vote for ") + shown_term(question.term, names_) + "?");
+  auto told = told_of(
+      seen, Told::Kind::ask_vote,
+      (question.trial ? "requests a pre-vote for " : "requests a vote for ") + shown_term(question.term, names_));
   told.term = question.term;
   told.rank = ++questions_[{seen.from, seen.to}];
   tell(std::move(told));
 }
 
 void Election::on_voted(const Seen& seen, const wire::Voted& answer) {
-  const std::string yes = answer.trial ? "would" : "votes for " + shown_term(answer.term, names_);
+  const std::string yes = answer.trial ? "grants a pre-vote" : "votes for " + shown_term(answer.term, names_);
   auto told =
-      told_of(seen, Told::Kind::vote, answer.granted ? yes : "no: promised " + shown_term(answer.promised, names_));
+      told_of(seen, Told::Kind::vote, answer.granted ? yes : "refuses: in term " + shown_term(answer.promised, names_));
   told.term = answer.trial || !answer.granted ? wire::Term{} : answer.term;
   told.rank = ++answers_[{seen.to, seen.from}];
   tell(std::move(told));
@@ -202,7 +222,7 @@ void Election::on_order(const Seen& seen, const wire::Order& order) {
     view_at_ = seen.at;
     acked_.clear();
     tell(cast_to_all(seen, Told::Kind::view, entry.term,
-                     "leads " + shown_term(entry.term, names_) + ": view at slot " + print(slot), true));
+                     "leader of " + shown_term(entry.term, names_) + " from index " + print(slot), true));
     const auto early = std::exchange(early_acks_, {});
     for (const auto& ack : early) on_ack(ack, *ack.as<wire::Ack>());
     return;
@@ -223,7 +243,7 @@ void Election::on_unseen_view(const Seen& seen, const wire::Term& term) {
   // Without beats it is heard only when somebody bids again, which says nothing of how long the election took.
   const bool soon = seen.at - told_.back().step.at < kHopAnswer;
   auto told = noted(seen.from, seen.at, Told::Kind::view,
-                    "leads " + shown_term(term, names_) + "; its view was not seen", soon);
+                    "leader of " + shown_term(term, names_) + " (first entry not seen)", soon);
   told.term = term;
   tell(std::move(told));
 }
@@ -303,12 +323,12 @@ Told Election::as_it_ended(Told told) const {
   auto& step = told.step;
   const bool unanswered = asks ? is_gone(step.to.uid) : is_unanswered(told);
   if (unanswered && is_gone(step.to.uid)) {
-    step.label += ": no answer from " + names_.node(step.to.uid);
+    step.label += ": no response from " + names_.node(step.to.uid);
     step.shape = Step::Shape::note;
     step.to = {};
     step.key = false;
   } else {
-    step.label += std::string(step.key ? " home" : "") + (unanswered ? ", no answer" : "");
+    step.label += std::string(step.key ? " returns" : "") + (unanswered ? ", no response" : "");
   }
   return told;
 }
@@ -331,11 +351,11 @@ Story Election::story() const {
   story.title = "election of " + names_.group(group_);
   if (new_term_)
     story.title += ", won by " + names_.node(new_term_->uid) + " for term " + shown_term(*new_term_, names_);
-  if (!majority_at_) story.title += ", as far as it was seen";
+  if (!majority_at_) story.title += " (incomplete)";
   const bool from_the_beginning = std::any_of(told_.begin(), told_.end(), [](const Told& told) {
     return told.kind == Told::Kind::last_beat || told.kind == Told::Kind::hand_over;
   });
-  if (!from_the_beginning) story.since = by_votes_ ? "its first question" : "its first token";
+  if (!from_the_beginning) story.since = by_votes_ ? "its first vote request" : "its first token";
   story.left_out = left_out_;
   story.ring = ring_;
   std::size_t voters = own_log();
@@ -351,8 +371,8 @@ Story Election::story() const {
                Step::Shape::note,
                {true, new_term_->uid},
                {},
-               "acks of " + std::to_string(voters - own_log()) + " of " + std::to_string(ring_.size()) + " voters" +
-                   (by_votes_ ? " and its own log" : "") + ": committed, " + std::to_string(since.count() / 1000) +
+               "committed by " + std::to_string(voters - own_log()) + " of " + std::to_string(ring_.size()) +
+                   " voters" + (by_votes_ ? " and the leader" : "") + " after " + std::to_string(since.count() / 1000) +
                    " ms",
                1,
                true});

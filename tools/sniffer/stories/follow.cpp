@@ -8,7 +8,7 @@
 #include "client/print/output.hpp"
 #include "client/print/paint.hpp"
 #include "common/base/print.hpp"
-#include "tools/sniffer/stories/request.hpp"
+#include "tools/sniffer/stories/purchase.hpp"
 #include "tools/sniffer/view/lines.hpp"
 
 namespace gavel::sniffer {
@@ -54,12 +54,16 @@ class Follow : public View {
       : out_(out),
         names_(names),
         options_(std::move(options)),
-        way_(names, request, options_.patience, options_.picks) {}
+        way_(names, request, options_.patience, options_.picks),
+        trail_(names, way_) {}
 
-  void show(const Seen& seen) override { way_.take(seen); }
+  void show(const Seen& seen) override {
+    way_.take(seen);
+    trail_.take(seen);
+  }
   void tick(WallTime now) override {
     way_.tick(now);
-    if (way_.done()) tell();
+    if (way_.done() && !trail_.is_pending(now, options_.patience)) tell();
   }
   bool done() const override { return told_; }
   void end() override { tell(); }
@@ -76,6 +80,8 @@ class Follow : public View {
     told_ = true;
     hops_ = way_.hops();
     if (!told_anything()) return;
+    not_seen_ = way_.not_seen();
+    trail_.complete(hops_, not_seen_);
     if (options_.jsonl)
       json();
     else
@@ -93,16 +99,17 @@ class Follow : public View {
                                  {"since_previous_us", (hop.at - before).count()},
                                  {"from", actor(hop.from)},
                                  {"to", target(hop)},
-                                 {"group", names_.group(way_.group())},
+                                 {"group", names_.group(hop.group ? hop.group : way_.group())},
                                  {"session", way_.session().value},
                                  {"number", way_.number().value},
                                  {"text", hop.text},
                                  {"again", hop.again},
                                  {"message", hop.number}};
+      row["step"] = hop.step.empty() ? cli::Row() : cli::Row(hop.step);
       out_ << row.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace) << '\n';
       before = hop.at;
     }
-    for (const auto& what : way_.not_seen())
+    for (const auto& what : not_seen_)
       out_ << nlohmann::ordered_json{{"hop", "not seen"}, {"text", what}}.dump() << '\n';
   }
 
@@ -110,8 +117,8 @@ class Follow : public View {
     const auto& hops = hops_;
     const auto first = hops.front().at;
     const auto whole = hops.back().at - first;
-    out_ << "request " << way_.session().value << '/' << print(way_.number()) << " of " << names_.group(way_.group())
-         << (way_.slot() ? ", slot " + print(*way_.slot()) : "") << ": " << latency() << "\n\n";
+    out_ << "request " << way_.session().value << '/' << print(way_.number()) << " to " << names_.group(way_.group())
+         << (way_.slot() ? ", log index " + print(*way_.slot()) : "") << ": " << latency() << "\n\n";
     std::size_t from = 4, to = 2, since = 5, hop_width = 4, text = 4;
     auto before = first;
     for (const auto& hop : hops) {
@@ -146,24 +153,27 @@ class Follow : public View {
       out_ << cli::painted(text_of, ink, options_.colour);
       before = hop.at;
     }
-    const auto lacking = way_.not_seen();
-    if (!lacking.empty()) out_ << "\nnot seen: " << cli::joined(lacking) << '\n';
+    if (!not_seen_.empty()) out_ << "\nnot seen: " << cli::joined(not_seen_) << '\n';
   }
   /// What the client waited: acks may come long after the answer.
   std::string latency() const {
     const auto* answer = RequestWay::answer_in(hops_);
-    if (answer == nullptr) return "no answer in " + millis(hops_.back().at - hops_.front().at) + " ms";
+    if (answer == nullptr) return "no response in " + millis(hops_.back().at - hops_.front().at) + " ms";
     const auto since = millis(answer->at - hops_.front().at) + " ms";
     const auto& first = hops_.front();
     return first.kind == Hop::Kind::call ? since : since + " since its " + std::string(name_of(first.kind));
   }
-  static std::string words_of(const Hop& hop) { return hop.text + (hop.again ? ", again" : ""); }
+  static std::string words_of(const Hop& hop) {
+    return (hop.step.empty() ? "" : hop.step + ": ") + hop.text + (hop.again ? " (retry)" : "");
+  }
 
   std::ostream& out_;
   const Names& names_;
   const FollowOptions options_;
   RequestWay way_;
+  PurchaseTrail trail_;
   bool told_ = false;
+  std::vector<std::string> not_seen_;
   std::vector<Hop> hops_;  ///< that were told
 };
 

@@ -95,7 +95,7 @@ std::pair<std::string, std::string> words_for(StoryKind story) {
     case StoryKind::all:
       break;
   }
-  return {"story", "stories"};
+  return {"diagram", "diagrams"};
 }
 
 class Ladder : public View {

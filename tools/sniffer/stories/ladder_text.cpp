@@ -190,7 +190,7 @@ std::string draw_text(const Story& story, const Names& names, std::size_t width,
     for (const auto& line : rows.lines_of(i))
       out += cli::painted(line, step.key ? cli::Ink::good : cli::Ink::plain, coloured) + "\n";
   }
-  if (story.left_out > 0) out += "… and " + std::to_string(story.left_out) + " steps more\n";
+  if (story.left_out > 0) out += "… and " + std::to_string(story.left_out) + " more steps\n";
   return out + "\nms since the first step; ─▶ to one node, ═▶ to all\n";
 }
 

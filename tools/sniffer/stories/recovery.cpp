@@ -33,13 +33,13 @@ class RecoveryStory : public StoryFinder {
     }
     if (seen.lane != Lane::unicast || !seen.to) return;
     if (const auto* missing = seen.as<wire::Missing>())
-      asks(seen, "batches " +
+      asks(seen, "requests batches " +
                      shown_batch(wire::BatchRef{missing->publisher, missing->incarnation, missing->from}, names_) +
-                     ".." + print(missing->to) + "?");
+                     ".." + print(missing->to));
     else if (const auto* fetch = seen.as<wire::Fetch>(); fetch && !fetch->recovery)
-      asks(seen, fetch->from ? "log from " + print(fetch->from) + "?" : "everything?");
+      asks(seen, fetch->from ? "fetches log from " + print(fetch->from) : "fetches a snapshot");
     else if (const auto* more = seen.as<wire::SnapshotFetch>(); more && !more->recovery)
-      asks(seen, "more of the snapshot?");
+      asks(seen, "fetches the next chunk");
     else if (group_)
       answers(seen);
     else
@@ -66,7 +66,7 @@ class RecoveryStory : public StoryFinder {
     for (auto& told : in_order_of_cause(told_)) story.add(std::move(told.step));
     if (group_)
       story.title = "recovery of " + names_.node(who_) + " in " + names_.group(group_) +
-                    (caught_up_ || !brought_ ? "" : ", as far as it was seen");
+                    (caught_up_ || !brought_ ? "" : " (incomplete)");
     return story;
   }
 
@@ -116,8 +116,8 @@ class RecoveryStory : public StoryFinder {
     } else if (const auto* entries = seen.as<wire::Entries>(); entries && !entries->recovery) {
       if (!asks_) return;  // what follows comes to it as to the others
       const auto upto = entries->previous + entries->entries.size();
-      label =
-          entries->entries.empty() ? "nothing more" : "entries " + print(entries->previous.next()) + ".." + print(upto);
+      label = entries->entries.empty() ? "no more entries"
+                                       : "entries " + print(entries->previous.next()) + ".." + print(upto);
       brought_ = std::max(brought_, upto);
     } else if (const auto* chunk = seen.as<wire::SnapshotChunk>(); chunk && !chunk->recovery) {
       label = "snapshot at " + print(chunk->slot) + ", " + std::to_string(chunk->size) + " bytes";
@@ -143,7 +143,7 @@ class RecoveryStory : public StoryFinder {
     if (caught_up_) return;
     caught_up_ = true;
     Step step{seen.at, Step::Shape::cast, {true, seen.from}, {}, "ack " + print(ack.durable), 1, true};
-    step.label += ack.durable >= newest_ ? ": caught up" : ", of " + print(newest_);
+    step.label += ack.durable >= newest_ ? ": caught up" : " of " + print(newest_);
     tell(Told::Kind::ack, std::move(step));
   }
 

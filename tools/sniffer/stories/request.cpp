@@ -5,7 +5,7 @@
 
 #include "common/base/print.hpp"
 #include "common/wire/describe.hpp"
-#include "tools/sniffer/message/words.hpp"
+#include "tools/sniffer/message/shown.hpp"
 
 namespace gavel::sniffer {
 namespace {
@@ -41,6 +41,11 @@ std::string_view name_of(Hop::Kind kind) {
 RequestWay::RequestWay(const Names& names, FollowRequest request, Duration patience, Picks picks)
     : names_(names), request_(request), patience_(patience), picks_(std::move(picks)) {}
 
+void RequestWay::follow_batch(GroupId group, const wire::BatchRef& batch) {
+  group_ = group;
+  batches_.insert(batch);
+}
+
 void RequestWay::take(const Seen& seen) {
   if (done_) return;
   if (first_at_.micros == 0) first_at_ = seen.at;
@@ -65,7 +70,7 @@ void RequestWay::take(const Seen& seen) {
              seen.number,
              {true, seen.from},
              {true, seen.to},
-             "asks for batch " + shown_batch(ref, names_)});
+             "requests missing batch " + shown_batch(ref, names_)});
   } else if (const auto* repair = seen.as<wire::Repair>()) {
     for (const auto& one : repair->batches)
       if (batches_.contains(one.ref))
@@ -74,7 +79,7 @@ void RequestWay::take(const Seen& seen) {
              seen.number,
              {true, seen.from},
              {true, seen.to},
-             "brings batch " + shown_batch(one.ref, names_)});
+             "resends batch " + shown_batch(one.ref, names_)});
   }
 }
 
@@ -83,6 +88,10 @@ void RequestWay::on_client(const Seen& seen, const wire::TappedClient& client) {
   const std::tuple key{seen.from, client.client, client.id};
   if (client.incoming && client.kind == wire::Call::kKind && client.session && client.number) {
     if (!known() && request_.next && (!picks_ || picks_(seen))) choose(client.group, client.session, client.number);
+    if (!known() && request_.next) {
+      if (unpicked_.size() >= kBatches) unpicked_.clear();
+      unpicked_.try_emplace({client.group, client.session, client.number}, seen);
+    }
     const bool wanted =
         known() ? client.session == session_ && client.number == number_ && (!group_ || client.group == group_)
                 : !request_.next && client.session == request_.session && client.number == request_.number &&
@@ -95,17 +104,27 @@ void RequestWay::on_client(const Seen& seen, const wire::TappedClient& client) {
          seen.number,
          kClient,
          {true, seen.from},
-         "call " + std::to_string(session_.value) + "/" + print(number_),
+         "request " + std::to_string(session_.value) + "/" + print(number_),
          seen_hop(Hop::Kind::call)});
   } else if (!client.incoming && client.kind == wire::Answer::kKind && calls_.contains(key)) {
-    Hop hop{Hop::Kind::answer, seen.at,
-            seen.number,       {true, seen.from},
-            kClient,           "answer " + shown_outcome(client) + (client.slot ? ", slot " + print(client.slot) : "")};
+    Hop hop{
+        Hop::Kind::answer, seen.at,
+        seen.number,       {true, seen.from},
+        kClient,           "response " + shown_outcome(client) + (client.slot ? ", index " + print(client.slot) : "")};
     hop.settles = client.status != wire::AnswerStatus::busy && client.status != wire::AnswerStatus::lost;
     hop.refused = client.status != wire::AnswerStatus::ok || !client.refusal.empty();
     answered_ = answered_ || hop.settles;
     add(std::move(hop));
   }
+}
+
+void RequestWay::offer_with_command(GroupId group, const wire::Request& request) {
+  const auto call = unpicked_.find({group, request.session, request.number});
+  if (known() || call == unpicked_.end()) return;
+  Seen& seen = call->second;
+  seen.command = request.body;
+  if (picks_(seen)) on_client(seen, *seen.as<wire::TappedClient>());
+  unpicked_.erase(call);
 }
 
 void RequestWay::choose(GroupId group, SessionId session, RequestNumber number) {
@@ -126,7 +145,9 @@ void RequestWay::on_batch(const Seen& seen, const wire::Batch& batch, bool withi
   published.hop = {Hop::Kind::batch, seen.at, seen.number, {true, seen.from}, receiver_of(seen), ""};
   for (const auto& request : requests_of(batch)) {
     ++published.requests;
-    if (request.kind == wire::RequestKind::command) published.commands.emplace_back(request.session, request.number);
+    if (request.kind != wire::RequestKind::command) continue;
+    published.commands.emplace_back(request.session, request.number);
+    offer_with_command(seen.group, request);
   }
   if (known()) {
     if (published.group == group_) mine(published);
@@ -148,7 +169,7 @@ void RequestWay::on_batch(const Seen& seen, const wire::Batch& batch, bool withi
 
 void RequestWay::mine(const Published& published) {
   const auto at = std::find(published.commands.begin(), published.commands.end(), std::pair{session_, number_});
-  if (at == published.commands.end()) return;
+  if (at == published.commands.end() && !batches_.contains(published.ref)) return;
   batches_.insert(published.ref);
   if (!published.within_entries) {
     auto hop = published.hop;
@@ -192,7 +213,7 @@ void RequestWay::on_place(const Seen& seen, const wire::BatchRef& ref, const wir
                seen.number,
                {true, seen.from},
                receiver_of(seen),
-               "order: slot " + print(slot) + ", term " + shown_term(term, names_)},
+               "ordered at index " + print(slot) + ", term " + shown_term(term, names_)},
               term,
               slot};
   if (seen.group == group_ && batches_.contains(ref)) ordered(one);
@@ -249,7 +270,7 @@ void RequestWay::count_ack(Uid member) {
        last.number,
        {true, member},
        last.to,
-       "ack " + print(last.durable) + (counts ? "" : ", no voter")});
+       "ack " + print(last.durable) + (counts ? "" : " (not a voter)")});
   const auto count = acks_that_count();
   const auto all = voters.empty() ? count_that_ack() : voters.size();
   if (committed_ || 2 * count <= all) return;
@@ -259,8 +280,8 @@ void RequestWay::count_ack(Uid member) {
        last.number,
        {true, member},
        {},
-       "committed: acks of " + std::to_string(count) + " of " + std::to_string(all) +
-           (voters.empty() ? " that ack" : " voters")});
+       "committed by " + std::to_string(count) + " of " + std::to_string(all) +
+           (voters.empty() ? " replicas" : " voters")});
 }
 
 // The voters of a group are told in tokens and configurations. Before one was seen, the directory's word counts, and
@@ -293,7 +314,7 @@ void RequestWay::count_own_log(const Seen& seen) {
        seen.number,
        {true, term_.uid},
        {},
-       "committed: acks of " + std::to_string(count) + " of " + std::to_string(all) + " voters, and its own log"});
+       "committed by " + std::to_string(count) + " of " + std::to_string(all) + " voters and the leader"});
 }
 
 void RequestWay::on_commit(const Seen& seen, Slot commit) {
@@ -301,7 +322,7 @@ void RequestWay::on_commit(const Seen& seen, Slot commit) {
   count_own_log(seen);
   if (announced_) return;
   announced_ = true;
-  add({Hop::Kind::announced, seen.at, seen.number, {true, seen.from}, {}, "says that it is committed"});
+  add({Hop::Kind::announced, seen.at, seen.number, {true, seen.from}, {}, "announces the commit"});
 }
 
 void RequestWay::add(Hop hop) {
@@ -351,13 +372,13 @@ std::vector<std::string> RequestWay::not_seen() const {
   const auto lacks = [&](Hop::Kind kind, const char* what) {
     if (!seen_hop(kind)) out.emplace_back(what);
   };
-  lacks(Hop::Kind::call, "the client's call");
+  lacks(Hop::Kind::call, "the client's request");
   const bool of_leader = std::any_of(batches_.begin(), batches_.end(),
                                      [this](const wire::BatchRef& ref) { return ref.publisher == term_.uid; });
   if (!carried_by_leader() || !of_leader) lacks(Hop::Kind::batch, "its batch");  // the leader sends itself none
-  lacks(Hop::Kind::order, "the order");
-  lacks(Hop::Kind::commit, "acks of a majority");
-  lacks(Hop::Kind::answer, "the answer");
+  lacks(Hop::Kind::order, "its log entry");
+  lacks(Hop::Kind::commit, "acks from a quorum");
+  lacks(Hop::Kind::answer, "the response");
   return out;
 }
 

@@ -30,6 +30,9 @@ struct Hop {
   bool again = false;    ///< it was sent before
   bool settles = false;  ///< answers: nothing will become of the request after it
   bool refused = false;  ///< answers: the service said no
+  /// For the later commits of a purchase: the command's name, and its group.
+  std::string step = {};
+  GroupId group = {};
 };
 std::string_view name_of(Hop::Kind kind);
 
@@ -40,12 +43,15 @@ class RequestWay {
   /// `names` outlives this. `picks`: which calls may be taken for "next"; empty: any.
   RequestWay(const Names& names, FollowRequest request, Duration patience, Picks picks = {});
 
+  /// Traces this batch instead of a client's request. Call it before take().
+  void follow_batch(GroupId group, const wire::BatchRef& batch);
+
   void take(const Seen& seen);
   void tick(WallTime now);
   /// It was answered and all who ack had the time to, or nothing more happened for the patience.
   bool done() const { return done_; }
 
-  bool known() const { return session_ || number_; }
+  bool known() const { return session_ || number_ || !batches_.empty(); }
   GroupId group() const { return group_; }
   SessionId session() const { return session_; }
   RequestNumber number() const { return number_; }
@@ -77,6 +83,7 @@ class RequestWay {
   };
 
   void on_client(const Seen& seen, const wire::TappedClient& client);
+  void offer_with_command(GroupId group, const wire::Request& request);
   void on_batch(const Seen& seen, const wire::Batch& batch, bool within_entries = false);
   void on_order(const Seen& seen, const wire::Order& order);
   void on_entries(const Seen& seen, const wire::Entries& entries);
@@ -108,6 +115,8 @@ class RequestWay {
   RequestNumber number_;
   std::vector<Hop> hops_;
   std::deque<Published> remembered_;
+  /// Requests that `picks_` refused. It judges each again when the batch reveals the command.
+  std::map<std::tuple<GroupId, SessionId, RequestNumber>, Seen> unpicked_;
   std::map<Key, Ordered> orders_;  ///< of any batch, for orders that arrive before their batch
   std::deque<Key> orders_in_order_;
   std::set<wire::BatchRef> batches_;    ///< with this request

@@ -8,24 +8,6 @@
 
 namespace gavel::sniffer {
 
-// The same step again right after itself is one step; so are a question and its answer that repeat.
-void Story::add(Step step) {
-  const auto same = [&step](const Step& other) {
-    return other.shape == step.shape && other.from == step.from && other.to == step.to && other.label == step.label;
-  };
-  for (std::size_t back = 1; back <= 2 && back <= steps.size(); ++back) {
-    auto& earlier = steps[steps.size() - back];
-    if (!same(earlier) || (back == 2 && steps.back().from != earlier.to)) continue;
-    ++earlier.times;
-    return;
-  }
-  if (steps.size() >= kSteps) {
-    ++left_out;
-    return;
-  }
-  steps.push_back(std::move(step));
-}
-
 namespace {
 
 /// A request's way, as a story.
@@ -40,7 +22,7 @@ class BidStory : public StoryFinder {
   Story story() const override {
     Story story;
     if (!way_->known()) return story;
-    story.title = "request " + std::to_string(way_->session().value) + "/" + print(way_->number()) + " of " +
+    story.title = "request " + std::to_string(way_->session().value) + "/" + print(way_->number()) + " to " +
                   names_.group(way_->group());
     const auto hops = way_->hops();
     for (const auto& hop : hops) {
@@ -48,7 +30,7 @@ class BidStory : public StoryFinder {
       step.at = hop.at;
       step.from = hop.from;
       step.to = hop.to;
-      step.label = hop.text + (hop.again ? ", again" : "");
+      step.label = hop.text + (hop.again ? " (retry)" : "");
       if (hop.kind == Hop::Kind::commit || hop.kind == Hop::Kind::announced)
         step.shape = Step::Shape::note;
       else
@@ -103,7 +85,7 @@ class AllStory : public StoryFinder {
   Story story() const override { return story_; }
   void go_on() override {
     story_ = {};
-    story_.title = "what was seen";
+    story_.title = "all messages";
   }
 
  private:

@@ -15,10 +15,6 @@ namespace {
 constexpr char kDigits[] = "0123456789abcdef";
 constexpr std::size_t kWidestColumn = 32;
 
-std::string two_digits(std::int64_t number) {
-  return {static_cast<char>('0' + number / 10 % 10), static_cast<char>('0' + number % 10)};
-}
-
 /// One per lane, as SGR parameters.
 constexpr std::array<std::string_view, kLanes> kColours{"32", "33", "36", "2", "35", "34", "2", "2"};
 
@@ -46,7 +42,7 @@ class TextLines final : public View {
     if (options_.raw) line_ += "  " + (seen.frame.empty() ? std::string("-") : hex_digits(seen.frame));
     if (options_.colour) line_ += "\x1b[0m";
     out_ << line_ << '\n';
-    if (options_.hex) out_ << (seen.frame.empty() ? "    (the frame was left out)\n" : hex_dump(seen.frame));
+    if (options_.hex) out_ << (seen.frame.empty() ? "    (the frame was not captured)\n" : hex_dump(seen.frame));
   }
 
  private:
@@ -129,15 +125,6 @@ class JsonLines final : public View {
 };
 
 }  // namespace
-
-std::string shown_time(WallTime at) {
-  const std::int64_t day = 24LL * 3600 * 1'000'000;
-  const std::int64_t micros = ((at.micros % day) + day) % day;
-  const std::int64_t seconds = micros / 1'000'000;
-  const std::string fraction = std::to_string(micros % 1'000'000);
-  return two_digits(seconds / 3600) + ":" + two_digits(seconds / 60 % 60) + ":" + two_digits(seconds % 60) + "." +
-         std::string(6 - fraction.size(), '0') + fraction;
-}
 
 std::string shown_moment(WallTime at) {
   const std::string day = cli::iso(at);

@@ -6,6 +6,7 @@
 #include <ostream>
 
 #include "tools/sniffer/message/names.hpp"
+#include "tools/sniffer/message/shown.hpp"
 #include "tools/sniffer/view/view.hpp"
 
 namespace gavel::sniffer {
@@ -19,8 +20,6 @@ struct LineOptions {
 /// `names` outlives the view.
 std::unique_ptr<View> make_lines(std::ostream& out, const Names& names, LineOptions options = {});
 
-/// "16:20:00.123456", UTC.
-std::string shown_time(WallTime at);
 /// "2026-11-21T16:20:00.123456Z".
 std::string shown_moment(WallTime at);
 /// Sixteen bytes a line: offset, hexadecimal, characters.

@@ -79,7 +79,7 @@ class Top final : public View {
     tick(seen.at);
     all_.add(seen.size);
     lanes_[seen.lane].add(seen.size);
-    types_[known_types().contains(seen.kind) ? seen.type : kUnknown].add(seen.size);
+    types_[is_known_frame(seen.kind) ? seen.type : kUnknown].add(seen.size);
     const bool room = nodes_.size() < kMostNodes || nodes_.contains(seen.from);
     (room ? nodes_[seen.from] : other_nodes_).add(seen.size);
   }

@@ -103,11 +103,11 @@ void AnswerWatch::look(const Names& names, const LogOf& log_of, WallTime now, Du
       const auto request = "request " + std::to_string(answer.request.first.value) + "/" + print(answer.request.second);
       findings.add(Rule::answers, answer.group, request,
                    names.group(answer.group) + ": " + request + ", which " + names.node(answer.gateway) +
-                       " acknowledged at slot " + print(answer.slot) + " (" + message_words(answer.shown) + "), " +
-                       (verdict == Verdict::lost
-                            ? "is in none of the batches that were committed there"
-                            : "is not in the order: the leader of term " + shown_term(log->leading()->term, names) +
-                                  " ends with slot " + print(log->leading()->last)));
+                       " acknowledged at index " + print(answer.slot) + " (" + message_words(answer.shown) + "), " +
+                       (verdict == Verdict::lost ? "is not in the entry committed at that index"
+                                                 : "is not in the log: the log of the leader of term " +
+                                                       shown_term(log->leading()->term, names) + " ends at index " +
+                                                       print(log->leading()->last)));
     }
     return verdict != Verdict::waits;
   });

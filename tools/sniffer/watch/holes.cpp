@@ -138,12 +138,12 @@ void HoleWatch::tick(const LogWatch::Context& context, const LogWatch& log, Wall
     if (!orders_others) continue;
     const auto& names = context.names;
     const wire::BatchRef next{publisher, stream.incarnation, mark->number.next()};
-    context.findings.add(
-        Rule::hole, context.group, "batch " + shown_batch(next, names) + "/" + print(next.incarnation),
-        names.group(context.group) + ": batch " + shown_batch(next, names) + " is not ordered since " +
-            std::to_string((now - stream.since).count() / 1000) + " ms, though the stream goes up to " +
-            print(stream.highest) + " (" + message_words(stream.shown) + "), its publisher lives, and " +
-            names.node(leading->term.uid) + ", leader of term " + shown_term(leading->term, names) + ", orders others");
+    context.findings.add(Rule::hole, context.group, "batch " + shown_batch(next, names) + "/" + print(next.incarnation),
+                         names.group(context.group) + ": batch " + shown_batch(next, names) +
+                             " has not been ordered for " + std::to_string((now - stream.since).count() / 1000) +
+                             " ms. Its publisher is up and has reached batch " + print(stream.highest) + " (" +
+                             message_words(stream.shown) + "), and " + names.node(leading->term.uid) +
+                             ", the leader of term " + shown_term(leading->term, names) + ", orders other batches");
     stream.since = now;
   }
 }

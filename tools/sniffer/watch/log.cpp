@@ -104,7 +104,7 @@ void LogWatch::hold(const Context& context, Slot slot, const wire::Entry& entry,
   }
   const auto& held = it->second;
   if (held.entry == entry && held.before == before) return;
-  const auto where = context.names.group(context.group) + ": slot " + print(slot) + " of term " +
+  const auto where = context.names.group(context.group) + ": index " + print(slot) + " of term " +
                      shown_term(entry.term, context.names);
   const auto both = " (" + message_words(held.shown) + ", then " + message_words(seen.number) + " from " +
                     context.names.node(seen.from) + ")";
@@ -130,9 +130,9 @@ void LogWatch::look_at_committed(const Context& context, Slot slot, const wire::
   }
   const auto& names = context.names;
   suspect(context, {frozen.by, in, print(slot) + "!" + shown_term(in, names),
-                    names.group(context.group) + ": slot " + print(slot) + " was committed in term " +
+                    names.group(context.group) + ": index " + print(slot) + " was committed in term " +
                         shown_term(frozen.by, names) + " with an entry of term " + shown_term(frozen.term, names) +
-                        ", and the leader of term " + shown_term(in, names) + " has one of term " +
+                        ", but the leader of term " + shown_term(in, names) + " has an entry of term " +
                         shown_term(term, names) + " there (" + message_words(frozen.shown) + ", then " +
                         message_words(seen.number) + " from " + names.node(seen.from) + ")",
                     seen.at});
@@ -174,7 +174,7 @@ void LogWatch::take_turns(const Context& context, Reign& reign, const wire::Entr
     const auto report = [&](const std::string& what, std::uint64_t before) {
       context.findings.add(Rule::fifo, context.group,
                            "batch " + shown_batch(ref, names) + "/" + print(ref.incarnation) + "@" + print(slot),
-                           names.group(context.group) + ": slot " + print(slot) + " of term " +
+                           names.group(context.group) + ": index " + print(slot) + " of term " +
                                shown_term(entry.term, names) + " orders batch " + shown_batch(ref, names) + " " + what +
                                " (" + (before ? message_words(before) + ", then " : "") + message_words(seen.number) +
                                " from " + names.node(seen.from) + ")");
@@ -186,20 +186,20 @@ void LogWatch::take_turns(const Context& context, Reign& reign, const wire::Entr
         reign.whole = false;
         reign.contiguous_since = seen.at;
       }
-      if (reign.whole && ref.number != BatchNumber{1}) report("first of its stream", 0);
+      if (reign.whole && ref.number != BatchNumber{1}) report("before batch 1 of its publisher", 0);
       reign.marks.try_emplace(ref.publisher, OrderedMark{ref.incarnation, ref.number, true, seen.number});
       continue;
     }
     auto& last = mark->second;
     if (ref.incarnation < last.incarnation) {
-      report("of a life of its publisher that is closed", last.shown);
+      report("from an earlier incarnation of its publisher", last.shown);
       continue;
     }
     const auto ordered = ref.incarnation == last.incarnation ? last.number : BatchNumber{};
     if (ref.number <= ordered)
-      report("again, after " + print(ordered), last.shown);
+      report("again, after batch " + print(ordered), last.shown);
     else if (last.exact && ref.number != ordered.next())
-      report("after " + print(ordered) + ", and skips " + print(ordered.next()), last.shown);
+      report("after batch " + print(ordered) + ", skipping batch " + print(ordered.next()), last.shown);
     if (ref.number > ordered || ref.incarnation != last.incarnation)
       last = {ref.incarnation, ref.number, true, seen.number};
   }

@@ -55,8 +55,8 @@ void StandstillWatch::look(const Names& names, GroupId group, Slot commit, WallT
   }
   if (progress.told || now - since < patience) return;
   progress.told = true;
-  std::string text = "nothing is committed since " + std::to_string((now - since).count() / 1000) + " ms, and " +
-                     std::to_string(count) + (count == 1 ? " command waits at" : " commands wait at");
+  std::string text = "nothing has been committed for " + std::to_string((now - since).count() / 1000) + " ms, and " +
+                     std::to_string(count) + (count == 1 ? " command is waiting at" : " commands are waiting at");
   for (const auto& gateway : gateways) text += " " + gateway;
   found_.push_back({now, group, std::move(text)});
 }

@@ -69,14 +69,14 @@ void Watch::leads(const Seen& seen, Group& group, const wire::Term& term) {
   const auto place = names_.group(seen.group) + ": term " + shown_term(term, names_);
   if (seen.from != term.uid) {
     findings_.add(Rule::leaders, seen.group, shown_term(term, names_) + " " + print(seen.from),
-                  place + " has a second leader: " + names_.node(seen.from) + " speaks as leader of " +
+                  place + " has a second leader: " + names_.node(seen.from) + " acts as leader in " +
                       names_.node(term.uid) + "'s term (" + message_words(seen.number) + ")");
     return;
   }
   const auto [it, fresh] = group.leaders.try_emplace(term, Leader{{seen.from, seen.incarnation}, seen.number});
   if (!fresh && it->second.who.incarnation != seen.incarnation)
     findings_.add(Rule::leaders, seen.group, shown_term(term, names_),
-                  place + " is led by two lives of " + names_.node(seen.from) + ": " +
+                  place + " is led by two incarnations of " + names_.node(seen.from) + ": " +
                       print(it->second.who.incarnation) + " and " + print(seen.incarnation) + " (" +
                       message_words(it->second.number) + ", then " + message_words(seen.number) + ")");
   bound(group.leaders, kTermsKept);
@@ -93,8 +93,8 @@ void Watch::look_at_ack(const Seen& seen, Group& group, const wire::Ack& ack, bo
   if (last.incarnation == seen.incarnation && ack.term < last.term) {
     findings_.add(Rule::acks, seen.group,
                   print(seen.from) + " " + print(seen.incarnation) + shown_term(ack.term, names_),
-                  place + " acks in term " + shown_term(ack.term, names_) + " after it did in the higher term " +
-                      shown_term(last.term, names_) + both);
+                  place + " acknowledges in term " + shown_term(ack.term, names_) +
+                      " after acknowledging in the later term " + shown_term(last.term, names_) + both);
     return;
   }
   // While a snapshot from another member is on its way to its disk, a member's beats say that nothing is durable.
@@ -102,8 +102,8 @@ void Watch::look_at_ack(const Seen& seen, Group& group, const wire::Ack& ack, bo
   if (last.incarnation == seen.incarnation && ack.term == last.term && ack.durable < last.durable && !installing)
     findings_.add(Rule::acks, seen.group,
                   print(seen.from) + " " + print(seen.incarnation) + shown_term(ack.term, names_) + print(ack.durable),
-                  place + " acks slot " + print(ack.durable) + " after slot " + print(last.durable) + ", in term " +
-                      shown_term(ack.term, names_) + both);
+                  place + " acknowledges index " + print(ack.durable) + " after index " + print(last.durable) +
+                      ", in term " + shown_term(ack.term, names_) + both);
   if (last.incarnation <= seen.incarnation && !installing)
     last = {seen.incarnation, ack.term, ack.durable, seen.number};
 
@@ -112,8 +112,8 @@ void Watch::look_at_ack(const Seen& seen, Group& group, const wire::Ack& ack, bo
       group.digests.try_emplace({ack.term, ack.digest_slot}, Digested{ack.digest, seen.from, seen.number});
   if (!fresh && it->second.digest != ack.digest)
     findings_.add(Rule::digests, seen.group, print(ack.digest_slot) + " " + print(seen.from),
-                  place + "'s state after slot " + print(ack.digest_slot) + " has the digest " + print(ack.digest) +
-                      ", that of " + names_.node(it->second.by) + " " + print(it->second.digest) + ", in term " +
+                  place + "'s state at index " + print(ack.digest_slot) + " has digest " + print(ack.digest) +
+                      ", but " + names_.node(it->second.by) + " has " + print(it->second.digest) + ", in term " +
                       shown_term(ack.term, names_) + " (" + message_words(it->second.number) + ", then " +
                       message_words(seen.number) + ")");
   bound(group.digests, kDigests);

@@ -1,0 +1,83 @@
+#include "tools/sniffer/message/public_fields.hpp"
+
+#include <string>
+
+namespace gavel::sniffer {
+namespace {
+
+struct Listing {
+  std::string_view record;
+  std::string_view fields;
+};
+
+// clang-format off
+constexpr Listing kListings[]{
+    {"wire::Beacon", "name pub peer client"}, {"wire::Returning", "peer"}, {"wire::TappedClient", "refusal"},
+    {"auction::Join", "name"}, {"auction::Leave", "name"}, {"auction::Bid", "bidder amount"},
+    {"auction::Outcome", "winner price bids slot closed_at"}, {"auction::AskShow", "level"},
+    {"auction::AskHistory", "from limit"},
+    {"directory::RegisterNode", "uid name slots version"}, {"directory::NodeState", "uid life"},
+    {"directory::LeaveNode", "uid"}, {"directory::AddItem", "id title start_price increment"},
+    {"directory::StartAuction", "item duration end order"}, {"directory::AuctionClosed", "auction outcome group"},
+    {"directory::AuctionLed", "auction active since group"}, {"directory::DrainNode", "uid draining"},
+    {"directory::RemoveNode", "uid shrink"}, {"directory::RestoreAuction", "auction uid former"},
+    {"directory::OpenStanding", "name"}, {"directory::IdentifyCluster", "cluster"},
+    {"directory::SetHouseRules", "accounts_required bidders_approved zone"}, {"directory::AddSale", "terms"},
+    {"directory::SaleArchived", "group"}, {"directory::AskItems", "from"}, {"directory::AskAuctions", "which from"},
+    {"directory::AskAuction", "auction"}, {"directory::AskSales", "sale"},
+    {"chat::Speaker", "name"}, {"chat::RoomRules", "keep bytes burst pace lease"}, {"chat::Enter", "room who"},
+    {"chat::Leave", "room who"},
+    {"chat::Say", "room who text"},  // The walker hides the text in a private room.
+    {"chat::Stay", "room who"}, {"chat::OpenRoom", "room who"}, {"chat::Invite", "room who name invited"},
+    {"chat::Mute", "room who name length"}, {"chat::Appoint", "room who name moderator"},
+    {"chat::SetRules", "room who rules"}, {"chat::AskRoom", "room who lines"}, {"chat::AskRooms", "who"},
+    {"likes::Like", "thing count"}, {"likes::AskCount", "thing"}, {"likes::AskCounts", "from"},
+    // The shop never shows who buys or sells. A purchase's key is secret, because it lets anyone watch the purchase.
+    {"shop::Line", "item name units price"}, {"shop::Purchase", "number lines total state attempt"},
+    {"products::RegisterItem", "name category keywords condition price units"},
+    {"products::ChangePrice", "item price"}, {"products::ChangeUnits", "item difference"},
+    {"products::Wanted", "item units price"}, {"products::Buy", "wanted"}, {"products::Pay", ""},
+    {"products::SettleAuction", "auction title price"}, {"products::Charged", "purchase attempt charge"},
+    {"products::Recorded", "purchase"}, {"products::CountFeedback", "item up"}, {"products::AskItem", "item"},
+    {"products::AskItems", "items"}, {"products::AskItemsOf", "from"}, {"products::Search", "category"},
+    {"products::AskCategories", "after"}, {"products::AskPurchase", ""}, {"products::AskPurchases", "before"},
+    {"products::AskSales", "before"}, {"products::AskDue", "after"}, {"products::AskDeclines", ""},
+    {"customers::CartLine", "item units"}, {"customers::CreateAccount", "role"}, {"customers::LogIn", "matched"},
+    {"customers::LogOut", "everywhere"}, {"customers::Stay", ""}, {"customers::AddToCart", "line"},
+    {"customers::RemoveFromCart", "line"}, {"customers::SaveCart", ""}, {"customers::ClearCart", ""},
+    {"customers::GiveFeedback", "item up"}, {"customers::TakeAlias", ""}, {"customers::SetRights", "role"},
+    {"customers::ReplacePassword", ""}, {"customers::RecordPurchase", "purchase"},
+    {"customers::FeedbackCounted", "item"}, {"customers::AskSession", ""}, {"customers::AskCart", ""},
+    {"customers::AskHistory", "before"}, {"customers::AskRating", ""}, {"customers::AskPassword", ""},
+    {"customers::AskAccounts", ""}, {"customers::AskHolder", ""}, {"desk::Enrol", ""}, {"desk::Enter", ""},
+    {"desk::AddAccount", "role"}, {"desk::ResetPassword", ""}, {"rows::AskRows", "count"},
+    // Bid, PutLot and Import list no numbers, because without_secrets() replaces all of theirs with 0.
+    {"sale::Terms", "sale title"}, {"sale::LotTerms", "number title"}, {"sale::Bid", "lot bidder"},
+    {"sale::PutLot", "lot"}, {"sale::Import", "lots last"}, {"sale::Register", ""},
+    {"sale::Schedule", "start end every length"}, {"sale::Intervene", "lot action until"},
+    {"sale::VoidBid", "lot ordinal"}, {"sale::Respond", "lot takes"}, {"sale::Desk", "call lot"},
+    {"sale::SetTerms", "terms revision"}, {"sale::PutPicture", "size offset"}, {"sale::Enrol", "revision"},
+    {"sale::IssueInvoices", ""}, {"sale::EnterPayment", "invoice refund method"}, {"sale::Pay", "invoice"},
+    {"sale::Charged", "outcome"}, {"sale::Archive", "unsettled"}, {"sale::AskLots", "after limit"},
+    {"sale::AskBids", "lot from limit"}, {"sale::AskStory", "lot"}, {"sale::AskPicture", ""},
+    {"sale::AskMine", "from"}, {"sale::AskNotices", "after"}, {"sale::AskInvoices", "from"},
+    {"sale::AskReceipt", "lot"}, {"sale::AskBidders", "from"}, {"sale::AskCatalogue", "lot alone"},
+    {"sale::AskBook", "lot from"}, {"sale::AskChain", "lot ordinal"}, {"sale::Query", "level"},
+};
+// clang-format on
+
+}  // namespace
+
+std::optional<std::string_view> public_fields_of(const Schema& record) {
+  const std::string_view name = record.name();
+  for (const Listing& listing : kListings)
+    if (listing.record == name) return listing.fields;
+  return std::nullopt;
+}
+
+bool is_public(const Schema& record, std::string_view field) {
+  const std::string listed = " " + std::string(public_fields_of(record).value_or("")) + " ";
+  return listed.find(" " + std::string(field) + " ") != std::string::npos;
+}
+
+}  // namespace gavel::sniffer
