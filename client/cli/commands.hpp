@@ -1,8 +1,7 @@
-// The program's commands, as they are declared to CLI11: once, for the command line and for the shell alike. Each
+// The program's commands, declared once, for the command line and for the shell alike. Each
 // declaration puts what is to be done into Context::action; it runs when the whole line has been understood.
 #pragma once
 
-#include <CLI/CLI.hpp>
 #include <functional>
 #include <iostream>
 #include <memory>
@@ -16,6 +15,7 @@
 #include "client/remote/follower.hpp"
 #include "client/remote/joined_rooms.hpp"
 #include "client/remote/sale_notices.hpp"
+#include "common/args/args.hpp"
 
 namespace gavel::cli {
 
@@ -45,45 +45,47 @@ struct Context {
     if (!made) made = std::make_unique<Cluster>(need(Cluster::at(settings)));
     return *made;
   }
+  /// A command's callback that makes `work` the action, unless a subcommand has set one.
+  std::function<void()> deferred(const std::function<void()>& work);
   Output output() const { return Output(std::cout, settings.format, wants_colour()); }
 };
 
-void add_item_commands(CLI::App& app, Context& context);
-void add_auction_commands(CLI::App& app, Context& context);
-void add_bid_commands(CLI::App& app, Context& context);
-void add_sale_commands(CLI::App& app, Context& context);
-void add_status_command(CLI::App& app, Context& context);
-void add_health_command(CLI::App& app, Context& context);
-void add_ring_command(CLI::App& app, Context& context);
-void add_log_level_command(CLI::App& app, Context& context);
-void add_find_command(CLI::App& app, Context& context);
-void add_node_commands(CLI::App& app, Context& context);
-void add_operator_commands(CLI::App& app, Context& context);
-void add_members_command(CLI::App& app, Context& context);
-void add_replicas_command(CLI::App& app, Context& context);
-void add_verify_command(CLI::App& app, Context& context);
-void add_backup_commands(CLI::App& app, Context& context);
-void add_restore_command(CLI::App& app, Context& context);
-void add_chat_command(CLI::App& app, Context& context);
-void add_say_commands(CLI::App& app, Context& context);
-void add_room_commands(CLI::App& app, Context& context);
-void add_like_commands(CLI::App& app, Context& context);
-void add_account_commands(CLI::App& app, Context& context);
-void add_house_command(CLI::App& app, Context& context);
-void add_seller_commands(CLI::App& app, Context& context);
-void add_buyer_commands(CLI::App& app, Context& context);
-void add_bidders_command(CLI::App& app, Context& context);
-void add_talkers_command(CLI::App& app, Context& context);
-void add_likers_command(CLI::App& app, Context& context);
-void add_keygen_command(CLI::App& app, Context& context);
+void add_item_commands(args::Command& app, Context& context);
+void add_auction_commands(args::Command& app, Context& context);
+void add_bid_commands(args::Command& app, Context& context);
+void add_sale_commands(args::Command& app, Context& context);
+void add_status_command(args::Command& app, Context& context);
+void add_health_command(args::Command& app, Context& context);
+void add_ring_command(args::Command& app, Context& context);
+void add_log_level_command(args::Command& app, Context& context);
+void add_find_command(args::Command& app, Context& context);
+void add_node_commands(args::Command& app, Context& context);
+void add_operator_commands(args::Command& app, Context& context);
+void add_members_command(args::Command& app, Context& context);
+void add_replicas_command(args::Command& app, Context& context);
+void add_verify_command(args::Command& app, Context& context);
+void add_backup_commands(args::Command& app, Context& context);
+void add_restore_command(args::Command& app, Context& context);
+void add_chat_command(args::Command& app, Context& context);
+void add_say_commands(args::Command& app, Context& context);
+void add_room_commands(args::Command& app, Context& context);
+void add_like_commands(args::Command& app, Context& context);
+void add_account_commands(args::Command& app, Context& context);
+void add_house_command(args::Command& app, Context& context);
+void add_seller_commands(args::Command& app, Context& context);
+void add_buyer_commands(args::Command& app, Context& context);
+void add_bidders_command(args::Command& app, Context& context);
+void add_talkers_command(args::Command& app, Context& context);
+void add_likers_command(args::Command& app, Context& context);
+void add_keygen_command(args::Command& app, Context& context);
 /// All of the above, in the grammar of grammar.hpp.
-void add_commands(CLI::App& app, Context& context);
+void add_commands(args::Command& app, Context& context);
 
 /// Those that make no sense within the shell.
-void add_shell_command(CLI::App& app, Context& context);
-void add_completion_command(CLI::App& app, Context& context);
-void add_help_command(CLI::App& app, Context& context);
-void add_version_command(CLI::App& app, Context& context);
+void add_shell_command(args::Command& app, Context& context);
+void add_completion_command(args::Command& app, Context& context);
+void add_help_command(args::Command& app, Context& context);
+void add_version_command(args::Command& app, Context& context);
 
 /// Puts the log-in that was kept into the settings: that of --as if there is one, else the latest. Without --as, the
 /// user acts as that account, or under the system user name if there is none.

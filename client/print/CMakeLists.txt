@@ -1,8 +1,7 @@
 # What people and scripts read, and the options that all programs share.
-find_package(CLI11 REQUIRED)
 find_package(date REQUIRED)
 find_package(nlohmann_json REQUIRED)
 
 gavel_library(gavel_print .)
-target_link_libraries(gavel_print PUBLIC gavel_wire CLI11::CLI11 nlohmann_json::nlohmann_json PRIVATE date::date-tz)
+target_link_libraries(gavel_print PUBLIC gavel_wire gavel_args nlohmann_json::nlohmann_json PRIVATE date::date-tz)
 gavel_quick_to_build(gavel_print)

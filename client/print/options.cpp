@@ -11,7 +11,6 @@
 #include "client/print/output.hpp"
 #include "client/print/times.hpp"
 #include "common/base/nearest.hpp"
-#include "common/base/typed_words.hpp"
 
 namespace gavel::cli {
 
@@ -25,20 +24,20 @@ const std::map<std::string, Format>& formats() {
 
 }  // namespace
 
-void add_output_option(CLI::App& app, Settings& settings) {
-  app.add_option("-o,--output", settings.format, "Print table, json or jsonl")
-      ->transform([](const std::string& text) {
-        const auto at = formats().find(text);
-        // CLI11 takes what a validator throws for what is wrong with the option.
-        if (at == formats().end())
-          throw CLI::ValidationError("unknown format '" + harmless(text.substr(0, 40)) + "'; use table, json or jsonl");
-        return std::to_string(static_cast<int>(at->second));
+void add_output_option(args::Command& app, Settings& settings) {
+  app.add_option_function<std::string>(
+         "-o,--output", [&settings](const std::string& text) { settings.format = formats().at(text); },
+         "Print table, json or jsonl")
+      ->check([](const std::string& text) {
+        return formats().contains(text)
+                   ? ""
+                   : "unknown format '" + harmless(text.substr(0, 40)) + "'; use table, json or jsonl";
       })
       ->default_str("table")
       ->type_name("FORMAT");
 }
 
-void add_global_options(CLI::App& app, Settings& settings) {
+void add_global_options(args::Command& app, Settings& settings) {
   app.add_option("--cluster", settings.cluster, "Cluster name")
       ->envname("GAVEL_CLUSTER")
       ->capture_default_str()
@@ -64,7 +63,7 @@ void add_global_options(CLI::App& app, Settings& settings) {
       ->type_name("DURATION");
   app.add_option("--beacon-port", settings.beacon_port, "UDP port for discovery")
       ->envname("GAVEL_BEACON_PORT")
-      ->check(CLI::Range(1, 65535).description(""))
+      ->check(args::Range(1, 65535).description(""))
       ->capture_default_str()
       ->type_name("PORT");
   app.add_option("--beacon-address", settings.beacon_address, "Broadcast or multicast address for discovery")
@@ -77,7 +76,7 @@ void add_global_options(CLI::App& app, Settings& settings) {
   app.add_flag("-v,--verbose", settings.verbose, "Log connections and sessions to stderr");
 }
 
-std::vector<std::string> choices_of(const CLI::Option& option) {
+std::vector<std::string> choices_of(const args::Option& option) {
   std::vector<std::string> words;
   if (option.check_lname("output")) {
     for (const auto& [name, format] : formats()) words.push_back(name);
@@ -121,8 +120,7 @@ std::string timeout_given(const std::string& text) {
 }
 
 std::string at_least_one(const std::string& text) {
-  std::uint64_t number = 0;
-  if (CLI::detail::lexical_cast(text, number) && number > 0) return {};
+  if (args::read_unsigned(text) > 0U) return {};
   return "'" + harmless(text.substr(0, 40)) + "' is not a positive integer";
 }
 
@@ -131,21 +129,6 @@ std::string given(const std::string& text) {
 }
 
 namespace {
-
-/// The command that the line names: "room open".
-struct Named {
-  CLI::App* command;
-  std::string path;
-};
-
-Named command_named(CLI::App& app) {
-  Named named{&app, app.get_name()};
-  while (!named.command->get_subcommands().empty()) {
-    named.command = named.command->get_subcommands().front();
-    named.path += (named.path.empty() ? "" : " ") + named.command->get_name();
-  }
-  return named;
-}
 
 /// "a, b and c".
 std::string enumerated(const std::vector<std::string>& words) {
@@ -156,10 +139,10 @@ std::string enumerated(const std::vector<std::string>& words) {
 }
 
 /// Without the hidden ones.
-std::vector<std::string> names_of_commands(const CLI::App& app) {
+std::vector<std::string> names_of_commands(const args::Command& app) {
   std::vector<std::string> names;
-  for (const CLI::App* command : app.get_subcommands({}))
-    if (!command->get_group().empty()) names.push_back(command->get_name());
+  for (const args::Command* command : app.subcommands())
+    if (!command->is_hidden()) names.push_back(command->get_name());
   return names;
 }
 
@@ -174,27 +157,27 @@ std::string likely_meant(const std::string& typed, const std::vector<std::string
 }
 
 /// The commands that the user may have meant. A verb without its noun gives each noun that has the verb.
-std::vector<std::string> commands_meant(const CLI::App& parent, const std::string& typed) {
+std::vector<std::string> commands_meant(const args::Command& parent, const std::string& typed) {
   const auto own = names_of_commands(parent);
   std::vector<std::string> all = own;
   for (const std::string& noun : own)
-    for (const std::string& verb : names_of_commands(*parent.get_subcommand(noun))) all.push_back(verb);
-  for (const CLI::App* command : parent.get_subcommands({})) all.push_back(command->get_name());
+    for (const std::string& verb : names_of_commands(*parent.find_subcommand(noun))) all.push_back(verb);
+  for (const args::Command* command : parent.subcommands()) all.push_back(command->get_name());
   const std::string word = std::ranges::find(all, typed) != all.end() ? typed : likely_meant(typed, all);
   if (word.empty()) return {};
   if (std::ranges::find(own, word) != own.end()) return {word};
   std::vector<std::string> meant;
   for (const std::string& noun : own)
-    if (std::ranges::count(names_of_commands(*parent.get_subcommand(noun)), word) > 0)
+    if (std::ranges::count(names_of_commands(*parent.find_subcommand(noun)), word) > 0)
       meant.push_back(std::string(noun).append(" ").append(word));
   return meant.empty() ? std::vector{word} : meant;
 }
 
 /// "; did you mean --follow?" for the first word that is a misspelled option of the command.
-std::string option_meant(const CLI::App& command, const std::vector<std::string>& extra) {
+std::string option_meant(const args::Command& command, const std::vector<std::string>& extra) {
   std::vector<std::string> names;
-  for (const CLI::App* at = &command; at != nullptr; at = at->get_parent())
-    for (const CLI::Option* option : at->get_options())
+  for (const args::Command* at = &command; at != nullptr; at = at->get_parent())
+    for (const args::Option* option : at->get_options())
       for (const std::string& name : option->get_lnames()) names.push_back(name);
   for (const std::string& word : extra) {
     if (!word.starts_with("--")) continue;
@@ -205,9 +188,9 @@ std::string option_meant(const CLI::App& command, const std::vector<std::string>
   return {};
 }
 
-std::vector<std::string> missing_in(const CLI::App& command) {
+std::vector<std::string> missing_in(const args::Command& command) {
   std::vector<std::string> missing;
-  for (const CLI::Option* option : command.get_options())
+  for (const args::Option* option : command.get_options())
     if (option->get_required() && option->count() == 0) missing.push_back(option->get_name());
   return missing;
 }
@@ -229,7 +212,7 @@ std::string with_short_bounds(const std::string& complaint) {
 
 }  // namespace
 
-std::string unknown_command(const CLI::App& parent, const std::string& word) {
+std::string unknown_command(const args::Command& parent, const std::string& word) {
   const std::string typed = harmless(word.substr(0, 40));
   const bool is_top = parent.get_parent() == nullptr;
   const std::string unknown = "unknown command '" + (is_top ? "" : parent.get_name() + " ") + typed + "'";
@@ -239,37 +222,29 @@ std::string unknown_command(const CLI::App& parent, const std::string& word) {
   return is_top || names.empty() ? unknown : unknown + "; the commands are " + enumerated(names);
 }
 
-std::string what_is_wrong(CLI::App& app, const CLI::ParseError& error) {
-  CLI::App& command = *command_named(app).command;
+std::string what_is_wrong(const args::Command& app, const args::Stop& stop) {
+  const args::Command& command = app.chosen();
   const auto names = names_of_commands(command);
-  const auto extra = app.remaining(true);
+  const auto extra = app.remaining();
   if (!names.empty() && !extra.empty() && !extra.front().starts_with('-'))
     return unknown_command(command, extra.front());
-  if (!extra.empty() && (!names.empty() || dynamic_cast<const CLI::ExtrasError*>(&error) != nullptr))
+  if (!extra.empty() && (!names.empty() || stop.reason == args::Stop::Reason::extra))
     return "not expected: " + harmless(joined(extra, " ")) + option_meant(command, extra);
-  if (dynamic_cast<const CLI::RequiredError*>(&error) == nullptr) return with_short_bounds(error.what());
+  if (stop.reason != args::Stop::Reason::missing) return with_short_bounds(stop.message);
   if (const auto missing = missing_in(command); !missing.empty())
     return enumerated(missing) + (missing.size() == 1 ? " is required" : " are required");
   if (&command != &app && !names.empty()) return command.get_name() + " needs one of " + enumerated(names);
-  return names.empty() ? error.what() : "a command is required";
+  return names.empty() ? stop.message : "a command is required";
 }
 
-Exit parse(CLI::App& app, std::vector<std::string> words) {
-  take_words_as_typed(app);
-  try {
-    app.parse(words_to_parse(std::move(words)));
-    return Exit::ok;
-  } catch (const CLI::ParseError& error) {
-    if (error.get_exit_code() == 0) {
-      app.exit(error, std::cout, std::cout);
-      return Exit::ok;
-    }
-    const std::string command = command_named(app).path;  // empty: in the shell
-    const std::string wrong = what_is_wrong(app, error);
-    std::cerr << "gavel: " << wrong << (wrong.ends_with('?') ? " See " : "; see ")
-              << (command.empty() ? "help" : command + " --help") << '\n';
-    return Exit::usage;
-  }
+Exit parse(args::Command& app, std::vector<std::string> words) {
+  const auto stop = app.parse(std::move(words));
+  if (!stop || !stop->is_error()) return Exit::ok;
+  const std::string command = app.chosen().path();  // empty: in the shell
+  const std::string wrong = what_is_wrong(app, *stop);
+  std::cerr << "gavel: " << wrong << (wrong.ends_with('?') ? " See " : "; see ")
+            << (command.empty() ? "help" : command + " --help") << '\n';
+  return Exit::usage;
 }
 
 }  // namespace gavel::cli

@@ -1,29 +1,29 @@
 // What the options of all programs have in common: how they are declared, read and refused.
 #pragma once
 
-#include <CLI/CLI.hpp>
 #include <string>
 #include <vector>
 
 #include "client/print/failure.hpp"
 #include "client/print/settings.hpp"
+#include "common/args/args.hpp"
 #include "common/base/result.hpp"
 #include "common/base/time.hpp"
 
 namespace gavel::cli {
 
-void add_global_options(CLI::App& app, Settings& settings);
-void add_output_option(CLI::App& app, Settings& settings);
+void add_global_options(args::Command& app, Settings& settings);
+void add_output_option(args::Command& app, Settings& settings);
 /// Has `app` parse the words of a line: help goes to stdout, what is wrong to stderr.
-Exit parse(CLI::App& app, std::vector<std::string> words);
+Exit parse(args::Command& app, std::vector<std::string> words);
 /// What is wrong with a line that `app` refused: all that is missing or too much, in the order in which it is typed.
-std::string what_is_wrong(CLI::App& app, const CLI::ParseError& error);
+std::string what_is_wrong(const args::Command& app, const args::Stop& stop);
 
 /// The error for a word that is no command below `parent`, with the commands that the user may have meant.
-std::string unknown_command(const CLI::App& parent, const std::string& word);
+std::string unknown_command(const args::Command& parent, const std::string& word);
 
 /// The words that the option takes, if it takes certain ones only.
-std::vector<std::string> choices_of(const CLI::Option& option);
+std::vector<std::string> choices_of(const args::Option& option);
 
 /// A length of time as it was typed for that option. Throws Failure{usage}.
 Duration duration_option(const std::string& option, const std::string& text);

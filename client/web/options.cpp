@@ -4,7 +4,7 @@
 
 #include "client/print/options.hpp"
 #include "client/web/api/openapi.hpp"
-#include "common/base/typed_words.hpp"
+#include "common/args/args.hpp"
 #include "common/base/version.hpp"
 #include "common/wire/envelope.hpp"
 
@@ -30,7 +30,7 @@ std::string is_origin(const std::string& text) {
   return good ? "" : "invalid origin '" + text + "': expected a URL without a path, such as https://shop.example";
 }
 
-void declare(CLI::App& app, WebOptions& options, std::string& listen) {
+void declare(args::Command& app, WebOptions& options, std::string& listen) {
   const auto option = [&app](const char* group, const char* name, auto& value, const char* about, const char* type) {
     return app.add_option(name, value, about)->type_name(type)->group(group)->allow_extra_args(false);
   };
@@ -51,11 +51,11 @@ void declare(CLI::App& app, WebOptions& options, std::string& listen) {
        {option("Limits", "--connections", options.connections, "Accept at most N concurrent connections", "N"),
         option("Limits", "--per-address", options.per_address, "Accept at most N connections per client address", "N"),
         option("Limits", "--rate", options.rate, "Accept at most N requests per second per client address", "N")})
-    limit->check(CLI::Range(1, 1'000'000).description(""))->capture_default_str();
+    limit->check(args::Range(1, 1'000'000).description(""))->capture_default_str();
   const char* house = "Cluster page (/house)";
   option(house, "--house", options.house, "Choose who can view the page; staff means accounts with the role house",
          "WHO")
-      ->check(CLI::IsMember({"nobody", "staff", "everybody"}))
+      ->check(args::IsMember({"nobody", "staff", "everybody"}))
       ->capture_default_str();
   option(house, "--operator-key", options.operators_key, "Monitor an encrypted cluster with this operator key", "FILE");
   app.add_flag("--allow-faults", options.allows_faults,
@@ -64,8 +64,8 @@ void declare(CLI::App& app, WebOptions& options, std::string& listen) {
   option(house, "--recording", options.recording, "Serve only a replay of this gavel-sniff recording, without a login",
          "FILE");
   cli::add_global_options(app, options.settings);
-  for (const char* of_people : {"--as", "--timeout"}) app.remove_option(app.get_option(of_people));
-  app.get_option("--key")->description(
+  for (const char* of_people : {"--as", "--timeout"}) app.remove_option(of_people);
+  app.find_option("--key")->description(
       "Connect to an encrypted cluster with this web key (gavel cluster keygen --web)");
   app.add_flag("--openapi")->description("Print the OpenAPI document of the HTTP API and exit");
   app.set_version_flag("--version", std::string("gavel-web ") + kVersion);
@@ -95,15 +95,10 @@ int refuse_line(const std::string& what) {
 std::variant<WebOptions, int> parse_options(int argc, char** argv) {
   WebOptions options;
   std::string listen = bus::to_text(options.listen);
-  CLI::App app(kAbout, "gavel-web");
+  args::Command app(kAbout, "gavel-web");
   declare(app, options, listen);
-  try {
-    take_words_as_typed(app);
-    app.parse(argc, argv);
-  } catch (const CLI::ParseError& error) {
-    return error.get_exit_code() == 0 ? app.exit(error, std::cout, std::cout)
-                                      : refuse_line(cli::what_is_wrong(app, error));
-  }
+  if (const auto stop = app.parse(argc, argv))
+    return stop->is_error() ? refuse_line(cli::what_is_wrong(app, *stop)) : 0;
   if (app.count("--openapi") > 0) {
     std::cout << openapi_document() << '\n';
     return 0;

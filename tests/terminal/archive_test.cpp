@@ -130,9 +130,9 @@ TEST_CASE("terminal: what a backup of one auction is good for can be asked, and 
   const Place place;
   write_archive(place.file(), {"house", {1}, {auction_with_one_bid()}});
   Context context;
-  CLI::App app;
+  args::Command app;
   add_commands(app, context);
-  app.parse("restore " + place.file());
+  REQUIRE_FALSE(app.parse({"restore", place.file()}));
   std::ostringstream said;
   auto* const standard_output = std::cout.rdbuf(said.rdbuf());
   const auto put_back = std::shared_ptr<void>(nullptr, [&](void*) { std::cout.rdbuf(standard_output); });
@@ -159,9 +159,9 @@ TEST_CASE("terminal: a restore does not blame the backup when the cluster does n
   context.settings.cluster = ScriptedGateway::kCluster;
   context.settings.nodes = {silent.address()};
   context.settings.timeout = 200ms;
-  CLI::App app;
+  args::Command app;
   add_commands(app, context);
-  app.parse("restore " + place.file() + " lot-7");
+  REQUIRE_FALSE(app.parse({"restore", place.file(), "lot-7"}));
   try {
     context.action();
     FAIL("the restore succeeded without a cluster");

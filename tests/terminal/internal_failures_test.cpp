@@ -9,7 +9,7 @@
 #include <sstream>
 
 #include "client/cli/backup/archive_file.hpp"
-#include "client/cli/commands.hpp"
+#include "client/cli/terminal/shell.hpp"
 #include "client/remote/chat_secret.hpp"
 #include "client/remote/pass.hpp"
 #include "client/remote/private_file.hpp"
@@ -45,9 +45,9 @@ Failure failure_in(const std::function<void()>& action) {
 Failure run_command(const Settings& settings, const std::string& command) {
   Context context;
   context.settings = settings;
-  CLI::App app;
+  args::Command app;
   add_commands(app, context);
-  app.parse(command);
+  REQUIRE_FALSE(app.parse(split_words(command).value()));
   std::ostringstream discarded;
   auto* const standard_output = std::cout.rdbuf(discarded.rdbuf());
   auto failure = failure_in(context.action);

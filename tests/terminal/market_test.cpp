@@ -81,7 +81,7 @@ struct Market {
     {
       const Redirected to_out(std::cout, out), to_err(std::cerr, err);
       Context context;
-      CLI::App app("", "gavel");
+      args::Command app("", "gavel");
       app.require_subcommand(1);
       app.fallthrough();
       add_global_options(app, context.settings);

@@ -4,7 +4,7 @@
 #include <catch2/catch.hpp>
 #include <filesystem>
 
-#include "client/cli/commands.hpp"
+#include "client/cli/terminal/shell.hpp"
 #include "client/print/failure.hpp"
 #include "common/order/applier.hpp"
 #include "common/store/durable_store.hpp"
@@ -47,9 +47,9 @@ struct Data {
   /// What becomes of a command with these data.
   Failure outcome_of(const std::string& command) const {
     Context context;
-    CLI::App app;
+    args::Command app;
     add_commands(app, context);
-    app.parse(command + " --data-dir " + place.path());
+    REQUIRE_FALSE(app.parse(split_words(command + " --data-dir " + place.path()).value()));
     try {
       context.action();
     } catch (const Failure& failure) {

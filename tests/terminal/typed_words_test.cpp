@@ -1,11 +1,11 @@
 // What people type arrives as they typed it, whatever the parser of the command line would make of it.
-#include "common/base/typed_words.hpp"
 
-#include <CLI/CLI.hpp>
 #include <catch2/catch.hpp>
 #include <cstdint>
 #include <string>
 #include <vector>
+
+#include "common/args/args.hpp"
 
 namespace gavel {
 namespace {
@@ -20,17 +20,16 @@ struct Typed {
 
 Typed typed(const std::vector<std::string>& line) {
   Typed out;
-  CLI::App app;
+  args::Command app;
   app.require_subcommand(1);
   app.fallthrough();
-  app.add_option("--port", out.port)->check(CLI::Range(1, 65535).description(""))->type_name("PORT");
+  app.add_option("--port", out.port)->check(args::Range(1, 65535).description(""))->type_name("PORT");
   app.add_option("--as", out.name)->type_name("NAME");
-  auto* say = app.add_subcommand("say");
-  say->add_option("--count", out.count)->check(CLI::Range(1, 1000).description(""));
+  auto* say = app.add_subcommand("say", "");
+  say->add_option("--count", out.count)->check(args::Range(1, 1000).description(""));
   say->add_option("--from", out.from);
   say->add_option("TEXT", out.words)->required();
-  take_words_as_typed(app);
-  app.parse(words_to_parse(line));
+  REQUIRE_FALSE(app.parse(line));
   return out;
 }
 

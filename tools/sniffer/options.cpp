@@ -1,13 +1,12 @@
 #include "tools/sniffer/options.hpp"
 
-#include <CLI/CLI.hpp>
 #include <charconv>
 #include <iostream>
 
 #include "client/print/options.hpp"
 #include "client/print/output.hpp"
 #include "client/print/rows.hpp"
-#include "common/base/typed_words.hpp"
+#include "common/args/args.hpp"
 #include "common/base/version.hpp"
 #include "common/wire/envelope.hpp"
 #include "tools/sniffer/completion.hpp"
@@ -78,7 +77,7 @@ struct Typed {
   std::string timeout = "5";
 };
 
-void declare(CLI::App& app, SniffOptions& options, Typed& typed) {
+void declare(args::Command& app, SniffOptions& options, Typed& typed) {
   app.footer(kFooter);
   app.add_option("FILTER", typed.terms, "Show only matching messages (default: all)");
 
@@ -143,7 +142,7 @@ void declare(CLI::App& app, SniffOptions& options, Typed& typed) {
       ->check(cli::timeout_given);
   option(where, "--beacon-port", settings.beacon_port, "Discover nodes on this UDP port", "PORT")
       ->envname("GAVEL_BEACON_PORT")
-      ->check(CLI::Range(1, 65535).description(""))
+      ->check(args::Range(1, 65535).description(""))
       ->capture_default_str();
   option(where, "--beacon-address", settings.beacon_address, "Discover nodes at this broadcast or multicast address",
          "ADDRESS")
@@ -156,9 +155,9 @@ void declare(CLI::App& app, SniffOptions& options, Typed& typed) {
   app.add_option("--completion", typed.completion, "Print a completion script: bash")->type_name("SHELL");
 }
 
-std::vector<std::string> names_of_options(const CLI::App& app) {
+std::vector<std::string> names_of_options(const args::Command& app) {
   std::vector<std::string> names;
-  for (const CLI::Option* option : app.get_options())
+  for (const args::Option* option : app.get_options())
     for (const std::string& name : option->get_lnames()) names.push_back("--" + name);
   return names;
 }
@@ -235,7 +234,7 @@ Result<void> understand(const Typed& typed, SniffOptions& options) {
   return {};
 }
 
-Result<void> check_together(const SniffOptions& options, const CLI::App& app) {
+Result<void> check_together(const SniffOptions& options, const args::Command& app) {
   const auto given = [&app](const char* name) { return app.count(name) > 0; };
   if (options.list && (given("--ladder") || given("--nth")))
     return fail("--list prints every match, while --ladder and --nth draw a single one; choose one");
@@ -277,15 +276,9 @@ bool SniffOptions::shows() const {
 std::variant<SniffOptions, int> parse_options(int argc, char** argv) {
   SniffOptions options;
   Typed typed;
-  CLI::App app(kAbout, "gavel-sniff");
+  args::Command app(kAbout, "gavel-sniff");
   declare(app, options, typed);
-  try {
-    take_words_as_typed(app);
-    app.parse(argc, argv);
-  } catch (const CLI::ParseError& error) {
-    if (error.get_exit_code() != 0) return refuse(cli::what_is_wrong(app, error));
-    return app.exit(error, std::cout, std::cout);
-  }
+  if (const auto stop = app.parse(argc, argv)) return stop->is_error() ? refuse(cli::what_is_wrong(app, *stop)) : 0;
   if (!typed.completion.empty()) {
     if (typed.completion != "bash") return refuse("--completion: " + unknown_word(typed.completion, "shell", {"bash"}));
     std::cout << bash_completion(names_of_options(app));

@@ -174,8 +174,8 @@ void change_password(Context& context) {
 }
 
 /// `path`: what the examples begin with.
-void add_login_and_logout(CLI::App& under, Context& context, const std::string& path) {
-  auto name = std::make_shared<std::string>();
+void add_login_and_logout(args::Command& under, Context& context, const std::string& path) {
+  auto* name = under.keep<std::string>();
   auto* enter = under.add_subcommand("login",
                                      "Log in to an account\n\n"
                                      "Examples:\n" +
@@ -184,39 +184,38 @@ void add_login_and_logout(CLI::App& under, Context& context, const std::string& 
                                          "Later commands act as this account. If you are logged in to several "
                                          "accounts, they use the latest login, or the one that --as names.");
   enter->add_option("NAME", *name, "The account (default: --as)")->check(given);
-  enter->callback([&context, name] { context.action = [&context, name] { log_in(context, *name); }; });
+  enter->callback(context.deferred([&context, name] { log_in(context, *name); }));
 
   auto* leave = under.add_subcommand("logout",
                                      "Log out\n\n"
                                      "Examples:\n" +
                                          path + "logout\n" + path + "logout --everywhere");
-  auto everywhere = std::make_shared<bool>(false);
+  auto* everywhere = under.keep<bool>(false);
   leave->add_flag("--everywhere", *everywhere, "End the account's sessions on all machines");
-  leave->callback(
-      [&context, everywhere] { context.action = [&context, everywhere] { log_out(context, *everywhere); }; });
+  leave->callback(context.deferred([&context, everywhere] { log_out(context, *everywhere); }));
 }
 
-void add_alias_command(CLI::App& account, Context& context) {
+void add_alias_command(args::Command& account, Context& context) {
   auto* command = account.add_subcommand("alias",
                                          "Bid under an alias that only admins can trace\n\n"
                                          "Examples:\n"
                                          "  gavel account alias magpie\n"
                                          "  gavel account alias --off");
-  auto alias = std::make_shared<std::string>();
+  auto* alias = account.keep<std::string>();
   auto* name =
       command->add_option("ALIAS", *alias, "The alias, up to 32 characters. It stays reserved for you")->check(given);
   auto* off = command->add_flag("--off")->description("Bid under your account name again")->excludes(name);
   command->callback([&context, alias, off] {
-    if (alias->empty() && off->count() == 0) throw CLI::RequiredError("ALIAS or --off");
+    if (alias->empty() && off->count() == 0) args::fail_required("ALIAS or --off");
     context.action = [&context, alias] { take_alias(context, *alias); };
   });
 }
 
 }  // namespace
 
-void add_log_in_commands(CLI::App& under, Context& context, const std::string& create) {
+void add_log_in_commands(args::Command& under, Context& context, const std::string& create) {
   const std::string path = "  gavel " + under.get_name() + " ";
-  auto name = std::make_shared<std::string>();
+  auto* name = under.keep<std::string>();
   auto* open = under.add_subcommand(create,
                                     "Create your own account\n\n"
                                     "Examples:\n" +
@@ -224,11 +223,11 @@ void add_log_in_commands(CLI::App& under, Context& context, const std::string& c
                                         " ann < password.txt\n\n"
                                         "Gavel prompts for the password, or reads one line from standard input.");
   open->add_option("NAME", *name, "The account name, up to 32 characters")->required()->check(given);
-  open->callback([&context, name] { context.action = [&context, name] { create_account(context, *name); }; });
+  open->callback(context.deferred([&context, name] { create_account(context, *name); }));
   add_login_and_logout(under, context, path);
 }
 
-void add_account_commands(CLI::App& app, Context& context) {
+void add_account_commands(args::Command& app, Context& context) {
   auto* account = app.add_subcommand("account",
                                      "Manage accounts, roles and limits\n\n"
                                      "Examples:\n"
@@ -238,14 +237,12 @@ void add_account_commands(CLI::App& app, Context& context) {
                                      "  gavel account logout\n"
                                      "  gavel account set ann --role bidder --limit 5000");
   account->require_subcommand(0, 1);
-  account->callback([&context] {
-    if (!context.action) context.action = [&context] { show_account(context); };
-  });
+  account->callback(context.deferred([&context] { show_account(context); }));
   add_log_in_commands(*account, context, "create");
   account
       ->add_subcommand("show",
                        "Show your account and when the login expires\n\nExamples:\n  gavel account show -o json")
-      ->callback([&context] { context.action = [&context] { show_account(context); }; });
+      ->callback(context.deferred([&context] { show_account(context); }));
   add_alias_command(*account, context);
   account
       ->add_subcommand("password",
@@ -253,7 +250,7 @@ void add_account_commands(CLI::App& app, Context& context) {
                        "Examples:\n"
                        "  gavel account password\n\n"
                        "Gavel prompts for the current and the new password, or reads two lines from standard input.")
-      ->callback([&context] { context.action = [&context] { change_password(context); }; });
+      ->callback(context.deferred([&context] { change_password(context); }));
   add_account_management(*account, context);
 
   add_login_and_logout(app, context, "  gavel ");

@@ -106,43 +106,42 @@ void reset_password(Context& context, const HouseOptions& options) {
 }
 
 struct HouseCommand {
-  HouseCommand(CLI::App& under, Context& context, void (*run)(Context&, const HouseOptions&), const std::string& name,
-               const std::string& about)
+  HouseCommand(args::Command& under, Context& context, void (*run)(Context&, const HouseOptions&),
+               const std::string& name, const std::string& about)
       : app(under.add_subcommand(name, about)) {
-    app->callback(
-        [&context, run, typed = options] { context.action = [&context, run, typed] { run(context, *typed); }; });
+    app->callback(context.deferred([&context, run, typed = options] { run(context, *typed); }));
   }
   void takes_name() const { app->add_option("NAME", options->name, "The account")->required()->check(given); }
-  CLI::Option* takes_role(const std::string& about) const {
+  args::Option* takes_role(const std::string& about) const {
     return app->add_option("--role", options->role, about)
-        ->check(CLI::IsMember({"guest", "bidder", "seller", "house", "usual"}));
+        ->check(args::IsMember({"guest", "bidder", "seller", "house", "usual"}));
   }
   void takes_limit(const std::string& about) const {
     app->add_option("--limit", options->limit, about)->check(given)->type_name("AMOUNT");
   }
 
-  CLI::App* app;
-  std::shared_ptr<HouseOptions> options = std::make_shared<HouseOptions>();
+  args::Command* app;
+  HouseOptions* options = app->keep<HouseOptions>();
 };
 
 }  // namespace
 
-void add_house_command(CLI::App& app, Context& context) {
+void add_house_command(args::Command& app, Context& context) {
   const HouseCommand house(app, context, house_rules, "house",
                            "Show or change who may bid, and how much\n\n"
                            "Examples:\n"
                            "  gavel cluster settings\n"
                            "  gavel cluster settings --accounts required --bidders approved");
   house.app->add_option("--accounts", house.options->accounts, "Set whether users must log in to bid, chat and like")
-      ->check(CLI::IsMember({"required", "free"}));
+      ->check(args::IsMember({"required", "free"}));
   house.app->add_option("--bidders", house.options->bidders, "Set which accounts may bid")
-      ->check(CLI::IsMember({"everybody", "approved"}));
+      ->check(args::IsMember({"everybody", "approved"}));
   house.app->add_option("--zone", house.options->zone, "Set the time zone of new sales, such as Europe/Berlin")
       ->check(given);
   house.takes_limit("Set the default bidding limit, or 'none'");
 }
 
-void add_account_management(CLI::App& account, Context& context) {
+void add_account_management(args::Command& account, Context& context) {
   const std::string roles =
       "Set the role. Each role includes those before it; house is the admin role, and usual follows the cluster "
       "settings";

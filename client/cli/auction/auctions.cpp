@@ -158,28 +158,28 @@ void result(Context& context, const std::string& id) {
 }
 
 /// A command whose only argument is an auction.
-void add_simple(CLI::App& app, Context& context, const std::string& name, const std::string& about,
+void add_simple(args::Command& app, Context& context, const std::string& name, const std::string& about,
                 void (*run)(Context&, const std::string&)) {
   auto* command = app.add_subcommand(name, about + "\n\nExamples:\n  gavel auction " + name + " lot-7");
-  auto id = std::make_shared<std::string>();
+  auto* id = app.keep<std::string>();
   command->add_option("AUCTION", *id, "The auction ID, such as lot-7")->required();
-  command->callback([&context, id, run] { context.action = [&context, id, run] { run(context, *id); }; });
+  command->callback(context.deferred([&context, id, run] { run(context, *id); }));
 }
 
 }  // namespace
 
-void add_auction_commands(CLI::App& app, Context& context) {
+void add_auction_commands(args::Command& app, Context& context) {
   auto* list = app.add_subcommand("auctions",
                                   "List running and ended auctions\n\n"
                                   "Examples:\n"
                                   "  gavel auction list --running");
-  auto which = std::make_shared<directory::Which>(directory::Which::all);
+  auto* which = app.keep<directory::Which>(directory::Which::all);
   auto* running = list->add_flag_callback(
       "--running", [which] { *which = directory::Which::running; }, "List only running auctions");
   list->add_flag_callback(
           "--ended", [which] { *which = directory::Which::ended; }, "List only ended auctions")
       ->excludes(running);
-  list->callback([&context, which] { context.action = [&context, which] { list_auctions(context, *which); }; });
+  list->callback(context.deferred([&context, which] { list_auctions(context, *which); }));
 
   auto* begin = app.add_subcommand("start",
                                    "Start the auction of an item\n\n"
@@ -187,13 +187,13 @@ void add_auction_commands(CLI::App& app, Context& context) {
                                    "  gavel auction start lot-7\n"
                                    "  gavel auction start lot-7 --duration 2m30s\n"
                                    "  gavel auction start lot-7 --order raft");
-  auto typed = std::make_shared<StartOptions>();
+  auto* typed = app.keep<StartOptions>();
   begin->add_option("ITEM", typed->item, "The item ID, such as lot-7")->required();
   begin->add_option("--for", typed->duration, "Keep the auction open for this long")->capture_default_str();
   begin->add_option("--order", typed->order, "Order the bids with this protocol")
-      ->check(CLI::IsMember(std::vector<std::string>(wire::kPolicyNames.begin(), wire::kPolicyNames.end())))
+      ->check(args::IsMember(std::vector<std::string>(wire::kPolicyNames.begin(), wire::kPolicyNames.end())))
       ->capture_default_str();
-  begin->callback([&context, typed] { context.action = [&context, typed] { start(context, *typed); }; });
+  begin->callback(context.deferred([&context, typed] { start(context, *typed); }));
 
   add_simple(app, context, "show", "Show the high bidder and the minimum bid", show);
   add_simple(app, context, "result", "Show the winner and the final price", result);
@@ -205,7 +205,7 @@ void add_auction_commands(CLI::App& app, Context& context) {
                                   "  gavel auction history lot-7 --session 21 --number 1   check one bid\n"
                                   "  gavel auction history --file n1/archive/lot-7.gavel   read an archive\n"
                                   "  gavel auction history lot-7 --data-dir /var/lib/gavel");
-  auto options = std::make_shared<HistoryOptions>();
+  auto* options = app.keep<HistoryOptions>();
   past->add_option("AUCTION", options->auction, "The auction ID, such as lot-7");
   auto* file = past->add_option("--file", options->file, "Read from this backup or archive instead of the cluster");
   file->type_name("FILE");
@@ -213,12 +213,11 @@ void add_auction_commands(CLI::App& app, Context& context) {
       ->excludes(file)
       ->type_name("DIRECTORY");
   past->add_option("--from", options->from, "Start at this bid number")
-      ->check(CLI::Range(std::int64_t{1}, std::numeric_limits<std::int64_t>::max()).description(""));
+      ->check(args::Range(std::int64_t{1}, std::numeric_limits<std::int64_t>::max()).description(""));
   past->add_option("--session", options->session, "List only the bids of this client session");
   past->add_option("--number", options->number, "List only the bid with this request number");
   past->callback([&context, options] {
-    if (options->auction.empty() && options->file.empty() && options->data_dir.empty())
-      throw CLI::RequiredError("AUCTION");
+    if (options->auction.empty() && options->file.empty() && options->data_dir.empty()) args::fail_required("AUCTION");
     context.action = [&context, options] { list_history(context, *options); };
   });
 }

@@ -153,14 +153,14 @@ void watch(Context& context, const WatchOptions& options) {
 
 }  // namespace
 
-void add_bid_commands(CLI::App& app, Context& context) {
+void add_bid_commands(args::Command& app, Context& context) {
   auto* make = app.add_subcommand("bid",
                                   "Bid in an auction, or on a lot of a sale\n\n"
                                   "Examples:\n"
                                   "  gavel bid lot-7 120.00\n"
                                   "  gavel bid lot-7 \"120.00 USD\" --as ann\n"
                                   "  gavel bid winter/12A --max 400");
-  auto options = std::make_shared<BidOptions>();
+  auto* options = app.keep<BidOptions>();
   make->add_option("AUCTION", options->auction, "An auction ID such as lot-7, or a lot such as winter/12A")->required();
   auto* amount =
       make->add_option("AMOUNT", options->amount, "The amount to bid, such as 120.00; omit it with --max")->required();
@@ -177,33 +177,29 @@ void add_bid_commands(CLI::App& app, Context& context) {
                  "Do not prompt, even if the bid is far above the price or you are the high bidder");
   make->add_option("--currency", options->currency,
                    "Use this currency if the amount has none (default: the auction's)");
-  make->callback([&context, options] { context.action = [&context, options] { bid(context, *options); }; });
+  make->callback(context.deferred([&context, options] { bid(context, *options); }));
 
-  auto id = std::make_shared<std::string>();
+  auto* id = app.keep<std::string>();
   auto* join = app.add_subcommand("join",
                                   "Join an auction as a participant\n\n"
                                   "Examples:\n"
                                   "  gavel auction join lot-7 --as ann");
   join->add_option("AUCTION", *id, "The auction ID, such as lot-7")->required();
-  join->callback([&context, id] {
-    context.action = [&context, id] {
-      const auto auction = need(context.cluster().running(*id));
-      if (context.follower) need(context.follower->follow(auction, false));
-      tell_presence(context, auction, need(context.cluster().join(auction)));
-    };
-  });
+  join->callback(context.deferred([&context, id] {
+    const auto auction = need(context.cluster().running(*id));
+    if (context.follower) need(context.follower->follow(auction, false));
+    tell_presence(context, auction, need(context.cluster().join(auction)));
+  }));
   auto* leave = app.add_subcommand("leave",
                                    "Leave an auction; your bids remain valid\n\n"
                                    "Examples:\n"
                                    "  gavel auction leave lot-7 --as ann");
   leave->add_option("AUCTION", *id, "The auction ID, such as lot-7")->required();
-  leave->callback([&context, id] {
-    context.action = [&context, id] {
-      const auto auction = need(context.cluster().running(*id));
-      tell_presence(context, auction, need(context.cluster().leave(auction)));
-      if (context.follower) context.follower->unfollow(auction.id);
-    };
-  });
+  leave->callback(context.deferred([&context, id] {
+    const auto auction = need(context.cluster().running(*id));
+    tell_presence(context, auction, need(context.cluster().leave(auction)));
+    if (context.follower) context.follower->unfollow(auction.id);
+  }));
 
   auto* look = app.add_subcommand("watch",
                                   "Show the events of an auction, a sale or the whole cluster\n\n"
@@ -213,12 +209,12 @@ void add_bid_commands(CLI::App& app, Context& context) {
                                   "  gavel watch -f           follow changes to nodes, items and auctions\n"
                                   "  gavel watch winter -f    follow all lots of a sale\n"
                                   "  gavel watch --mine       follow your notices, such as outbid and won");
-  auto watched = std::make_shared<WatchOptions>();
+  auto* watched = app.keep<WatchOptions>();
   look->add_option("AUCTION", watched->auction, "An auction, a sale or a lot (default: the whole cluster)");
   look->add_flag("-f,--follow", watched->go_on, "Keep printing events until the close");
   look->add_flag("--no-chat", watched->no_chat, "Omit chat messages and likes");
   look->add_flag("--mine", watched->mine, "Follow your notices in one sale, or in all sales");
-  look->callback([&context, watched] { context.action = [&context, watched] { watch(context, *watched); }; });
+  look->callback(context.deferred([&context, watched] { watch(context, *watched); }));
 }
 
 }  // namespace gavel::cli

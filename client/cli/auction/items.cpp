@@ -53,45 +53,43 @@ void show_item(Context& context, const std::string& id) {
 
 }  // namespace
 
-void add_item_commands(CLI::App& app, Context& context) {
+void add_item_commands(args::Command& app, Context& context) {
   auto* items = app.add_subcommand("items",
                                    "Add, list and show the items to be auctioned\n\n"
                                    "Examples:\n"
                                    "  gavel auction item list\n"
                                    "  gavel auction item add \"A lamp\" --start 20.00");
   items->require_subcommand(0, 1);
-  items->callback([&context] {
-    if (!context.action) context.action = [&context] { list_items(context); };
-  });
+  items->callback(context.deferred([&context] { list_items(context); }));
 
   auto* add = items->add_subcommand("add",
                                     "Add an item to be auctioned\n\n"
                                     "Examples:\n"
                                     "  gavel auction item add \"A lamp\" --start 20.00\n"
                                     "  gavel auction item add \"A lamp\" --start 20 --increment 0.50 --id lot-7");
-  auto options = std::make_shared<AddOptions>();
+  auto* options = app.keep<AddOptions>();
   add->add_option("TITLE", options->title, "The item's title")->required();
   add->add_option("--start", options->start, "Set the start price, such as 20.00 or \"20.00 USD\"")->required();
   add->add_option("--increment", options->increment, "Set the bid increment")->capture_default_str();
   add->add_option("--currency", options->currency, "Use this currency for amounts that have none (default: EUR)");
   add->add_option("--id", options->id, "Use this item ID (default: the next free lot-N)")->check(given);
   add->add_option("--seller", options->seller, "Name the seller (default: you)")->check(given);
-  add->callback([&context, options] { context.action = [&context, options] { add_item(context, *options); }; });
+  add->callback(context.deferred([&context, options] { add_item(context, *options); }));
 
   auto* list = items->add_subcommand("list",
                                      "List all items\n\n"
                                      "Examples:\n"
                                      "  gavel auction item list -o jsonl");
   list->alias("ls");
-  list->callback([&context] { context.action = [&context] { list_items(context); }; });
+  list->callback(context.deferred([&context] { list_items(context); }));
 
-  auto id = std::make_shared<std::string>();
+  auto* id = app.keep<std::string>();
   auto* show = items->add_subcommand("show",
                                      "Show one item\n\n"
                                      "Examples:\n"
                                      "  gavel auction item show lot-7");
   show->add_option("ITEM", *id, "The item ID, such as lot-7")->required();
-  show->callback([&context, id] { context.action = [&context, id] { show_item(context, *id); }; });
+  show->callback(context.deferred([&context, id] { show_item(context, *id); }));
 }
 
 }  // namespace gavel::cli

@@ -93,21 +93,20 @@ void follow_count(Context& context, const std::string& typed) {
 
 }  // namespace
 
-void add_like_commands(CLI::App& app, Context& context) {
+void add_like_commands(args::Command& app, Context& context) {
   auto* give = app.add_subcommand("like",
                                   "Like an item or an auction\n\n"
                                   "Examples:\n"
                                   "  gavel auction like lot-7\n"
                                   "  gavel auction like lot-7 500");
-  auto thing = std::make_shared<std::string>();
-  auto count = std::make_shared<std::uint64_t>(1);
+  auto* thing = app.keep<std::string>();
+  auto* count = app.keep<std::uint64_t>(1);
   constexpr std::uint64_t kMost = 1'000'000'000'000;
   give->add_option("THING", *thing, "An item or auction ID, such as lot-7")->required();
   give->add_option("N", *count, "The number of likes")
-      ->check(CLI::Range(std::uint64_t{1}, kMost).description(""))
+      ->check(args::Range(std::uint64_t{1}, kMost).description(""))
       ->capture_default_str();
-  give->callback(
-      [&context, thing, count] { context.action = [&context, thing, count] { like(context, *thing, *count); }; });
+  give->callback(context.deferred([&context, thing, count] { like(context, *thing, *count); }));
 
   auto* show = app.add_subcommand("likes",
                                   "Show like counts\n\n"
@@ -115,14 +114,11 @@ void add_like_commands(CLI::App& app, Context& context) {
                                   "  gavel auction likes\n"
                                   "  gavel auction likes lot-7\n"
                                   "  gavel auction likes lot-7 -f");
-  auto follow = std::make_shared<bool>(false);
+  auto* follow = app.keep<bool>(false);
   auto* which = show->add_option("THING", *thing, "An item or auction ID, such as lot-7");
   show->add_flag("-f,--follow", *follow, "Print each new count until you press Ctrl-C")->needs(which);
-  show->callback([&context, thing, follow] {
-    context.action = [&context, thing, follow] {
-      *follow ? follow_count(context, *thing) : show_counts(context, *thing);
-    };
-  });
+  show->callback(context.deferred(
+      [&context, thing, follow] { *follow ? follow_count(context, *thing) : show_counts(context, *thing); }));
 }
 
 }  // namespace gavel::cli

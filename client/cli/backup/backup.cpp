@@ -315,7 +315,7 @@ void backup_survivor(Context& context, const BackupOptions& options) {
 
 }  // namespace
 
-void add_backup_commands(CLI::App& app, Context& context) {
+void add_backup_commands(args::Command& app, Context& context) {
   auto* make = app.add_subcommand("backup",
                                   "Back up the cluster, or selected groups, to a file\n\n"
                                   "Examples:\n"
@@ -326,7 +326,7 @@ void add_backup_commands(CLI::App& app, Context& context) {
                                   "A full backup covers the cluster's metadata, running auctions, sales, chat,\n"
                                   "likes, accounts and the shop. If the cluster has permanently lost its quorum,\n"
                                   "use --data-dir to back up what one stopped node has.");
-  auto options = std::make_shared<BackupOptions>();
+  auto* options = app.keep<BackupOptions>();
   make->add_option("GROUP", options->groups,
                    "Back up only these: auction or sale IDs, directory, lobby, likes, shop/products, shop/customers");
   make->add_option("--to", options->file, "Write to this file, replacing it if it exists")
@@ -334,11 +334,9 @@ void add_backup_commands(CLI::App& app, Context& context) {
       ->type_name("FILE");
   make->add_option("--data-dir", options->data_dir, "Read a stopped node's data instead of the cluster")
       ->type_name("DIRECTORY");
-  make->callback([&context, options] {
-    context.action = [&context, options] {
-      options->data_dir.empty() ? backup(context, *options) : backup_survivor(context, *options);
-    };
-  });
+  make->callback(context.deferred([&context, options] {
+    options->data_dir.empty() ? backup(context, *options) : backup_survivor(context, *options);
+  }));
 }
 
 }  // namespace gavel::cli

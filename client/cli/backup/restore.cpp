@@ -261,7 +261,7 @@ void restore(Context& context, const RestoreOptions& options) {
 
 }  // namespace
 
-void add_restore_command(CLI::App& app, Context& context) {
+void add_restore_command(args::Command& app, Context& context) {
   auto* use = app.add_subcommand("restore",
                                  "Restore an auction or a sale from a backup\n\n"
                                  "Examples:\n"
@@ -273,13 +273,13 @@ void add_restore_command(CLI::App& app, Context& context) {
                                  "after the backup are lost.\n"
                                  "Exit code 1: the file is corrupt.\n"
                                  "Exit code 3: the auction still has a leader, or has closed.");
-  auto options = std::make_shared<RestoreOptions>();
+  auto* options = app.keep<RestoreOptions>();
   use->add_option("FILE", options->file, "Read this backup file")->required();
   use->add_option("AUCTION", options->auctions, "Restore these auctions or sales (default: none)");
   use->add_option("--to", options->to, "Restore onto this node (default: a surviving member, or the least busy node)")
       ->type_name("NODE");
   use->add_flag("--force", options->force, "Restore even if the group still has a leader");
-  use->callback([&context, options] { context.action = [&context, options] { restore(context, *options); }; });
+  use->callback(context.deferred([&context, options] { restore(context, *options); }));
 }
 
 }  // namespace gavel::cli

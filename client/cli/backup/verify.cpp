@@ -190,7 +190,7 @@ void verify(Context& context, const std::string& title) {
 
 }  // namespace
 
-void add_verify_command(CLI::App& app, Context& context) {
+void add_verify_command(args::Command& app, Context& context) {
   auto* command =
       app.add_subcommand("verify",
                          "Check that replicas agree and that stored data is intact\n\n"
@@ -204,9 +204,9 @@ void add_verify_command(CLI::App& app, Context& context) {
                          "an auction's hash chain and the rows of a shop database.\n"
                          "Exit code 1: the replicas differ, or the data is corrupt.\n"
                          "Exit code 5: too few replicas responded to form a quorum.");
-  auto title = std::make_shared<std::string>();
-  auto file = std::make_shared<std::string>();
-  auto data_dir = std::make_shared<std::string>();
+  auto* title = app.keep<std::string>();
+  auto* file = app.keep<std::string>();
+  auto* data_dir = app.keep<std::string>();
   auto* group = command->add_option("GROUP", *title, kNamesOfGroup);
   auto* from_file = command->add_option("--file", *file, "Check a backup or an archive file");
   from_file->excludes(group)->type_name("FILE");
@@ -215,7 +215,7 @@ void add_verify_command(CLI::App& app, Context& context) {
       ->excludes(from_file)
       ->type_name("DIRECTORY");
   command->callback([&context, title, file, data_dir] {
-    if (title->empty() && file->empty() && data_dir->empty()) throw CLI::RequiredError("GROUP or --file or --data-dir");
+    if (title->empty() && file->empty() && data_dir->empty()) args::fail_required("GROUP or --file or --data-dir");
     context.action = [&context, title, file, data_dir] {
       if (!file->empty()) return verify_file(context, *file);
       if (!data_dir->empty()) return verify_survivor(context.output(), *data_dir);

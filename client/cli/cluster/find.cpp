@@ -70,15 +70,15 @@ void find(Context& context, const std::string& duration) {
 
 }  // namespace
 
-void add_find_command(CLI::App& app, Context& context) {
+void add_find_command(args::Command& app, Context& context) {
   auto* look = app.add_subcommand("find",
                                   "Discover nodes by listening for their UDP beacons\n\n"
                                   "Examples:\n"
                                   "  gavel cluster find\n"
                                   "  gavel cluster find --duration 3s");
-  auto duration = std::make_shared<std::string>("1s");
+  auto* duration = app.keep<std::string>("1s");
   look->add_option("--duration,--for", *duration, "Listen for this long")->capture_default_str();
-  look->callback([&context, duration] { context.action = [&context, duration] { find(context, *duration); }; });
+  look->callback(context.deferred([&context, duration] { find(context, *duration); }));
 }
 
 }  // namespace gavel::cli

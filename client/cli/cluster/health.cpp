@@ -109,7 +109,7 @@ void health(Context& context, const HealthOptions& options) {
 
 }  // namespace
 
-void add_health_command(CLI::App& app, Context& context) {
+void add_health_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("health",
                                      "Check the cluster and list each problem with its fix\n\n"
                                      "Examples:\n"
@@ -122,18 +122,18 @@ void add_health_command(CLI::App& app, Context& context) {
                                      "Exit code 1: the cluster is degraded, but every group accepts requests.\n"
                                      "Exit code 5: a group has no leader, has no quorum or is stalled, or no node\n"
                                      "can report the cluster's status.");
-  auto options = std::make_shared<HealthOptions>();
+  auto* options = app.keep<HealthOptions>();
   command->add_option("--wait", options->wait, "Wait up to this long to become healthy, e.g. 30s")
       ->type_name("DURATION");
   command->add_option("--expect", options->expected, "Report a problem if there are fewer than N nodes")
-      ->check(CLI::Range(1, 10'000).description(""))
+      ->check(args::Range(1, 10'000).description(""))
       ->type_name("N");
   command->add_flag("--upgrading", options->upgrading, "Treat mixed node versions as healthy");
   command->add_option("--lag", options->most_lag, "Allow a replica to lag by up to N log entries")
-      ->check(CLI::Range(0, 1'000'000'000).description(""))
+      ->check(args::Range(0, 1'000'000'000).description(""))
       ->capture_default_str()
       ->type_name("N");
-  command->callback([&context, options] { context.action = [&context, options] { health(context, *options); }; });
+  command->callback(context.deferred([&context, options] { health(context, *options); }));
 }
 
 }  // namespace gavel::cli

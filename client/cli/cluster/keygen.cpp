@@ -88,7 +88,7 @@ void make_keys(const Context& context, const Wanted& wanted) {
 
 }  // namespace
 
-void add_keygen_command(CLI::App& app, Context& context) {
+void add_keygen_command(args::Command& app, Context& context) {
   auto* command =
       app.add_subcommand("keygen",
                          "Generate a cluster key, or derive other keys from one\n\n"
@@ -99,7 +99,7 @@ void add_keygen_command(CLI::App& app, Context& context) {
                          "  gavel cluster keygen --from cluster.key --payment pay.key --web web.key\n"
                          "  gavel cluster keygen new.key --after cluster.key\n\n"
                          "The command works offline and never overwrites a file.");
-  auto wanted = std::make_shared<Wanted>();
+  auto* wanted = app.keep<Wanted>();
   command->add_option("FILE", wanted->house,
                       "Write a new cluster key to this file, and its public key to a .pub file next to it");
   command->add_option("--after", wanted->after, "Generate a key that can replace this one while the cluster runs")
@@ -118,7 +118,7 @@ void add_keygen_command(CLI::App& app, Context& context) {
   command->add_option("--public", wanted->everybody, "Write the public key to this file")
       ->check(given)
       ->type_name("FILE");
-  command->callback([&context, wanted] { context.action = [&context, wanted] { make_keys(context, *wanted); }; });
+  command->callback(context.deferred([&context, wanted] { make_keys(context, *wanted); }));
 }
 
 }  // namespace gavel::cli

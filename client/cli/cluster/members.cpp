@@ -74,7 +74,7 @@ void members(Context& context, const std::string& title) {
 
 }  // namespace
 
-void add_members_command(CLI::App& app, Context& context) {
+void add_members_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("members",
                                      "List a group's replicas with their role and progress\n\n"
                                      "Examples:\n"
@@ -83,9 +83,9 @@ void add_members_command(CLI::App& app, Context& context) {
                                      "  gavel cluster members directory\n\n"
                                      "DURABLE and APPLIED are the last log indexes that a replica has written to disk\n"
                                      "and applied. HEARD shows whether the leader receives its heartbeats.");
-  auto title = std::make_shared<std::string>();
+  auto* title = app.keep<std::string>();
   command->add_option("GROUP", *title, kNamesOfGroup);
-  command->callback([&context, title] { context.action = [&context, title] { members(context, *title); }; });
+  command->callback(context.deferred([&context, title] { members(context, *title); }));
 }
 
 }  // namespace gavel::cli

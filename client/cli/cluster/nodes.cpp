@@ -216,18 +216,18 @@ void clients(Context& context, const std::string& only) {
 
 }  // namespace
 
-void add_node_commands(CLI::App& app, Context& context) {
+void add_node_commands(args::Command& app, Context& context) {
   app.add_subcommand("whoami",
                      "Show your name, role and bidding limit\n\n"
                      "Examples:\n"
                      "  gavel account whoami")
-      ->callback([&context] { context.action = [&context] { report(context); }; });
+      ->callback(context.deferred([&context] { report(context); }));
   app.add_subcommand("report",
                      "Show this client's identity, gateway node and sessions\n\n"
                      "Examples:\n"
                      "  gavel cluster report --as ann\n"
                      "  gavel cluster report -o json")
-      ->callback([&context] { context.action = [&context] { report(context); }; });
+      ->callback(context.deferred([&context] { report(context); }));
   app.add_subcommand("servers",
                      "List the nodes with their state and load\n\n"
                      "Examples:\n"
@@ -235,15 +235,15 @@ void add_node_commands(CLI::App& app, Context& context) {
                      "  gavel cluster nodes -o jsonl\n\n"
                      "USED and SLOTS are the number of auctions that a node hosts and can host.\n"
                      "ROOM is its client limit. MANAGER marks the leader of the metadata group.")
-      ->callback([&context] { context.action = [&context] { servers(context); }; });
+      ->callback(context.deferred([&context] { servers(context); }));
   auto* who = app.add_subcommand("clients",
                                  "List the connected clients\n\n"
                                  "Examples:\n"
                                  "  gavel cluster clients\n"
                                  "  gavel cluster clients n3 -o json");
-  auto node = std::make_shared<std::string>();
+  auto* node = app.keep<std::string>();
   who->add_option("NODE", *node, "List only this node's clients (name or uid)");
-  who->callback([&context, node] { context.action = [&context, node] { clients(context, *node); }; });
+  who->callback(context.deferred([&context, node] { clients(context, *node); }));
 }
 
 }  // namespace gavel::cli

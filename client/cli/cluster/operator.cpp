@@ -164,9 +164,9 @@ void transfer(Context& context, const std::string& title, const std::string& tex
 
 }  // namespace
 
-void add_operator_commands(CLI::App& app, Context& context) {
-  auto node = std::make_shared<std::string>();
-  auto flag = std::make_shared<bool>(false);
+void add_operator_commands(args::Command& app, Context& context) {
+  auto* node = app.keep<std::string>();
+  auto* flag = app.keep<bool>(false);
   auto* away = app.add_subcommand("drain",
                                   "Move a node's replicas and clients to other nodes\n\n"
                                   "Examples:\n"
@@ -175,15 +175,14 @@ void add_operator_commands(CLI::App& app, Context& context) {
                                   "Exit code 3: some replicas stay, because no other node has free capacity.");
   away->add_option("NODE", *node, "Drain this node (name or uid)")->required();
   away->add_flag("--no-wait", *flag, "Return as soon as draining has started");
-  away->callback(
-      [&context, node, flag] { context.action = [&context, node, flag] { drain(context, *node, !*flag); }; });
+  away->callback(context.deferred([&context, node, flag] { drain(context, *node, !*flag); }));
 
   auto* back = app.add_subcommand("undrain",
                                   "Return a drained node to service\n\n"
                                   "Examples:\n"
                                   "  gavel cluster undrain n3");
   back->add_option("NODE", *node, "Undrain this node (name or uid)")->required();
-  back->callback([&context, node] { context.action = [&context, node] { undrain(context, *node); }; });
+  back->callback(context.deferred([&context, node] { undrain(context, *node); }));
 
   auto* gone = app.add_subcommand("remove",
                                   "Remove a stopped node from the cluster permanently\n\n"
@@ -194,19 +193,17 @@ void add_operator_commands(CLI::App& app, Context& context) {
   gone->add_option("NODE", *node, "Remove this node (name or uid)")->required();
   gone->add_flag("--shrink", *flag,
                  "Remove it even if no node can take over its replicas. Its groups then tolerate fewer failures");
-  gone->callback(
-      [&context, node, flag] { context.action = [&context, node, flag] { remove(context, *node, *flag); }; });
+  gone->callback(context.deferred([&context, node, flag] { remove(context, *node, *flag); }));
 
   auto* lead = app.add_subcommand("transfer-leader",
                                   "Transfer a group's leadership to another node\n\n"
                                   "Examples:\n"
                                   "  gavel cluster transfer-leader lot-7 n3\n"
                                   "  gavel cluster transfer-leader directory n2");
-  auto group = std::make_shared<std::string>();
+  auto* group = app.keep<std::string>();
   lead->add_option("GROUP", *group, kNamesOfGroup)->required();
   lead->add_option("NODE", *node, "Make this node the leader (name or uid)")->required();
-  lead->callback(
-      [&context, group, node] { context.action = [&context, group, node] { transfer(context, *group, *node); }; });
+  lead->callback(context.deferred([&context, group, node] { transfer(context, *group, *node); }));
 }
 
 }  // namespace gavel::cli

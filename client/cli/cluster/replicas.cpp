@@ -90,15 +90,15 @@ void replicas(Context& context, const std::string& id) {
 
 }  // namespace
 
-void add_replicas_command(CLI::App& app, Context& context) {
+void add_replicas_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("replicas",
                                      "Compare an auction's bid history across its replicas\n\n"
                                      "Examples:\n"
                                      "  gavel cluster replicas lot-7\n"
                                      "  gavel cluster replicas lot-7 -o json   include every bid");
-  auto id = std::make_shared<std::string>();
+  auto* id = app.keep<std::string>();
   command->add_option("AUCTION", *id, "Compare this auction, e.g. lot-7")->required();
-  command->callback([&context, id] { context.action = [&context, id] { replicas(context, *id); }; });
+  command->callback(context.deferred([&context, id] { replicas(context, *id); }));
 }
 
 }  // namespace gavel::cli

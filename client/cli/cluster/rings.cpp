@@ -97,7 +97,7 @@ void show_rings(Context& context, const std::vector<std::string>& titles) {
 
 }  // namespace
 
-void add_ring_command(CLI::App& app, Context& context) {
+void add_ring_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("ring",
                                      "Draw each group's election ring\n\n"
                                      "Examples:\n"
@@ -106,10 +106,10 @@ void add_ring_command(CLI::App& app, Context& context) {
                                      "  gavel cluster ring directory lot-7 -o json\n\n"
                                      "[n5] marks the leader, and (n2) marks a node that is suspected to be down.\n"
                                      "The numbers show the order in which the last election's token collected votes.");
-  auto titles = std::make_shared<std::vector<std::string>>();
+  auto* titles = app.keep<std::vector<std::string>>();
   command->add_option("GROUP", *titles,
                       "Draw only these: auction or sale IDs, directory, lobby, likes, shop/products, shop/customers");
-  command->callback([&context, titles] { context.action = [&context, titles] { show_rings(context, *titles); }; });
+  command->callback(context.deferred([&context, titles] { show_rings(context, *titles); }));
 }
 
 }  // namespace gavel::cli

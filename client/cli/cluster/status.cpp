@@ -178,7 +178,7 @@ void follow_status(Context& context, const StatusOptions& options) {
 
 }  // namespace
 
-void add_status_command(CLI::App& app, Context& context) {
+void add_status_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("status",
                                      "Show the cluster's nodes, groups, leaders and problems\n\n"
                                      "Examples:\n"
@@ -187,16 +187,13 @@ void add_status_command(CLI::App& app, Context& context) {
                                      "  gavel status --follow -o json   print one JSON line every second\n"
                                      "  gavel status -o json            include each node's counters\n\n"
                                      "The command queries every node directly, so it works without a quorum.");
-  auto options = std::make_shared<StatusOptions>();
+  auto* options = app.keep<StatusOptions>();
   command->add_flag("-f,--follow", options->follow, "Refresh until Ctrl-C (in a pipe, only on changes)");
   command->add_option("--interval", options->interval, "Set the time between refreshes of --follow")
       ->capture_default_str();
   command->add_flag("--all", options->all, "Include observers and closed auctions");
-  command->callback([&context, options] {
-    context.action = [&context, options] {
-      options->follow ? follow_status(context, *options) : show_once(context, options->all);
-    };
-  });
+  command->callback(context.deferred(
+      [&context, options] { options->follow ? follow_status(context, *options) : show_once(context, options->all); }));
 }
 
 }  // namespace gavel::cli

@@ -142,20 +142,20 @@ void bidders(Context& context, const BiddersOptions& options) {
 
 }  // namespace
 
-void add_bidders_command(CLI::App& app, Context& context) {
+void add_bidders_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("bidders",
                                      "Run competing bidders and print every response\n\n"
                                      "Examples:\n"
                                      "  gavel load bids lot-7 --bidders 3 --duration 10s -o jsonl");
-  auto options = std::make_shared<BiddersOptions>();
+  auto* options = app.keep<BiddersOptions>();
   command->add_option("AUCTION", options->auction, "An auction, a sale or a lot")->required();
   command->add_option("--bidders", options->bidders, "Run this many bidders, at most 64")
-      ->check(CLI::Range(1, 64))
+      ->check(args::Range(1, 64))
       ->capture_default_str();
   command->add_option("--for", options->duration, "Run for this long")->capture_default_str();
   command->add_option("--pause", options->pause, "Pause for up to this long after each bid")->capture_default_str();
   command->add_option("--seed", options->seed, "Seed the random amounts and pauses")->capture_default_str();
-  command->callback([&context, options] { context.action = [&context, options] { bidders(context, *options); }; });
+  command->callback(context.deferred([&context, options] { bidders(context, *options); }));
 }
 
 }  // namespace gavel::cli

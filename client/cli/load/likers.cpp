@@ -91,30 +91,30 @@ void likers(Context& context, LikersOptions options) {
 
 }  // namespace
 
-void add_likers_command(CLI::App& app, Context& context) {
+void add_likers_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("likers",
                                      "Send likes and print every response\n\n"
                                      "Examples:\n"
                                      "  gavel load likes lot-7 --likers 3 --duration 10s -o jsonl\n"
                                      "  gavel load likes lot-7 --rate 500");
-  auto options = std::make_shared<LikersOptions>();
+  auto* options = app.keep<LikersOptions>();
   constexpr double kFastest = 1e6;
   command->add_option("THING", options->thing, "An item or auction ID, such as lot-7")->required();
   command->add_option("--likers", options->likers, "Run this many users, at most 64")
-      ->check(CLI::Range(1, 64))
+      ->check(args::Range(1, 64))
       ->capture_default_str();
   command->add_option("--for", options->duration, "Run for this long")->capture_default_str();
   command->add_option("--each", options->each, "Send this many likes each time")
-      ->check(CLI::Range(1U, likes::kMostAtOnce).description(""))
+      ->check(args::Range(1U, likes::kMostAtOnce).description(""))
       ->capture_default_str();
   command
       ->add_option("--rate", options->rate,
                    "Like this many times a second for each user, in batches if needed (default: after each response)")
-      ->check(CLI::Range(0.001, kFastest).description(""))
+      ->check(args::Range(0.001, kFastest).description(""))
       ->check([](const std::string& text) {
         return text.find_first_of("nN") == std::string::npos ? "" : text + " is not a valid rate";
       });
-  command->callback([&context, options] { context.action = [&context, options] { likers(context, *options); }; });
+  command->callback(context.deferred([&context, options] { likers(context, *options); }));
 }
 
 }  // namespace gavel::cli

@@ -5,10 +5,10 @@
 namespace gavel::cli {
 namespace {
 
-std::string top_level_names(const CLI::App& app, bool hidden) {
+std::string top_level_names(const args::Command& app, bool hidden) {
   std::vector<std::string> names;
-  for (const CLI::App* command : app.get_subcommands({}))
-    if (command->get_group().empty() == hidden) names.push_back(command->get_name());
+  for (const args::Command* command : app.subcommands())
+    if (command->is_hidden() == hidden) names.push_back(command->get_name());
   return joined(names, " ");
 }
 
@@ -22,16 +22,16 @@ std::string cases_of_spellings() {
   return cases;
 }
 
-std::vector<std::string> options_of(const CLI::App& app) {
+std::vector<std::string> options_of(const args::Command& app) {
   std::vector<std::string> names;
-  for (const CLI::Option* option : app.get_options())
+  for (const args::Option* option : app.get_options())
     for (const std::string& name : option->get_lnames())
       if (name != kHiddenOptionName) names.push_back("--" + name);
   return names;
 }
 
 /// "-o|--output": as a pattern of `case`.
-std::string pattern_of(const CLI::Option& option) {
+std::string pattern_of(const args::Option& option) {
   std::vector<std::string> names;
   for (const std::string& name : option.get_snames()) names.push_back("-" + name);
   for (const std::string& name : option.get_lnames()) names.push_back("--" + name);
@@ -39,19 +39,19 @@ std::string pattern_of(const CLI::Option& option) {
 }
 
 /// For each option of which the words are known that it takes: a branch that sets `values`.
-std::string cases_of_values(const CLI::App& app) {
+std::string cases_of_values(const args::Command& app) {
   std::string cases;
-  for (const CLI::Option* option : app.get_options())
+  for (const args::Option* option : app.get_options())
     if (const auto words = choices_of(*option); !words.empty() && !option->get_positional())
       cases += "        " + pattern_of(*option) + ") values=\"" + joined(words, " ") + "\" ;;\n";
   return cases;
 }
 
 /// The program's options that are followed by a value, which is no command.
-std::string options_with_value(const CLI::App& app) {
+std::string options_with_value(const args::Command& app) {
   std::vector<std::string> patterns;
-  for (const CLI::Option* option : app.get_options())
-    if (option->get_items_expected_max() > 0) patterns.push_back(pattern_of(*option));
+  for (const args::Option* option : app.get_options())
+    if (option->takes_value()) patterns.push_back(pattern_of(*option));
   return joined(patterns, "|");
 }
 
@@ -62,16 +62,15 @@ struct Known {
   std::string values;    ///< branches that set `values`, by the option before
 };
 
-void learn(const CLI::App& command, const std::string& name, Known& out) {
+void learn(const args::Command& command, const std::string& name, Known& out) {
   if (name.find(' ') != std::string::npos) out.commands += (out.commands.empty() ? "\"" : "|\"") + name + "\"";
   if (const auto known = cases_of_values(command); !known.empty())
     out.values += "    \"" + name + "\")\n      case $before in\n" + known + "      esac ;;\n";
   auto words = options_of(command);
-  for (const CLI::Option* option : command.get_options())
+  for (const args::Option* option : command.get_options())
     if (option->get_positional())
       for (const std::string& word : choices_of(*option)) words.push_back(word);
-  const auto under = command.get_subcommands([](const CLI::App* /*any*/) { return true; });
-  for (const CLI::App* one : under) {
+  for (const args::Command* one : command.subcommands()) {
     words.push_back(one->get_name());
     learn(*one, name + " " + one->get_name(), out);
   }
@@ -106,9 +105,9 @@ constexpr const char* kWordsOfSales = R"bash(  case $whole in
 )bash";
 
 /// Commands and options from their declarations; ids of items and auctions from the cluster, if one answers quickly.
-std::string bash_completion(CLI::App& app) {
+std::string bash_completion(args::Command& app) {
   Known known;
-  for (const CLI::App* command : app.get_subcommands({})) learn(*command, command->get_name(), known);
+  for (const args::Command* command : app.subcommands()) learn(*command, command->get_name(), known);
   return "# bash completion for gavel: source <(gavel completion bash)\n"
          "_gavel() {\n"
          "  local word=${COMP_WORDS[COMP_CWORD]} before=${COMP_WORDS[COMP_CWORD-1]}\n"
@@ -212,22 +211,20 @@ complete -c gavel -f -a '(__gavel)'
 
 }  // namespace
 
-void add_completion_command(CLI::App& app, Context& context) {
+void add_completion_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("completion",
                                      "Print a completion script for bash, zsh or fish\n\n"
                                      "Examples:\n"
                                      "  source <(gavel completion bash)\n"
                                      "  source <(gavel completion zsh)\n"
                                      "  gavel completion fish | source");
-  auto shell = std::make_shared<std::string>();
+  auto* shell = app.keep<std::string>();
   command->add_option("SHELL", *shell, "bash, zsh or fish")
       ->required()
-      ->check(CLI::IsMember({"bash", "zsh", "fish"}).description(""));
-  command->callback([&app, &context, shell] {
-    context.action = [&app, shell] {
-      std::cout << (*shell == "zsh" ? zsh_completion() : *shell == "fish" ? fish_completion() : bash_completion(app));
-    };
-  });
+      ->check(args::IsMember({"bash", "zsh", "fish"}).description(""));
+  command->callback(context.deferred([&app, shell] {
+    std::cout << (*shell == "zsh" ? zsh_completion() : *shell == "fish" ? fish_completion() : bash_completion(app));
+  }));
 }
 
 }  // namespace gavel::cli

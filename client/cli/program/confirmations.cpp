@@ -35,14 +35,14 @@ constexpr auto kConfirmations = std::to_array<Confirmation>({
     {"shop price"},
 });
 
-const Confirmation* confirmation_for(const CLI::App& command) {
+const Confirmation* confirmation_for(const args::Command& command) {
   const auto* found = std::ranges::find(kConfirmations, current_spelling(path_of(command)), &Confirmation::command);
   return found == kConfirmations.end() ? nullptr : found;
 }
 
 /// `--duration 2` is two seconds. A user who meant hours would close the lots before anyone could bid.
-std::string question_about_unit(const CLI::App& command) {
-  const CLI::Option* option = command.get_option_no_throw("--duration");
+std::string question_about_unit(const args::Command& command) {
+  const args::Option* option = command.find_option("--duration");
   if (option == nullptr || option->results().empty()) return {};
   const std::string& typed = option->results().front();
   const auto length = parse_duration(typed);
@@ -50,7 +50,7 @@ std::string question_about_unit(const CLI::App& command) {
   return "--duration " + typed + " has no unit, so it means " + typed + " seconds; continue?";
 }
 
-std::string question_for(const CLI::App& command) {
+std::string question_for(const args::Command& command) {
   const Confirmation* confirmation = confirmation_for(command);
   if (confirmation == nullptr) return {};
   if (confirmation->question.empty()) return question_about_unit(command);
@@ -60,16 +60,16 @@ std::string question_for(const CLI::App& command) {
 
 }  // namespace
 
-void offer_yes(CLI::App& command, Context& context) {
+void offer_yes(args::Command& command, Context& context) {
   if (confirmation_for(command) == nullptr) return;
   command.add_flag("--yes", context.assume_yes, "Do not prompt for confirmation");
 }
 
-void confirm_before_running(CLI::App& app, Context& context) {
+void confirm_before_running(args::Command& app, Context& context) {
   context.assume_yes = false;  // a shell keeps its context from line to line
-  // CLI11 calls this after the callback of the command, which has set the action.
+  // The parser calls this after the callback of the command, which has set the action.
   app.callback([&app, &context] {
-    const std::string question = question_for(parsed_command(app));
+    const std::string question = question_for(app.chosen());
     if (question.empty() || !context.action) return;
     context.action = [&context, question, action = std::move(context.action)] {
       confirm(context, question);

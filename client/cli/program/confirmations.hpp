@@ -6,8 +6,8 @@
 namespace gavel::cli {
 
 /// Adds `--yes` to the command if it may prompt.
-void offer_yes(CLI::App& command, Context& context);
+void offer_yes(args::Command& command, Context& context);
 /// After `app` has parsed such a command, Context::action prompts before it runs the command.
-void confirm_before_running(CLI::App& app, Context& context);
+void confirm_before_running(args::Command& app, Context& context);
 
 }  // namespace gavel::cli

@@ -102,7 +102,7 @@ constexpr auto kNewNouns = std::to_array<Noun>({
      "The bids, messages and likes are real. Do not use these commands in production."},
 });
 
-void declare_released_commands(CLI::App& app, Context& context) {
+void declare_released_commands(args::Command& app, Context& context) {
   for (const auto declare :
        {add_item_commands,    add_auction_commands, add_bid_commands,      add_chat_command,      add_say_commands,
         add_room_commands,    add_like_commands,    add_sale_commands,     add_account_commands,  add_house_command,
@@ -113,33 +113,31 @@ void declare_released_commands(CLI::App& app, Context& context) {
     declare(app, context);
 }
 
-/// Moves one command from its released place in `spare` to its noun in `app`.
-void place_under_noun(CLI::App& app, CLI::App& spare, const Spelling& spelling) {
-  const auto from = CLI::detail::split(std::string(spelling.released), ' ');
-  const auto to = CLI::detail::split(std::string(spelling.current), ' ');
-  CLI::App* parent = from.size() == 1 ? &spare : spare.get_subcommand(from.front());
-  const CLI::App_p command = parent->get_subcommand_ptr(from.back());
-  parent->remove_subcommand(command.get());
-  app.get_subcommand(to.front())->add_subcommand(command)->name(to.back());
+/// The first word, and the second if there is one.
+std::pair<std::string_view, std::string_view> split_path(std::string_view path) {
+  const auto space = path.find(' ');
+  return {path.substr(0, space), space == std::string_view::npos ? "" : path.substr(space + 1)};
 }
 
-/// CLI11 has no call that adds a name to an option. The option itself is not const, so the cast is safe.
-void add_option_name(const std::vector<std::string>& names, const char* name) {
-  auto& changed = const_cast<std::vector<std::string>&>(names);
-  if (std::ranges::find(changed, name) == changed.end()) changed.insert(changed.begin(), name);
+/// Moves one command from its released place in `spare` to its noun in `app`.
+void place_under_noun(args::Command& app, args::Command& spare, const Spelling& spelling) {
+  const auto [noun, verb] = split_path(spelling.current);
+  const auto [first, second] = split_path(spelling.released);
+  args::Command* command = spare.find_subcommand(first);
+  app.find_subcommand(noun)->adopt(second.empty() ? *command : *command->find_subcommand(second), verb);
 }
 
 /// Gives the options of all commands the same names for the same things.
-void unify_options(CLI::App& command, Context& context) {
+void unify_options(args::Command& command, Context& context) {
   offer_yes(command, context);
-  for (const CLI::Option* option : command.get_options()) {
+  for (args::Option* option : command.get_options()) {
     if (option->get_lnames() == std::vector{std::string(kHiddenOptionName)})
-      add_option_name(option->get_lnames(), option->get_type_name().starts_with("NAME") ? "bidder" : "duration");
-    if (option->check_lname("accept")) add_option_name(option->get_lnames(), "yes");
-    if (option->check_lname("yes")) add_option_name(option->get_snames(), "y");
-    if (option->check_lname("follow")) add_option_name(option->get_snames(), "f");
+      option->add_name(option->get_type_name().starts_with("NAME") ? "bidder" : "duration");
+    if (option->check_lname("accept")) option->add_name("yes");
+    if (option->check_lname("yes")) option->add_name("y");
+    if (option->check_lname("follow")) option->add_name("f");
   }
-  for (CLI::App* below : command.get_subcommands({})) unify_options(*below, context);
+  for (args::Command* below : command.subcommands()) unify_options(*below, context);
 }
 
 std::string respelled(const std::string& path, std::string_view Spelling::*from, std::string_view Spelling::*to) {
@@ -161,50 +159,41 @@ std::string released_spelling(const std::string& path) {
   return respelled(path, &Spelling::current, &Spelling::released);
 }
 
-std::string path_of(const CLI::App& command) {
+std::string path_of(const args::Command& command) {
   std::string path;
-  for (const CLI::App* at = &command; at->get_parent() != nullptr; at = at->get_parent())
+  for (const args::Command* at = &command; at->get_parent() != nullptr; at = at->get_parent())
     path.insert(0, path.empty() ? at->get_name() : at->get_name() + " ");
   return path;
 }
 
-const CLI::App& parsed_command(const CLI::App& app) {
-  const CLI::App* at = &app;
-  while (!at->get_subcommands().empty()) at = at->get_subcommands().front();
-  return *at;
-}
-
-std::string first_argument(const CLI::App& command) {
-  for (const CLI::Option* option : command.get_options())
+std::string first_argument(const args::Command& command) {
+  for (const args::Option* option : command.get_options())
     if (option->get_positional()) return option->results().empty() ? "" : option->results().front();
   return {};
 }
 
-const CLI::App* find_command(const CLI::App& app, const std::vector<std::string>& path) {
-  const CLI::App* at = &app;
-  for (const std::string& name : path) {
-    const auto named = at->get_subcommands([&](const CLI::App* one) { return one->check_name(name); });
-    if (named.empty()) return nullptr;
-    at = named.front();
-  }
+const args::Command* find_command(const args::Command& app, const std::vector<std::string>& path) {
+  const args::Command* at = &app;
+  for (const std::string& name : path)
+    if (at != nullptr) at = at->find_subcommand(name);
   return at;
 }
 
-void add_commands(CLI::App& app, Context& context) {
-  app.formatter(help_formatter());
+void add_commands(args::Command& app, Context& context) {
+  app.formatter(help_page);
   app.set_help_flag("-h,--help", "Show this help");
   declare_released_commands(app, context);
   for (const Noun& noun : kNewNouns) app.add_subcommand(noun.name, noun.description)->require_subcommand(1);
 
-  // A CLI11 command has one parent, so the second spelling needs a second declaration.
-  CLI::App spare;
-  spare.require_subcommand(1)->fallthrough()->formatter(app.get_formatter());
+  // A command has one parent, so the second spelling needs a second declaration.
+  args::Command& spare = *app.keep<args::Command>();
+  spare.require_subcommand(1)->fallthrough();
   spare.set_help_flag("-h,--help", "Show this help");
   declare_released_commands(spare, context);
   for (const Spelling& spelling : kSpellings) place_under_noun(app, spare, spelling);
 
-  for (CLI::App* command : app.get_subcommands({}))
-    if (!is_in_overview(command->get_name())) command->group("");
+  for (args::Command* command : app.subcommands())
+    if (!is_in_overview(command->get_name())) command->hide();
   unify_options(app, context);
   confirm_before_running(app, context);
 }

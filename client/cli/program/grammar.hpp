@@ -2,11 +2,12 @@
 // them under their nouns, and the released spellings remain as hidden aliases.
 #pragma once
 
-#include <CLI/CLI.hpp>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "common/args/args.hpp"
 
 namespace gavel::cli {
 
@@ -22,13 +23,11 @@ std::string current_spelling(const std::string& path);
 std::string released_spelling(const std::string& path);
 
 /// Without the name of the program: "auction item add".
-std::string path_of(const CLI::App& command);
-/// The innermost command of the line that `app` has parsed.
-const CLI::App& parsed_command(const CLI::App& app);
+std::string path_of(const args::Command& command);
 /// The value of the command's first argument; empty if it has none.
-std::string first_argument(const CLI::App& command);
+std::string first_argument(const args::Command& command);
 /// The command at that path below `app`, or null.
-const CLI::App* find_command(const CLI::App& app, const std::vector<std::string>& path);
+const args::Command* find_command(const args::Command& app, const std::vector<std::string>& path);
 
 /// `--for` still works, but help and completion offer `--duration` or `--bidder`.
 inline constexpr std::string_view kHiddenOptionName = "for";

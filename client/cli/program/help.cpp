@@ -84,13 +84,13 @@ std::string wrapped_description(const std::string& description) {
   return out;
 }
 
-std::string option_entry(const CLI::Option& option) {
+std::string option_entry(const args::Option& option) {
   std::vector<std::string> names;
   for (const std::string& name : option.get_snames()) names.push_back("-" + name);
   for (const std::string& name : option.get_lnames())
     if (name != kHiddenOptionName) names.push_back("--" + name);
-  std::string typed = option.get_positional() ? option.get_name(true) : joined(names, ",");
-  if (!option.get_positional() && option.get_items_expected_max() > 0) {
+  std::string typed = option.get_positional() ? option.get_name() : joined(names, ",");
+  if (!option.get_positional() && option.takes_value()) {
     const std::string type = option.get_type_name();
     const std::string kind = type.starts_with("HOST:PORT") ? "HOST:PORT" : type.substr(0, type.find(':'));
     typed += " " + (option.check_lname("duration") ? "DURATION" : kind == "UINT" || kind == "FLOAT" ? "N" : kind);
@@ -117,67 +117,51 @@ std::set<std::string> relevant_global_options(const std::string& path) {
   return names;
 }
 
-class HelpFormatter final : public CLI::Formatter {
- public:
-  HelpFormatter() { label("SUBCOMMAND", "COMMAND"); }
+std::string alias_note(const args::Command& command) {
+  const std::string path = path_of(command);
+  const std::string current = path == "buyer" || path == "seller" ? "shop" : current_spelling(path);
+  return current == path || is_in_overview(path) ? "" : "\nThe current spelling is: gavel " + current + "\n";
+}
 
-  std::string make_help(const CLI::App* command, std::string name, CLI::AppFormatMode /*mode*/) const override {
-    std::string page = wrapped_description(command->get_description()) + alias_note(*command) + "\n" +
-                       make_usage(command, std::move(name));
-    page += help_list("Positionals", options_of(*command, true));
-    page += command->get_parent() == nullptr ? overview(*command) : help_list("Commands", commands_of(*command));
-    page += help_list("Options", options_of(*command, false));
-    page += help_list("Global options", global_options_of(*command));
-    return command->get_footer().empty() ? page : page + "\n" + wrapped_description(command->get_footer());
+std::string option_entries(const args::Command& command, bool positional) {
+  std::string entries;
+  for (const args::Option* option : command.get_options())
+    if (option->get_positional() == positional) entries += option_entry(*option);
+  return entries;
+}
+
+std::string command_entries(const args::Command& command) {
+  std::string entries;
+  for (const args::Command* below : command.subcommands()) {
+    const std::string about = below->get_description();
+    entries += help_entry(below->get_name(), about.substr(0, about.find('\n')));
   }
+  return entries;
+}
 
- private:
-  static std::string alias_note(const CLI::App& command) {
-    const std::string path = path_of(command);
-    const std::string current = path == "buyer" || path == "seller" ? "shop" : current_spelling(path);
-    return current == path || is_in_overview(path) ? "" : "\nThe current spelling is: gavel " + current + "\n";
-  }
+std::string overview_entries(const args::Command& app) {
+  std::string commands;
+  std::string nouns;
+  for (const OverviewLine& line : kOverview)
+    if (find_command(app, {line.name}) != nullptr)
+      (line.is_noun ? nouns : commands) += help_entry(line.name, line.summary);
+  return help_list("Common commands", commands) + help_list("Command groups (gavel NOUN VERB)", nouns);
+}
 
-  static std::string options_of(const CLI::App& command, bool positional) {
-    std::string entries;
-    for (const CLI::Option* option : command.get_options())
-      if (option->get_positional() == positional && !option->get_group().empty()) entries += option_entry(*option);
-    return entries;
-  }
+std::string global_options_of(const args::Command& command) {
+  if (command.get_parent() == nullptr || !command.subcommands().empty()) return {};
+  const args::Command* app = &command;
+  while (app->get_parent() != nullptr) app = app->get_parent();
+  const auto relevant = relevant_global_options(current_spelling(path_of(command)));
+  std::string entries;
+  for (const args::Option* option : app->get_options())
+    if (relevant.contains(option->get_name())) entries += option_entry(*option);
+  return entries;
+}
 
-  static std::string commands_of(const CLI::App& command) {
-    std::string entries;
-    for (const CLI::App* below : command.get_subcommands({})) {
-      const std::string about = below->get_description();
-      entries += help_entry(below->get_name(), about.substr(0, about.find('\n')));
-    }
-    return entries;
-  }
-
-  static std::string overview(const CLI::App& app) {
-    std::string commands;
-    std::string nouns;
-    for (const OverviewLine& line : kOverview)
-      if (find_command(app, {line.name}) != nullptr)
-        (line.is_noun ? nouns : commands) += help_entry(line.name, line.summary);
-    return help_list("Common commands", commands) + help_list("Command groups (gavel NOUN VERB)", nouns);
-  }
-
-  static std::string global_options_of(const CLI::App& command) {
-    if (command.get_parent() == nullptr || !command.get_subcommands({}).empty()) return {};
-    const CLI::App* app = &command;
-    while (app->get_parent() != nullptr) app = app->get_parent();
-    const auto relevant = relevant_global_options(current_spelling(path_of(command)));
-    std::string entries;
-    for (const CLI::Option* option : app->get_options())
-      if (relevant.contains(option->get_name())) entries += option_entry(*option);
-    return entries;
-  }
-};
-
-void print_help(const CLI::App& app, const std::vector<std::string>& path) {
+void print_help(const args::Command& app, const std::vector<std::string>& path) {
   const std::string program = app.get_name().empty() ? "" : app.get_name() + " ";  // none within the shell
-  const CLI::App* command = find_command(app, path);
+  const args::Command* command = find_command(app, path);
   if (command == nullptr) {
     std::vector<std::string> known = path;
     std::string unknown;
@@ -188,37 +172,40 @@ void print_help(const CLI::App& app, const std::vector<std::string>& path) {
     const std::string wrong = unknown_command(*find_command(app, known), unknown);
     fail_with(Exit::usage, wrong.ends_with('?') ? wrong : wrong + "; see " + program + "help");
   }
-  // App::help() would describe the command that was parsed, which is `help` itself.
-  std::cout << app.get_formatter()->make_help(command, path.empty() ? app.get_name() : program + path_of(*command),
-                                              CLI::AppFormatMode::Normal);
+  std::cout << help_page(*command, command->path());
 }
 
 }  // namespace
 
-std::shared_ptr<CLI::FormatterBase> help_formatter() { return std::make_shared<HelpFormatter>(); }
+std::string help_page(const args::Command& command, const std::string& path) {
+  std::string page = wrapped_description(command.get_description()) + alias_note(command) + "\n" + command.usage(path);
+  page += help_list("Positionals", option_entries(command, true));
+  page += command.get_parent() == nullptr ? overview_entries(command) : help_list("Commands", command_entries(command));
+  page += help_list("Options", option_entries(command, false));
+  page += help_list("Global options", global_options_of(command));
+  return command.get_footer().empty() ? page : page + "\n" + wrapped_description(command.get_footer());
+}
 
 bool is_in_overview(const std::string& name) {
   return std::ranges::any_of(kOverview, [&](const OverviewLine& line) { return name == line.name; });
 }
 
-void add_help_command(CLI::App& app, Context& context) {
+void add_help_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("help",
                                      "Show the help of a command\n\n"
                                      "Examples:\n"
                                      "  gavel help bid\n"
                                      "  gavel help sale import");
-  auto path = std::make_shared<std::vector<std::string>>();
+  auto* path = app.keep<std::vector<std::string>>();
   command->add_option("COMMAND", *path, "The command (default: list all commands)");
-  command->callback([&app, &context, path] { context.action = [&app, path] { print_help(app, *path); }; });
+  command->callback(context.deferred([&app, path] { print_help(app, *path); }));
 }
 
-void add_version_command(CLI::App& app, Context& context) {
+void add_version_command(args::Command& app, Context& context) {
   app.add_subcommand("version", "Print the version\n\nExamples:\n  gavel version\n  gavel version -o json")
-      ->callback([&context] {
-        context.action = [&context] {
-          context.output().record({{"version", kVersion}}, std::string("gavel ") + kVersion);
-        };
-      });
+      ->callback(context.deferred([&context] {
+        context.output().record({{"version", kVersion}}, std::string("gavel ") + kVersion);
+      }));
 }
 
 }  // namespace gavel::cli

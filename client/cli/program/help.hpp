@@ -1,13 +1,13 @@
 // The help of `gavel`: an overview that fits one screen, and a page for each command.
 #pragma once
 
-#include <CLI/CLI.hpp>
-#include <memory>
 #include <string>
+
+#include "common/args/args.hpp"
 
 namespace gavel::cli {
 
-std::shared_ptr<CLI::FormatterBase> help_formatter();
+std::string help_page(const args::Command& command, const std::string& path);
 /// Whether the overview lists this top-level command. The others are hidden aliases.
 bool is_in_overview(const std::string& name);
 

@@ -31,6 +31,12 @@ constexpr const char* kExitCodes =
 
 }  // namespace
 
+std::function<void()> Context::deferred(const std::function<void()>& work) {
+  return [this, work] {
+    if (!action) action = work;
+  };
+}
+
 int run_program(int argc, char** argv) {
   bus::keep_standard_streams();
   std::setlocale(LC_ALL, "");
@@ -40,7 +46,7 @@ int run_program(int argc, char** argv) {
   std::setlocale(LC_NUMERIC, "C");
 
   Context context;
-  CLI::App app(kAboutProgram, "gavel");
+  args::Command app(kAboutProgram, "gavel");
   app.set_version_flag("--version", std::string("gavel ") + kVersion, "Print the version");
   app.require_subcommand(1);
   app.fallthrough();
@@ -59,7 +65,7 @@ int run_program(int argc, char** argv) {
   try {
     const auto cluster = wire::checked_cluster_name(context.settings.cluster);
     if (!cluster) fail_with(Exit::usage, "--cluster: " + cluster.error().message);
-    const std::string command = current_spelling(path_of(parsed_command(app)));
+    const std::string command = current_spelling(path_of(app.chosen()));
     if (command == "cluster keygen" || command == "version")
       context.settings.key.clear();  // GAVEL_KEY may name what it is to make
     if (const auto checked = check_key(context.settings); !checked) fail_with(checked.error());

@@ -3,7 +3,7 @@
 
 namespace gavel::cli {
 
-/// Returns the exit code. It is compiled with the commands, so that the option parser is compiled once.
+/// Returns the exit code.
 int run_program(int argc, char** argv);
 
 }  // namespace gavel::cli

@@ -13,12 +13,12 @@ namespace {
 /// Looks up the argument of a command that has failed.
 class KindAdvice {
  public:
-  KindAdvice(const CLI::App& app, Context& context)
+  KindAdvice(const args::Command& app, Context& context)
       : app_(app),
         context_(context),
-        path_(current_spelling(path_of(parsed_command(app)))),
+        path_(current_spelling(path_of(app.chosen()))),
         verb_(path_.substr(path_.rfind(' ') + 1)),
-        typed_(first_argument(parsed_command(app))) {}
+        typed_(first_argument(app.chosen())) {}
 
   /// Empty if the argument is of the right kind, or of none.
   std::string advice(Exit code) {
@@ -79,7 +79,7 @@ class KindAdvice {
     return gavel::quoted(typed_) + " is a single auction, not a sale; run: " + command;
   }
 
-  const CLI::App& app_;
+  const args::Command& app_;
   Context& context_;
   std::string path_;
   std::string verb_;
@@ -88,7 +88,7 @@ class KindAdvice {
 
 }  // namespace
 
-void run_action(const CLI::App& app, Context& context) {
+void run_action(const args::Command& app, Context& context) {
   try {
     context.action();
   } catch (Failure& failure) {

@@ -7,6 +7,6 @@ namespace gavel::cli {
 
 /// Runs Context::action for the line that `app` has parsed. If the command fails because its argument is of another
 /// kind, the Failure keeps its exit code, and its message names the right command.
-void run_action(const CLI::App& app, Context& context);
+void run_action(const args::Command& app, Context& context);
 
 }  // namespace gavel::cli

@@ -17,7 +17,7 @@ void chat_in(Context& context, const ChatOptions& options) {
 
 }  // namespace
 
-void add_chat_command(CLI::App& app, Context& context) {
+void add_chat_command(args::Command& app, Context& context) {
   auto* command =
       app.add_subcommand("chat",
                          "Chat interactively in a room\n\n"
@@ -27,12 +27,12 @@ void add_chat_command(CLI::App& app, Context& context) {
                          "  gavel room chat @friends    a private room\n"
                          "  gavel room chat lobby --history 50 -o jsonl < messages.txt\n\n"
                          "Press Enter to send a message, and Ctrl-D to leave. Type /help for more commands.");
-  auto options = std::make_shared<ChatOptions>();
+  auto* options = app.keep<ChatOptions>();
   command->add_option("ROOM", options->room, "lobby, an auction or sale ID, or @name")->required();
   command->add_option("--history", options->history, "Show this many earlier messages")
-      ->check(CLI::Range(0U, chat::kMostKept).description(""))
+      ->check(args::Range(0U, chat::kMostKept).description(""))
       ->capture_default_str();
-  command->callback([&context, options] { context.action = [&context, options] { chat_in(context, *options); }; });
+  command->callback(context.deferred([&context, options] { chat_in(context, *options); }));
 }
 
 }  // namespace gavel::cli

@@ -62,26 +62,25 @@ void rules(Context& context, const RoomOptions& options) {
   context.output().record(row(place.room, now), describe(place.room, now));
 }
 
-void add_moderating(CLI::App& room, Context& context, const std::string& name, const std::string& about,
+void add_moderating(args::Command& room, Context& context, const std::string& name, const std::string& about,
                     const std::string& example, MakeCommand make) {
   auto* command = room.add_subcommand(name, about + "\n\nExamples:\n  gavel room " + example);
-  auto options = std::make_shared<RoomOptions>();
+  auto* options = room.keep<RoomOptions>();
   command->add_option("ROOM", options->room, "lobby, an auction or sale ID, or @name")->required();
   command->add_option("NAME", options->name, "The user")->required();
   if (name == "mute")
     command->add_option("--for", options->length, "Mute the user for this long")->capture_default_str();
   if (name == "moderator") command->add_flag("--off", options->off, "Remove the user as a moderator");
-  command->callback(
-      [&context, options, make] { context.action = [&context, options, make] { moderate(context, *options, make); }; });
+  command->callback(context.deferred([&context, options, make] { moderate(context, *options, make); }));
 }
 
-void add_rules(CLI::App& room, Context& context) {
+void add_rules(args::Command& room, Context& context) {
   auto* command = room.add_subcommand("rules",
                                       "Show or change a room's limits\n\n"
                                       "Examples:\n"
                                       "  gavel room rules lobby\n"
                                       "  gavel room rules @friends --keep 500 --pace 200ms");
-  auto options = std::make_shared<RoomOptions>();
+  auto* options = room.keep<RoomOptions>();
   command->add_option("ROOM", options->room, "lobby, an auction or sale ID, or @name")->required();
   command->add_option("--keep", options->keep, "Keep this many messages as history, at most 1000");
   command->add_option("--bytes", options->bytes, "Limit a message to this many bytes, at most 4096");
@@ -91,12 +90,12 @@ void add_rules(CLI::App& room, Context& context) {
       ->type_name("DURATION");
   command->add_option("--lease", options->lease, "Remove a member whose client is silent for this long, such as 90s")
       ->type_name("DURATION");
-  command->callback([&context, options] { context.action = [&context, options] { rules(context, *options); }; });
+  command->callback(context.deferred([&context, options] { rules(context, *options); }));
 }
 
 }  // namespace
 
-void add_room_commands(CLI::App& app, Context& context) {
+void add_room_commands(args::Command& app, Context& context) {
   auto* room = app.add_subcommand("room",
                                   "Chat, and moderate chat rooms\n\n"
                                   "Examples:\n"
@@ -108,9 +107,9 @@ void add_room_commands(CLI::App& app, Context& context) {
   for (const std::string verb : {"open", "add"}) {
     const std::string about = verb == "add" ? "Create a private room" : "Create a private room (same as add)";
     auto* open = room->add_subcommand(verb, about + "\n\nExamples:\n  gavel room " + verb + " @friends");
-    auto name = std::make_shared<std::string>();
+    auto* name = app.keep<std::string>();
     open->add_option("ROOM", *name, "The room's name, starting with @")->required();
-    open->callback([&context, name] { context.action = [&context, name] { open_room(context, *name); }; });
+    open->callback(context.deferred([&context, name] { open_room(context, *name); }));
   }
   add_moderating(*room, context, "invite", "Invite a user to a private room", "invite @friends ben",
                  [](const RoomOptions& o, const chat::Speaker& who) -> chat::Command {

@@ -73,31 +73,30 @@ void list_rooms(Context& context) {
 
 }  // namespace
 
-void add_say_commands(CLI::App& app, Context& context) {
+void add_say_commands(args::Command& app, Context& context) {
   auto* speak = app.add_subcommand("say",
                                    "Send one message to a room\n\n"
                                    "Examples:\n"
                                    "  gavel room say lobby hello everybody\n"
                                    "  gavel room say lot-7 \"is the lamp brass?\" --as ann");
-  auto room = std::make_shared<std::string>();
-  auto words = std::make_shared<std::vector<std::string>>();
+  auto* room = app.keep<std::string>();
+  auto* words = app.keep<std::vector<std::string>>();
   speak->add_option("ROOM", *room, "lobby, an auction or sale ID, or @name")->required();
   speak->add_option("TEXT", *words, "The message")->required();
-  speak->callback(
-      [&context, room, words] { context.action = [&context, room, words] { say(context, *room, *words); }; });
+  speak->callback(context.deferred([&context, room, words] { say(context, *room, *words); }));
 
   auto* present = app.add_subcommand("who",
                                      "Show a room's members and replicas\n\n"
                                      "Examples:\n"
                                      "  gavel room show lobby");
   present->add_option("ROOM", *room, "lobby, an auction or sale ID, or @name")->required();
-  present->callback([&context, room] { context.action = [&context, room] { who_is_in(context, *room); }; });
+  present->callback(context.deferred([&context, room] { who_is_in(context, *room); }));
 
   app.add_subcommand("rooms",
                      "List the rooms that you can join\n\n"
                      "Examples:\n"
                      "  gavel room list")
-      ->callback([&context] { context.action = [&context] { list_rooms(context); }; });
+      ->callback(context.deferred([&context] { list_rooms(context); }));
 }
 
 }  // namespace gavel::cli

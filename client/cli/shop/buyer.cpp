@@ -54,7 +54,7 @@ void show_lines(Context& context, const std::vector<customers::CartLine>& lines,
   const auto cart = rows_of_cart(lines, items);
   context.output().list(cart_section(cart));
   if (const auto total = total_of(cart); !total.empty())
-    context.output().text(total + " for what is available; buy it with: gavel shop buy");
+    context.output().text("total for the items in stock: " + total + "; buy them with: gavel shop buy");
 }
 
 void show_cart(Context& context) {
@@ -96,19 +96,19 @@ void give_feedback(Context& context, std::uint64_t item, bool up) {
                           "you gave a thumbs " + std::string(up ? "up" : "down") + " for item " + std::to_string(item));
 }
 
-void add_cart_line(CLI::App& cart, Context& context, const std::string& name, const std::string& about,
+void add_cart_line(args::Command& cart, Context& context, const std::string& name, const std::string& about,
                    void (*run)(Context&, const customers::CartLine&)) {
   auto* command = cart.add_subcommand(name, about + "\n\nExamples:\n  gavel shop cart " + name +
                                                 " 7\n  gavel shop cart " + name + " 7 2     two units of item 7");
-  auto line = std::make_shared<customers::CartLine>();
+  auto* line = cart.keep<customers::CartLine>();
   command->add_option("ITEM", line->item, "The item number, from gavel shop search")
       ->required()
       ->check(shop_item_number);
   command->add_option("UNITS", line->units, "The number of units")->capture_default_str();
-  command->callback([&context, line, run] { context.action = [&context, line, run] { run(context, *line); }; });
+  command->callback(context.deferred([&context, line, run] { run(context, *line); }));
 }
 
-void add_cart_commands(CLI::App& buyer, Context& context) {
+void add_cart_commands(args::Command& buyer, Context& context) {
   auto* cart = buyer.add_subcommand("cart",
                                     "Show or change your cart\n\n"
                                     "Examples:\n"
@@ -116,69 +116,65 @@ void add_cart_commands(CLI::App& buyer, Context& context) {
                                     "  gavel shop cart add 7 2\n"
                                     "  gavel shop cart save");
   cart->require_subcommand(0, 1);
-  cart->callback([&context] {
-    if (!context.action) context.action = [&context] { show_cart(context); };
-  });
+  cart->callback(context.deferred([&context] { show_cart(context); }));
   add_cart_line(*cart, context, "add", "Add units of an item to the cart", add_to_cart);
   add_cart_line(*cart, context, "remove", "Remove units of an item from the cart",
                 [](Context& in, const customers::CartLine& line) {
                   change_cart(in, [&](const auto& by) { return customers::RemoveFromCart{by, line}; });
                 });
   cart->add_subcommand("save", "Save the cart for your next login\n\nExamples:\n  gavel shop cart save")
-      ->callback([&context] {
-        context.action = [&context] { change_cart(context, [](const auto& by) { return customers::SaveCart{by}; }); };
-      });
-  cart->add_subcommand("clear", "Empty the cart\n\nExamples:\n  gavel shop cart clear")->callback([&context] {
-    context.action = [&context] { change_cart(context, [](const auto& by) { return customers::ClearCart{by}; }); };
-  });
+      ->callback(context.deferred(
+          [&context] { change_cart(context, [](const auto& by) { return customers::SaveCart{by}; }); }));
+  cart->add_subcommand("clear", "Empty the cart\n\nExamples:\n  gavel shop cart clear")
+      ->callback(context.deferred(
+          [&context] { change_cart(context, [](const auto& by) { return customers::ClearCart{by}; }); }));
   cart->add_subcommand("show", "Show the cart and what is in stock\n\nExamples:\n  gavel shop cart show")
-      ->callback([&context] { context.action = [&context] { show_cart(context); }; });
+      ->callback(context.deferred([&context] { show_cart(context); }));
 }
 
-void add_looking(CLI::App& buyer, Context& context) {
+void add_looking(args::Command& buyer, Context& context) {
   auto* find = buyer.add_subcommand("search",
                                     "Search the shop, best matches first\n\n"
                                     "Examples:\n"
                                     "  gavel shop search                 list the categories\n"
                                     "  gavel shop search lamps\n"
                                     "  gavel shop search lamps red brass");
-  auto options = std::make_shared<SearchOptions>();
+  auto* options = buyer.keep<SearchOptions>();
   find->add_option("CATEGORY", options->category, "The category, in any letter case");
   find->add_option("KEYWORD", options->keywords, "Up to 5 keywords. An item must match at least one");
   find->add_option("--most", options->most, "List at most this many items")
-      ->check(CLI::Range(std::size_t{1}, std::size_t{100'000}).description(""))
+      ->check(args::Range(std::size_t{1}, std::size_t{100'000}).description(""))
       ->capture_default_str();
-  find->callback([&context, options] { context.action = [&context, options] { search(context, *options); }; });
+  find->callback(context.deferred([&context, options] { search(context, *options); }));
 
-  auto id = std::make_shared<std::uint64_t>(0);
+  auto* id = buyer.keep<std::uint64_t>(0);
   auto* item = buyer.add_subcommand("item", "Show one item\n\nExamples:\n  gavel shop show 7");
   item->add_option("ITEM", *id, "The item number, from gavel shop search")->required()->check(shop_item_number);
-  item->callback([&context, id] { context.action = [&context, id] { show_item(context, *id); }; });
+  item->callback(context.deferred([&context, id] { show_item(context, *id); }));
 
   auto* feedback = buyer.add_subcommand("feedback",
                                         "Rate an item that you bought, once\n\n"
                                         "Examples:\n"
                                         "  gavel shop feedback 7 up\n"
                                         "  gavel shop feedback 7 down");
-  auto thumb = std::make_shared<std::string>();
+  auto* thumb = buyer.keep<std::string>();
   feedback->add_option("ITEM", *id, "The item number, from gavel shop purchases")->required()->check(shop_item_number);
-  feedback->add_option("THUMB", *thumb, "up or down")->required()->check(CLI::IsMember({"up", "down"}).description(""));
-  feedback->callback([&context, id, thumb] {
-    context.action = [&context, id, thumb] { give_feedback(context, *id, *thumb == "up"); };
-  });
+  feedback->add_option("THUMB", *thumb, "up or down")
+      ->required()
+      ->check(args::IsMember({"up", "down"}).description(""));
+  feedback->callback(context.deferred([&context, id, thumb] { give_feedback(context, *id, *thumb == "up"); }));
 }
 
 }  // namespace
 
 std::string shop_item_number(const std::string& text) {
-  std::uint64_t number = 0;
-  if (CLI::detail::lexical_cast(text, number)) return {};
+  if (args::read_unsigned(text)) return {};
   const std::string typed = harmless(text.substr(0, 40));
   return "'" + typed + "' is not the number of a shop item; find one with gavel shop search, or run: " +
          (names_lot(text) ? "gavel lot show " : "gavel auction show ") + typed;
 }
 
-void add_buyer_commands(CLI::App& app, Context& context) {
+void add_buyer_commands(args::Command& app, Context& context) {
   auto* buyer = app.add_subcommand("buyer",
                                    "Buy at fixed prices\n\n"
                                    "Examples:\n"

@@ -255,7 +255,7 @@ void list_purchases(Context& context) {
 
 }  // namespace
 
-void add_purchase_commands(CLI::App& buyer, Context& context) {
+void add_purchase_commands(args::Command& buyer, Context& context) {
   auto* buy = buyer.add_subcommand("purchase",
                                    "Buy your cart or the listed items, all or nothing\n\n"
                                    "Examples:\n"
@@ -263,20 +263,20 @@ void add_purchase_commands(CLI::App& buyer, Context& context) {
                                    "  gavel shop buy 7 9\n"
                                    "The command waits for the payment. If it is interrupted, run it again.\n"
                                    "You are charged only once.");
-  auto items = std::make_shared<std::vector<std::uint64_t>>();
+  auto* items = buyer.keep<std::vector<std::uint64_t>>();
   buy->add_option("ITEM", *items, "Buy these items, in the cart's quantity or else one each (default: the whole cart)");
-  buy->callback([&context, items] { context.action = [&context, items] { purchase(context, *items); }; });
+  buy->callback(context.deferred([&context, items] { purchase(context, *items); }));
 
   auto* settle = buyer.add_subcommand("pay",
                                       "Pay for an auction that you won\n\nExamples:\n  gavel shop pay lot-7\n"
                                       "To pay for lots of a sale, use gavel sale pay.");
-  auto auction = std::make_shared<std::string>();
+  auto* auction = buyer.keep<std::string>();
   settle->add_option("AUCTION", *auction, "Pay for this auction, such as lot-7")->required()->check(given);
-  settle->callback([&context, auction] { context.action = [&context, auction] { pay(context, *auction); }; });
+  settle->callback(context.deferred([&context, auction] { pay(context, *auction); }));
 
   buyer
       .add_subcommand("purchases", "List your purchases and their status\n\nExamples:\n  gavel shop purchases -o json")
-      ->callback([&context] { context.action = [&context] { list_purchases(context); }; });
+      ->callback(context.deferred([&context] { list_purchases(context); }));
 }
 
 }  // namespace gavel::cli

@@ -90,13 +90,13 @@ void show_rating(Context& context, const std::string& seller) {
   context.output().record(row(rating), describe(rating));
 }
 
-void add_register(CLI::App& seller, Context& context) {
+void add_register(args::Command& seller, Context& context) {
   auto* add = seller.add_subcommand("register",
                                     "Put an item up for sale at a fixed price\n\n"
                                     "Examples:\n"
                                     "  gavel shop add \"A lamp\" --category Lamps --price 25\n"
                                     "  gavel shop add \"A lamp\" --category Lamps --price 25 --keywords red,brass");
-  auto options = std::make_shared<RegisterOptions>();
+  auto* options = seller.keep<RegisterOptions>();
   add->add_option("NAME", options->name, "The item's name, up to 32 characters")->required();
   add->add_option("--category", options->category, "List the item in this category")->required()->check(given);
   add->add_option("--price", options->price, "Set the unit price, such as 25.00 or \"25.00 USD\"")->required();
@@ -105,25 +105,24 @@ void add_register(CLI::App& seller, Context& context) {
       ->delimiter(',');
   add->add_flag("--used", options->used, "Mark the item as used");
   add->add_option("--currency", options->currency, "Use this currency if the price has none (default: EUR)");
-  add->callback([&context, options] { context.action = [&context, options] { register_item(context, *options); }; });
+  add->callback(context.deferred([&context, options] { register_item(context, *options); }));
 }
 
 /// `seller price` and `seller units`.
-void add_change(CLI::App& seller, Context& context, const std::string& name, const std::string& about,
+void add_change(args::Command& seller, Context& context, const std::string& name, const std::string& about,
                 const std::string& what, const std::string& about_it,
                 void (*run)(Context&, std::uint64_t, const std::string&)) {
   auto* command = seller.add_subcommand(name, about);
-  auto item = std::make_shared<std::uint64_t>(0);
-  auto typed = std::make_shared<std::string>();
+  auto* item = seller.keep<std::uint64_t>(0);
+  auto* typed = seller.keep<std::string>();
   command->add_option("ITEM", *item, "The item number, from gavel shop list")->required()->check(shop_item_number);
   command->add_option(what, *typed, about_it)->required();
-  command->callback(
-      [&context, item, typed, run] { context.action = [&context, item, typed, run] { run(context, *item, *typed); }; });
+  command->callback(context.deferred([&context, item, typed, run] { run(context, *item, *typed); }));
 }
 
 }  // namespace
 
-void add_seller_commands(CLI::App& app, Context& context) {
+void add_seller_commands(args::Command& app, Context& context) {
   auto* seller = app.add_subcommand("seller",
                                     "Sell at fixed prices\n\n"
                                     "Examples:\n"
@@ -144,24 +143,24 @@ void add_seller_commands(CLI::App& app, Context& context) {
              "  gavel shop units 7 10     set the stock to ten",
              "UNITS", "The new stock (10), or a change (+5, -2)", change_units);
   seller->add_subcommand("items", "List the items that you sell\n\nExamples:\n  gavel shop list -o json")
-      ->callback([&context] { context.action = [&context] { list_offers(context); }; });
+      ->callback(context.deferred([&context] { list_offers(context); }));
   auto* sales = seller->add_subcommand("sales",
                                        "List your sales, their payments and your payout\n\n"
                                        "Examples:\n"
                                        "  gavel shop sales");
   sales->alias("payout");
-  sales->callback([&context] { context.action = [&context] { list_sold(context); }; });
+  sales->callback(context.deferred([&context] { list_sold(context); }));
   add_rating_command(*seller, context);
 }
 
-void add_rating_command(CLI::App& under, Context& context) {
+void add_rating_command(args::Command& under, Context& context) {
   const bool of_buyer = under.get_name() == "buyer";
   auto* rating = under.add_subcommand("rating", "Show a seller's rating\n\nExamples:\n  gavel shop rating sue");
-  auto name = std::make_shared<std::string>();
+  auto* name = under.keep<std::string>();
   rating->add_option("SELLER", *name, of_buyer ? "The seller's account" : "The seller's account (default: yours)")
       ->required(of_buyer)
       ->check(given);
-  rating->callback([&context, name] { context.action = [&context, name] { show_rating(context, *name); }; });
+  rating->callback(context.deferred([&context, name] { show_rating(context, *name); }));
 }
 
 }  // namespace gavel::cli

@@ -165,7 +165,7 @@ Exit Shell::execute(const std::string& line) {
 Exit Shell::execute(std::vector<std::string> words) {
   if (words.size() > 1 && words.front() == "gavel") words.erase(words.begin());  // as hints have it
   const Format format = context_.settings.format;
-  CLI::App app("Type any gavel command without the word gavel. Type exit or quit to leave.", "");
+  args::Command app("Type any gavel command without the word gavel. Type exit or quit to leave.", "");
   app.require_subcommand(1);
   app.fallthrough();
   add_output_option(app, context_.settings);
@@ -182,29 +182,25 @@ Exit Shell::execute(std::vector<std::string> words) {
   return parsed;
 }
 
-void Shell::add_own_commands(CLI::App& app) {
-  auto id = std::make_shared<std::string>();
+void Shell::add_own_commands(args::Command& app) {
+  auto* id = app.keep<std::string>();
   auto* unwatch = app.add_subcommand("unwatch", "Stop following an auction");
   unwatch->add_option("AUCTION", *id, "The auction ID")->required();
-  unwatch->callback([this, id] {
-    context_.action = [this, id] {
-      if (const auto auction = auction_meant(*id, context_.follower->auctions())) context_.follower->unfollow(*auction);
-    };
-  });
+  unwatch->callback(context_.deferred([this, id] {
+    if (const auto auction = auction_meant(*id, context_.follower->auctions())) context_.follower->unfollow(*auction);
+  }));
   auto* unchat = app.add_subcommand("unchat", "Leave a chat room");
   unchat->add_option("ROOM", *id, "lobby, an auction or sale ID, or @name")->required();
-  unchat->callback([this, id] {
-    context_.action = [this, id] {
-      const auto names = context_.rooms->names();
-      const std::string room = auction_meant(*id, {names.begin(), names.end()}).value_or(*id);
-      if (need(context_.rooms->leave(room, context_.settings.timeout))) {
-        need(context_.follower->listen_again(room));
-        return context_.output().text("you have left " + room);
-      }
-      fail_with(Exit::not_found, "you are not in '" + harmless(room.substr(0, directory::kMaxText)) + "'; " +
-                                     (names.empty() ? "you are in no room" : "you are in " + joined(names)));
-    };
-  });
+  unchat->callback(context_.deferred([this, id] {
+    const auto names = context_.rooms->names();
+    const std::string room = auction_meant(*id, {names.begin(), names.end()}).value_or(*id);
+    if (need(context_.rooms->leave(room, context_.settings.timeout))) {
+      need(context_.follower->listen_again(room));
+      return context_.output().text("you have left " + room);
+    }
+    fail_with(Exit::not_found, "you are not in '" + harmless(room.substr(0, directory::kMaxText)) + "'; " +
+                                   (names.empty() ? "you are in no room" : "you are in " + joined(names)));
+  }));
   add_help_command(app, context_);
   add_version_command(app, context_);
 }
@@ -260,18 +256,16 @@ void Shell::learn(const Telling& telling) {
   telling.row.value("member", true) ? void(nodes_.insert(name)) : void(nodes_.erase(name));
 }
 
-void add_shell_command(CLI::App& app, Context& context) {
+void add_shell_command(args::Command& app, Context& context) {
   app.add_subcommand("shell",
                      "Run commands interactively, with history, completion and live events\n\n"
                      "Examples:\n"
                      "  gavel shell --as ann\n"
                      "  gavel shell < commands.txt")
-      ->callback([&context] {
-        context.action = [&context] {
-          const Exit last = Shell(context.settings).run();
-          if (last != Exit::ok) fail_with(last, "");
-        };
-      });
+      ->callback(context.deferred([&context] {
+        const Exit last = Shell(context.settings).run();
+        if (last != Exit::ok) fail_with(last, "");
+      }));
 }
 
 }  // namespace gavel::cli

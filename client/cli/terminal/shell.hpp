@@ -37,7 +37,7 @@ class Shell {
   void begin_rooms();
   void listen_for_invitations();
   bool wait_for_input();
-  void add_own_commands(CLI::App& app);
+  void add_own_commands(args::Command& app);
   std::vector<std::string> complete(const std::string& before, const std::string& word);
 
   Context context_;

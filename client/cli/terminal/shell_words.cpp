@@ -61,27 +61,26 @@ Result<std::vector<std::string>> split_words(const std::string& line) {
 
 std::vector<std::string> words_after_option(const std::vector<std::string>& words) {
   if (words.empty() || !words.back().starts_with('-')) return {};
-  CLI::App app;
+  args::Command app;
   Context nothing;
   add_output_option(app, nothing.settings);
   add_commands(app, nothing);
-  const CLI::App* at = &app;
+  const args::Command* at = &app;
   for (const std::string& word : words) {
-    if (const auto* option = at->get_option_no_throw(words.back())) return choices_of(*option);
-    const auto named = at->get_subcommands([&](const CLI::App* one) { return one->check_name(word); });
-    if (!named.empty()) at = named.front();
+    if (const auto* option = at->find_option(words.back())) return choices_of(*option);
+    if (const auto* named = at->find_subcommand(word)) at = named;
   }
   return {};
 }
 
 std::vector<std::string> commands_under(const std::vector<std::string>& words) {
-  CLI::App app;
+  args::Command app;
   Context nothing;
   add_commands(app, nothing);
-  const CLI::App* at = find_command(app, words);
+  const args::Command* at = find_command(app, words);
   std::vector<std::string> names;
   if (at != nullptr && at != &app)
-    for (const CLI::App* command : at->get_subcommands({})) names.push_back(command->get_name());
+    for (const args::Command* command : at->subcommands()) names.push_back(command->get_name());
   return names;
 }
 
@@ -107,13 +106,13 @@ std::vector<std::string> words_of_sales(Cluster& cluster, const std::string& com
 
 /// The hidden aliases are offered only if nothing else begins with `word`.
 std::vector<std::string> top_level_commands(const std::string& word) {
-  CLI::App app;
+  args::Command app;
   Context nothing;
   add_commands(app, nothing);
   std::vector<std::string> listed{"exit", "help", "quit", "unchat", "unwatch", "version"};
   std::vector<std::string> hidden;
-  for (const CLI::App* command : app.get_subcommands({}))
-    (command->get_group().empty() ? hidden : listed).push_back(command->get_name());
+  for (const args::Command* command : app.subcommands())
+    (command->is_hidden() ? hidden : listed).push_back(command->get_name());
   return std::ranges::any_of(listed, [&](const std::string& name) { return name.starts_with(word); }) ? listed : hidden;
 }
 

@@ -1,10 +1,9 @@
 #include "node/process/settings/settings.hpp"
 
-#include <CLI/CLI.hpp>
 #include <charconv>
 #include <iostream>
 
-#include "common/base/typed_words.hpp"
+#include "common/args/args.hpp"
 #include "common/base/version.hpp"
 #include "common/bus/processors.hpp"
 #include "common/keys/key_file.hpp"
@@ -97,15 +96,10 @@ Result<Settings> settled(const Typed& typed, const Sources& sources) {
 
 std::variant<Settings, int> read_settings(int argc, char** argv) {
   Typed typed;
-  CLI::App app(kExamples, "gavel-node");
+  args::Command app(kExamples, "gavel-node");
   app.set_version_flag("--version", std::string("gavel-node ") + kVersion);
   const auto declared = declare_options(app, typed);
-  try {
-    take_words_as_typed(app);
-    app.parse(argc, argv);
-  } catch (const CLI::ParseError& error) {
-    return app.exit(error) == 0 ? 0 : kUsage;
-  }
+  if (const auto stop = app.parse(argc, argv)) return stop->report();
   auto sources = sources_of(declared, argc, argv);
   if (!typed.config.empty())
     if (const auto applied = apply_file(typed.config, declared, sources); !applied)

@@ -85,39 +85,38 @@ std::string convert_to_unit(std::string& text, Duration unit, bool allows_fracti
 /// Declares options, one after the other, in groups.
 class Declaration {
  public:
-  Declaration(CLI::App& app, std::vector<Declared>& all) : app_(app), all_(all) {}
+  Declaration(args::Command& app, std::vector<Declared>& all) : app_(app), all_(all) {}
 
   void group(const char* name) { group_ = name; }
 
   template <class T>
-  CLI::Option* option(const char* name, T& target, const char* help, ValueKind kind, const char* env = "") {
+  args::Option* option(const char* name, T& target, const char* help, ValueKind kind, const char* env = "") {
     return add(app_.add_option(name, target, help), name, kind, env);
   }
   /// `target` and a bare number count `unit`s.
   template <class T>
-  CLI::Option* duration(const char* name, T& target, const char* help, Duration unit, const char* env = "") {
+  args::Option* duration(const char* name, T& target, const char* help, Duration unit, const char* env = "") {
     constexpr bool kAllowsFraction = std::is_floating_point_v<T>;
-    CLI::Option* added = option(name, target, help, kAllowsFraction ? ValueKind::fraction : ValueKind::number, env);
+    args::Option* added = option(name, target, help, kAllowsFraction ? ValueKind::fraction : ValueKind::number, env);
     all_.back().takes_units = true;
-    const CLI::Validator convert([unit](std::string& text) { return convert_to_unit(text, unit, kAllowsFraction); },
-                                 "");
+    const auto convert = [unit](std::string& text) { return convert_to_unit(text, unit, kAllowsFraction); };
     return added->transform(convert)->type_name("DURATION")->capture_default_str();
   }
-  CLI::Option* flag(const char* name, bool& target, const char* help, const char* env = "") {
+  args::Option* flag(const char* name, bool& target, const char* help, const char* env = "") {
     return add(app_.add_flag(name, target, help), name, ValueKind::flag, env);
   }
   void not_in_file(const char* why) { all_.back().not_in_file = why; }
   void unset(const char* meaning) { all_.back().unset = meaning; }
 
  private:
-  CLI::Option* add(CLI::Option* option, const char* name, ValueKind kind, const char* env) {
+  args::Option* add(args::Option* option, const char* name, ValueKind kind, const char* env) {
     all_.push_back({option, std::string(name).substr(2), kind, {}, {}});
     if (*env != '\0') option->envname(env);
     if (group_ != nullptr) option->group(group_);
     return option;
   }
 
-  CLI::App& app_;
+  args::Command& app_;
   std::vector<Declared>& all_;
   const char* group_ = nullptr;
 };
@@ -189,19 +188,19 @@ void declare_node(Declaration& on, Typed& typed) {
   on.option("--priority", s.priority,
             "Set the leader election priority; the highest wins. It is fixed at the first start", number,
             "GAVEL_PRIORITY")
-      ->check(CLI::Range(0, 65535));
+      ->check(args::Range(0, 65535));
   on.unset("the value from the first start");
   on.option("--slots", s.slots, "Host replicas of at most this many auctions", number, "GAVEL_SLOTS")
-      ->check(CLI::Range(1, 10000))
+      ->check(args::Range(1, 10000))
       ->capture_default_str();
   on.option("--max-clients", s.room, "Accept at most this many clients", number, "GAVEL_MAX_CLIENTS")
-      ->check(CLI::Range(1, 1'000'000))
+      ->check(args::Range(1, 1'000'000))
       ->capture_default_str();
   on.option("--client-rate", s.client_rate,
             "Limit the requests per second of each client without an operator key; 0 is unlimited (default: 200 if a "
             "key is required, otherwise 0)",
             number, "GAVEL_CLIENT_RATE")
-      ->check(CLI::Range(0, 100'000));
+      ->check(args::Range(0, 100'000));
   on.unset("200 if a key is required, otherwise 0");
   on.option("--cpus", s.processors, "Run on these CPUs, such as 0 or 0,2-3", text, "GAVEL_CPUS")
       ->check(check_processors)
@@ -225,20 +224,20 @@ void declare_timing(Declaration& on, Typed& typed) {
   on.group("Timing (write durations with a unit, such as 60ms or 2s)");
   on.duration("--heartbeat", typed.heartbeat_ms, "Send heartbeats at this interval (bare number: milliseconds)", 1ms,
               "GAVEL_HEARTBEAT")
-      ->check(CLI::Range(5, 60'000));
+      ->check(args::Range(5, 60'000));
   on.duration("--suspect", typed.suspicion_ms,
               "Treat a node as down after this long without a heartbeat; at least three heartbeats (bare number: "
               "milliseconds)",
               1ms, "GAVEL_SUSPECT")
-      ->check(CLI::Range(15, 600'000));
+      ->check(args::Range(15, 600'000));
   on.duration("--hold-down", typed.hold_down_ms,
               "Wait this long before a higher-priority node takes over as leader (bare number: milliseconds)", 1ms,
               "GAVEL_HOLD_DOWN")
-      ->check(CLI::Range(0, 86'400'000));
+      ->check(args::Range(0, 86'400'000));
   on.duration("--replace-after", typed.replace_after_s,
               "Replace the replicas of a node that is down for this long (bare number: seconds)", 1s,
               "GAVEL_REPLACE_AFTER")
-      ->check(CLI::Range(0.0, 86'400.0))
+      ->check(args::Range(0.0, 86'400.0))
       ->check(is_a_number);
 }
 
@@ -248,20 +247,20 @@ void declare_disk(Declaration& on, Typed& typed) {
   on.option("--durability", typed.durability,
             "Sync data to disk (fsync), or keep it in memory and rejoin as a new node after a restart (memory)", text,
             "GAVEL_DURABILITY")
-      ->check(CLI::IsMember({"fsync", "memory"}))
+      ->check(args::IsMember({"fsync", "memory"}))
       ->capture_default_str();
   on.option("--if-damaged", typed.if_damaged,
             "If the data is corrupt, set it aside and join as a new node (rejoin), or exit with an error (stop)", text,
             "GAVEL_IF_DAMAGED")
-      ->check(CLI::IsMember({"rejoin", "stop"}))
+      ->check(args::IsMember({"rejoin", "stop"}))
       ->capture_default_str();
   on.duration("--retain-closed", typed.retain_closed_s,
               "Keep the logs of the 32 most recently closed auctions for this long (bare number: seconds)", 1s,
               "GAVEL_RETAIN_CLOSED")
-      ->check(CLI::Range(1, 366 * 86'400));
+      ->check(args::Range(1, 366 * 86'400));
   on.duration("--fault-sync-delay", typed.sync_delay_ms,
               "For tests, delay each disk sync by this long (bare number: milliseconds)", 1ms)
-      ->check(CLI::Range(0, 60'000));
+      ->check(args::Range(0, 60'000));
 }
 
 void declare_surroundings(Declaration& on, Typed& typed) {
@@ -270,7 +269,7 @@ void declare_surroundings(Declaration& on, Typed& typed) {
   on.group("Discovery");
   on.flag("--no-beacon", typed.no_beacon, "Turn off discovery by UDP beacon");
   on.option("--beacon-port", s.beacon_port, "Use this UDP port for beacons", number, "GAVEL_BEACON_PORT")
-      ->check(CLI::Range(1, 65535))
+      ->check(args::Range(1, 65535))
       ->capture_default_str();
   on.option("--beacon-address", s.beacon_address,
             "Send beacons to this broadcast or multicast address (default: the network's broadcast address)", text,
@@ -281,11 +280,11 @@ void declare_surroundings(Declaration& on, Typed& typed) {
   on.group("Logs and metrics");
   on.option("--log-level", s.log_level, "Set the log level; gavel cluster log-level changes it at run time", text,
             "GAVEL_LOG_LEVEL")
-      ->check(CLI::IsMember(std::vector<std::string>(kLogLevelNames.begin(), kLogLevelNames.end())))
+      ->check(args::IsMember(std::vector<std::string>(kLogLevelNames.begin(), kLogLevelNames.end())))
       ->capture_default_str();
   on.option("--log-format", typed.log_format, "Log to stderr as text, or as one JSON object per line", text,
             "GAVEL_LOG_FORMAT")
-      ->check(CLI::IsMember({"text", "json"}))
+      ->check(args::IsMember({"text", "json"}))
       ->capture_default_str();
   on.option("--metrics", s.metrics,
             "Serve Prometheus metrics at http://ADDRESS[:PORT]/metrics (default port: a free one)", text,
@@ -297,7 +296,7 @@ void declare_surroundings(Declaration& on, Typed& typed) {
 
 }  // namespace
 
-std::vector<Declared> declare_options(CLI::App& app, Typed& typed) {
+std::vector<Declared> declare_options(args::Command& app, Typed& typed) {
   std::vector<Declared> all;
   Declaration on(app, all);
   Settings& s = typed.settings;

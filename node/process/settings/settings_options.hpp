@@ -3,11 +3,11 @@
 // settings_sources.hpp.
 #pragma once
 
-#include <CLI/CLI.hpp>
 #include <cstdint>
 #include <string>
 #include <vector>
 
+#include "common/args/args.hpp"
 #include "node/process/settings/settings.hpp"
 
 namespace gavel::node {
@@ -36,7 +36,7 @@ struct Typed {
 };
 
 struct Declared {
-  CLI::Option* option = nullptr;
+  args::Option* option = nullptr;
   std::string key;  ///< "log-level"
   ValueKind kind = ValueKind::text;
   std::string not_in_file;   ///< why it may not stand in a file; empty: it may
@@ -45,6 +45,6 @@ struct Declared {
 };
 
 /// In the order of the help. `app` and `typed` outlive what is returned.
-std::vector<Declared> declare_options(CLI::App& app, Typed& typed);
+std::vector<Declared> declare_options(args::Command& app, Typed& typed);
 
 }  // namespace gavel::node

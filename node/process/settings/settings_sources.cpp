@@ -46,19 +46,6 @@ std::string example(const Declared& declared) {
   return {};
 }
 
-/// Hands the words to the option as if they had been typed; what it says against them, or nothing.
-std::string objection(CLI::Option* option, const std::vector<std::string>& words) {
-  try {
-    for (const auto& word : words) option->add_result(word);
-    option->run_callback();
-    return {};
-  } catch (const CLI::Error& error) {
-    std::string why = error.what();
-    const std::string name = option->get_name() + ": ";
-    return why.starts_with(name) ? why.substr(name.size()) : why;
-  }
-}
-
 const Declared* find(const std::vector<Declared>& declared, const std::string& key) {
   const auto at = std::find_if(declared.begin(), declared.end(), [&](const Declared& one) { return one.key == key; });
   return at == declared.end() ? nullptr : &*at;
@@ -84,7 +71,7 @@ std::string judge(const FileValue& value, const std::vector<Declared>& scratch) 
     return value.key + " is not allowed in a configuration file: " + declared->not_in_file;
   if (!fits(declared->kind, value.type) && !(declared->takes_units && value.type == Type::text))
     return value.key + " cannot be " + value.found + "; for example, write " + example(*declared);
-  auto against = objection(declared->option, value.words);
+  auto against = declared->option->supply(value.words);
   return against.empty() ? against : value.key + ": " + against;
 }
 
@@ -142,14 +129,14 @@ Sources sources_of(const std::vector<Declared>& declared, int argc, const char* 
 Result<void> apply_file(const std::string& path, const std::vector<Declared>& declared, Sources& sources) {
   const auto values = read_settings_file(path);
   if (!values) return tl::unexpected<Error>(values.error());
-  CLI::App app;
+  args::Command app;
   Typed typed;
   const auto scratch = declare_options(app, typed);  // judges every value, also those that do not count
   for (const auto& value : *values) {
     std::string place = place_of(path, value);
     if (const auto wrong = judge(value, scratch); !wrong.empty()) return fail(place.append(": ").append(wrong));
     if (sources.contains(value.key) || value.words.empty()) continue;
-    if (const auto wrong = objection(find(declared, value.key)->option, value.words); !wrong.empty())
+    if (const auto wrong = find(declared, value.key)->option->supply(value.words); !wrong.empty())
       return fail(place.append(": ").append(wrong));
     sources[value.key] = std::move(place);
   }

@@ -1,0 +1,6 @@
+# Command-line parsing for all programs. Only this library includes CLI11, which is slow to compile.
+find_package(CLI11 REQUIRED)
+
+gavel_library(gavel_args .)
+target_link_libraries(gavel_args PUBLIC gavel_base PRIVATE CLI11::CLI11)
+gavel_quickest_to_build(gavel_args)
