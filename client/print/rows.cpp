@@ -154,7 +154,8 @@ Section clients_section() {
 }
 
 std::string describe(const auction::BidRecord& bid) {
-  return harmless(bid.bidder) + " leads with " + format(bid.amount) + " (bid " + std::to_string(bid.ordinal) + ")";
+  return harmless(bid.bidder) + " is the high bidder at " + format(bid.amount) + " (bid " +
+         std::to_string(bid.ordinal) + ")";
 }
 
 std::string describe(const std::string& auction, const auction::Outcome& outcome) {

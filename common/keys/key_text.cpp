@@ -26,16 +26,16 @@ struct Kind {
 };
 
 constexpr std::array<Kind, 5> kKinds{{
-    {Holder::nodes, "gavel house key", "the house's key",
+    {Holder::nodes, "gavel house key", "a cluster key",
      "Anyone with this file can run a node and read all cluster traffic. Keep it readable by the nodes only."},
-    {Holder::operators, "gavel operators key", "an operators' key",
+    {Holder::operators, "gavel operators key", "an operator key",
      "Anyone with this file can operate the cluster. Keep it readable by its owner only."},
-    {Holder::payments, "gavel payments key", "a payment service's key",
+    {Holder::payments, "gavel payments key", "a payment key",
      "Anyone with this file can act as the cluster's payment service. Keep it readable by its owner only."},
-    {Holder::web, "gavel web key", "a web server's key",
+    {Holder::web, "gavel web key", "a web key",
      "Anyone with this file can send requests on behalf of any number of visitors. Keep it readable by its owner "
      "only."},
-    {Holder::everybody, "gavel public key", "a house's public key", "This file is public. Bidders need it to connect."},
+    {Holder::everybody, "gavel public key", "a public key", "This file is public. Bidders need it to connect."},
 }};
 
 const Kind& kind_of(Holder holder) {

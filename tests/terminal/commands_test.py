@@ -292,7 +292,7 @@ class Commands(unittest.TestCase):
         shell.type("bid shown 30.")
         shell.wait_for("30.")
         self.gavel("bid", "shown", "25", "--as", "bob")
-        shell.wait_for("bob leads with 25.00 EUR")
+        shell.wait_for("bob is the high bidder at 25.00 EUR")
         shell.wait_for("bid shown 30.")
         shell.type("50\r")
         shell.wait_for("30.50 EUR leads")
@@ -320,7 +320,7 @@ class Commands(unittest.TestCase):
         run = subprocess.run([GAVEL, "--as", "ann", "shell"], input="join piped\nbid piped 25\nshow piped\nexit\n",
                              env=self.environment, capture_output=True, text=True, timeout=60)
         self.assertEqual(run.returncode, 0, run.stderr)
-        self.assertIn("ann leads with 25.00 EUR", run.stdout)
+        self.assertIn("ann is the high bidder at 25.00 EUR", run.stdout)
 
     def test_an_unknown_outcome_names_the_command_that_finds_out(self):
         self.start("doubt")

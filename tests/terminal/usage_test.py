@@ -59,7 +59,7 @@ class Usage(unittest.TestCase):
                                      path("pay.key"), "-o", "json").stdout)
             self.assertEqual({row["fingerprint"] for row in drawn + taken}, {drawn[0]["fingerprint"]})
             self.refused("keygen", "--from", path("ops.key"), "--operator", path("other.key"), code=2,
-                         words=["ops.key is an operators' key", "specify the cluster key"])
+                         words=["ops.key is an operator key", "specify the cluster key"])
             pathlib.Path(path("cut.key")).write_text(pathlib.Path(path("house.key")).read_text()[:150])
             self.refused("keygen", "--from", path("cut.key"), code=2, words=["cut.key", "incomplete", "copy it again"])
             self.refused("keygen", code=2, words=["gavel cluster keygen cluster.key"])

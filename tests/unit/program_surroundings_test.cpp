@@ -91,6 +91,15 @@ TEST_CASE("a node that is alone says where it listened in vain, and which flag h
   CHECK(says(invitation(loopback), "--listen"));
 }
 
+TEST_CASE("a member on loopback whose peers are down is told to start them, not to change its address") {
+  host::Company member;
+  member.member = true;
+  member.known = 2;
+  const auto alone = isolation(member, {"gavel", "127.0.0.1:7400", "127.255.255.255:7420", {}});
+  CHECK(says(alone, "start the nodes that are stopped"));
+  CHECK_FALSE(says(alone, "--listen"));
+}
+
 TEST_CASE("a node in company, and a founder whom nobody joined yet, have nothing to complain of") {
   const Reach reach{"gavel", "10.0.0.2:7400", "10.0.0.255:7420", {}};
   host::Company founder;

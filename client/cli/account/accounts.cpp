@@ -19,7 +19,7 @@ const shop::Caller& Shopping::by() {
   by_ = need(memory_.logged_in(wanted));
   if (!by_)
     fail_with({ErrorKind::not_allowed,
-               (wanted.empty() ? "nobody is" : harmless(wanted) + " is not") + " logged in to cluster " +
+               (wanted.empty() ? "you are not" : harmless(wanted) + " is not") + " logged in to cluster " +
                    context_.settings.cluster,
                {Remedy::log_in, harmless(wanted)}});
   if (context_.settings.stays) context_.account = by_->account;
@@ -106,7 +106,7 @@ void create_account(Context& context, const std::string& name) {
   Shopping shopping(context);
   need(shopping.calls().create(name, ask_new_password(context, name)));
   context.output().record({{"account", name}},
-                          harmless(name) + " has an account now; log in with: gavel login " + harmless(name));
+                          "created account " + harmless(name) + "; log in with: gavel login " + harmless(name));
 }
 
 void log_in(Context& context, const std::string& typed) {
@@ -170,7 +170,7 @@ void change_password(Context& context) {
   need(check_password(next));
   keep_log_in(context, shopping, need(shopping.calls().log_in(name, present, next)));
   context.output().record({{"account", name}},
-                          harmless(name) + " has a new password, and is logged out everywhere else");
+                          "changed the password of " + harmless(name) + " and ended the account's other sessions");
 }
 
 /// `path`: what the examples begin with.

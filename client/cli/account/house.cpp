@@ -70,7 +70,7 @@ void add_account(Context& context, const HouseOptions& options) {
   const std::string name = harmless(options.name);
   context.output().record(
       {{"account", options.name}, {"role", options.role}},
-      name + " has an account now, with the role " + options.role + "; log in with: gavel login " + name);
+      "created account " + name + " with the role " + options.role + "; log in with: gavel login " + name);
 }
 
 void set_rights(Context& context, const HouseOptions& options) {
@@ -91,7 +91,7 @@ void list_accounts(Context& context, const HouseOptions& options) {
   Section section{"accounts",
                   {{"account", "ACCOUNT"}, {"role", "ROLE"}, {"limit", "LIMIT"}, {"aliases", "ALIASES", names}},
                   {},
-                  options.role.empty() ? "there is no account yet" : "no account has that role"};
+                  options.role.empty() ? "no accounts yet" : "no account has that role"};
   const auto wanted = typed_role(options.role);
   for (const auto& account : need(ShopCalls(context.cluster()).accounts()))
     if (!wanted || wanted == account.profile.role || wanted == shop::in_effect(account.profile, rules).role)
@@ -102,7 +102,7 @@ void list_accounts(Context& context, const HouseOptions& options) {
 void reset_password(Context& context, const HouseOptions& options) {
   const auto ended = need(ShopCalls(context.cluster()).reset({options.name, ask_new_password(context, options.name)}));
   context.output().record({{"account", options.name}, {"sessions", ended}},
-                          harmless(options.name) + " has a new password, and is logged out everywhere");
+                          "reset the password of " + harmless(options.name) + " and ended the account's sessions");
 }
 
 struct HouseCommand {

@@ -50,7 +50,7 @@ void start(Context& context, const StartOptions& options) {
   all["failures_survived"] = started.failures_survived;
   all["safety"] = started.safety;
   context.output().record(all, a.id + " runs until " + until(a.terms.end, need(context.cluster().now())) + " on " +
-                                   served_by + ", auctioneer " + harmless(names.of(a.active)) + "\n" + started.safety +
+                                   served_by + ", leader " + harmless(names.of(a.active)) + "\n" + started.safety +
                                    "\nbid with: gavel bid " + a.id + " " + format_amount(a.terms.start_price) +
                                    (context.settings.account.empty() ? " --as NAME" : ""));
 }
@@ -112,7 +112,7 @@ void list_history(Context& context, const HistoryOptions& options) {
     const auto found = need(context.cluster().running(options.auction));
     auto told = need(context.cluster().history(found, options.from));
     bids = std::move(told.value);
-    as_of = "slot " + std::to_string(told.outcome.slot.value);
+    as_of = "log index " + std::to_string(told.outcome.slot.value);
   } else {
     as_of = options.file.empty() ? options.data_dir : options.file;
     bids = options.file.empty() ? bids_of_survivor(options) : auction_in(options.file, options.auction).bids;
@@ -127,8 +127,7 @@ void list_history(Context& context, const HistoryOptions& options) {
   const bool searched = options.session != 0 || options.number != 0;
   if (searched) section.if_empty.clear();
   context.output().list(section);
-  if (searched && section.rows.empty())
-    fail_with(Exit::not_found, "no such bid is among the accepted ones, as of " + as_of);
+  if (searched && section.rows.empty()) fail_with(Exit::not_found, "no accepted bid matches, as of " + as_of);
 }
 
 /// "; for the item's previous auction, run: gavel auction result cup.1". An item is auctioned again only when that one

@@ -87,8 +87,8 @@ void bid(Context& context, const BidOptions& options) {
     if (reply.enough) all = with_minor_units(std::move(all), {{"enough", *reply.enough}});
   }
   if (accepted || !context.output().for_people())
-    context.output().record(all, "accepted: " + format(amount) + " leads " + auction.id + " (bid " +
-                                     std::to_string(reply.ordinal) + ", slot " + std::to_string(reply.slot.value) +
+    context.output().record(all, "accepted: " + format(amount) + " is the high bid in " + auction.id + " (bid " +
+                                     std::to_string(reply.ordinal) + ", log index " + std::to_string(reply.slot.value) +
                                      ")");
   if (!accepted)
     fail_with(reply.verdict == auction::Verdict::unknown_auction ? Exit::not_found : Exit::rejected,

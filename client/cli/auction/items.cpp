@@ -28,8 +28,8 @@ void add_item(Context& context, const AddOptions& options) {
                            {"start_price", format(item.start_price)},
                            {"increment", format(item.increment)},
                            {"seller", item.seller}},
-                          added.id + " is on offer from " + format(item.start_price) +
-                              "; start it with: gavel auction start " + added.id + " --duration 60s");
+                          "added item " + added.id + " with a starting price of " + format(item.start_price) +
+                              "; start its auction with: gavel auction start " + added.id + " --duration 60s");
 }
 
 void list_items(Context& context) {
@@ -47,7 +47,7 @@ void show_item(Context& context, const std::string& id) {
     fail_with(Exit::not_found,
               "there is no item '" + harmless(id.substr(0, directory::kMaxText)) + "'; see gavel auction item list");
   context.output().record(row(*item), item->id + "  " + harmless(item->title) + ", sold by " + harmless(item->seller) +
-                                          ", from " + format(item->start_price) + " with a bid increment of " +
+                                          ", starting price " + format(item->start_price) + ", bid increment " +
                                           format(item->increment) + ": " + std::string(words_for(item->state)));
 }
 

@@ -57,9 +57,11 @@ Row row(const UnpackedGroup& one) {
     const auto& a = *one.auction;
     all["bids"] = a.bids.size();
     all["chain"] = gavel::print(a.bids.empty() ? auction::chain_start(a.terms) : a.bids.back().chain);
-    all["what"] = a.outcome        ? describe(a.terms.auction, *a.outcome)
-                  : a.bids.empty() ? std::string("runs, no bid yet")
-                                   : "runs, " + describe(a.bids.back());
+    all["what"] = a.outcome ? describe(a.terms.auction, *a.outcome)
+                  : a.bids.empty()
+                      ? std::string("runs, no bid yet")
+                      : "runs, " + harmless(a.bids.back().bidder) + " leads with " + format(a.bids.back().amount) +
+                            " (bid " + std::to_string(a.bids.back().ordinal) + ")";
   }
   return all;
 }

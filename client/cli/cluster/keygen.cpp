@@ -1,4 +1,5 @@
 // keygen: draws the key of a house, and takes the keys of operators, web servers and the payment service from it.
+#include <array>
 #include <filesystem>
 
 #include "client/cli/commands.hpp"
@@ -41,6 +42,13 @@ keys::Key draw_key(const std::string& after) {
   return keys::key_from(bus::random_bytes(keys::kKeyBytes), door);
 }
 
+/// Scripts may compare the JSON value, so it keeps the words of version 1.0.0.
+std::string kind_of_key(const Output& output, keys::Holder holder) {
+  constexpr std::array kReleasedKinds{"a house's public key", "the house's key", "an operators' key",
+                                      "a payment service's key", "a web server's key"};
+  return output.for_people() ? keys::what_is(holder) : kReleasedKinds.at(static_cast<std::size_t>(holder));
+}
+
 void make_keys(const Context& context, const Wanted& wanted) {
   if (wanted.house.empty() == wanted.from.empty())
     fail_with(
@@ -79,10 +87,11 @@ void make_keys(const Context& context, const Wanted& wanted) {
   for (const auto& [path, holder] : files) {
     if (const auto written = keys::write_key(path, keys::share_of(house, holder)); !written)
       fail_with(Exit::internal, written.error().message);
-    section.rows.push_back({{"file", path}, {"holds", keys::what_is(holder)}, {"fingerprint", name}});
+    section.rows.push_back({{"file", path}, {"holds", kind_of_key(context.output(), holder)}, {"fingerprint", name}});
   }
   if (files.empty())
-    section.rows.push_back({{"file", wanted.from}, {"holds", keys::what_is(house.holder)}, {"fingerprint", name}});
+    section.rows.push_back(
+        {{"file", wanted.from}, {"holds", kind_of_key(context.output(), house.holder)}, {"fingerprint", name}});
   context.output().list(section);
 }
 

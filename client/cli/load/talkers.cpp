@@ -61,8 +61,8 @@ class Talker {
     line["event"] = "heard";
     line["talker"] = cluster_.settings().as;
     if (cluster_.settings().format != Format::table) return print_line(line);
-    print_line(cluster_.settings().as + " heard " + std::to_string(line.value("number", std::uint64_t{0})) + ": " +
-               telling.sentence);
+    print_line(cluster_.settings().as + " received message " + std::to_string(line.value("number", std::uint64_t{0})) +
+               ": " + telling.sentence);
   }
 
   void tell(const Outbox::Answered& answered) {
@@ -79,8 +79,9 @@ class Talker {
              {"line", reply && reply->number != 0 ? Row(reply->number) : Row()}};
     line.update(audit_row(answered.outcome, answered.sent, answered.answered));
     if (cluster_.settings().format != Format::table) return print_line(line);
-    print_line(said->text + ": " + (reply && reply->number != 0 ? "line " + std::to_string(reply->number) : verdict) +
-               " (" + std::to_string((answered.answered - answered.sent).count() / 1000) + " ms, via " +
+    print_line(said->text + ": " +
+               (reply && reply->number != 0 ? "message " + std::to_string(reply->number) : verdict) + " (" +
+               std::to_string((answered.answered - answered.sent).count() / 1000) + " ms, via " +
                harmless(answered.outcome.gateway_name) + ")");
   }
 

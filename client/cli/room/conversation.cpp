@@ -172,13 +172,13 @@ void Conversation::on_answered(const Outbox::Answered& answered) {
   if (!answered.reply) {
     const bool unknown = answered.outcome.kind == client::OutcomeKind::unknown;
     worst_ = unknown ? Exit::unknown : Exit::no_quorum;
-    return warn((unknown ? "outcome unknown" : "not done") + text + ": " + harmless(answered.outcome.message) +
+    return warn((unknown ? "outcome unknown" : "request failed") + text + ": " + harmless(answered.outcome.message) +
                 (unknown ? "; check the room's history" : ""));
   }
   const auto& reply = *answered.reply;
   if (reply.verdict != chat::Verdict::done) {
     worst_ = exit_for(kind_of(reply.verdict));
-    return warn((said != nullptr ? "not sent" : "not done") + text + ": " + harmless(reply.message));
+    return warn((said != nullptr ? "message not sent" : "request failed") + text + ": " + harmless(reply.message));
   }
   // What came of anything else is told by its line, if it made one.
   if (said == nullptr && reply.number == 0) warn(harmless(reply.message));

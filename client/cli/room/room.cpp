@@ -13,8 +13,8 @@ void open_room(Context& context, const std::string& room) {
   const auto place = need(find_room(context.cluster(), room, true));
   const auto reply = need(require_in_room(context.cluster(), place, chat::OpenRoom{room, who, draw_secret()}));
   context.output().record({{"room", room}, {"who", who.name}, {"present", reply.present}},
-                          room + " is open, and you moderate it; invite with: gavel room invite " + room +
-                              " NAME, enter with: gavel room chat " + room);
+                          "created room " + room + " with you as its moderator; invite users with: gavel room invite " +
+                              room + " NAME\njoin it with: gavel room chat " + room);
 }
 
 struct RoomOptions {

@@ -23,7 +23,7 @@ void say(Context& context, const std::string& room, const std::vector<std::strin
                            {"slot", told.outcome.slot.value},
                            {"session", told.outcome.session.value},
                            {"request", told.outcome.number.value}},
-                          "said in " + harmless(place.room) + ", line " + std::to_string(reply.number));
+                          "sent message " + std::to_string(reply.number) + " to " + harmless(place.room));
 }
 
 void who_is_in(Context& context, const std::string& room) {
