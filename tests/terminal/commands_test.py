@@ -295,7 +295,7 @@ class Commands(unittest.TestCase):
         shell.wait_for("bob is the high bidder at 25.00 EUR")
         shell.wait_for("bid shown 30.")
         shell.type("50\r")
-        shell.wait_for("30.50 EUR leads")
+        shell.wait_for("30.50 EUR is the high bid")
         shell.type("his\tsho\t\r")
         shell.wait_for("30.50 EUR")
         shell.type("exit\r")
@@ -328,8 +328,8 @@ class Commands(unittest.TestCase):
                                  stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
         self.addCleanup(shell.kill)
         print("bid doubt 25", file=shell.stdin, flush=True)
-        while "25.00 EUR leads" not in shell.stdout.readline():
-            pass
+        while "25.00 EUR is the high bid" not in (line := shell.stdout.readline()):
+            self.assertTrue(line, "the shell ended before it printed the bid")
         stopped = self.nodes[1:]
         try:
             for node in stopped:
