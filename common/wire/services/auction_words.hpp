@@ -12,14 +12,15 @@ namespace gavel::auction {
 inline std::string in_words(const BidReply& reply, const Bid& bid) {
   if (!reply.message.empty()) return reply.message;
   const std::string amount = format(bid.amount);
-  const std::string least = reply.enough ? ", at least " + format(*reply.enough) + " is needed" : "";
+  const std::string least = reply.enough ? "; bid at least " + format(*reply.enough) : "";
   if (reply.verdict == Verdict::accepted) return "accepted: " + bid.bidder + " leads with " + amount;
   if (reply.verdict == Verdict::too_low && !reply.leader) return amount + " is below the start price" + least;
   if (reply.verdict == Verdict::too_low)
-    return amount + " is not more than the " + format(reply.price) + " of " + *reply.leader + least;
+    return amount + " does not exceed " + *reply.leader + "'s bid of " + format(reply.price) + least;
   if (reply.verdict == Verdict::below_increment && reply.enough)
-    return amount + " is not " + format({reply.enough->minor - reply.price.minor, reply.price.currency}) +
-           " above the " + format(reply.price) + " that lead" + least;
+    return amount + " is less than one increment of " +
+           format({reply.enough->minor - reply.price.minor, reply.price.currency}) + " above the highest bid of " +
+           format(reply.price) + least;
   return std::string(words_for(reply.verdict));
 }
 
