@@ -25,6 +25,12 @@ install(DIRECTORY ${layers} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/gavel/common
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT library)
 foreach(document IN ITEMS order/PROTOCOL.md wire/WIRE.md wire/vectors.json store/README.md bus/README.md)
   cmake_path(GET document PARENT_PATH layer)
-  install(FILES ${document} DESTINATION ${CMAKE_INSTALL_DOCDIR}/${layer} COMPONENT library)
+  # The manual is not installed with the library, and the headers are installed elsewhere, so links to them become text.
+  file(READ ${document} text)
+  string(REGEX REPLACE [=[\[([^]]*)\]\(\.\./\.\./(tools/docs/[^)]*)\)]=] [[\1 (`\2`)]] text "${text}")
+  string(REGEX REPLACE [=[\[([^]]*)\]\([^)]*\.hpp\)]=] [[\1]] text "${text}")
+  file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/doc/${document} "${text}")
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${document})
+  install(FILES ${CMAKE_CURRENT_BINARY_DIR}/doc/${document} DESTINATION ${CMAKE_INSTALL_DOCDIR}/${layer} COMPONENT library)
 endforeach()
 install(DIRECTORY examples DESTINATION ${CMAKE_INSTALL_DOCDIR} COMPONENT library)

@@ -14,6 +14,19 @@ foreach(document IN ITEMS LICENSE order/PROTOCOL.md wire/vectors.json examples/k
     message(FATAL_ERROR "${document} was not installed")
   endif()
 endforeach()
+list(FILTER documents INCLUDE REGEX "\\.md$")
+foreach(page IN LISTS documents)
+  file(READ ${page} text)
+  cmake_path(GET page PARENT_PATH folder)
+  string(REPLACE "](" "<link>" text "${text}")  # a bracket would break CMake's lists
+  string(REGEX MATCHALL "<link>[A-Za-z0-9_./-]+[#)]" links "${text}")
+  foreach(link IN LISTS links)
+    string(REGEX REPLACE "<link>(.*)." "\\1" link ${link})
+    if(NOT EXISTS ${folder}/${link})
+      message(SEND_ERROR "${page} links to ${link}, which was not installed")
+    endif()
+  endforeach()
+endforeach()
 
 run(${CMAKE_COMMAND} -S ${SOURCE}/tests/install/consumer -B ${SCRATCH}/consumer ${options}
     -DPROTOCOL=${SCRATCH}/prefix/share/doc/Gavel/order/PROTOCOL.md)
