@@ -188,10 +188,9 @@ void Node::end_turn(Now machine, NodeEffects& effects) {
   parts_->gateway.send_gathered(effects);
 }
 
-void Node::on_payment(Now machine, const PaymentCalls::Outcome& outcome, NodeEffects& effects) {
+void Node::on_payment(Now machine, const payment::Outcome& outcome, NodeEffects& effects) {
   const Now now = parts_->clock.tell(machine);
-  parts_->purchases.on_payment(now, outcome, effects);
-  parts_->charges.on_payment(now, outcome, effects);
+  parts_->outboxes.on_payment(now, outcome, effects);
   parts_->settle(now, effects);
 }
 

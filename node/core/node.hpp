@@ -20,7 +20,6 @@
 #include "node/host/counters.hpp"
 #include "node/host/node_effects.hpp"
 #include "node/host/node_setup.hpp"
-#include "node/host/payment_calls.hpp"
 
 namespace gavel {
 class AuctionService;
@@ -73,7 +72,7 @@ class Node {
   /// each event, or after several.
   void end_turn(Now now, NodeEffects& effects);
   /// The payment service answered one of NodeEffects::payments.
-  void on_payment(Now now, const PaymentCalls::Outcome& outcome, NodeEffects& effects);
+  void on_payment(Now now, const payment::Outcome& outcome, NodeEffects& effects);
   /// Somebody at the node wants more logged, or less.
   void on_log_level(Now now, LogLevel level, NodeEffects& effects);
 

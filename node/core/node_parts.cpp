@@ -113,7 +113,7 @@ void Node::Parts::on_passed(Now now, const wire::Opened& opened, NodeEffects& ef
     ++counters.refused_strangers;
   } else {
     mesh.on_heard(now, from.uid, from.incarnation);
-    gateway.on_passed(now, from, *std::move(message), effects);
+    gateway.on_passed(now, from, *message, effects);
   }
 }
 
@@ -195,12 +195,12 @@ void Node::Parts::deliver(Now now, NodeEffects& effects) {
     if ((answer.id.value & kProposalBit) == 0)
       gateway.on_answer(now, std::move(answer));
     else if (const auto key = proposals.on_answer(answer))
-      purchases.on_answer(now, *key, answer, effects);
+      outboxes.on_answer(now, *key, answer, effects);
   }
   for (const GroupId group : replicas.take_changed()) {
     directory_changed = directory_changed || group == kDirectoryGroup;
     gateway.on_group_changed(now, group, effects);
-    purchases.on_changed(now, group, effects);
+    outboxes.on_changed(now, group, effects);
   }
 }
 
@@ -228,8 +228,7 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
   if (const auto* directory = placement.current() ? placement.directory() : nullptr) {
     registration.run(now, *directory, effects);
     leader_tasks.run(now, *directory, effects);
-    purchases.run(now, *directory, effects);
-    charges.run(now, effects);
+    outboxes.run(now, *directory, effects);
     upgrades.run(now, *directory, effects);
     group_restore.run(now, effects);
     is_registered = registration.registered(*directory);
@@ -382,8 +381,7 @@ wire::StatusReport Node::Parts::overview(Now now) const {
   mesh.add_alarms(now.at, out.alarms);
   if (auto waiting = restart_check.trouble(now.at); !waiting.empty()) out.alarms.push_back(std::move(waiting));
   if (setup.more_alarms) setup.more_alarms(out.alarms);
-  if (auto waiting = purchases.trouble(); !waiting.empty()) out.alarms.push_back(std::move(waiting));
-  if (auto waiting = charges.trouble(); !waiting.empty()) out.alarms.push_back(std::move(waiting));
+  outboxes.add_alarms(out.alarms);
   if (auto trouble = clock.trouble(); !trouble.empty()) out.alarms.push_back(std::move(trouble));
   if (auto injected = faults.summary(); !injected.empty()) out.alarms.push_back(std::move(injected));
   out.counters = counters.list();

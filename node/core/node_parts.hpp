@@ -9,17 +9,17 @@
 
 #include "common/wire/envelope.hpp"
 #include "node/core/node.hpp"
+#include "node/core/services.hpp"
 #include "node/gateway/gateway.hpp"
 #include "node/host/backup_export.hpp"
 #include "node/host/backup_import.hpp"
-#include "node/host/charges.hpp"
 #include "node/host/cluster_clock.hpp"
 #include "node/host/faults.hpp"
 #include "node/host/group_restore.hpp"
 #include "node/host/group_standstills.hpp"
 #include "node/host/leader_tasks.hpp"
 #include "node/host/node_deaths.hpp"
-#include "node/host/purchases.hpp"
+#include "node/host/outboxes.hpp"
 #include "node/host/registration.hpp"
 #include "node/host/rest_watch.hpp"
 #include "node/host/restart_check.hpp"
@@ -39,8 +39,7 @@ struct Node::Parts {
         proposals(replicas, counters),
         registration(setup, replicas, proposals),
         leader_tasks(setup, replicas, mesh, proposals),
-        purchases(setup, replicas, proposals),
-        charges(setup, replicas, proposals),
+        outboxes(setup, replicas, proposals, job_sources),
         node_deaths(mesh),
         upgrades(setup, replicas, mesh, proposals),
         faults(setup.allow_faults, setup.seed ^ 0xfa0175),
@@ -96,8 +95,7 @@ struct Node::Parts {
   Proposals proposals;
   Registration registration;
   LeaderTasks leader_tasks;
-  Purchases purchases;
-  Charges charges;
+  Outboxes outboxes;
   NodeDeaths node_deaths;
   Upgrades upgrades;
   Faults faults;

@@ -3,13 +3,15 @@
 #include <algorithm>
 #include <utility>
 
+#include "node/access/likeness.hpp"
 #include "node/auction/floor.hpp"
 #include "node/host/database_machine.hpp"
-#include "node/host/payment_calls.hpp"
 #include "node/likes/likes_service.hpp"
 #include "node/rooms/rooms.hpp"
+#include "node/sale/invoice_jobs.hpp"
 #include "node/sale/sale_service.hpp"
 #include "node/shop/customers.hpp"
+#include "node/shop/jobs.hpp"
 #include "node/shop/products.hpp"
 
 namespace gavel::host {
@@ -19,7 +21,7 @@ namespace {
 class AuctionMachine final : public MachineOf<FloorService> {
  public:
   AuctionMachine() : MachineOf(ServiceKind::auction) {}
-  explicit AuctionMachine(FloorService floor) : MachineOf(ServiceKind::auction, std::move(floor)) {}
+  explicit AuctionMachine(const auction::Terms& terms) : MachineOf(ServiceKind::auction, terms) {}
 
   bool keeps_pace() const override { return true; }
   std::string title() const override { return service() ? service()->book().terms().auction : std::string(); }
@@ -38,7 +40,7 @@ class AuctionMachine final : public MachineOf<FloorService> {
 class SaleMachine final : public MachineOf<sale::SaleService> {
  public:
   SaleMachine() : MachineOf(ServiceKind::sale) {}
-  explicit SaleMachine(sale::Terms terms) : MachineOf(ServiceKind::sale, sale::SaleService(std::move(terms))) {}
+  explicit SaleMachine(sale::Terms terms) : MachineOf(ServiceKind::sale, std::move(terms)) {}
 
   bool keeps_pace() const override { return true; }
   std::string title() const override { return service() ? service()->book().terms().sale : std::string(); }
@@ -55,22 +57,6 @@ class SaleMachine final : public MachineOf<sale::SaleService> {
     const bool judges = cursor.array(fields) && cursor.number(kind) && kind == sale::BidReply::kKind &&
                         cursor.array(fields) && cursor.number(verdict);
     return judges ? std::optional(static_cast<std::uint8_t>(verdict)) : std::nullopt;
-  }
-  std::vector<payment::Call> charges_due() const override {
-    if (!service()) return {};
-    return service()->book().billing().charges(service()->book().terms().limit.currency);
-  }
-  Bytes charged(const payment::Outcome& answer, Level level) const override {
-    using enum sale::PaymentState;
-    using payment::Verdict;
-    if (const auto* refund = std::get_if<payment::Refunded>(&answer))
-      return refund->verdict == Verdict::undone ? wire::encode_any(sale::Command{sale::Charged{refund->key, cancelled}})
-                                                : Bytes();
-    const auto& charge = std::get<payment::Charged>(answer);
-    if (charge.verdict == Verdict::unavailable) return {};
-    const bool approved = charge.verdict == Verdict::approved;
-    return wire::encode_any_at(
-        sale::Command{sale::Charged{charge.key, approved ? made : declined, decline_reason(charge)}}, level);
   }
   bool mark_restored(std::uint64_t identity, Slot slot, WallTime now) override {
     state().mark_restored(identity, slot, now);
@@ -115,8 +101,15 @@ Catalogue all_services() {
   return out;
 }
 
+outbox::Sources job_sources(const ServiceMachine& machine) {
+  if (machine.kind() == static_cast<std::uint16_t>(ServiceKind::products))
+    return shop::job_sources(access::likeness_of);
+  if (const auto* service = service_in<sale::SaleService>(machine)) return sale::job_sources(*service);
+  return {};
+}
+
 std::unique_ptr<ServiceMachine> auction_machine(const auction::Terms& terms) {
-  return std::make_unique<AuctionMachine>(FloorService(terms));
+  return std::make_unique<AuctionMachine>(terms);
 }
 
 const AuctionService* auction_in(const order::StateMachine& machine) {

@@ -7,6 +7,7 @@
 
 #include "common/wire/services/auction.hpp"
 #include "node/host/catalogue.hpp"
+#include "node/outbox/job.hpp"
 
 namespace gavel {
 class AuctionService;
@@ -15,6 +16,8 @@ class AuctionService;
 namespace gavel::host {
 
 Catalogue all_services();
+/// The sources of the outbox jobs that the leader of this machine's group delivers.
+outbox::Sources job_sources(const ServiceMachine& machine);
 
 std::unique_ptr<ServiceMachine> auction_machine(const auction::Terms& terms);
 /// The auction in a machine; null if it runs another service, or has no state yet.

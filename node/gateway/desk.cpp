@@ -113,20 +113,20 @@ Desk::Seen Desk::look_at_customers(Now now, wire::Call& call, Place place, const
       if (const auto* ask = std::get_if<customers::AskSession>(&*question)) log_ins_.find(now, ask->by, effects);
     return {};
   }
-  const auto pass_on = [&](auto message) -> Seen {
+  const auto pass_on = [&](auto& message) -> Seen {
     if (auto* by = shop::caller_of(message)) by->session = digest_of_session(by->session);
     call.body = wire::encode_any(message);
     return {};
   };
   if (is_question(call)) {
-    if (auto question = wire::decode_any<customers::Question>(call.body)) return pass_on(*std::move(question));
+    if (auto question = wire::decode_any<customers::Question>(call.body)) return pass_on(*question);
   } else {
     if (auto command = wire::decode_any<customers::Command>(call.body)) {
       auto* take = std::get_if<customers::TakeAlias>(&*command);
       if (take && access::is_reserved(take->alias))
         return {refused<customers::Refused>(call, Refusal::bad_field, kReserved)};
       if (take) take->likeness = access::likeness_of(take->alias);
-      return pass_on(*std::move(command));
+      return pass_on(*command);
     }
     if (auto request = wire::decode_any<desk::Request>(call.body))
       return look_at_request(now, call, *std::move(request), place, address);
@@ -135,7 +135,7 @@ Desk::Seen Desk::look_at_customers(Now now, wire::Call& call, Place place, const
 }
 
 Desk::Seen Desk::look_at_products(Now now, wire::Call& call, Place place, host::NodeEffects& effects) {
-  const auto pass_on = [&](auto message) -> Seen {
+  const auto pass_on = [&](auto& message) -> Seen {
     auto* by = shop::caller_of(message);
     if (!by) return {};
     if (place != Place::at_the_replica) by->session = digest_of_session(by->session);
@@ -144,9 +144,9 @@ Desk::Seen Desk::look_at_products(Now now, wire::Call& call, Place place, host::
     return seen;
   };
   if (is_question(call)) {
-    if (auto question = wire::decode_any<products::Question>(call.body)) return pass_on(*std::move(question));
+    if (auto question = wire::decode_any<products::Question>(call.body)) return pass_on(*question);
   } else if (auto command = wire::decode_any<products::Command>(call.body)) {
-    return pass_on(*std::move(command));
+    return pass_on(*command);
   }
   return {refused<products::Refused>(call, Refusal::malformed, not_understood(call)), {}};
 }

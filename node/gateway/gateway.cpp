@@ -392,8 +392,9 @@ void Gateway::send_answers(BytesView routing_id, const wire::ToClient& answers, 
 
 // ---- calls that are passed on -----------------------------------------------------------------------------------
 
-void Gateway::on_passed(Now now, const wire::Member& from, wire::Passed message, host::NodeEffects& effects) {
-  std::visit([&](auto& one) { on(now, from, one, effects); }, message);
+void Gateway::on_passed(Now now, const wire::Member& from, wire::Passed& message, host::NodeEffects& effects) {
+  if (auto* calls = std::get_if<wire::PassedCalls>(&message)) return on(now, from, *calls, effects);
+  on(now, from, std::get<wire::PassedAnswers>(message), effects);
 }
 
 void Gateway::on(Now now, const wire::Member& from, wire::PassedCalls& passed, host::NodeEffects& effects) {

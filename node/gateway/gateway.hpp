@@ -38,7 +38,7 @@ class Gateway {
   /// A replica answered a submission of this gateway.
   void on_answer(Now now, order::Answered answer);
   /// Another node passes on what its clients ask, or answers what this one passed on.
-  void on_passed(Now now, const wire::Member& from, wire::Passed message, host::NodeEffects& effects);
+  void on_passed(Now now, const wire::Member& from, wire::Passed& message, host::NodeEffects& effects);
   /// The transport's hint that a node is dead.
   void on_peer_lost(Uid peer) { passing_.on_peer_lost(peer); }
   /// A password was hashed, or compared.

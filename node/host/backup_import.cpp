@@ -65,7 +65,7 @@ bool is_sound(const wire::SnapshotRecord& snapshot, WallTime now) {
 }
 
 Result<Opened> open(const Catalogue& services, wire::SnapshotRecord snapshot, ServiceKind kind, WallTime now) {
-  if (snapshot.service != static_cast<std::uint16_t>(kind)) return fail("belongs to another service");
+  if (snapshot.service != static_cast<std::uint16_t>(kind)) return fail("it belongs to another service");
   if (!is_sound(snapshot, now)) return fail("its parts are inconsistent");
   if (auto form = wire::Document::parse(*snapshot.state.joined(), kFromOutside); !form)
     return tl::unexpected<Error>(form.error());
@@ -151,7 +151,7 @@ Result<RestoredCluster> restored_cluster(const Catalogue& services, const wire::
   if (!opened) return tl::unexpected<Error>(opened.error());
   DirectoryService directory;
   if (auto read = directory.restore(*opened->state.machine.joined()); !read)
-    return fail("is corrupt: the directory: " + read.error().message);
+    return fail("is corrupt: the cluster metadata: " + read.error().message);
 
   RestoredCluster out;
   std::set<GroupId> kept_groups;

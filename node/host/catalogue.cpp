@@ -49,12 +49,6 @@ class UnknownMachine final : public ServiceMachine {
   std::optional<std::uint8_t> verdict_of(BytesView reply) const override {
     return known_ ? known_->verdict_of(reply) : std::nullopt;
   }
-  std::vector<payment::Call> charges_due() const override {
-    return known_ ? known_->charges_due() : std::vector<payment::Call>();
-  }
-  Bytes charged(const payment::Outcome& answer, Level level) const override {
-    return known_ ? known_->charged(answer, level) : Bytes();
-  }
   const ServiceMachine* inner() const override { return known_.get(); }
 
  private:
@@ -98,7 +92,7 @@ void Catalogue::clear_away(const MachineSetup& setup) const {
 }
 
 std::unique_ptr<ServiceMachine> directory_machine(ClusterId cluster) {
-  return std::make_unique<MachineOf<DirectoryService>>(ServiceKind::directory, DirectoryService(cluster));
+  return std::make_unique<MachineOf<DirectoryService>>(ServiceKind::directory, cluster);
 }
 
 }  // namespace gavel::host

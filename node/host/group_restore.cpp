@@ -43,12 +43,14 @@ wire::Operated GroupRestore::take(Now now, BytesView client, const wire::Restore
 
 std::string GroupRestore::begin(Now now, BytesView client, const wire::RestorePiece& piece) {
   if (const auto former = all_.find(Bytes(client)); former != all_.end()) {
-    if (former->second.under_way()) return "auction " + former->second.title + " comes first: " + former->second.word;
+    if (former->second.under_way())
+      return "this client is still restoring auction " + former->second.title + ": " + former->second.word;
     all_.erase(former);
   }
   std::erase_if(all_, [&](const auto& each) { return each.second.may_be_forgotten(now); });
   if (piece.size == 0 || piece.size > kMostBytes)
-    return "a state of " + std::to_string(piece.size) + " bytes: 1 to " + std::to_string(kMostBytes) + " are taken";
+    return "cannot restore a state of " + std::to_string(piece.size) + " bytes: expected 1 to " +
+           std::to_string(kMostBytes);
   if (all_.size() >= kMost || promised_bytes() + piece.size > kMostBytes)
     return "this node is busy with other restores. Try again later";
   Restoration one;
@@ -71,21 +73,22 @@ void GroupRestore::complete(Now now, Restoration& one) {
   const Bytes state = std::exchange(one.state, {});
   if (digest_of(state) != one.whole.digest) return fail(one, "the upload is corrupt. Run the restore again");
   const auto* directory = placement_.current() ? placement_.directory() : nullptr;
-  if (!directory) return fail(one, why_not_joined(now, setup_, replicas_, mesh_) + "; try again when that is over");
+  if (!directory)
+    return fail(one, why_not_joined(now, setup_, replicas_, mesh_) + ". Run the restore again when the node is ready");
   const auto listed = listed_group(*directory, one.whole.group);
   if (!listed || listed->standing)
-    return fail(one, "the directory knows no auction in group " + print(one.whole.group));
+    return fail(one, "this cluster has no auction or sale in group " + print(one.whole.group));
   std::optional<std::uint64_t> identity;
   if (replicas_.find(kDirectoryGroup)->replica->level() >= kMarksRestores)
     identity = digest_of(std::to_string(setup_.seed) + " " + std::to_string(now.wall.micros)).value;
   auto restored = restored_group(setup_.services, listed->service, state, setup_.self.uid, now.wall, identity);
   if (!restored) return fail(one, "the state " + restored.error().message);
   if (restored->terms != listed->terms)
-    return fail(one, "the state is of auction " + restored->title + " with other terms than those of " + listed->title +
-                         ", which group " + print(one.whole.group) + " runs");
+    return fail(one, "the backup of " + restored->title + " does not match the terms of " + listed->title + " (group " +
+                         print(one.whole.group) + "). Check that you chose the right backup");
   for (const auto& [client, other] : all_)
     if (other.under_way() && other.title == listed->title)
-      return fail(one, "auction " + listed->title + " is being restored here already: " + other.word);
+      return fail(one, "auction " + listed->title + " is already being restored on this node: " + other.word);
   one.title = listed->title;
   one.opened = std::move(restored->group);
   one.voters = std::move(restored->voters);
@@ -112,7 +115,7 @@ void GroupRestore::run(Now now, NodeEffects& effects) {
 void GroupRestore::go_on(Now now, Restoration& one, NodeEffects& effects) {
   const auto* directory = placement_.directory();
   const auto listed = listed_group(*directory, one.title);
-  if (!listed) return fail(one, "auction " + one.title + " is gone");
+  if (!listed) return fail(one, "auction " + one.title + " no longer exists");
   if (listed->group != one.whole.group) return found(now, one, *listed, effects);
   const directory::RestoreAuction command{one.title, setup_.self.uid, one.whole.group};
   // (What was proposed may be taken all the same: this node's state is not the one that it will be decided by.)
@@ -130,7 +133,7 @@ void GroupRestore::look(Now now, Restoration& one, const ListedGroup& listed, No
   placement_.reach(now, listed.group, effects);
   const auto* former = replicas_.find(listed.group);
   if (const Uid leader = former ? former->replica->leader(now.at) : Uid{})
-    return fail(one, "auction " + listed.title + " is not lost: " + name_of(leader) + " leads its group");
+    return fail(one, "auction " + listed.title + " is not lost: " + name_of(leader) + " is the leader of its group");
   const Duration least = kListened * setup_.options.suspicion;
   const std::string up = enough_that_are_up(one, listed);
   if (now.at - one.heard >= least && up.empty()) {
@@ -168,8 +171,8 @@ void GroupRestore::found(Now now, Restoration& one, const ListedGroup& listed, N
   const bool ours = listed.restored && listed.founders == std::vector<Uid>{setup_.self.uid} && !listed.ended;
   const auto* present = replicas_.find(listed.group);
   if (!ours || (present && !present->observer))
-    return fail(one,
-                "auction " + listed.title + " was given another group meanwhile, because another restore is running");
+    return fail(
+        one, "auction " + listed.title + " was moved to a new group by another restore, so this restore was cancelled");
   effects.notes.push_back({listed.group,
                            {},
                            "auction " + listed.title + " is restored on this node from a backup, up to log index " +
@@ -178,7 +181,7 @@ void GroupRestore::found(Now now, Restoration& one, const ListedGroup& listed, N
   one.opened = {};
   one.stage = Stage::founded;
   one.heard = now.at;
-  one.word = "goes on in group " + print(listed.group);
+  one.word = "resumed in group " + print(listed.group);
 }
 
 }  // namespace gavel::host

@@ -122,7 +122,7 @@ struct NodeEffects {
   bool beacon_now = false;  ///< say it early: somebody asked
   std::optional<Exit> exit;
   /// For the payment service; asked again while the answer is missing, so that none needs to be kept.
-  std::vector<std::variant<payment::Charge, payment::Refund>> payments;
+  std::vector<payment::Call> payments;
 
   void clear() {
     publishes.clear();

@@ -28,13 +28,7 @@ class Proposals {
     restoration,
     level,
     identity,
-    // Steps of purchases (purchase_steps.hpp), each said to one group.
-    charged,
-    record,
-    recorded,
-    feedback,
-    counted,
-    settlement,
+    job,  ///< A step of an outbox job. The subject is its ticket.
   };
   struct Key {
     GroupId group;

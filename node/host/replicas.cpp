@@ -163,14 +163,10 @@ const Hosted* Replicas::find(GroupId group) const {
   return it == hosted_.end() ? nullptr : &it->second;
 }
 
-bool Replicas::step(Now now, GroupId group, order::Event event, NodeEffects& effects) {
+bool Replicas::step(Now now, GroupId group, order::Event&& event, NodeEffects& effects) {
   auto* hosted = find(group);
   if (hosted) step(now, *hosted, std::move(event), effects);
   return hosted != nullptr;
-}
-
-void Replicas::step_all(Now now, const order::Event& event, NodeEffects& effects) {
-  for (auto& [group, hosted] : hosted_) step(now, hosted, event, effects);
 }
 
 void Replicas::note_deadline(Hosted& hosted) {
@@ -219,7 +215,7 @@ void Replicas::beat_along(Now now, NodeEffects& effects) {
   beats_pass_ = false;
 }
 
-void Replicas::step(Now now, Hosted& hosted, order::Event event, NodeEffects& effects) {
+void Replicas::step(Now now, Hosted& hosted, order::Event&& event, NodeEffects& effects) {
   const Duration pause = now.at - std::exchange(stepped_at_, now.at);
   if (pause >= setup_.options.least_outage)
     for (auto& [group, each] : hosted_)

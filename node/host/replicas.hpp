@@ -81,8 +81,12 @@ class Replicas {
   bool all_in_upkeep() const { return in_upkeep_.size() == hosted_.size(); }
 
   /// False: the group does not live here.
-  bool step(Now now, GroupId group, order::Event event, NodeEffects& effects);
-  void step_all(Now now, const order::Event& event, NodeEffects& effects);
+  bool step(Now now, GroupId group, order::Event&& event, NodeEffects& effects);
+  /// Takes one alternative of order::Event, because a copy of the whole variant is costly to compile.
+  template <class Event>
+  void step_all(Now now, const Event& event, NodeEffects& effects) {
+    for (auto& [group, hosted] : hosted_) step(now, hosted, Event(event), effects);
+  }
   void tick(Now now, NodeEffects& effects);
   /// If beats have come or gone since this was last asked, those that are due within half a heartbeat go too: nodes
   /// that hear each other come to beat at one time, with all their groups, and are woken once for all of it.
@@ -120,7 +124,7 @@ class Replicas {
   std::size_t log_room() const;
   void start(Now now, GroupId group, bool observer, order::Recovered recovered, std::unique_ptr<ServiceMachine> machine,
              NodeEffects& effects);
-  void step(Now now, Hosted& hosted, order::Event event, NodeEffects& effects);
+  void step(Now now, Hosted& hosted, order::Event&& event, NodeEffects& effects);
   void note_deadline(Hosted& hosted);
   /// In the order of their groups; until the next call.
   const std::vector<GroupId>& due_by(TimePoint at);

@@ -13,7 +13,6 @@
 #include "common/base/check.hpp"
 #include "common/base/digest.hpp"
 #include "common/order/state_machine.hpp"
-#include "common/wire/payment.hpp"
 #include "common/wire/services/directory.hpp"
 #include "common/wire/services/kinds.hpp"
 #include "node/services/service.hpp"
@@ -42,11 +41,6 @@ class ServiceMachine : public order::StateMachine {
   /// How this reply judges a command, as a number of the service's own, for the metrics; nothing: it judges none.
   virtual std::optional<std::uint8_t> verdict_of(BytesView /*reply*/) const { return {}; }
 
-  /// What its leader is to ask of the payment service, until the group was told `charged()`.
-  virtual std::vector<payment::Call> charges_due() const { return {}; }
-  /// The command that records an answer in a group of this level. Empty if the answer settles nothing.
-  virtual Bytes charged(const payment::Outcome& /*answer*/, Level /*level*/) const { return {}; }
-
   /// Tells a state from a backup that it is being restored. Returns true if the state changed; it then needs level 3.
   virtual bool mark_restored(std::uint64_t /*identity*/, Slot /*slot*/, WallTime /*now*/) { return false; }
 
@@ -66,7 +60,10 @@ class MachineOf : public ServiceMachine {
   explicit MachineOf(ServiceKind kind) : kind_(kind) {
     if constexpr (std::default_initializable<S>) service_.emplace();
   }
-  MachineOf(ServiceKind kind, S service) : kind_(kind), service_(std::move(service)) {}
+  /// Constructs the service from `argument`.
+  template <class Argument>
+  MachineOf(ServiceKind kind, Argument&& argument)
+      : kind_(kind), service_(std::in_place, std::forward<Argument>(argument)) {}
 
   std::uint16_t kind() const override { return static_cast<std::uint16_t>(kind_); }
   Bytes apply(const order::CommandContext& context, BytesView command, Events& events) override {

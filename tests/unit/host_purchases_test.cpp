@@ -6,7 +6,9 @@
 #include <map>
 #include <set>
 
-#include "node/host/purchase_steps.hpp"
+#include "node/access/likeness.hpp"
+#include "node/outbox/outbox.hpp"
+#include "node/shop/jobs.hpp"
 #include "tests/unit/shop_driver.hpp"
 
 namespace gavel::host {
@@ -25,7 +27,7 @@ struct Bank {
   std::map<std::string, Entry> journal;
   std::optional<payment::Verdict> refunds_fail_with;
 
-  PaymentCalls::Outcome carry_out(const PaymentCalls::Call& call) {
+  payment::Outcome carry_out(const payment::Call& call) {
     using payment::Verdict;
     if (const auto* refund = std::get_if<payment::Refund>(&call)) {
       if (refunds_fail_with) return payment::Refunded{refund->key, *refunds_fail_with, {}, "it failed"};
@@ -136,38 +138,40 @@ class Market {
     std::function<void()> what;
   };
 
-  PurchaseSteps::Shop shop() {
-    return {[this](BytesView question) { return products.machine.query(question); },
-            [this](BytesView question) { return customers.machine.query(question); }};
+  static std::vector<outbox::Outbox> new_leader() {
+    std::vector<outbox::Outbox> outboxes;
+    for (auto& source : shop::job_sources(access::likeness_of)) outboxes.emplace_back(std::move(source));
+    return outboxes;
   }
-  template <class Look>
-  void drive(Look look) {
-    PurchaseSteps::Due due;
-    look(due);
-    for (auto& call : due.payments)
-      under_way_.push_back(
-          {false, [this, call, life = life_] {
-             const auto outcome = bank.carry_out(call);
-             if (!mute_)
-               hear(life, [this, outcome](auto& now) { driver_.on_payment(at_, outcome, level, auctions, now); });
-           }});
-    for (auto& proposal : due.proposals)
-      under_way_.push_back({false, [this, proposal, life = life_] {
-                              const bool first = proposal.group == ServiceKind::products;
-                              const auto reply =
-                                  first ? products.bytes(proposal.command) : customers.bytes(proposal.command);
-                              hear(life, [this, proposal, reply](auto& now) {
-                                driver_.on_answer(at_, proposal.about, proposal.subject, reply, shop(), now);
-                              });
+  using Look = std::function<void(outbox::Outbox&, outbox::Turn&)>;
+  void drive(const Look& look) {
+    const auto query = [this](ServiceKind service, BytesView question) {
+      return service == ServiceKind::products ? products.machine.query(question) : customers.machine.query(question);
+    };
+    std::vector<payment::Call> payments;
+    outbox::Turn turn{at_, {level, products.now, auctions, query}, last_ticket_, payments};
+    for (auto& box : outboxes_) look(box, turn);
+    for (auto& call : payments)
+      under_way_.push_back({false, [this, call, life = life_] {
+                              const auto outcome = bank.carry_out(call);
+                              if (!mute_)
+                                hear(life, [outcome](auto& box, auto& next) { box.on_payment(next, outcome); });
                             }});
+    for (auto& proposal : turn.proposals)
+      under_way_.push_back(
+          {false, [this, proposal, life = life_] {
+             const bool first = proposal.to == ServiceKind::products;
+             const auto reply = first ? products.bytes(proposal.body) : customers.bytes(proposal.body);
+             hear(life, [proposal, reply](auto& box, auto& next) { box.on_reply(next, proposal.ticket, reply); });
+           }});
   }
   /// If who asked still lives.
-  void hear(int life, std::function<void(PurchaseSteps::Due&)> answer) {
+  void hear(int life, Look answer) {
     if (life != life_) return;
     under_way_.push_back({true, [this, answer = std::move(answer)] { drive(answer); }});
   }
   void die(Fate fate) {
-    driver_ = {};
+    outboxes_ = new_leader();
     ++life_;
     if (fate == Fate::lost) return under_way_.clear();
     std::erase_if(under_way_, [](const Step& step) { return step.answer; });
@@ -185,9 +189,8 @@ class Market {
         ++pay_commands;
       }
     customers.apply(customers::GiveFeedback{ada(), lamp, true});
-    drive([this](auto& due) { driver_.look_at_new(at_, shop(), due); });
-    drive([this](auto& due) { driver_.look_again(at_, shop(), due); });
-    drive([this](auto& due) { driver_.settle(products.now, auctions, shop(), due); });
+    drive([](auto& box, auto& turn) { box.on_changed(turn); });
+    drive([](auto& box, auto& turn) { box.run(turn); });
   }
   bool is_quiet() {
     const bool nothing_due = products.ask<products::Purchases>(products::AskDue{}).purchases.empty();
@@ -212,7 +215,8 @@ class Market {
   }
 
   TimePoint at_{};
-  PurchaseSteps driver_;
+  std::vector<outbox::Outbox> outboxes_ = new_leader();
+  std::uint64_t last_ticket_ = 0;
   int life_ = 0;  ///< of the driver
   bool mute_ = false;
   std::deque<Step> under_way_;

@@ -96,7 +96,7 @@ TEST_CASE("an auction that lost its majority goes on from a backup, with its bid
   REQUIRE(sender.send_all().done);
   REQUIRE(world.run_until([&] { return cluster.leads(4); }));
   CHECK(sender.again().done);
-  CHECK_THAT(sender.again().message, Contains("goes on in group"));
+  CHECK_THAT(sender.again().message, Contains("resumed in group"));
 
   // Who watched is told, and so is who asks for the former group; the last bids are set aside with it.
   const auto gap = world.next<wire::PushedGap>("eve");
@@ -186,12 +186,13 @@ TEST_CASE("what is no state of that auction, or of one that is led, is refused i
     return answer.message;
   };
   CHECK_THAT(refusal(lamp.group, good), Contains("is not lost"));
-  CHECK_THAT(refusal(vase.group, good), Contains("is of auction lamp"));
-  CHECK_THAT(refusal(GroupId{77}, good), Contains("no auction in group"));
+  CHECK_THAT(refusal(vase.group, good), Contains("the backup of lamp does not match"));
+  CHECK_THAT(refusal(GroupId{77}, good), Contains("no auction or sale in group"));
   CHECK_THAT(refusal(lamp.group, state_of(world, 1, kDirectoryGroup)), Contains("another service"));
   CHECK_THAT(refusal(lamp.group, good.substr(0, good.size() - 9)), Contains("is corrupt"));
   CHECK_THAT(refusal(lamp.group, Bytes(300, 'x')), Contains("is corrupt"));
-  CHECK_THAT(refusal(lamp.group, good, [](Sender& s) { s.piece.digest.value ^= 1U; }), Contains("the upload is corrupt"));
+  CHECK_THAT(refusal(lamp.group, good, [](Sender& s) { s.piece.digest.value ^= 1U; }),
+             Contains("the upload is corrupt"));
   CHECK_THAT(refusal(lamp.group, good, [](Sender& s) { s.piece.size = std::uint64_t{1} << 40U; }), Contains("bytes"));
   CHECK_THAT(refusal(lamp.group, good, [](Sender& s) { s.piece.size -= 1; }), Contains("out of order"));
   CHECK(record_of(world, 1, lamp.group).group == lamp.group);
@@ -232,11 +233,11 @@ TEST_CASE("a state is kept until the directory shows what became of the request 
     CHECK_THAT(answer.message, Contains("not accepted the restore yet"));
   }
   Sender other(world, 4, cluster.lamp.group, cluster.backup);
-  CHECK_THAT(other.send(0, 50).message, Contains("comes first"));
+  CHECK_THAT(other.send(0, 50).message, Contains("is still restoring"));
   Sender same(world, 4, cluster.lamp.group, cluster.backup);
   same.client = "another";
   world.client_sends(4, same.client, wire::Hello{{6}, same.client});
-  CHECK_THAT(same.send_all().message, Contains("is being restored here already"));
+  CHECK_THAT(same.send_all().message, Contains("is already being restored"));
   world.start(3);
   CHECK(world.run_until([&] { return cluster.leads(4); }, 20s));
   CHECK(world.node(4).auction(cluster.now().group)->book().bids().size() == 5);

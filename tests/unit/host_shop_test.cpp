@@ -77,7 +77,7 @@ TEST_CASE("the products' leader has purchases charged and recorded, and another 
   ShopCluster shop;
   std::multiset<std::string> charged;
   bool deaf = false;
-  shop.world.pays = [&](const PaymentCalls::Call& call) -> PaymentCalls::Outcome {
+  shop.world.pays = [&](const payment::Call& call) -> payment::Outcome {
     const auto& charge = std::get<payment::Charge>(call);
     if (deaf) return payment::Charged{charge.key, payment::Verdict::unavailable, {}, {}};
     charged.insert(charge.key);

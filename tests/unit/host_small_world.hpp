@@ -88,7 +88,7 @@ class SmallWorld {
   /// Called with all that a node asks of the world.
   std::function<void(const Member& member, const NodeEffects& effects)> on_effects;
   /// The payment service of all nodes; none: what they ask of it is lost.
-  std::function<PaymentCalls::Outcome(const PaymentCalls::Call&)> pays;
+  std::function<payment::Outcome(const payment::Call&)> pays;
   /// Whether a node runs out of memory for this hash; none: it never does.
   std::function<bool(const HashPassword& work)> hash_fails;
   bool clients_read = true;

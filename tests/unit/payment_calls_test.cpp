@@ -1,8 +1,8 @@
-#include "node/host/payment_calls.hpp"
+#include "node/outbox/payment_calls.hpp"
 
 #include <catch2/catch.hpp>
 
-namespace gavel::host {
+namespace gavel::outbox {
 namespace {
 
 using payment::Charge;
@@ -146,4 +146,4 @@ TEST_CASE("what finds no room in the socket waits a moment, and everything leave
   CHECK(asker.sent_at(next).size() == 3);
 }
 
-}  // namespace gavel::host
+}  // namespace gavel::outbox

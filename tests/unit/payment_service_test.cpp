@@ -31,7 +31,7 @@ struct Market {
     open();
     settings.listen = service->endpoint().substr(std::string("tcp://").size());
     client = std::make_unique<PaymentClient>(node::PaymentService{service->endpoint(), "gavel", Uid{7}}, 1,
-                                             host::PaymentOptions{.first_repeat = 100ms, .last_repeat = 200ms});
+                                             outbox::PaymentOptions{.first_repeat = 100ms, .last_repeat = 200ms});
   }
   void open() {
     auto opened = Service::open(settings);
@@ -137,7 +137,7 @@ TEST_CASE("a refund that fails is retried until it succeeds, while charges go on
 TEST_CASE("the pause before a failed refund is retried does not count as the service's silence") {
   Market market({.delay = {}, .outage = Outage::refunds, .length = {}});
   market.client = std::make_unique<PaymentClient>(node::PaymentService{market.service->endpoint(), "gavel", Uid{7}}, 1,
-                                                  host::PaymentOptions{.first_repeat = 1h, .last_repeat = 1h});
+                                                  outbox::PaymentOptions{.first_repeat = 1h, .last_repeat = 1h});
   REQUIRE(market.client->ask(Refund{"one"}, steady_now()));
   REQUIRE(market.run_until([&] { return !market.client->calls().failed_refunds().empty(); }));
   CHECK(market.client->turn(steady_now() + 30s).empty());

@@ -133,7 +133,7 @@ void ClusterWorld::hear_from_beyond(ClusterNode& node, const Bytes& frame, bool 
   });
 }
 
-void ClusterWorld::hear_payment(ClusterNode& node, const host::PaymentCalls::Outcome& outcome) {
+void ClusterWorld::hear_payment(ClusterNode& node, const payment::Outcome& outcome) {
   act_later(node, Duration(0), [this, &node, outcome](host::Node& it, host::NodeEffects& effects) {
     it.on_payment(now_at(node), outcome, effects);
   });

@@ -91,7 +91,7 @@ class ClusterWorld {
   /// Called with what a node sends, for those who hear it beyond this cluster.
   std::function<void(const ClusterNode& node, const host::NodeEffects& effects)> on_sent;
   /// Called with what a node wants asked of the payment service; without it there is none.
-  std::function<void(ClusterNode& node, const std::vector<host::PaymentCalls::Call>& calls)> on_payments;
+  std::function<void(ClusterNode& node, const std::vector<payment::Call>& calls)> on_payments;
   /// Called with what a client sends, before its gateway takes it.
   std::function<void(ClusterNode& node, const Bytes& frame)> on_request;
 
@@ -111,7 +111,7 @@ class ClusterWorld {
   void use(ClusterClient& client, const std::function<void(client::Client& core)>& what);
 
   /// The payment service answered.
-  void hear_payment(ClusterNode& node, const host::PaymentCalls::Outcome& outcome);
+  void hear_payment(ClusterNode& node, const payment::Outcome& outcome);
   /// A frame of another cluster's node, by unicast or published, or its beacon.
   void hear_from_beyond(ClusterNode& node, const Bytes& frame, bool beacon);
 

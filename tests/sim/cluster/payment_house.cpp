@@ -11,8 +11,8 @@ using payment::Outage;
 using payment::Verdict;
 
 /// As patient as a run is long: in production each is ten times as much.
-host::PaymentOptions options_of(Random& random) {
-  host::PaymentOptions out;
+outbox::PaymentOptions options_of(Random& random) {
+  outbox::PaymentOptions out;
   out.most = random.chance(0.3) ? 2 : 64;
   out.first_repeat = 100ms;
   out.last_repeat = 1s;

@@ -9,15 +9,15 @@
 #include <string>
 #include <vector>
 
-#include "node/host/payment_calls.hpp"
+#include "node/outbox/payment_calls.hpp"
 #include "tests/sim/cluster/cluster_world.hpp"
 
 namespace gavel::sim {
 
 class PaymentHouse {
  public:
-  using Call = host::PaymentCalls::Call;
-  using Outcome = host::PaymentCalls::Outcome;
+  using Call = payment::Call;
+  using Outcome = payment::Outcome;
 
   /// What a key stands for.
   struct Entry {
@@ -46,7 +46,7 @@ class PaymentHouse {
   /// Of one life of a node.
   struct Way {
     std::uint64_t starts = 0;
-    std::optional<host::PaymentCalls> calls;
+    std::optional<outbox::PaymentCalls> calls;
     TimePoint next = kNever;
   };
   void send(ClusterNode& node);

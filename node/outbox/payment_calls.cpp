@@ -1,11 +1,11 @@
-#include "node/host/payment_calls.hpp"
+#include "node/outbox/payment_calls.hpp"
 
 #include <algorithm>
 
 #include "common/base/plain_text.hpp"
 #include "node/services/mistakes.hpp"
 
-namespace gavel::host {
+namespace gavel::outbox {
 namespace {
 
 /// Before another look whether there is room to send.
@@ -14,6 +14,16 @@ constexpr Duration kPause = 10ms;
 constexpr std::size_t kNamedRefunds = 10;
 
 }  // namespace
+
+const std::string& key_of(const payment::Call& call) {
+  const auto* charge = std::get_if<payment::Charge>(&call);
+  return charge ? charge->key : std::get<payment::Refund>(call).key;
+}
+
+const std::string& key_of(const payment::Outcome& outcome) {
+  const auto* charged = std::get_if<payment::Charged>(&outcome);
+  return charged ? charged->key : std::get<payment::Refunded>(outcome).key;
+}
 
 bool is_final(const payment::Outcome& outcome) {
   using cluster::broken;
@@ -57,7 +67,8 @@ std::string decline_reason(const payment::Charged& charged) {
 }
 
 PaymentCalls::Name PaymentCalls::name_of(const Call& call) {
-  return std::visit([](const auto& one) { return Name(one.kKind, one.key); }, call);
+  return {std::holds_alternative<payment::Charge>(call) ? payment::Charge::kKind : payment::Refund::kKind,
+          key_of(call)};
 }
 
 bool PaymentCalls::ask(Call call, TimePoint now) {
@@ -105,8 +116,7 @@ void PaymentCalls::send_all_again(TimePoint now) {
 
 bool PaymentCalls::take(const Outcome& outcome) {
   const auto* refunded = std::get_if<payment::Refunded>(&outcome);
-  const Name name = refunded ? Name(payment::Refund::kKind, refunded->key)
-                             : Name(payment::Charge::kKind, std::get<payment::Charged>(outcome).key);
+  const Name name(refunded ? payment::Refund::kKind : payment::Charge::kKind, key_of(outcome));
   if (!calls_.contains(name)) return false;
   if (is_final(outcome)) {
     if (refunded) failed_refunds_.erase(refunded->key);
@@ -140,4 +150,4 @@ std::string failed_refund_alarm(const std::string& key, const std::string& reaso
 
 TimePoint PaymentCalls::next() const { return due_.empty() ? kNever : std::max(due_.begin()->first, room_at_); }
 
-}  // namespace gavel::host
+}  // namespace gavel::outbox

@@ -1,5 +1,5 @@
-// What was asked of the payment service and is not answered: said again, more and more seldom, until it is. A function
-// of (state, now, event); node/process/network/payment_client.hpp gives it a socket, a simulator another one.
+// The retry queue for requests to the payment service: each is resent with back-off until it has a final response. It
+// does no I/O. node/process/network/payment_client.hpp gives it a socket, and the simulator gives it a virtual one.
 #pragma once
 
 #include <cstddef>
@@ -17,7 +17,7 @@
 #include "common/base/time.hpp"
 #include "common/wire/payment.hpp"
 
-namespace gavel::host {
+namespace gavel::outbox {
 
 struct PaymentOptions {
   /// The number of pending calls. Failed refunds do not count, or they could block all charges.
@@ -27,6 +27,8 @@ struct PaymentOptions {
   Duration last_repeat = 30s;
 };
 
+const std::string& key_of(const payment::Call& call);
+const std::string& key_of(const payment::Outcome& outcome);
 /// Whether the answer is final. Otherwise the request stays open and is sent again. Only `undone` ends a refund: after
 /// any other verdict the payer may still be charged.
 bool is_final(const payment::Outcome& outcome);
@@ -85,4 +87,4 @@ class PaymentCalls {
   TimePoint room_at_ = kLongAgo;                       ///< until then there is none to send
 };
 
-}  // namespace gavel::host
+}  // namespace gavel::outbox

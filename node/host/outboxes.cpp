@@ -1,0 +1,106 @@
+#include "node/host/outboxes.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "node/directory/directory_service.hpp"
+
+namespace gavel::host {
+namespace {
+
+bool delivers_jobs(const Hosted& hosted) {
+  return !hosted.observer && leads_surely(*hosted.replica) && hosted.machine().has_state();
+}
+
+}  // namespace
+
+void Outboxes::run(Now now, const DirectoryService& directory, NodeEffects& effects) {
+  if (replicas_.all_in_upkeep())
+    std::erase_if(led_, [this](const auto& entry) { return !leader_of(entry.first, entry.second); });
+  for (const auto& [group, hosted] : replicas_.in_upkeep()) run(now, hosted, effects);
+  // The jobs of a built-in group also depend on other groups, so they are listed even while the group is idle.
+  for (const auto& [name, standing] : directory.state().standing)
+    if (const auto* hosted = replicas_.find(standing.group); hosted && !replicas_.in_upkeep().contains(standing.group))
+      run(now, *hosted, effects);
+}
+
+void Outboxes::run(Now now, const Hosted& hosted, NodeEffects& effects) {
+  if (!delivers_jobs(hosted)) {
+    led_.erase(hosted.group);
+    return;
+  }
+  Led& led = led_[hosted.group];
+  if (std::exchange(led.life, hosted.life) != hosted.life) {
+    led.outboxes.clear();
+    for (auto& source : sources_of_(hosted.machine())) led.outboxes.emplace_back(std::move(source));
+  }
+  for (auto& box : led.outboxes) take_turn(now, hosted.group, led, effects, [&](auto& turn) { box.run(turn); });
+}
+
+void Outboxes::on_changed(Now now, GroupId group, NodeEffects& effects) {
+  const auto led = led_.find(group);
+  if (led == led_.end()) return;
+  for (auto& box : led->second.outboxes)
+    if (box.traits().lists_new) take_turn(now, group, led->second, effects, [&](auto& turn) { box.on_changed(turn); });
+}
+
+void Outboxes::on_answer(Now now, const Proposals::Key& key, const order::Answered& answer, NodeEffects& effects) {
+  if (key.about != Proposals::About::job || answer.status != wire::AnswerStatus::ok) return;
+  for (auto& [group, led] : led_)
+    for (auto& box : led.outboxes)
+      if (box.awaits_reply(key.subject))
+        take_turn(now, group, led, effects, [&](auto& turn) { box.on_reply(turn, key.subject, answer.body); });
+}
+
+void Outboxes::on_payment(Now now, const payment::Outcome& outcome, NodeEffects& effects) {
+  for (auto& [group, led] : led_)
+    for (auto& box : led.outboxes)
+      if (box.awaits_payment()) take_turn(now, group, led, effects, [&](auto& turn) { box.on_payment(turn, outcome); });
+}
+
+void Outboxes::add_alarms(std::vector<std::string>& alarms) const {
+  if (setup_.takes_payments) return;
+  for (const auto& [group, led] : led_) {
+    for (const auto& box : led.outboxes) {
+      if (!box.awaits_payment() || !leader_of(group, led)) continue;
+      std::string alarm(box.traits().unpaid_alarm);
+      alarm += " but has no payment service. Restart it with --payment HOST:PORT";
+      if (std::ranges::find(alarms, alarm) == alarms.end()) alarms.push_back(std::move(alarm));
+    }
+  }
+}
+
+const Hosted* Outboxes::leader_of(GroupId group, const Led& led) const {
+  const auto* hosted = replicas_.find(group);
+  return hosted && hosted->life == led.life && delivers_jobs(*hosted) ? hosted : nullptr;
+}
+
+void Outboxes::take_turn(Now now, GroupId group, const Led& led, NodeEffects& effects,
+                         const std::function<void(outbox::Turn&)>& step) {
+  const auto* leader = leader_of(group, led);
+  const auto* metadata = replicas_.find(kDirectoryGroup);
+  const auto* directory = metadata ? service_in<DirectoryService>(metadata->machine()) : nullptr;
+  if (!leader || !directory) return;  // The job is delivered again, and gets the same response.
+  const auto find = [&](ServiceKind service) { return replica_of(service, *leader, *directory); };
+  const auto query = [&find](ServiceKind service, BytesView question) {
+    const auto* hosted = find(service);
+    return hosted && !hosted->observer && hosted->machine().has_state() ? hosted->machine().query(question) : Bytes();
+  };
+  outbox::Turn turn{now.at,
+                    {leader->replica->level(), leader->replica->time(now), directory->auctions(), query},
+                    last_ticket_,
+                    effects.payments};
+  step(turn);
+  for (auto& proposal : turn.proposals)
+    if (const auto* to = find(proposal.to))
+      proposals_.gather(now, {to->group, Proposals::About::job, proposal.ticket}, std::move(proposal.body));
+}
+
+const Hosted* Outboxes::replica_of(ServiceKind service, const Hosted& leader, const DirectoryService& directory) const {
+  if (leader.machine().kind() == static_cast<std::uint16_t>(service)) return &leader;
+  for (const auto& [name, standing] : directory.state().standing)
+    if (standing.service == service) return replicas_.find(standing.group);
+  return nullptr;
+}
+
+}  // namespace gavel::host

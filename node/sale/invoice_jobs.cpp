@@ -1,0 +1,51 @@
+#include "node/sale/invoice_jobs.hpp"
+
+#include <utility>
+
+#include "node/outbox/payment_calls.hpp"
+#include "node/sale/sale_service.hpp"
+
+namespace gavel::sale {
+namespace {
+
+class InvoiceJobs final : public outbox::Source {
+ public:
+  explicit InvoiceJobs(const SaleService& sale)
+      : Source({.unpaid_alarm = "invoice payments are pending: this node leads their sale"}), sale_(sale) {}
+
+  bool list(const outbox::View& /*view*/, outbox::Jobs& due) override {
+    for (auto& call : sale_.book().billing().charges(sale_.book().terms().limit.currency)) {
+      std::string key = job_key(outbox::key_of(call), std::holds_alternative<payment::Refund>(call));
+      due.push_back({std::move(key), outbox::Payment{std::move(call), record}});
+    }
+    return true;
+  }
+
+ private:
+  static std::string job_key(const std::string& payment_key, bool is_refund) {
+    return (is_refund ? "refund " : "charge ") + payment_key;
+  }
+
+  static void record(const outbox::View& view, const payment::Outcome& outcome, outbox::Jobs& next) {
+    const auto* charge = std::get_if<payment::Charged>(&outcome);
+    Charged report{outbox::key_of(outcome), PaymentState::cancelled};
+    if (charge) {
+      report.outcome = charge->verdict == payment::Verdict::approved ? PaymentState::made : PaymentState::declined;
+      report.reason = outbox::decline_reason(*charge);
+    }
+    next.push_back({job_key(outbox::key_of(outcome), charge == nullptr),
+                    outbox::Command{ServiceKind::sale, wire::encode_any_at(Command(std::move(report)), view.level)}});
+  }
+
+  const SaleService& sale_;
+};
+
+}  // namespace
+
+outbox::Sources job_sources(const SaleService& sale) {
+  outbox::Sources sources;
+  sources.push_back(std::make_unique<InvoiceJobs>(sale));
+  return sources;
+}
+
+}  // namespace gavel::sale
