@@ -10,7 +10,7 @@ if(TARGET gavel-node AND TARGET gavel)
       set(name "cluster: ${CMAKE_MATCH_3}")
       set(locks cluster-${CMAKE_MATCH_2})
       if(CMAKE_MATCH_2 STREQUAL "alone")
-        set(locks cluster-timed cluster-patient)
+        set(locks cluster-timed cluster-patient cluster-idle)
       endif()
       add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_MATCH_1})
       # One of a lane at a time: they have deadlines, and each keeps several processes busy.

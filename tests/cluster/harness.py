@@ -36,6 +36,7 @@ class ClusterTest(unittest.TestCase):
 
     # Tests of one lane run one after another, those of different lanes side by side. "timed" ones, the usual, say how long
     # something may take; "patient" ones are long, and only wait for what must come at last; "alone" ones need the machine.
+    # "idle" ones mostly sleep until a timer expires, and use at most a quarter of a core, so their lane needs no core of its own.
     LANE = "timed"
     NODES = 5
     RECORDS = True  # False: where a sniffer does not reach the nodes, or would be in the way
