@@ -5,27 +5,44 @@ if(GAVEL_FUZZ)
   return()
 endif()
 
-find_package(Catch2 2 REQUIRED)
-include(Catch)
+include(${PROJECT_SOURCE_DIR}/tests/catch2.cmake)
+include(${PROJECT_SOURCE_DIR}/tests/mutants.cmake)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
-# What nearly every test includes is read once. GCC forgets there that Catch2 has switched a warning off.
+# Builds what the quick tests need: those without the labels sim, cluster and fuzz.
+add_custom_target(quick-tests)
+add_dependencies(quick-tests gavel gavel-node gavel-web gavel-payment gavel-sniff gavel_group)
+
+# Headers that most tests include are parsed once. With CATCH_CONFIG_FAST_COMPILE, an assertion has no try block of its own:
+# an exception fails the whole test case.
 file(CONFIGURE OUTPUT nothing.cpp CONTENT "")
 add_library(gavel_test_headers OBJECT ${CMAKE_CURRENT_BINARY_DIR}/nothing.cpp)
-target_link_libraries(gavel_test_headers PRIVATE gavel_base)
-target_precompile_headers(gavel_test_headers PRIVATE ${standard_headers} <catch2/catch.hpp> <common/wire/envelope.hpp>
-                          <common/wire/client_messages.hpp> <common/wire/order_messages.hpp>)
+target_link_libraries(gavel_test_headers PRIVATE gavel_base gavel_catch2)
+target_compile_definitions(gavel_test_headers PRIVATE CATCH_CONFIG_FAST_COMPILE)
+target_precompile_headers(gavel_test_headers PRIVATE ${standard_headers} <filesystem> <fstream> <thread> <catch2/catch.hpp>
+                          <common/wire/envelope.hpp> <common/wire/services/catalogue.hpp>)
+
+find_program(GAVEL_TEST_LINKER NAMES ld.lld ld.gold)
+if(GAVEL_TEST_LINKER MATCHES "ld\\.(lld|gold)$" AND NOT GAVEL_SANITIZE)
+  add_link_options(-fuse-ld=${CMAKE_MATCH_1})
+endif()
 
 # gavel_add_test(<name> LABEL <label> SOURCES <file>... [LIBRARIES <library>...] [PROPERTIES <name> <value>...])
 # One Catch2 program; the properties are those of ctest (TIMEOUT, RUN_SERIAL, ...) and hold for each of its test cases.
+# Its files are compiled 16 at a time. If a file's local names collide with another's, give the file a namespace of its own.
 function(gavel_add_test name)
   cmake_parse_arguments(PARSE_ARGV 1 test "" "LABEL" "SOURCES;LIBRARIES;PROPERTIES")
   add_executable(${name} ${test_SOURCES})
-  target_link_libraries(${name} PRIVATE ${test_LIBRARIES} Catch2::Catch2WithMain)
+  target_link_libraries(${name} PRIVATE ${test_LIBRARIES} gavel_catch2)
   target_precompile_headers(${name} REUSE_FROM gavel_test_headers)
-  target_compile_options(${name} PRIVATE -Wno-parentheses)
+  target_compile_definitions(${name} PRIVATE CATCH_CONFIG_FAST_COMPILE)
+  target_compile_options(${name} PRIVATE -Wno-parentheses)  # Catch2 turns it off, but GCC forgets that in a precompiled header
   gavel_quickest_to_build(${name})
+  gavel_unity(${name})
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
+  if(NOT test_LABEL STREQUAL "sim")
+    add_dependencies(quick-tests ${name})
+  endif()
   if(GAVEL_SANITIZE)  # they take up to ten times as long
     list(APPEND test_PROPERTIES TIMEOUT 900)
   endif()
@@ -36,7 +53,7 @@ endfunction()
 # gavel_add_tests_by_layer(<label> [<library>...]): the files <layer>_*.cpp here become one program for each layer,
 # <label>_<layer>, with that layer's library and the given ones.
 function(gavel_add_tests_by_layer label)
-  foreach(layer IN ITEMS base wire order store database bus keys group services host client sniffer bench payment web)
+  foreach(layer IN ITEMS base wire order store database bus keys group services host outbox client sniffer payment web)
     file(GLOB sources CONFIGURE_DEPENDS ${layer}_*.cpp)
     if(sources AND TARGET gavel_${layer})
       # Tests of real sockets and disks have deadlines, and would meet in them: one at a time.
@@ -47,9 +64,6 @@ function(gavel_add_tests_by_layer label)
       endif()
       gavel_add_test(${label}_${layer} LABEL ${label} SOURCES ${sources} LIBRARIES gavel_${layer} ${ARGN}
                      PROPERTIES ${properties})
-      if(layer MATCHES "base|host|bench|bus|group" OR (label STREQUAL "unit" AND layer MATCHES "wire|order|store|services|sniffer"))
-        gavel_unity(${label}_${layer})
-      endif()
     endif()
   endforeach()
 endfunction()

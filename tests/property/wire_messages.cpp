@@ -87,8 +87,8 @@ Family arbitrary_in(Source& source) {
 }
 
 template <Form kForm, class Family, class T>
-Message message_of(std::string_view family, std::size_t index, Types& types) {
-  Message out{family, type_name<T>(), kForm, 0, layout_of<T>(types), {}, {}, {}, {}};
+Message message_of(std::string_view family, std::size_t index) {
+  Message out{family, type_name<T>(), kForm, 0, {}, {}, {}, {}};
   if constexpr (Kinded<T>) out.kind = T::kKind;
   if constexpr (kForm == Form::record)
     return completed<kForm>(std::move(out), index, &arbitrary<T>);
@@ -98,12 +98,11 @@ Message message_of(std::string_view family, std::size_t index, Types& types) {
 
 struct Catalogue {
   std::vector<Message> messages;
-  Types types;
 
   template <Form kForm, class Family, class... T>
   void add(std::string_view family, std::type_identity<std::variant<T...>> /*messages*/) {
     std::size_t index = 0;
-    (messages.push_back(message_of<kForm, Family, T>(family, index++, types)), ...);
+    (messages.push_back(message_of<kForm, Family, T>(family, index++)), ...);
   }
   Catalogue() {
     for_each_family([this]<class Family>(std::string_view family, Form form, std::type_identity<Family> all) {
@@ -122,6 +121,5 @@ const Catalogue& catalogue() {
 }  // namespace
 
 const std::vector<Message>& all_messages() { return catalogue().messages; }
-const Types& all_types() { return catalogue().types; }
 
 }  // namespace gavel::wire

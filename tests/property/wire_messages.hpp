@@ -9,7 +9,6 @@
 #include "common/wire/envelope.hpp"
 #include "common/wire/services/catalogue.hpp"
 #include "tests/property/wire_arbitrary.hpp"
-#include "tests/property/wire_grammar.hpp"
 
 namespace gavel::wire {
 
@@ -24,7 +23,6 @@ struct Message {
   std::string_view name;
   Form form;
   std::uint64_t kind;  ///< 0: has none
-  std::string layout;  ///< as in WIRE.md
   std::function<Specimen(Source&)> make;
   /// What a receiver makes of the bytes, and what it would send in turn.
   std::function<Result<Specimen>(BytesView)> read;
@@ -36,9 +34,6 @@ struct Message {
 
 /// Every message that there is.
 const std::vector<Message>& all_messages();
-
-/// What the words in their layouts stand for.
-const Types& all_types();
 
 /// Of all frames here.
 extern const Envelope kEnvelope;

@@ -13,6 +13,7 @@
 #include "common/base/print.hpp"
 #include "common/wire/kind_ranges.hpp"
 #include "common/wire/services/auction_chain.hpp"
+#include "tests/property/wire_grammar.hpp"
 #include "tests/property/wire_messages.hpp"
 
 namespace gavel::wire {
@@ -156,10 +157,20 @@ std::string kind_of(const Message& message) { return message.kind == 0 ? "-" : s
 
 /// How the rows of WIRE.md's tables begin.
 std::vector<std::string> rows() {
+  std::vector<std::string (*)(Types&)> layouts;  // in the order of all_messages()
+  const auto add = [&]<class... T>(std::type_identity<std::variant<T...>>) {
+    layouts.insert(layouts.end(), {&layout_of<T>...});
+  };
+  for_each_family([&](std::string_view /*family*/, Form /*form*/, auto messages) { add(messages); });
+  add(std::type_identity<Record>{});
+  REQUIRE(layouts.size() == all_messages().size());
+
+  Types types;
   std::vector<std::string> out;
   for (const auto& message : all_messages())
-    out.push_back("| " + kind_of(message) + " | `" + std::string(message.name) + "` | `" + message.layout + "` |");
-  for (const auto& [name, layout] : all_types()) out.push_back("| `" + name + "` | `" + layout + "` |");
+    out.push_back("| " + kind_of(message) + " | `" + std::string(message.name) + "` | `" + layouts[out.size()](types) +
+                  "` |");
+  for (const auto& [name, layout] : types) out.push_back("| `" + name + "` | `" + layout + "` |");
   return out;
 }
 

@@ -25,35 +25,15 @@ add_library(gavel_simulator STATIC
   mistakes_made.cpp $<TARGET_OBJECTS:gavel_simulator_cluster> $<TARGET_OBJECTS:gavel_simulator_parts>)
 target_link_libraries(gavel_simulator PUBLIC gavel_host gavel_services gavel_client gavel_store gavel_order)
 
-# The ordering core, the services and the host once more, with their mistakes in.
-set(mutated_sources "")
-foreach(library gavel_order gavel_hosting gavel_service gavel_directory gavel_rooms gavel_auction gavel_likes gavel_shop
-                gavel_database gavel_host gavel_sale gavel_sale_service)
-  get_target_property(sources ${library} SOURCES)
-  list(APPEND mutated_sources ${sources})
-  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP ${library})
-endforeach()
-add_library(gavel_mutants STATIC ${mutated_sources})
-# Their messages have the same names.
-set_source_files_properties(${PROJECT_SOURCE_DIR}/node/shop/customers.cpp ${PROJECT_SOURCE_DIR}/node/shop/products.cpp
-                            PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-target_link_libraries(gavel_mutants PUBLIC gavel_text gavel_wire gavel_store gavel_base SQLiteCpp PRIVATE sodium sqlite3 icui18n icuuc)
-target_compile_definitions(gavel_mutants PUBLIC GAVEL_MUTANTS)
-gavel_unity(gavel_mutants)
-set_target_properties(gavel_mutants PROPERTIES UNITY_BUILD_MODE GROUP)
 add_library(gavel_simulator_mutants STATIC
   mistakes_made.cpp $<TARGET_OBJECTS:gavel_simulator_cluster> $<TARGET_OBJECTS:gavel_simulator_parts>)
-target_link_libraries(gavel_simulator_mutants PUBLIC gavel_mutants gavel_client)
+target_link_libraries(gavel_simulator_mutants PUBLIC gavel_host gavel_services gavel_client gavel_store gavel_order)
+gavel_link_mutants(gavel_simulator_mutants common node)
 
-gavel_add_test(sim_checkers LABEL unit SOURCES checkers_test.cpp directory_replay_test.cpp cluster_checks_test.cpp cluster_moments_test.cpp cluster_placement_test.cpp purchase_checks_test.cpp room_checks_test.cpp LIBRARIES gavel_simulator)
+gavel_add_test(sim_checkers LABEL sim SOURCES checkers_test.cpp directory_replay_test.cpp cluster_checks_test.cpp cluster_moments_test.cpp cluster_placement_test.cpp purchase_checks_test.cpp room_checks_test.cpp LIBRARIES gavel_simulator)
 gavel_add_test(sim_distance LABEL sim SOURCES distance_test.cpp LIBRARIES gavel_simulator PROPERTIES TIMEOUT 300)
 gavel_add_test(sim_mutants LABEL sim SOURCES mutants_test.cpp LIBRARIES gavel_simulator_mutants PROPERTIES TIMEOUT 300)
 
-# The sniffer's watch over what simulated nodes send; compiled in, for its library brings the core without mistakes.
-set(watch_sources watch/watch.cpp watch/log.cpp watch/holes.cpp watch/answers.cpp watch/standstill.cpp message/decode.cpp
-    message/names.cpp message/shown.cpp capture/losses.cpp)
-list(TRANSFORM watch_sources PREPEND ${PROJECT_SOURCE_DIR}/tools/sniffer/)
-gavel_add_test(sim_watch LABEL sim SOURCES watch_test.cpp ${watch_sources} ${PROJECT_SOURCE_DIR}/client/print/output.cpp ${PROJECT_SOURCE_DIR}/client/print/paint.cpp
-               LIBRARIES gavel_simulator_mutants PROPERTIES TIMEOUT 300)
-gavel_unity(sim_watch)
+# The sniffer's watch over what simulated nodes send.
+gavel_add_test(sim_watch LABEL sim SOURCES watch_test.cpp LIBRARIES gavel_simulator_mutants gavel_sniffer PROPERTIES TIMEOUT 300)
 gavel_fast_malloc(sim_checkers sim_distance sim_mutants sim_watch)

@@ -2,9 +2,7 @@
 gavel_add_test(terminal_parts LABEL unit SOURCES advice_test.cpp archive_test.cpp chatting_test.cpp health_findings_test.cpp
                healing_test.cpp internal_failures_test.cpp names_test.cpp printing_test.cpp reading_test.cpp ring_test.cpp survivor_test.cpp
                typed_words_test.cpp LIBRARIES gavel_cli)
-gavel_unity(terminal_parts)
 gavel_add_test(terminal_market LABEL unit SOURCES market_test.cpp market_archive_test.cpp LIBRARIES gavel_cli gavel_shop)
-gavel_unity(terminal_market)
 
 add_test(NAME "terminal: what is typed wrong is named, with what would be right"
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/usage_test.py $<TARGET_FILE:gavel>)
@@ -51,7 +49,7 @@ endif()
 if(TARGET gavel-bench AND TARGET gavel-node)
   add_test(NAME "terminal: gavel-bench names what is typed wrong"
            COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/bench_usage_test.py $<TARGET_FILE:gavel-bench>)
-  set_tests_properties("terminal: gavel-bench names what is typed wrong" PROPERTIES LABELS unit TIMEOUT 120)
+  set_tests_properties("terminal: gavel-bench names what is typed wrong" PROPERTIES LABELS sim TIMEOUT 120)
   # Lanes as in tests/cluster/.
   add_test(NAME "terminal: gavel-bench measures clusters of its own, and leaves nothing behind"
            COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/bench_test.py $<TARGET_FILE:gavel-bench> Bench)
@@ -66,3 +64,6 @@ endif()
 add_test(NAME "terminal: the commands, flags, targets and links of the manual are there"
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/manual_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 set_tests_properties("terminal: the commands, flags, targets and links of the manual are there" PROPERTIES LABELS unit TIMEOUT 120)
+set(name "terminal: gavel-bench and gavel-sim have the commands and flags that the manual names")
+add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/manual_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} --tools)
+set_tests_properties(${name} PROPERTIES LABELS sim TIMEOUT 120)

@@ -1,4 +1,7 @@
-"""manual_test.py BIN: the commands, flags, make targets and links that the pages name are there."""
+"""manual_test.py BIN [--tools]: the commands, flags, make targets and links that the pages name are there.
+
+--tools also checks gavel-bench and gavel-sim, which the quick tests do not build.
+"""
 
 import pathlib
 import re
@@ -13,7 +16,10 @@ sys.path.insert(0, str(ROOT / "tools/package"))
 from from_help import helps, output  # noqa: E402
 
 BIN = pathlib.Path(sys.argv.pop(1))
-PROGRAMS = ("gavel", "gavel-node", "gavel-web", "gavel-payment", "gavel-sniff", "gavel-bench", "gavel-sim")
+PROGRAMS = ["gavel", "gavel-node", "gavel-web", "gavel-payment", "gavel-sniff"]
+if "--tools" in sys.argv:
+    sys.argv.remove("--tools")
+    PROGRAMS += ["gavel-bench", "gavel-sim"]
 HELPS = {tuple(page.words): page for program in PROGRAMS for page in helps(BIN / program)}
 RELEASED = released_commands()
 HELPS.update({tuple(page.words): page for words in RELEASED if len(words) == 2 and words not in HELPS

@@ -1,0 +1,52 @@
+# gavel_link_mutants(<target> <folder>...) links a target with the injected bugs (mistakes.hpp) of these folders.
+#
+# Each library that has an injected bug in one of the folders is compiled a second time, with GAVEL_MUTANTS. These objects
+# come first on the link line, so the linker takes nothing from the original library. All other libraries are shared with
+# the programs.
+
+function(gavel_targets_below directory result)
+  get_property(found DIRECTORY ${directory} PROPERTY BUILDSYSTEM_TARGETS)
+  get_property(directories DIRECTORY ${directory} PROPERTY SUBDIRECTORIES)
+  foreach(below IN LISTS directories)
+    gavel_targets_below(${below} more)
+    list(APPEND found ${more})
+  endforeach()
+  set(${result} ${found} PARENT_SCOPE)
+endfunction()
+
+function(gavel_add_mutants library)
+  get_target_property(sources ${library} SOURCES)
+  add_library(${library}_mutants OBJECT ${sources})
+  target_link_libraries(${library}_mutants PUBLIC ${library})
+  target_compile_definitions(${library}_mutants PUBLIC GAVEL_MUTANTS PRIVATE $<TARGET_PROPERTY:${library},COMPILE_DEFINITIONS>)
+  set_target_properties(${library}_mutants PROPERTIES UNITY_BUILD ${GAVEL_UNITY} UNITY_BUILD_BATCH_SIZE 0)
+  gavel_quick_to_build(${library}_mutants)
+  foreach(source IN LISTS sources)
+    get_source_file_property(apart ${source} TARGET_DIRECTORY ${library} SKIP_UNITY_BUILD_INCLUSION)
+    set_source_files_properties(${source} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ${apart})
+  endforeach()
+endfunction()
+
+function(gavel_link_mutants target)
+  list(JOIN ARGN "|" folders)
+  gavel_targets_below(${PROJECT_SOURCE_DIR}/common in_common)
+  gavel_targets_below(${PROJECT_SOURCE_DIR}/node in_node)
+  foreach(library IN LISTS in_common in_node)
+    get_target_property(sources ${library} SOURCES)
+    foreach(source IN LISTS sources)
+      string(REPLACE "${PROJECT_SOURCE_DIR}/" "" path ${source})
+      if(NOT path MATCHES "^(${folders})/")
+        continue()
+      endif()
+      file(STRINGS ${source} bugs REGEX "broken\\(|GAVEL_MUTANTS" LIMIT_COUNT 1)
+      if(bugs)
+        if(NOT TARGET ${library}_mutants)
+          gavel_add_mutants(${library})
+        endif()
+        # CMake links an object library's objects only into the target that names it, and not into that target's users.
+        target_link_libraries(${target} PUBLIC ${library}_mutants INTERFACE $<TARGET_OBJECTS:${library}_mutants>)
+        break()
+      endif()
+    endforeach()
+  endforeach()
+endfunction()
