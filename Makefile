@@ -134,7 +134,7 @@ test: deps-tests tests/web/node_modules ## run the quick tests: unit, property, 
 
 # Cluster tests mostly wait, and their locks limit how many run at once, so they get one more job.
 long-tests: all
-	@$(call ctest,build,$$(($(JOBS) + 1))) -L '$(slow)'
+	@$(MAKE) --no-print-directory --keep-going -j1 cluster-tests sim-tests
 
 # The two halves of long-tests, which .ci/run starts separately. The cluster tests need only the programs.
 cluster-tests: deps modules build

@@ -3,7 +3,7 @@
 set(layers base wire order store bus hosting group)
 gavel_add_directories(${layers})
 if(GAVEL_PROGRAMS)
-  gavel_add_directories(database keys sale text)
+  gavel_add_directories(args database keys sale text)
 endif()
 if(NOT GAVEL_INSTALL)
   return()

@@ -38,7 +38,7 @@ std::vector<SaleNotices::Page> SaleNotices::take() {
     followed.asking.emplace();  // a call that is refused at once ends before it is returned
     const auto call = connection.begin_local(
         followed.group, wire::encode_as<sale::Question>(sale::AskNotices{bidder_, followed.after}), kNoticeRound,
-        [this, id = id](const client::Outcome& outcome) { on_notices(id, outcome); });
+        [this, key = id](const client::Outcome& outcome) { on_notices(key, outcome); });
     if (followed.asking) followed.asking = call;
   }
   return std::exchange(come_, {});

@@ -342,8 +342,8 @@ ClusterResult<Told<shop::Purchase>> ShopCalls::pay(const products::Pay& pay) {
 
 ClusterResult<shop::Purchase> ShopCalls::follow(const shop::Caller& by, Told<shop::Purchase> begun, TimePoint until,
                                                 const std::function<void()>& waiting) {
-  constexpr Duration kLookAgain = 1s;  // where no event came: it may have been lost with a gateway
-  constexpr Duration kPatience = 3s;
+  constexpr Duration kPollEvery = 1s;  // where no event came: it may have been lost with a gateway
+  constexpr Duration kSlowAfter = 3s;
   shop::Purchase now = std::move(begun.value);
   if (!is_under_way(now.state)) return now;
   const auto open = cluster_.open_standing(kProducts);
@@ -354,8 +354,8 @@ ClusterResult<shop::Purchase> ShopCalls::follow(const shop::Caller& by, Told<sho
                                       {[&changed](const client::Event& /*event*/) { changed = true; },
                                        [&changed](const client::Resync& /*resync*/) { changed = true; }});
   const std::shared_ptr<void> unwatch(nullptr, [&](void*) { connection.unwatch(watch); });
-  TimePoint impatient = bus::steady_now() + kPatience;
-  TimePoint look = bus::steady_now() + kLookAgain;
+  TimePoint impatient = bus::steady_now() + kSlowAfter;
+  TimePoint look = bus::steady_now() + kPollEvery;
   while (is_under_way(now.state) && bus::steady_now() < until) {
     connection.turn(std::min(until, look));
     if (interrupted())
@@ -365,7 +365,7 @@ ClusterResult<shop::Purchase> ShopCalls::follow(const shop::Caller& by, Told<sho
       waiting();
     }
     if (!std::exchange(changed, false) && bus::steady_now() < look) continue;
-    look = bus::steady_now() + kLookAgain;
+    look = bus::steady_now() + kPollEvery;
     auto answer = ask<products::PurchaseNow>(products::AskPurchase{by, now.key});
     if (answer)
       now = std::move(answer->purchase);

@@ -14,7 +14,7 @@ gavel_library(gavel_http http)
 target_link_libraries(gavel_http PRIVATE gavel_bus gavel_web OpenSSL::SSL ZLIB::ZLIB)
 
 gavel_library(gavel_web . api feed house)
-target_link_libraries(gavel_web PUBLIC gavel_http gavel_sniffer gavel_remote sodium PRIVATE gavel_pages ZLIB::ZLIB)
+target_link_libraries(gavel_web PUBLIC gavel_http gavel_sniffer_core gavel_remote sodium PRIVATE gavel_office gavel_pages ZLIB::ZLIB)
 
 add_executable(gavel-web main.cpp)
 target_link_libraries(gavel-web PRIVATE gavel_web)

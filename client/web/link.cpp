@@ -126,12 +126,13 @@ void Link::sweep() {
 // ---- where groups are -------------------------------------------------------------------------------------------
 
 void Link::sales(const Found<std::vector<directory::Sale>>& found, Duration age) {
-  look(kDirectoryGroup, encoded(directory::AskSales{}), age, [found](const client::Outcome& outcome) {
-    auto listed = answer_in<directory::Sales, directory::Answer>(outcome);
-    if (!listed) return found(tl::unexpected(refusal_for(outcome)));
-    std::erase_if(listed->sales, [](const directory::Sale& sale) { return sale.archived.has_value(); });
-    found(std::move(listed->sales));
-  });
+  look(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskSales{}), age,
+       [found](const client::Outcome& outcome) {
+         auto listed = answer_in<directory::Sales, directory::Answer>(outcome);
+         if (!listed) return found(tl::unexpected(refusal_for(outcome)));
+         std::erase_if(listed->sales, [](const directory::Sale& sale) { return sale.archived.has_value(); });
+         found(std::move(listed->sales));
+       });
 }
 
 void Link::find_sale(const std::string& id, const Found<GroupId>& found, Duration age) {
@@ -148,7 +149,7 @@ void Link::find_sale(const std::string& id, const Found<GroupId>& found, Duratio
 }
 
 void Link::find_standing(const std::string& name, bool opens, const Found<GroupId>& found) {
-  const Bytes question = encoded(directory::AskStanding{});
+  const Bytes question = wire::encode_as<directory::Question>(directory::AskStanding{});
   look(kDirectoryGroup, question, 1s, [this, name, opens, found, question](const client::Outcome& outcome) {
     const auto standing = answer_in<directory::Standing, directory::Answer>(outcome);
     if (!standing) return found(tl::unexpected(refusal_for(outcome)));
@@ -157,8 +158,8 @@ void Link::find_standing(const std::string& name, bool opens, const Found<GroupI
     if (!opens)
       return found(tl::unexpected(
           refusal(404, "not_open", "group " + name + " does not exist yet; the first write creates it")));
-    connection().begin_command(kDirectoryGroup, encoded(directory::OpenStanding{name}), kTimeout,
-                               [this, found, question](const client::Outcome& opening) {
+    connection().begin_command(kDirectoryGroup, wire::encode_as<directory::Command>(directory::OpenStanding{name}),
+                               kTimeout, [this, found, question](const client::Outcome& opening) {
                                  forget(kDirectoryGroup, question);
                                  const auto opened = answer_in<directory::StandingOpened, directory::Reply>(opening);
                                  opened ? found(opened->standing.group) : found(tl::unexpected(refusal_for(opening)));

@@ -14,17 +14,11 @@ namespace gavel::web {
 /// Of an outcome that is not ok.
 Response refusal_for(const client::Outcome& outcome);
 
-/// The same bytes as wire::encode_any(), without the cost of compiling a variant of the message's whole family.
-template <wire::Kinded Message>
-Bytes encoded(const Message& message) {
-  return wire::encode_alternative({wire::erased(message), Message::kKind}, kLevel);
-}
-
 /// Nothing if the call failed, or was answered otherwise.
 template <class Wanted, class Family>
 std::optional<Wanted> answer_in(const client::Outcome& outcome) {
-  auto answer = wire::decode_any<Family>(outcome.body);
-  auto* wanted = answer ? std::get_if<Wanted>(&*answer) : nullptr;
+  const wire::Decoded<Family> answer(outcome.body);
+  auto* wanted = answer.template get_if<Wanted>();
   return wanted ? std::optional(std::move(*wanted)) : std::nullopt;
 }
 

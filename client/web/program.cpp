@@ -50,12 +50,15 @@ std::unique_ptr<cli::Connection> connect(cli::Settings settings) {
 }
 
 void warn_of_free_names(Link& link) {
-  link.look(kDirectoryGroup, encoded(directory::AskHouseRules{}), {}, [](const client::Outcome& outcome) {
-    if (const auto now = answer_in<directory::HouseRulesNow, directory::Answer>(outcome);
-        now && !now->rules.accounts_required)
-      std::cerr << "gavel-web: warning: this cluster does not require accounts, so a visitor who creates an account "
-                   "gets any paddle that has the same name; run: gavel cluster settings --accounts required\n";
-  });
+  link.look(
+      kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseRules{}), {},
+      [](const client::Outcome& outcome) {
+        if (const auto now = answer_in<directory::HouseRulesNow, directory::Answer>(outcome);
+            now && !now->rules.accounts_required)
+          std::cerr
+              << "gavel-web: warning: this cluster does not require accounts, so a visitor who creates an account "
+                 "gets any paddle that has the same name; run: gavel cluster settings --accounts required\n";
+      });
 }
 
 void run(WebOptions options) {

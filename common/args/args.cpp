@@ -2,6 +2,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <cstdlib>
 #include <iostream>
 #include <iterator>
 #include <utility>
@@ -14,6 +15,15 @@ using std::string;
 using std::string_view;
 
 namespace {
+
+/// CLI11 2.4 ignores an environment variable that fails its check, so a typo would select the default. This throws.
+void check_environment(CLI::App& app) {
+  for (CLI::Option* option : app.get_options()) {
+    const char* value = std::getenv(option->get_envname().c_str());
+    if (option->count() == 0 && value != nullptr && *value != '\0') option->add_result(string(value))->run_callback();
+  }
+  for (CLI::App* command : app.get_subcommands()) check_environment(*command);
+}
 
 Validator validator_of(const CLI::Validator& validator) { return {validator, validator.get_description()}; }
 
@@ -167,6 +177,7 @@ std::optional<Stop> Command::parse(Words words) { return parse_reversed(words_to
 std::optional<Stop> Command::parse_reversed(Words words) {
   using enum Stop::Reason;
   take_words_as_typed(*app_);
+  app_->parse_complete_callback([this] { check_environment(*app_); });
   try {
     app_->parse(std::move(words));
     return {};

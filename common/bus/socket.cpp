@@ -125,10 +125,10 @@ std::string Frames::address() const {
 }
 
 Bytes Frames::key() const {
-  constexpr std::size_t kKeyBytes = 32;
+  constexpr std::size_t kKeySize = 32;
   const char* name = zmq_msg_gets(frames_[0].handle(), "User-Id");
   if (name == nullptr || *name == '\0') return {};
-  Bytes key(kKeyBytes, '\0');
+  Bytes key(kKeySize, '\0');
   return zmq_z85_decode(reinterpret_cast<std::uint8_t*>(key.data()), name) == nullptr ? Bytes() : key;
 }
 

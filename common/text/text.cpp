@@ -3,7 +3,7 @@
 #include "common/wire/services/directory_records.hpp"
 
 namespace gavel {
-std::string quoted(std::string_view text) {
+std::string Quoted::operator()(std::string_view text) const {
   constexpr std::size_t kShown = 48;
   if (is_plain_text(text, 0, kShown)) return "'" + std::string(text) + "'";
   std::string shown;

@@ -13,6 +13,9 @@ namespace gavel {
 bool is_item_id(std::string_view id);
 
 /// Text from outside as a message quotes it: shortened, and with '?' for all but printable ASCII if it is not plain.
-std::string quoted(std::string_view text);
+/// It is an object, because argument-dependent lookup would prefer std::quoted to a function.
+inline constexpr struct Quoted {
+  std::string operator()(std::string_view text) const;
+} quoted;  // NOLINT(readability-identifier-naming): it is called like a function
 
 }  // namespace gavel

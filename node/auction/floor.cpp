@@ -67,18 +67,19 @@ Bytes FloorService::to_auction(const Context& context, BytesView command, Events
   return reply;
 }
 
+// Defined before the std::visit that calls it, because clang does not instantiate it otherwise.
+template <class Command>
+chat::RoomReply FloorService::on(const Context& context, const Command& command, Events& events) {
+  if (is_here(command.room)) return room_.on(context, command, events);
+  return reply(chat::Verdict::unknown_room, unknown_room(command.room, room_.book().name));
+}
+
 chat::Reply FloorService::execute_chat(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<chat::Command>(bytes, context.level);
   if (!command)
     return chat::Refused{
         worded(released::kMalformedAuctionChatCommand, "invalid chat command: {0}", {command.error().message})};
   return std::visit([&](const auto& one) -> chat::Reply { return on(context, one, events); }, *command);
-}
-
-template <class Command>
-chat::RoomReply FloorService::on(const Context& context, const Command& command, Events& events) {
-  if (is_here(command.room)) return room_.on(context, command, events);
-  return reply(chat::Verdict::unknown_room, unknown_room(command.room, room_.book().name));
 }
 
 chat::RoomReply FloorService::on(const Context& /*context*/, const chat::OpenRoom& /*open*/, Events& /*events*/) {

@@ -177,11 +177,11 @@ void Node::Parts::on_discovery(Now now, const wire::Discovery& message, Uid unic
 // ---- what follows from an event -----------------------------------------------------------------------------------
 
 void Node::Parts::settle(Now now, NodeEffects& effects) {
-  static constexpr int kMostRounds = 4;  // what upkeep changes may ask for upkeep again
+  static constexpr int kMostPasses = 4;  // what upkeep changes may ask for upkeep again
   deliver(now, effects);
   const bool let_in = mesh.returning() && restart_check.takes_part();  // the others are to know at once
   directory_changed = directory_changed || let_in;
-  for (int round = 0; round < kMostRounds && (directory_changed || kept_up_until <= now.at); ++round) {
+  for (int round = 0; round < kMostPasses && (directory_changed || kept_up_until <= now.at); ++round) {
     keep_up(now, effects);
     deliver(now, effects);
   }
@@ -393,13 +393,13 @@ wire::StatusReport Node::Parts::overview(Now now) const {
 
 /// Beacons come every second, and those who are members beat more often.
 Company Node::Parts::company(Now now) const {
-  static constexpr Duration kLately = 5s;
+  static constexpr Duration kRecent = 5s;
   static constexpr std::size_t kScheme = 6;  // "tcp://"
   Company out;
   out.member = member();
   for (const auto& [uid, peer] : mesh.peers()) {
     ++out.known;
-    if (now.at > peer.heard + kLately) continue;
+    if (now.at > peer.heard + kRecent) continue;
     ++out.heard;
     if (peer.introduced)
       ++out.spoken;

@@ -9,6 +9,6 @@ target_link_libraries(gavel_process PUBLIC gavel_host gavel_survivor gavel_bus g
                                            gavel_settings)
 
 gavel_library(gavel_settings settings)
-target_link_libraries(gavel_settings PRIVATE gavel_process tomlplusplus)
+target_link_libraries(gavel_settings PRIVATE gavel_args gavel_process tomlplusplus)
 target_compile_definitions(gavel_settings PRIVATE TOML_HEADER_ONLY=0)
 gavel_quick_to_build(gavel_process gavel_settings)

@@ -92,7 +92,7 @@ std::string servers(const host::Node& node, Now now) {
   std::vector<Cells> rows{{"NODE", "UID", "STATE", "DUTY", "SLOTS", "CLIENTS", "ENDPOINT"}};
   for (const auto& [uid, record] : directory->nodes()) {
     const auto member = std::find_if(status.members.begin(), status.members.end(),
-                                     [uid = uid](const auto& one) { return one.uid == uid; });
+                                     [id = uid](const auto& one) { return one.uid == id; });
     const bool heard = member != status.members.end() && member->heard;
     const bool drained = record.draining && record.life == directory::Life::up;
     rows.push_back({shown(record.name) + (status.leader == uid ? " (manager)" : ""), hex(uid.value),

@@ -46,19 +46,28 @@ Bytes RoomsService::apply(const Context& context, BytesView command, Events& eve
   return reply;
 }
 
+template <class Change>
+std::invoke_result_t<Change, Room&> RoomsService::change(Room& room, Change&& change) {
+  unfile(room);
+  auto result = change(room);
+  file(room);
+  return result;
+}
+
+// Defined before the std::visit that calls it, because clang does not instantiate it otherwise.
+template <class Command>
+chat::RoomReply RoomsService::on(const Context& context, const Command& command, Events& events) {
+  const auto at = rooms_.find(command.room);
+  if (at == rooms_.end()) return reply_of(unknown_room(command.room));
+  return change(at->second, [&](Room& room) { return room.on(context, command, events); });
+}
+
 chat::Reply RoomsService::execute(const Context& context, BytesView bytes, Events& events) {
   const auto command = wire::decode_any<chat::Command>(bytes, context.level);
   if (!command)
     return chat::Refused{
         worded(released::kMalformedChatCommand, "invalid chat command: {0}", {command.error().message})};
   return std::visit([&](const auto& one) { return on(context, one, events); }, *command);
-}
-
-template <class Command>
-chat::RoomReply RoomsService::on(const Context& context, const Command& command, Events& events) {
-  const auto at = rooms_.find(command.room);
-  if (at == rooms_.end()) return reply_of(unknown_room(command.room));
-  return change(at->second, [&](Room& room) { return room.on(context, command, events); });
 }
 
 chat::RoomReply RoomsService::on(const Context& context, const chat::OpenRoom& open, Events& events) {
@@ -128,14 +137,6 @@ void RoomsService::on_view(const Context& context, const GroupView& view, Events
 }
 
 // ---- who lapses next, and what is empty -------------------------------------------------------------------------
-
-template <class Change>
-std::invoke_result_t<Change, Room&> RoomsService::change(Room& room, Change&& change) {
-  unfile(room);
-  auto result = change(room);
-  file(room);
-  return result;
-}
 
 void RoomsService::file(const Room& room) {
   const auto& book = room.book();

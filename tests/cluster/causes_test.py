@@ -13,7 +13,7 @@ MAX_WRONG_PASSWORDS = 5
 
 
 class CauseTest(ClusterTest):
-    LANE = "patient"
+    LANE = "idle"
 
     def typed(self, line, code=0, through=None, timeout=20):
         command = self.cluster.client(through).command("--timeout", timeout, *line.split())

@@ -13,6 +13,7 @@ LENGTH = 5  # seconds that a lot is open
 
 
 class WrongClocks(ClusterTest):
+    LANE = "idle"
     NODES = 3
 
     def make_cluster(self) -> LocalCluster:
@@ -58,6 +59,7 @@ class WrongClocks(ClusterTest):
 
 
 class OutageOverTheEnd(ClusterTest):
+    LANE = "idle"
     NODES = 3
 
     def test_put_off(self) -> None:

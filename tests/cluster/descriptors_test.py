@@ -13,6 +13,7 @@ LIMIT = 384
 
 
 class Descriptors(ClusterTest):
+    LANE = "idle"
     NODES = 3
     RECORDS = False  # a sniffer is a client too
 

@@ -36,7 +36,7 @@ def free_ports(count: int) -> int:
 class DistantTest(keys_test.KeyedClusterTest):
     """Each node listens at NEAR and advertises the proxy. Through DISTANT, all of its ports are FAR away."""
 
-    LANE = "patient"
+    LANE = "idle"
     RECORDS = False
 
     def round_trip(self, number: int, port: int) -> float:

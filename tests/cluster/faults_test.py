@@ -69,14 +69,14 @@ class FaultTools(ClusterTest):
         for arguments, code, words in ((["partition", "A=1,2", "B=2,3"], 1, "both sides"),
                                        (["partition", "A=1", "B=9"], 1, "no node 9"),
                                        (["partition", "A=1", "A=2"], 1, "two sides"),
-                                       (["partition", "A=1", "B=x"], 2, "no side"),
+                                       (["partition", "A=1", "B=x"], 2, "not a valid side"),
                                        (["partition", "A=1"], 2, "SIDE"),
                                        (["slow", "9"], 1, "no node 9"),
                                        (["drop", "2", "101"], 2, "0 to 100"),
                                        (["heal"], 0, "no faults")):
             self.assertIn(words, self.tool(*arguments, code=code))
         self.kill(self.cluster.node("n2"))
-        self.assertIn("does not run", self.tool("slow", "2", code=1))
+        self.assertIn("is not running", self.tool("slow", "2", code=1))
         self.cluster.kill_all()
         self.cluster.stop()
         self.assertRegex(self.tool("heal", code=1), "no cluster runs .* up --keep")
@@ -122,7 +122,7 @@ class FaultTools(ClusterTest):
         manager = self.manager().name
         lines = self.tool("rolling-restart").splitlines()
         self.assertEqual(sorted(re.match(r"n\d", line)[0] for line in lines), [node.name for node in self.cluster.nodes])
-        self.assertRegex(lines[-1], r"^n\d \(the idle node manager\)")
+        self.assertRegex(lines[-1], r"^n\d \(the metadata leader\)")
         self.say(f"the manager was {manager} at first, and is {self.manager().name} now")
         self.bids(load, 20)
         self.assertEqual([answer for answer in load.answers() if not answer["acknowledged"]], [], "a bid was refused")

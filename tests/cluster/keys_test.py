@@ -62,6 +62,8 @@ class KeyedClusterTest(KeyTest):
 
 
 class Keys(KeyedClusterTest):
+    LANE = "idle"
+
     def test_who_has_the_key(self) -> None:
         """a cluster with a key serves who has its public part, survives a death, and tells all others what is missing"""
         auction = self.auction()

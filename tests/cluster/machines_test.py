@@ -14,7 +14,7 @@ PORT = 7400
 
 
 class MachinesTest(unittest.TestCase):
-    LANE = "timed"
+    LANE = "idle"
     COUNT = 2
     BROADCAST = True
 
@@ -41,7 +41,7 @@ class OpenToAll(MachinesTest):
     def test_no_key(self) -> None:
         """a node without a key that others reach says what they could do, and lets none of them make the house rules"""
         self.found()
-        self.machines.wait_for_log(1, "gavel keygen house.key")
+        self.machines.wait_for_log(1, "gavel cluster keygen house.key")
         client = self.machines.client(self.at(1))
         health = client.ask("health", "--wait", "10s")
         self.assertEqual((health["health"], [one["finding"] for one in health["findings"]]), ("healthy", ["no_key"]))
@@ -93,7 +93,7 @@ class Boot(MachinesTest):
         self.machines.give_address(1, moved)
         self.machines.name_hosts(2, seed=moved)
         self.machines.start(1, "--listen", f"{moved}:{PORT}", "--no-beacon")  # and knows of nobody
-        self.machines.wait_for_log(2, f"seed.example is at {moved}", 20)
+        self.machines.wait_for_log(2, f"seed.example resolves to {moved}", 20)
         self.machines.wait_for_members(f"{moved}:{PORT}", 1, 2)
 
     def test_late_address(self) -> None:

@@ -13,6 +13,8 @@ REASONS = "insufficient funds|the card has expired|the card's limit is exceeded"
 
 
 class PaymentFailures(sales_test.SaleTest):
+    LANE = "idle"
+
     def make_cluster(self) -> LocalCluster:
         cluster = super().make_cluster()
         self.payment = Service(self.directory)

@@ -105,7 +105,7 @@ class Week(SaleTest):
         self.assertIn("--yes", self.typed("bid winter/7.1 5000 --as bob", REJECTED))
         self.typed("bid winter/7.1 10000000000000 --as bob --yes", REJECTED)
         self.typed("bid winter/7.1 5000 --as bob --yes")
-        self.assertIn("paddle 1 leads at 310.00", self.typed("lot void winter/7.1 3 --reason 'a slip'"))
+        self.assertIn("high bid 310.00 EUR from paddle 1", self.typed("lot void winter/7.1 3 --reason 'a slip'"))
         receipt = self.data("bid winter/12a 1200 --as ann")["receipt"]
         self.typed("sale end winter --reason 'it is late'")
         self.assertEqual(self.data("sale bill winter")[0]["total"], "1947.33 EUR")  # 310 + 77.50 + 14.73, and 1200 + 290 + 55.10
@@ -116,7 +116,7 @@ class Week(SaleTest):
         self.assertEqual([row["total"] for row in self.data("sale bill winter")], ["-402.23 EUR", "389.25 EUR"])
         self.assertEqual(self.data("mine --as ann")["sales"][0]["owed"], "1545.10 EUR")
         self.typed("sale archive winter", REJECTED)
-        self.assertIn("settled", self.typed("sale paid winter-0001 --by bank --reference 17"))
+        self.assertIn("nothing is due", self.typed("sale paid winter-0001 --by bank --reference 17"))
         self.payment.kill()
         self.typed("sale pay winter-0003 --as bob --timeout 1", UNKNOWN)
         self.kill(self.leader("winter"))
@@ -137,10 +137,10 @@ class Week(SaleTest):
         wait_until("its archive is written", archive.exists, 20)
         self.assertIn("--file", self.typed("sale show winter", NOT_FOUND))
         self.assertIn("a slip", self.typed(f"audit winter/7.1 --file {archive}"))
-        self.assertIn("is among them", self.typed(f"audit winter/12A --file {archive} --receipt {receipt}"))
+        self.assertIn("They include the receipt's bid", self.typed(f"audit winter/12A --file {archive} --receipt {receipt}"))
         self.typed(f"receipt verify {receipt} --signer " + self.data(f"sale show winter --file {archive}")["signer"])
         (self.directory / "forged.json").write_text(pathlib.Path(receipt).read_text().replace("1200.00", "1300.00"))
-        self.assertIn("DOES NOT HOLD", self.typed("receipt verify forged.json", REJECTED))
+        self.assertIn("failed verification", self.typed("receipt verify forged.json", REJECTED))
 
 
 class Catalogues(SaleTest):
@@ -152,7 +152,7 @@ class Catalogues(SaleTest):
         (self.directory / "vase.png").unlink()
         for file in ("out.xlsx", "out.tsv", "out.csv --decimal comma"):
             self.typed(f"sale export winter catalogue {file}")
-            self.assertIn("0 new, 0 changed, 3 the same", self.typed(f"sale import winter {file}"))
+            self.assertIn("0 new, 0 changed, 3 unchanged", self.typed(f"sale import winter {file}"))
         self.typed("bid winter/7.10 --max 60 --as ann")
         (self.directory / "more.csv").write_text("lot,title,start\n1,New,5\n7.10,Clock,40\n")
         self.assertIn("has bids", self.typed("sale import winter more.csv", REJECTED))
@@ -200,7 +200,7 @@ class Terminals(SaleTest):
                 pass
 
         view.wait_for("Kommode")
-        clerk.wait_for("no lot is on the desk")
+        clerk.wait_for("no lot is open")
         press("n", "asking 100.00 EUR")
         self.assertIn("█", clerk.everything)
         shell.wait_for("gavel> ")
@@ -210,8 +210,8 @@ class Terminals(SaleTest):
         shell.wait_for("gavel> ")
         shell.type("bid winter/7.1 300\r")
         view.wait_for("leads")
-        clerk.wait_for("paddle 1 leads at 300.00")
-        press("f", "the floor leads at 310.00")
+        clerk.wait_for("high bid 300.00 EUR from paddle 1")
+        press("f", "high bid 310.00 EUR from the floor")
         shell.wait_for("outbid: winter/7.1")
         view.wait_for("outbid")
         press("g", "going once")
@@ -220,7 +220,7 @@ class Terminals(SaleTest):
         press("2\r", "another bid has just come in")
         press("350a", "asking 350.00")
         press("t2h", "sold to paddle 2 for 350.00")
-        press("uu", "paddle 1 leads at 320.00")
+        press("uu", "high bid 320.00 EUR from paddle 1")
         press("h", "sold to paddle 1 for 320.00")
         shell.wait_for("won: winter/7.1")
         press("n", "Lot 7.10")
@@ -228,7 +228,7 @@ class Terminals(SaleTest):
         press("n", "asking 1200.00")
         press("f2h", "sold to paddle 2 for 1200.00")
         self.assertEqual(self.data("mine --as bob")["sales"][0]["owed"], "1545.10 EUR")
-        press("u", "the floor leads")
+        press("u", "high bid 1200.00 EUR from the floor")
         clerk.type("q")
         view.wait_for("the clerk is disconnected")
         fcntl.ioctl(view.fd, termios.TIOCSWINSZ, struct.pack("HHHH", 10, 32, 0, 0))

@@ -7,6 +7,7 @@ from processes import wait_until
 
 
 class Starts(ClusterTest):
+    LANE = "idle"
     NODES = 3
     OPTIONS = ("--hold-down", "60000", "--replace-after", "600", "--retain-closed", "1")
 

@@ -39,14 +39,16 @@ foreach(source IN LISTS targets)
 endforeach()
 
 # Parts of programs, which a build for fuzzing does not have.
-foreach(part IN ITEMS common/keys/key common/keys/key_text node/access/likeness tools/sniffer/capture/header tools/sniffer/capture/secrets)
+foreach(part IN ITEMS common/keys/key common/keys/key_text node/access/likeness tools/sniffer/capture/header tools/sniffer/capture/secrets
+        tools/sniffer/message/schemas)
   target_sources(reader_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)
 endforeach()
 target_link_libraries(reader_fuzz PRIVATE sodium icui18n icuuc)
 if(GAVEL_FUZZ)
-  foreach(part IN ITEMS client/sheet/catalogue client/sheet/csv client/sheet/lot_fields client/sheet/text_file client/sheet/xlsx
-          client/sheet/catalogue_file client/sheet/column_names client/sheet/columns client/sheet/empty_rows
-          client/sheet/lot_label client/sheet/markup client/sheet/number_format
+  foreach(part IN ITEMS client/office/lot_fields client/office/import/catalogue client/office/import/catalogue_file
+          client/office/import/cell_values client/office/import/column_names client/office/import/columns
+          client/office/import/lot_label client/sheet/csv client/sheet/text_file client/sheet/xlsx
+          client/sheet/empty_rows client/sheet/markup client/sheet/number_format
           client/print/output client/print/paint client/print/times client/print/zones common/text/text
           client/web/api/operations client/web/api/shape client/web/http/exchange)
     target_sources(text_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)
@@ -62,5 +64,5 @@ if(GAVEL_FUZZ)
   gavel_unity(text_fuzz)
 else()
   target_link_libraries(files_fuzz PRIVATE gavel_sniffer gavel_store)
-  target_link_libraries(text_fuzz PRIVATE gavel_sheet gavel_web gavel_store zip)
+  target_link_libraries(text_fuzz PRIVATE gavel_books gavel_web gavel_store zip)
 endif()

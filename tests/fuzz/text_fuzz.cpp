@@ -7,9 +7,9 @@
 #include <cstdint>
 #include <sstream>
 
+#include "client/office/import/catalogue.hpp"
 #include "client/print/times.hpp"
 #include "client/print/zones.hpp"
-#include "client/sheet/catalogue.hpp"
 #include "client/web/api/operations.hpp"
 #include "common/base/check.hpp"
 #include "common/store/committed.hpp"
@@ -21,11 +21,11 @@ namespace {
 void read_catalogue(const Bytes& bytes) {
   sale::Terms terms;
   terms.steps = {{0, 100}};
-  const auto read = sheet::compare_catalogue({.bytes = bytes, .folder = "no-such-folder"}, terms, {});
+  const auto read = office::compare_catalogue({bytes}, terms, {});
   GAVEL_CHECK(read || !read.error().message.empty(), "a catalogue is read, or refused in words");
   if (!read) return;
   for (const auto& line : read->lines)
-    GAVEL_CHECK(line.finding != sheet::Finding::bad || !line.words.empty(), "a bad line says why");
+    GAVEL_CHECK(line.finding != office::Finding::bad || !line.words.empty(), "a bad line says why");
 }
 
 /// Of its parts, a line each: what is changed in a packed one would not get past the checksums.

@@ -20,19 +20,22 @@ EXAMPLES = "common/examples"  # built against the installed library
 MESSAGES = "common/wire/services"  # what clients say to services: bytes to everything that orders and carries it
 SHOP_MESSAGES, SHOP = "common/wire/shop", "node/shop"  # the marketplace, whose services keep their state in a database
 SERVICES, HOST, GATEWAY, WHOLE, MAIN = "node/services", "node/host", "node/gateway", "node/core", "node"
-SALE_MESSAGES, SHEET = "common/wire/sale", "client/sheet"  # what is said to a sale; and its catalogue as a spreadsheet
+SALE_MESSAGES, SHEET = "common/wire/sale", "client/sheet"  # what is said to a sale; and spreadsheet formats
+OFFICE = "client/office"  # import plans, books and documents, as functions over plain data
 SALE_RULES, SALE = "common/sale", "node/sale"  # what a sale is, for all who show or verify one; and the service
 ACCESS = "node/access"  # who may send which message, and under which name
+OUTBOX = "node/outbox"  # jobs with an effect outside their group
 SURVIVOR = "node/survivor"  # what a stopped node held: for clients, as a node would read it
 CORE, PRINT, REMOTE, CLI = "client/core", "client/print", "client/remote", "client/cli"
 SIM, TOOLS, WEB = "tools/sim", "tools", "client/web"
+ARGS = "common/args"  # command-line parsing: CLI11
 TEXT = "common/text"  # rules for text and rooms, which clients check too
 DIRECTORY, AUCTION, ROOMS, LIKES = "node/directory", "node/auction", "node/rooms", "node/likes"
 SMALL_SERVICES = [DIRECTORY, AUCTION, ROOMS, LIKES]
 
-NODE = [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, ORDER, STORE, HOSTING, SERVICES, SALE_RULES, SALE,
+NODE = [OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, ORDER, STORE, HOSTING, SERVICES, SALE_RULES, SALE,
         SHOP, ACCESS, HOST, GATEWAY, WHOLE, TEXT, *SMALL_SERVICES]
-EVERYTHING = NODE + [BUS, KEYS, DATABASE, GROUP, SURVIVOR, MAIN, CORE, PRINT, REMOTE, SHEET, CLI, WEB, TOOLS]
+EVERYTHING = NODE + [ARGS, BUS, KEYS, DATABASE, GROUP, SURVIVOR, MAIN, CORE, PRINT, REMOTE, SHEET, OFFICE, CLI, WEB, TOOLS]
 
 # Directory: what it may include, itself apart. The longest name that fits a file is the file's.
 MAY_INCLUDE = {
@@ -44,6 +47,7 @@ MAY_INCLUDE = {
     ORDER: [BASE, WIRE],
     STORE: [BASE],
     BUS: [BASE],
+    ARGS: [BASE],
     KEYS: [BASE, WIRE, BUS],
     DATABASE: [BASE, WIRE, ORDER, STORE],
     HOSTING: [BASE, WIRE, ORDER, STORE],
@@ -55,25 +59,27 @@ MAY_INCLUDE = {
     ROOMS: [BASE, WIRE, MESSAGES, TEXT, SERVICES],
     AUCTION: [BASE, WIRE, MESSAGES, TEXT, SERVICES, ROOMS],
     LIKES: [BASE, WIRE, MESSAGES, TEXT, SERVICES, SALE_RULES],
-    SHOP: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, TEXT, SERVICES],
-    SALE_RULES: [BASE, WIRE, SALE_MESSAGES],
-    SALE: [BASE, WIRE, SALE_MESSAGES, TEXT, SERVICES, ROOMS, AUCTION, SALE_RULES],
-    HOST: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, DATABASE, HOSTING, TEXT, SERVICES, DIRECTORY, ACCESS],
+    OUTBOX: [BASE, WIRE, MESSAGES, SERVICES],
+    SHOP: [OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, TEXT, SERVICES],
+    SALE_RULES: [BASE, WIRE, SALE_MESSAGES, TEXT],
+    SALE: [OUTBOX, BASE, WIRE, SALE_MESSAGES, TEXT, SERVICES, ROOMS, AUCTION, SALE_RULES],
+    HOST: [OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, STORE, DATABASE, HOSTING, TEXT, SERVICES, DIRECTORY, ACCESS],
     ACCESS: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_RULES, TEXT, SERVICES, DIRECTORY],
     GATEWAY: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, ORDER, STORE, HOSTING, TEXT, SERVICES, DIRECTORY, ACCESS, HOST],
     WHOLE: NODE,
     SURVIVOR: [BASE, WIRE, MESSAGES, ORDER, STORE, HOSTING, SERVICES, *SMALL_SERVICES, SALE, HOST, WHOLE],
-    MAIN: NODE + [BUS, KEYS, DATABASE, SURVIVOR],
+    MAIN: NODE + [ARGS, BUS, KEYS, DATABASE, SURVIVOR],
     CORE: [BASE, WIRE, MESSAGES],
     # Those after BUS read backups and the data of stopped nodes, as a replica would.
-    PRINT: [BASE, WIRE, MESSAGES],
-    SHEET: [BASE, SALE_MESSAGES, SALE_RULES, TEXT, PRINT],
+    PRINT: [ARGS, BASE, WIRE, MESSAGES],
+    SHEET: [BASE],
+    OFFICE: [BASE, SALE_MESSAGES, SALE_RULES, TEXT, PRINT, SHEET],
     REMOTE: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, BUS, KEYS, TEXT, CORE, PRINT],
-    CLI: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, CORE, BUS, KEYS, ORDER, TEXT, STORE, SURVIVOR, PRINT, REMOTE,
-          SALE_MESSAGES, SALE_RULES, SHEET],
-    WEB: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, CORE, PRINT, REMOTE, BUS, KEYS, TOOLS],
-    SIM: NODE + [CORE, "tests/sim"],
-    TOOLS: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, ORDER, STORE, CORE, PRINT, REMOTE, BUS, KEYS],
+    CLI: [ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, CORE, BUS, KEYS, ORDER, TEXT, STORE, SURVIVOR, PRINT, REMOTE,
+          SALE_MESSAGES, SALE_RULES, SHEET, OFFICE],
+    WEB: [ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, CORE, PRINT, REMOTE, OFFICE, BUS, KEYS, TOOLS],
+    SIM: NODE + [ARGS, CORE, "tests/sim"],
+    TOOLS: [ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, ORDER, STORE, CORE, PRINT, REMOTE, BUS, KEYS],
     "tests/sim": NODE + [CORE, SIM, TOOLS],
     "tests/trace": NODE + [CORE, SIM, "tests/sim"],
     "tests/property": NODE + [CORE, SIM, "tests"],
@@ -81,7 +87,7 @@ MAY_INCLUDE = {
 }
 
 # A function of (state, now, event): no socket, no clock, no thread, no randomness of their own.
-PURE = [BASE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, HOSTING, SERVICES, SALE_RULES, SALE, SHOP, ACCESS, HOST, GATEWAY, WHOLE,
+PURE = [OUTBOX, BASE, OFFICE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, HOSTING, SERVICES, SALE_RULES, SALE, SHOP, ACCESS, HOST, GATEWAY, WHOLE,
         SALE_MESSAGES, SURVIVOR, CORE, TEXT, *SMALL_SERVICES]
 BANNED_IN_PURE = {
     "thread": (r"#\s*include\s*<(thread|mutex|shared_mutex|condition_variable|future|semaphore)>|\bsleep_(for|until)\b",

@@ -8,7 +8,7 @@
 #include "common/base/random.hpp"
 #include "tests/unit/order_pipe.hpp"
 
-namespace gavel::order {
+namespace gavel::order::group_test {
 namespace {
 
 enum class Blow { crash, restart, cut_link, isolate, heal, lose, stall_disks, hint };
@@ -128,4 +128,4 @@ TEST_CASE("P4, P6, P7, P9, P10: whatever happens to five replicas, once it ends"
 }
 
 }  // namespace
-}  // namespace gavel::order
+}  // namespace gavel::order::group_test

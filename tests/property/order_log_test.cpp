@@ -7,7 +7,7 @@
 #include "common/order/streams.hpp"
 #include "tests/unit/order_values.hpp"
 
-namespace gavel::order {
+namespace gavel::order::log_test {
 namespace {
 
 struct Move {
@@ -119,4 +119,4 @@ TEST_CASE("P5, P10: in whatever order batches come, are ordered and cut") {
 }
 
 }  // namespace
-}  // namespace gavel::order
+}  // namespace gavel::order::log_test

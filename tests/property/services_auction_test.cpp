@@ -4,7 +4,7 @@
 #include "tests/property/services_plays.hpp"
 #include "tests/unit/services_kinds.hpp"
 
-namespace gavel {
+namespace gavel::auction_test {
 namespace {
 
 using namespace auction;
@@ -109,4 +109,4 @@ TEST_CASE("whatever clients send to an auction with a falling price") { holds_by
 TEST_CASE("whatever clients send to an auction with a soft close") { holds_by_its_rules<SoftCloseRules>(); }
 
 }  // namespace
-}  // namespace gavel
+}  // namespace gavel::auction_test

@@ -5,7 +5,7 @@
 
 #include "tests/property/services_plays.hpp"
 
-namespace gavel {
+namespace gavel::chat_test {
 namespace {
 
 using namespace chat;
@@ -173,4 +173,4 @@ TEST_CASE("whatever people do on an auction's floor") {
 }
 
 }  // namespace
-}  // namespace gavel
+}  // namespace gavel::chat_test

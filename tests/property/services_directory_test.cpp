@@ -4,7 +4,7 @@
 #include "node/directory/directory_staff.hpp"
 #include "tests/property/services_plays.hpp"
 
-namespace gavel {
+namespace gavel::directory_test {
 namespace {
 
 using namespace directory;
@@ -117,4 +117,4 @@ TEST_CASE("whatever clients and nodes send to the directory") {
 }
 
 }  // namespace
-}  // namespace gavel
+}  // namespace gavel::directory_test

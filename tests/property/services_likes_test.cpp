@@ -3,7 +3,7 @@
 
 #include "tests/property/services_plays.hpp"
 
-namespace gavel {
+namespace gavel::likes_test {
 namespace {
 
 using namespace likes;
@@ -40,4 +40,4 @@ TEST_CASE("whatever is liked") {
 }
 
 }  // namespace
-}  // namespace gavel
+}  // namespace gavel::likes_test

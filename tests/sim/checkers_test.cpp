@@ -13,7 +13,7 @@
 #include "tests/sim/checkers/total_order.hpp"
 #include "tests/sim/checkers/violation.hpp"
 
-namespace gavel::sim {
+namespace gavel::sim::checkers_test {
 namespace {
 
 constexpr Uid kA{1};
@@ -204,4 +204,4 @@ TEST_CASE("P10 boundedness fires on an overfull queue, a flood of effects, and w
   fires(Invariant::boundedness, [&] { check.stepped(kA, "", effects, 0); });
 }
 
-}  // namespace gavel::sim
+}  // namespace gavel::sim::checkers_test

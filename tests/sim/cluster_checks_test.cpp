@@ -9,7 +9,7 @@
 #include "node/core/services.hpp"
 #include "tests/sim/checkers/violation.hpp"
 
-namespace gavel::sim {
+namespace gavel::sim::cluster_checks_test {
 namespace {
 
 constexpr Uid kA{1};
@@ -161,4 +161,4 @@ TEST_CASE("an auction that was started twice makes a checker fire") {
   fires(Invariant::exactly_once, [&] { check.auction_started(auction); });
 }
 
-}  // namespace gavel::sim
+}  // namespace gavel::sim::cluster_checks_test

@@ -6,7 +6,7 @@
 #include "tests/sim/cluster/directory_history.hpp"
 #include "tests/sim/cluster/kept_replicas.hpp"
 
-namespace gavel::sim {
+namespace gavel::sim::cluster_placement_test {
 namespace {
 
 constexpr GroupId kGroup{2};
@@ -209,4 +209,4 @@ TEST_CASE("a group is founded once, by its founders, or a checker fires") {
   fires(Invariant::placement, [&] { kept.writes(Uid{1}, operation(store::Operation::Kind::snapshot), nullptr); });
 }
 
-}  // namespace gavel::sim
+}  // namespace gavel::sim::cluster_placement_test

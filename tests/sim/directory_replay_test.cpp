@@ -6,7 +6,7 @@
 #include "common/wire/codec.hpp"
 #include "common/wire/services/directory.hpp"
 
-namespace gavel::sim {
+namespace gavel::sim::directory_replay_test {
 namespace {
 
 directory::RegisterNode node(std::uint64_t uid) {
@@ -110,4 +110,4 @@ TEST_CASE("what a node applies and has not in its log is replayed when another a
   CHECK(run.history.newest().nodes.contains(Uid{5}));
 }
 
-}  // namespace gavel::sim
+}  // namespace gavel::sim::directory_replay_test

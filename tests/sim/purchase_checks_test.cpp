@@ -6,7 +6,7 @@
 
 #include "tests/sim/checkers/violation.hpp"
 
-namespace gavel::sim {
+namespace gavel::sim::purchase_checks_test {
 namespace {
 
 using payment::Verdict;
@@ -161,4 +161,4 @@ TEST_CASE("a checker fires where a buyer is told what does not stay true") {
 }
 
 }  // namespace
-}  // namespace gavel::sim
+}  // namespace gavel::sim::purchase_checks_test

@@ -10,7 +10,7 @@
 #include "tests/sim/cluster/cluster_checks.hpp"
 #include "tests/sim/cluster/floor_checks.hpp"
 
-namespace gavel::sim {
+namespace gavel::sim::room_checks_test {
 namespace {
 
 using chat::LineKind;
@@ -330,4 +330,4 @@ TEST_CASE("a replica of a standing service stays for ever, and its founders only
   fires(Invariant::placement, [&] { kept.writes(kA, operation(store::Operation::Kind::remove), &directory); });
 }
 
-}  // namespace gavel::sim
+}  // namespace gavel::sim::room_checks_test

@@ -81,7 +81,7 @@ TEST_CASE("terminal: who is in a room, and who serves it, in one line") {
   state.room = "lobby";
   state.leader = Uid{5};
   state.serving = {Uid{4}, Uid{5}};
-  CHECK(describe(state, two_nodes()) == "lobby: nobody is here; n5 hosts the room, with replicas on n4");
+  CHECK(describe(state, two_nodes()) == "lobby: the room is empty; n5 hosts the room, with replicas on n4");
   state.present = 3;
   state.members = {{"ann", {}, true, {}}, {"ben", {}, false, {5'000'000}}};
   CHECK(describe(state, two_nodes()) == "lobby: ann, ben and 1 other are here; n5 hosts the room, with replicas on n4");

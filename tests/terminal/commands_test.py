@@ -272,7 +272,7 @@ class Commands(unittest.TestCase):
         backup = pathlib.Path(file)
         whole = backup.read_bytes()
         backup.write_bytes(whole[:200] + bytes([whole[200] ^ 1]) + whole[201:])
-        self.assertIn("damaged", self.gavel("verify", "--file", file, code=1))
+        self.assertIn("corrupt", self.gavel("verify", "--file", file, code=1))
         self.gavel("restore", file, code=1)
 
     def test_find_hears_the_nodes_and_a_stranger_is_told_the_names(self):

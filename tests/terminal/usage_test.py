@@ -193,7 +193,7 @@ class Usage(unittest.TestCase):
     def test_a_file_that_is_not_there_and_one_that_is_no_backup(self):
         for command in (["verify", "--file"], ["history", "--file"], ["restore"]):
             self.refused(*command, "/nowhere/at/all", code=4, words=["/nowhere/at/all"])
-            self.refused(*command, __file__, code=1, words=["no backup"])
+            self.refused(*command, __file__, code=1, words=["not a Gavel backup"])
 
     def test_a_name_that_is_far_too_long(self):
         self.refused("--timeout", "0.3", "--beacon-port", str(a_free_port()), "show", "a" * 100_000, code=2,
@@ -244,6 +244,7 @@ class Usage(unittest.TestCase):
             self.assertEqual(run.stderr, "")
 
     def test_environment_names_the_node_and_flags_win(self):
+        self.assertIn("--beacon-port", gavel("version", GAVEL_BEACON_PORT="70000").stderr)
         bad = gavel("items", "list", GAVEL_NODE="127.0.0.1")
         self.assertEqual(bad.returncode, 2)
         self.assertIn("127.0.0.1", bad.stderr)

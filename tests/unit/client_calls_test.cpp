@@ -2,7 +2,7 @@
 #include "common/wire/shop/desk.hpp"
 #include "tests/unit/client_script.hpp"
 
-namespace gavel::client {
+namespace gavel::client::calls_test {
 namespace {
 
 /// A client with an open session and one command under way through its first gateway.
@@ -295,4 +295,4 @@ TEST_CASE("client: a command too large for the wire is refused at once") {
 }
 
 }  // namespace
-}  // namespace gavel::client
+}  // namespace gavel::client::calls_test

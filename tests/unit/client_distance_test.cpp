@@ -1,7 +1,7 @@
 // A client derives its timeouts from the measured round trip, and keeps the short ones on a LAN.
 #include "tests/unit/client_script.hpp"
 
-namespace gavel::client {
+namespace gavel::client::distance_test {
 namespace {
 
 constexpr Duration kFar = 600ms;
@@ -182,4 +182,4 @@ TEST_CASE("client: a lost connection is not reported as a missing quorum") {
 }
 
 }  // namespace
-}  // namespace gavel::client
+}  // namespace gavel::client::distance_test

@@ -1,7 +1,7 @@
 // How a client finds its gateway, and how its watches survive a change of it.
 #include "tests/unit/client_script.hpp"
 
-namespace gavel::client {
+namespace gavel::client::gateways_test {
 namespace {
 
 wire::Beacon beacon(const std::string& client_endpoint) {
@@ -150,4 +150,4 @@ TEST_CASE("client: status asks the gateway itself") {
 }
 
 }  // namespace
-}  // namespace gavel::client
+}  // namespace gavel::client::gateways_test

@@ -2,7 +2,7 @@
 // the way. And what it asks of a gateway itself.
 #include "tests/unit/client_script.hpp"
 
-namespace gavel::client {
+namespace gavel::client::moves_test {
 namespace {
 
 const std::string kC = "tcp://127.0.0.1:3001";
@@ -263,4 +263,4 @@ TEST_CASE("client: what is asked of the gateway itself is asked again until it i
 }
 
 }  // namespace
-}  // namespace gavel::client
+}  // namespace gavel::client::moves_test

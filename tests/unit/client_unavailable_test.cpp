@@ -2,7 +2,7 @@
 #include "common/wire/unavailable.hpp"
 #include "tests/unit/client_script.hpp"
 
-namespace gavel::client {
+namespace gavel::client::unavailable_test {
 namespace {
 
 constexpr const char* kNoQuorum = "sale winter has no quorum: 2 of 4 replicas are up; start n3 or n4";
@@ -48,4 +48,4 @@ TEST_CASE("client: a gateway that sees no quorum is left for another, which may 
   CHECK(script.outcome(read).kind == OutcomeKind::ok);
 }
 
-}  // namespace gavel::client
+}  // namespace gavel::client::unavailable_test

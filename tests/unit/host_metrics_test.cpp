@@ -174,7 +174,7 @@ TEST_CASE("slots are narrated from when the level is trace until it is not, and 
     std::size_t found = 0;
     cluster.client_sends(2, "ann", command(cluster.auction.group, cluster.session, number, bid_of(2000)));
     cluster.run(500ms);
-    for (const auto& note : cluster.at(2).notes) found += note.find("commits slot") != std::string::npos ? 1U : 0U;
+    for (const auto& note : cluster.at(2).notes) found += note.find("commits log index") != std::string::npos ? 1U : 0U;
     cluster.at(2).notes.clear();
     return found;
   };

@@ -4,7 +4,7 @@
 #include "common/order/journal.hpp"
 #include "tests/unit/order_values.hpp"
 
-namespace gavel::order {
+namespace gavel::order::journal_test {
 namespace {
 
 const auto kTerm = term(1, 3);
@@ -106,4 +106,4 @@ TEST_CASE("an observer keeps nothing, so nothing waits") {
 }
 
 }  // namespace
-}  // namespace gavel::order
+}  // namespace gavel::order::journal_test

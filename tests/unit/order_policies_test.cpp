@@ -6,7 +6,7 @@
 #include "tests/unit/order_pipe.hpp"
 #include "tests/unit/order_values.hpp"
 
-namespace gavel::order {
+namespace gavel::order::policies_test {
 namespace {
 
 using wire::Policy;
@@ -111,4 +111,4 @@ TEST_CASE("a vote is given once a round") {
   CHECK(ask(9, round + 1) == term(round + 1, 9));
 }
 
-}  // namespace gavel::order
+}  // namespace gavel::order::policies_test

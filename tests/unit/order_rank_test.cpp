@@ -5,7 +5,7 @@
 #include "tests/unit/order_pipe.hpp"
 #include "tests/unit/order_values.hpp"
 
-namespace gavel::order {
+namespace gavel::order::rank_test {
 namespace {
 
 Options short_hold_down() {
@@ -110,4 +110,4 @@ TEST_CASE("who is drained hands over to the highest rank, whatever the uids") {
 }
 
 }  // namespace
-}  // namespace gavel::order
+}  // namespace gavel::order::rank_test

@@ -4,7 +4,7 @@
 #include "common/order/sessions.hpp"
 #include "common/wire/codec.hpp"
 
-namespace gavel::order {
+namespace gavel::order::sessions_test {
 namespace {
 
 using Standing = Sessions::Standing;
@@ -124,4 +124,4 @@ TEST_CASE("P7: a snapshot brings the sessions along, idle order included") {
 }
 
 }  // namespace
-}  // namespace gavel::order
+}  // namespace gavel::order::sessions_test

@@ -1,20 +1,23 @@
 #include <unistd.h>
 #include <xlsxwriter.h>
 
+#include <filesystem>
+
+#include "client/office/import/catalogue.hpp"
 #include "client/print/zones.hpp"
-#include "client/sheet/catalogue.hpp"
-#include "client/sheet/text_file.hpp"
 #include "common/base/random.hpp"
 #include "tests/unit/sale_driver.hpp"
 
-namespace gavel::sheet {
+namespace gavel::office {
 namespace {
 
 using Catch::Contains;
+using namespace sheet;
 
 /// "lot|title|start" for each good line, and "line: why" for each bad one.
 std::string read_as(const Bytes& file, char decimal_mark = 0) {
-  const auto read = compare_catalogue({file, {}, {}, {}, decimal_mark}, sale::winter_sale(), {});
+  const auto picture = [](const std::string& path) { return read_file(path, sale::kMaxPicture); };
+  const auto read = compare_catalogue({file, picture, {}, {}, decimal_mark}, sale::winter_sale(), {});
   if (!read) return read.error().message;
   std::ostringstream out;
   for (const auto& line : read->lines) {
@@ -145,4 +148,4 @@ TEST_CASE("a time is meant in its zone, where it may not exist or come twice") {
     CHECK_THAT(utc(wrong), Contains("is not a valid time"));
 }
 
-}  // namespace gavel::sheet
+}  // namespace gavel::office

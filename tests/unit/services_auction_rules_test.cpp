@@ -4,7 +4,7 @@
 #include "common/wire/services/auction_chain.hpp"
 #include "tests/unit/services_kinds.hpp"
 
-namespace gavel {
+namespace gavel::auction_rules_test {
 namespace {
 
 using namespace std::chrono_literals;
@@ -140,4 +140,4 @@ TEST_CASE("a snapshot with bids that the rules of its kind do not allow is refus
   CHECK(english.machine.snapshot() == before);
 }
 
-}  // namespace gavel
+}  // namespace gavel::auction_rules_test

@@ -5,7 +5,7 @@
 #include "common/wire/services/auction_words.hpp"
 #include "tests/unit/services_driver.hpp"
 
-namespace gavel {
+namespace gavel::auction_test {
 namespace {
 
 using namespace auction;
@@ -66,9 +66,10 @@ TEST_CASE("every verdict tells what would have been enough, who leads, and where
   CHECK(second.slot == Slot{2});
   CHECK(second.ordinal == 0);
   CHECK(in_words(second, {"bob", eur(12100)}) ==
-        "121.00 EUR is not 5.00 EUR above the 120.00 EUR that lead, at least 125.00 EUR is needed");
+        "121.00 EUR is less than one increment of 5.00 EUR above the highest bid of 120.00 EUR; bid at least "
+        "125.00 EUR");
   CHECK(in_words(service.bid("bob", eur(-500)), {"bob", eur(-500)}) ==
-        "-5.00 EUR is not more than the 120.00 EUR of ada, at least 125.00 EUR is needed");
+        "-5.00 EUR does not exceed ada's bid of 120.00 EUR; bid at least 125.00 EUR");
 }
 
 TEST_CASE("the auction is open from its start on, and until just before its end, in entry time") {
@@ -318,4 +319,4 @@ TEST_CASE("a digest tells apart what was done, by whom, when and where") {
 }
 
 }  // namespace
-}  // namespace gavel
+}  // namespace gavel::auction_test

@@ -4,7 +4,7 @@
 #include "node/auction/bid_history.hpp"
 #include "tests/unit/services_driver.hpp"
 
-namespace gavel {
+namespace gavel::bid_history_test {
 namespace {
 
 using auction::BidRecord;
@@ -158,4 +158,4 @@ TEST_CASE("bids that are not a chunk as the history makes it are refused in word
 }
 
 }  // namespace
-}  // namespace gavel
+}  // namespace gavel::bid_history_test

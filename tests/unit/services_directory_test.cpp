@@ -2,7 +2,7 @@
 
 #include <catch2/catch.hpp>
 
-namespace gavel {
+namespace gavel::directory_test {
 namespace {
 
 using namespace directory;
@@ -355,4 +355,4 @@ TEST_CASE("only the auctions that ended last count as recent") {
 }
 
 }  // namespace
-}  // namespace gavel
+}  // namespace gavel::directory_test

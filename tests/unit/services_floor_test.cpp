@@ -3,7 +3,7 @@
 
 #include "tests/unit/services_talk.hpp"
 
-namespace gavel {
+namespace gavel::floor_test {
 namespace {
 
 /// Lot 7 is open on [100 s, 200 s): going once at 190 s, going twice at 195 s.
@@ -314,4 +314,4 @@ TEST_CASE("what is spoilt is answered by whom it was meant for") {
 }
 
 }  // namespace
-}  // namespace gavel
+}  // namespace gavel::floor_test

@@ -4,7 +4,7 @@
 #include "node/services/records.hpp"
 #include "tests/unit/services_driver.hpp"
 
-namespace gavel {
+namespace gavel::likes_test {
 namespace {
 
 using namespace likes;
@@ -145,4 +145,4 @@ TEST_CASE("what is no command or question of the likes is refused in words") {
   CHECK(std::get<Refused>(answer.value()).message.starts_with("invalid likes query: "));
 }
 
-}  // namespace gavel
+}  // namespace gavel::likes_test

@@ -4,7 +4,7 @@
 #include "node/auction/auction_book.hpp"
 #include "tests/unit/services_driver.hpp"
 
-namespace gavel {
+namespace gavel::put_off_test {
 namespace {
 
 using namespace std::chrono_literals;
@@ -70,4 +70,4 @@ TEST_CASE("who can read it is told the new end, and a snapshot keeps it") {
   }
 }
 
-}  // namespace gavel
+}  // namespace gavel::put_off_test

@@ -2,7 +2,7 @@
 
 #include "tests/unit/services_talk.hpp"
 
-namespace gavel {
+namespace gavel::room_test {
 namespace {
 
 using namespace chat;
@@ -414,4 +414,4 @@ TEST_CASE("how fast many people speak is remembered of a bounded number") {
 }
 
 }  // namespace
-}  // namespace gavel
+}  // namespace gavel::room_test

@@ -2,7 +2,7 @@
 
 #include "tests/unit/services_talk.hpp"
 
-namespace gavel {
+namespace gavel::rooms_test {
 namespace {
 
 using namespace chat;
@@ -341,4 +341,4 @@ TEST_CASE("there is no auctioneer beside the lobby") {
   CHECK(service.events.empty());
 }
 
-}  // namespace gavel
+}  // namespace gavel::rooms_test

@@ -6,7 +6,7 @@
 #include "node/directory/directory_staff.hpp"
 #include "tests/unit/services_directory.hpp"
 
-namespace gavel {
+namespace gavel::seats_test {
 namespace {
 
 using namespace directory;
@@ -365,4 +365,4 @@ TEST_CASE("an auction is restored by nodes only, while it runs, on a node that i
 }
 
 }  // namespace
-}  // namespace gavel
+}  // namespace gavel::seats_test

@@ -1,7 +1,7 @@
 // Standing services in the directory: opened once, founded by who is fit, kept for ever, and restored with the cluster.
 #include "tests/unit/services_directory.hpp"
 
-namespace gavel {
+namespace gavel::standing_test {
 namespace {
 
 using namespace directory;
@@ -71,4 +71,4 @@ TEST_CASE("a cluster that is founded anew keeps the standing services that it ha
 }
 
 }  // namespace
-}  // namespace gavel
+}  // namespace gavel::standing_test

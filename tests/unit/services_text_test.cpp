@@ -2,7 +2,7 @@
 
 #include "common/text/text.hpp"
 
-namespace gavel {
+namespace gavel::text_test {
 namespace {
 
 TEST_CASE("plain text is well-formed UTF-8 within its bounds") {
@@ -44,10 +44,10 @@ TEST_CASE("plain text hides nothing: no character that nobody sees, but the join
 }
 
 TEST_CASE("what is quoted is short and harmless") {
-  CHECK(quoted("lot-7") == "'lot-7'");
-  CHECK(quoted("\x1b[2J\xff") == "'?[2J?'");
-  CHECK(quoted(std::string(1000, 'x')).size() < 60);
+  CHECK(gavel::quoted("lot-7") == "'lot-7'");
+  CHECK(gavel::quoted("\x1b[2J\xff") == "'?[2J?'");
+  CHECK(gavel::quoted(std::string(1000, 'x')).size() < 60);
 }
 
 }  // namespace
-}  // namespace gavel
+}  // namespace gavel::text_test

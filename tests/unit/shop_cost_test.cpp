@@ -10,7 +10,7 @@
 #include "common/base/random.hpp"
 #include "tests/unit/shop_driver.hpp"
 
-namespace gavel::shop {
+namespace gavel::shop::cost_test {
 namespace {
 
 using namespace products;
@@ -141,4 +141,4 @@ TEST_CASE("a search among a million items takes less than 10 ms, and so does a w
   CHECK(costs.digest < 1);
 }
 
-}  // namespace gavel::shop
+}  // namespace gavel::shop::cost_test

@@ -3,7 +3,7 @@
 #include "common/wire/describe.hpp"
 #include "tests/unit/shop_driver.hpp"
 
-namespace gavel::shop {
+namespace gavel::shop::customers_test {
 namespace {
 
 using namespace customers;
@@ -270,4 +270,4 @@ TEST_CASE("what is no command or question of the customers is refused in words")
   CHECK(std::get<Refused>(answer.value()).message.starts_with("invalid account query: "));
 }
 
-}  // namespace gavel::shop
+}  // namespace gavel::shop::customers_test

@@ -4,7 +4,7 @@
 #include "common/wire/payment.hpp"
 #include "tests/unit/shop_driver.hpp"
 
-namespace gavel::shop {
+namespace gavel::shop::declines_test {
 namespace {
 
 /// Ada has reserved purchase 1, and has won an auction, whose order is purchase 2.
@@ -70,4 +70,4 @@ TEST_CASE("a group of level 2 stores no reason, so its digest covers only the ta
 }
 
 }  // namespace
-}  // namespace gavel::shop
+}  // namespace gavel::shop::declines_test

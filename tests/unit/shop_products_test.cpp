@@ -6,7 +6,7 @@
 
 #include "tests/unit/shop_driver.hpp"
 
-namespace gavel::shop {
+namespace gavel::shop::products_test {
 namespace {
 
 using namespace products;
@@ -507,4 +507,4 @@ TEST_CASE("a row that somebody changed in the file shows in the count, and an er
   CHECK_THROWS_AS(service.apply(ProductsDriver::lamp()), SQLite::Exception);
 }
 
-}  // namespace gavel::shop
+}  // namespace gavel::shop::products_test

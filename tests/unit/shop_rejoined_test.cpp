@@ -6,7 +6,7 @@
 #include "node/shop/rejoined.hpp"
 #include "tests/unit/shop_driver.hpp"
 
-namespace gavel::shop {
+namespace gavel::shop::rejoined_test {
 namespace {
 
 using namespace products;
@@ -69,4 +69,4 @@ TEST_CASE("purchases of which the customers know less or more than the products 
   CHECK(record_again(files.products(), files.customers()) == 0);
 }
 
-}  // namespace gavel::shop
+}  // namespace gavel::shop::rejoined_test

@@ -6,7 +6,7 @@
 #include "tests/unit/sniffer_bus.hpp"
 #include "tools/sniffer/stories/follow.hpp"
 
-namespace gavel::sniffer {
+namespace gavel::sniffer::follow_test {
 namespace {
 
 const auto kTerm = term(5, 3);
@@ -298,4 +298,4 @@ TEST_CASE("a leader that carries the payload sends itself no batch, and none is 
   CHECK(bus.text().find("not seen") == std::string::npos);
 }
 
-}  // namespace gavel::sniffer
+}  // namespace gavel::sniffer::follow_test

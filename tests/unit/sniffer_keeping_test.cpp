@@ -13,7 +13,7 @@
 #include "tools/sniffer/sniffing.hpp"
 #include "tools/sniffer/view/lines.hpp"
 
-namespace gavel::sniffer {
+namespace gavel::sniffer::keeping_test {
 namespace {
 
 using namespace testing;
@@ -152,4 +152,4 @@ TEST_CASE("of a piece that was damaged the rest is not read, and of the next one
   CHECK_THAT(read.lines().back(), Catch::Contains("durable 3"));
 }
 
-}  // namespace gavel::sniffer
+}  // namespace gavel::sniffer::keeping_test

@@ -6,7 +6,7 @@
 #include "tests/unit/sniffer_bus.hpp"
 #include "tools/sniffer/stories/ladder_draw.hpp"
 
-namespace gavel::sniffer {
+namespace gavel::sniffer::ladder_test {
 namespace {
 
 Step step(std::int64_t at, Step::Shape shape, std::uint64_t from, std::uint64_t to, std::string label) {
@@ -136,4 +136,4 @@ TEST_CASE("a ladder is drawn when its story is whole, or at the end as far as it
   CHECK(nothing.str().empty());
 }
 
-}  // namespace gavel::sniffer
+}  // namespace gavel::sniffer::ladder_test

@@ -10,7 +10,7 @@
 #include "tools/sniffer/message/words.hpp"
 #include "tools/sniffer/view/lines.hpp"
 
-namespace gavel::sniffer {
+namespace gavel::sniffer::lines_test {
 namespace {
 
 using namespace testing;
@@ -245,4 +245,4 @@ TEST_CASE("no control character gets through, be it of one byte or of two") {
   CHECK(cli::harmless("\xc2") == "\xc2");
 }
 
-}  // namespace gavel::sniffer
+}  // namespace gavel::sniffer::lines_test

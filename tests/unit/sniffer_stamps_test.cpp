@@ -10,7 +10,7 @@
 #include "tools/sniffer/sniffing.hpp"
 #include "tools/sniffer/view/lines.hpp"
 
-namespace gavel::sniffer {
+namespace gavel::sniffer::stamps_test {
 namespace {
 
 using namespace testing;
@@ -102,4 +102,4 @@ TEST_CASE("what a view cannot cope with is shown as not understood and ends noth
   CHECK_THAT(messages.str(), Catch::Contains("2 shown") && Catch::Contains("2 not understood"));
 }
 
-}  // namespace gavel::sniffer
+}  // namespace gavel::sniffer::stamps_test

@@ -7,7 +7,7 @@
 #include "tests/unit/sniffer_bus.hpp"
 #include "tools/sniffer/stories/stories.hpp"
 
-namespace gavel::sniffer {
+namespace gavel::sniffer::stories_test {
 namespace {
 
 const auto kOld = term(5, 4);
@@ -384,4 +384,4 @@ TEST_CASE("a bid in a group where the leader carries the payload hides no other 
   CHECK(view->shown() == "3 requests");
 }
 
-}  // namespace gavel::sniffer
+}  // namespace gavel::sniffer::stories_test

@@ -5,7 +5,7 @@
 #include "tests/unit/sniffer_frames.hpp"
 #include "tools/sniffer/view/top.hpp"
 
-namespace gavel::sniffer {
+namespace gavel::sniffer::top_test {
 namespace {
 
 using namespace testing;
@@ -112,4 +112,4 @@ TEST_CASE("unknown kinds share one row, and so do nodes beyond a thousand") {
   CHECK(row["nodes"].at(0)["total_messages"] == 3000 - 1024);
 }
 
-}  // namespace gavel::sniffer
+}  // namespace gavel::sniffer::top_test

@@ -2,7 +2,7 @@
 // missed, and the end of what there is to see.
 #include "tests/unit/sniffer_watched.hpp"
 
-namespace gavel::sniffer {
+namespace gavel::sniffer::watch_limits_test {
 namespace {
 
 /// A group of n1, n2 and n3 with one command in slot 2, then all is silent for a while.
@@ -149,4 +149,4 @@ TEST_CASE("P6 an answer is paired with no call from before messages of its gatew
   CHECK(bus.watch.not_checkable() == 1);
 }
 
-}  // namespace gavel::sniffer
+}  // namespace gavel::sniffer::watch_limits_test

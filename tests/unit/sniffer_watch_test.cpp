@@ -3,7 +3,7 @@
 
 #include "tests/unit/sniffer_watched.hpp"
 
-namespace gavel::sniffer {
+namespace gavel::sniffer::watch_test {
 TEST_CASE("P1 the watch tells of an order for a term by another node than its leader, once") {
   Watched bus;
   bus.begin(kTerm);
@@ -322,4 +322,4 @@ TEST_CASE("a command that was answered, whose group went on, or whose gateway is
   CHECK(bus.watch.standstills().empty());
 }
 
-}  // namespace gavel::sniffer
+}  // namespace gavel::sniffer::watch_test

@@ -10,7 +10,7 @@
 #include "tests/unit/store_directory.hpp"
 #include "tests/unit/store_scenario.hpp"
 
-namespace gavel::store {
+namespace gavel::store::durable_store_test {
 namespace {
 
 static_assert(std::is_move_constructible_v<DurableStore>, "as it was released");
@@ -323,4 +323,4 @@ TEST_CASE("a damaged log is set aside whole, and a new one begins") {
   REQUIRE(set_aside(log));
 }
 
-}  // namespace gavel::store
+}  // namespace gavel::store::durable_store_test

@@ -3,7 +3,7 @@
 #include "common/wire/client_messages.hpp"
 #include "common/wire/envelope.hpp"
 
-namespace gavel::wire {
+namespace gavel::wire::envelope_test {
 namespace {
 
 const Envelope kSender{"gavel", GroupId{7}, Uid{5}, Incarnation{9}};
@@ -96,4 +96,4 @@ TEST_CASE("a cluster's name has 1 to 64 plain characters") {
     CHECK_FALSE(checked_cluster_name(name));
 }
 
-}  // namespace gavel::wire
+}  // namespace gavel::wire::envelope_test

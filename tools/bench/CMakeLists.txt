@@ -1,9 +1,8 @@
 # The program `gavel-bench`. Everything but main() is a library, so that its parts can be tested without a cluster.
-find_package(CLI11 REQUIRED)
 find_package(nlohmann_json REQUIRED)
 
 gavel_library(gavel_bench . cluster commands figures goals limits load report runs shop)
-target_link_libraries(gavel_bench PUBLIC gavel_remote gavel_bus gavel_bus_bench gavel_wire CLI11::CLI11 nlohmann_json::nlohmann_json)
+target_link_libraries(gavel_bench PUBLIC gavel_remote gavel_bus gavel_bus_bench gavel_wire gavel_args nlohmann_json::nlohmann_json)
 add_executable(gavel-bench main.cpp)
 target_link_libraries(gavel-bench PRIVATE gavel_bench)
 target_link_libraries(gavel-bench PRIVATE gavel_own_pid)

@@ -8,7 +8,7 @@
 #include "client/print/options.hpp"
 #include "client/remote/connection.hpp"
 #include "client/remote/pass.hpp"
-#include "common/base/typed_words.hpp"
+#include "common/args/args.hpp"
 #include "common/base/version.hpp"
 #include "common/bus/scheduling.hpp"
 #include "common/bus/standard_streams.hpp"
@@ -44,14 +44,13 @@ void prepare_process() {
   bus::prefer_throughput();  // as nodes do
 }
 
-int refuse(const CLI::App& app, const std::string& what) {
-  std::string see = "gavel-bench";
-  for (const CLI::App* command : app.get_subcommands()) see += " " + command->get_name();
+int refuse(const args::Command& app, const std::string& what) {
+  const std::string see = app.chosen().path();
   std::cerr << "gavel-bench: " << cli::harmless(what) << "; see " << see << " --help\n";
   return static_cast<int>(cli::Exit::usage);
 }
 
-bool names_a_cluster(const CLI::App& app) {
+bool names_a_cluster(const args::Command& app) {
   for (const char* option : {"--node", "--cluster", "--beacon-port", "--beacon-address", "--beacon-interface"})
     if (app.count(option) > 0) return true;
   return false;
@@ -84,12 +83,12 @@ int main(int argc, char** argv) {
   prepare_process();
 
   Context context;
-  CLI::App app(kAbout, "gavel-bench");
+  args::Command app(kAbout, "gavel-bench");
   app.set_version_flag("--version", std::string("gavel-bench ") + kVersion);
   app.require_subcommand(1);
   app.fallthrough();
   cli::add_global_options(app, context.target.settings);
-  app.remove_option(app.get_option("--output"));
+  app.remove_option("--output");
   add_output_option(app, context);
   add_bids_command(app, context);
   add_likes_command(app, context);
@@ -104,17 +103,12 @@ int main(int argc, char** argv) {
   add_web_command(app, context);
   add_released_command(app, context);
   add_goals_command(app, context);
-  try {
-    gavel::take_words_as_typed(app);
-    app.parse(argc, argv);
-  } catch (const CLI::ParseError& error) {
-    if (error.get_exit_code() != 0) return refuse(app, cli::what_is_wrong(app, error));
-    return app.exit(error, std::cout, std::cout);
-  }
+  if (const auto stop = app.parse(argc, argv))
+    return stop->is_error() ? refuse(app, cli::what_is_wrong(app, *stop)) : 0;
   context.target.given = names_a_cluster(app);
-  const CLI::App* command = app.get_subcommands().front();
+  const args::Command* command = &app.chosen();
   for (const char* option : {"--nodes", "--durability", "--node-program", "--dir", "--keep"})
-    if (context.target.given && command->get_option_no_throw(option) != nullptr && command->count(option) > 0)
+    if (context.target.given && command->find_option(option) != nullptr && command->count(option) > 0)
       return refuse(app, std::string(option) + " applies only to a temporary cluster, but you named a running one");
   cli::catch_interrupts();
   return run(context);

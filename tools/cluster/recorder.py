@@ -8,7 +8,7 @@ from processes import Failure, Process
 
 EXIT_VIOLATION = 1
 # What a sniffer that heard something says in the end: of how many nodes.
-HEARD = re.compile(r"[1-9]\d* messages? seen of [1-9]\d* nodes?, ")
+HEARD = re.compile(r"[1-9]\d* messages? seen from [1-9]\d* nodes?, ")
 
 
 class Recorder:

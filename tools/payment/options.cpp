@@ -6,7 +6,7 @@
 #include "client/print/options.hpp"
 #include "client/print/output.hpp"
 #include "client/print/times.hpp"
-#include "common/base/typed_words.hpp"
+#include "common/args/args.hpp"
 #include "common/base/version.hpp"
 #include "common/bus/endpoint.hpp"
 #include "common/wire/envelope.hpp"
@@ -50,7 +50,7 @@ std::string check_outage(const std::string& text) {
                    "'; use none, silent, mute, refusing or refunds";
 }
 
-void add_faults(CLI::App& app, SetFaults& faults) {
+void add_faults(args::Command& app, SetFaults& faults) {
   app.add_option_function<std::string>(
          "--delay", [&faults](const std::string& text) { faults.delay = *cli::parse_duration(text); },
          "Delay each response, for example by 200ms (default: 0s)")
@@ -83,7 +83,7 @@ int refuse(const std::string& what) {
 std::variant<int, Settings, FaultsOrder> parse_options(int argc, char** argv) {
   Settings settings;
   FaultsOrder order;
-  CLI::App app(kAbout, "gavel-payment");
+  args::Command app(kAbout, "gavel-payment");
   app.set_version_flag("--version", std::string("gavel-payment ") + kVersion);
   app.fallthrough();
   app.add_option("--data-dir", settings.data_directory,
@@ -106,26 +106,20 @@ std::variant<int, Settings, FaultsOrder> parse_options(int argc, char** argv) {
       ->check(cli::given)
       ->type_name("FILE");
   app.add_option("--approve", settings.chances.percent, "Approve this percentage of charges")
-      ->check(CLI::Range(0, 100))
+      ->check(args::Range(0, 100))
       ->capture_default_str();
   app.add_option("--seed", settings.chances.seed, "Seed the choice of which charges are approved")
       ->capture_default_str();
   add_faults(app, settings.faults);
   app.add_flag("--allow-faults", settings.allow_faults, "Accept gavel-payment faults commands from any client");
   app.add_flag("-v,--verbose", settings.verbose, "Log each response to stderr");
-  CLI::App* faults = app.add_subcommand("faults", "Replace the injected faults of a running service");
+  args::Command* faults = app.add_subcommand("faults", "Replace the injected faults of a running service");
   faults->add_option("address", order.address, "Connect to the service at this address")
       ->required()
       ->type_name("HOST:PORT");
   add_faults(*faults, order.faults);
-  try {
-    take_words_as_typed(app);
-    app.parse(argc, argv);
-  } catch (const CLI::ParseError& error) {
-    if (error.get_exit_code() != 0) return refuse(cli::what_is_wrong(app, error));
-    return app.exit(error, std::cout, std::cout);
-  }
-  if (*faults) {
+  if (const auto stop = app.parse(argc, argv)) return stop->is_error() ? refuse(cli::what_is_wrong(app, *stop)) : 0;
+  if (&app.chosen() == faults) {
     order.cluster = settings.cluster;
     order.key = settings.key;
     return order;

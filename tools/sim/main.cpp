@@ -2,7 +2,6 @@
 // after every step. Exit code 0 if all held, 1 if one was violated, 2 for a wrong call.
 #include <unistd.h>
 
-#include <CLI/CLI.hpp>
 #include <chrono>
 #include <cstdio>
 #include <fstream>
@@ -10,7 +9,7 @@
 #include <iterator>
 #include <string>
 
-#include "common/base/typed_words.hpp"
+#include "common/args/args.hpp"
 #include "common/order/mistakes.hpp"
 #include "node/services/mistakes.hpp"
 #include "node/shop/mistakes.hpp"
@@ -152,11 +151,11 @@ int run(const Arguments& arguments) {
 
 int main(int argc, char** argv) {
   gavel::sim::Arguments arguments;
-  CLI::App app("Simulate the ordering protocol under faults, and check its invariants.", "gavel-sim");
+  gavel::args::Command app("Simulate the ordering protocol under faults, and check its invariants.", "gavel-sim");
   app.footer(gavel::sim::kExamples);
   app.add_option("--seeds", arguments.seeds, "Run the seeds A..B")->capture_default_str();
   app.add_option("--nodes", arguments.nodes, "Start with N voters (default: chosen by the seed)")
-      ->check(CLI::Range(1, 7));
+      ->check(gavel::args::Range(1, 7));
   app.add_option("--faults", arguments.faults, "Inject these faults: all, none, or a comma-separated list (see --list)")
       ->capture_default_str();
   app.add_option("--mode", arguments.mode, "Choose what the faults target (see --list)")->capture_default_str();
@@ -164,7 +163,7 @@ int main(int argc, char** argv) {
       ->capture_default_str();
   app.add_option("--jobs", arguments.campaign.jobs, "Run N processes in parallel")
       ->capture_default_str()
-      ->check(CLI::Range(1, 256));
+      ->check(gavel::args::Range(1, 256));
   app.add_option("--mistake", arguments.mistake, "Enable an injected bug (gavel-sim-mutants only)");
   app.add_flag("--narrate", arguments.campaign.run.narrate, "Print the events of each run");
   app.add_flag("--messages", arguments.campaign.run.show_messages, "Print every message too (with --narrate)");
@@ -174,13 +173,8 @@ int main(int argc, char** argv) {
   app.add_flag("--list", arguments.list, "List modes and faults");
   app.add_option("-o,--output", arguments.output, "Set the output format: table or json")
       ->capture_default_str()
-      ->check(CLI::IsMember({"table", "json"}));
-  try {
-    gavel::take_words_as_typed(app);
-    app.parse(argc, argv);
-  } catch (const CLI::ParseError& error) {
-    return app.exit(error) == 0 ? 0 : 2;
-  }
+      ->check(gavel::args::IsMember({"table", "json"}));
+  if (const auto stop = app.parse(argc, argv)) return stop->report();
   if (arguments.list) return gavel::sim::list(), 0;
   if (!arguments.trace.empty()) return gavel::sim::trace(arguments);
   if (const auto ok = gavel::sim::read(arguments); !ok) {

@@ -1,5 +1,4 @@
 # The program `gavel-sniff`. Everything but main() is a library, so that tests can look at recordings without a process.
-find_package(CLI11 REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(LibArchive REQUIRED)  # reads recordings that were compressed
 
@@ -17,7 +16,7 @@ set_target_properties(gavel_sniffer_core PROPERTIES SOURCES "${core}")
 set_target_properties(gavel_sniffer PROPERTIES SOURCES "${rest}")
 target_link_libraries(gavel_sniffer_core PUBLIC gavel_remote gavel_bus gavel_wire nlohmann_json::nlohmann_json
                                          PRIVATE LibArchive::LibArchive)
-target_link_libraries(gavel_sniffer PUBLIC gavel_sniffer_core CLI11::CLI11)
+target_link_libraries(gavel_sniffer PUBLIC gavel_sniffer_core gavel_args)
 
 add_executable(gavel-sniff main.cpp)
 target_link_libraries(gavel-sniff PRIVATE gavel_sniffer)

@@ -38,9 +38,10 @@ constexpr const char* kFooter =
     "and parentheses (quote them in the shell). `and` takes precedence over `or`.\n"
     "  node, from, to     a node's name or uid (node matches sender or receiver)\n"
     "  group, auction     an auction ID, `directory`, or a group number\n"
+    "  sale, lot          a sale's ID; a lot in a request: 12 or spring/12\n"
     "  lane               the channel: batch, order, ack, beat, unicast, client,\n"
     "                     beacon, tap\n"
-    "  type               a message type's name or number: Order, Token, Answer, ...\n"
+    "  type               a message type's name or number: Order, Bid, sale.Bid, ...\n"
     "  slot               a log index or a range: 17, 10..20, 10.. or ..20\n"
     "  number             a message number or a range, as printed in the output\n"
     "  time               the arrival time in UTC: 16:20, 16:20:05.25..16:21,\n"
@@ -92,7 +93,7 @@ void declare(args::Command& app, SniffOptions& options, Typed& typed) {
   option(what, "-o,--output", typed.format, "Print a table, or JSON lines with json or jsonl", "FORMAT");
   flag(what, "--hex", options.hex, "Print a hex dump below each message");
   flag(what, "--raw", options.raw, "Append each frame to its line, in hexadecimal");
-  flag(what, "-q,--quiet", options.quiet, "Hide heartbeats and beacons");
+  flag(what, "-q,--quiet", options.quiet, "Hide heartbeats and other routine traffic");
   option(what, "--color", typed.colour, "Use color: always, never or auto (default: auto, which respects NO_COLOR)",
          "WHEN");
   flag(what, "--top", options.top, "Show rates by lane, node and type, every second");

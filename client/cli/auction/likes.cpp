@@ -75,7 +75,7 @@ void follow_count(Context& context, const std::string& typed) {
   const auto opening =
       cluster.connection().watch(kDirectoryGroup, from, client::kWholeSlot, {},
                                  {[&look](const client::Event& event) {
-                                    const auto decoded = wire::decode_any<directory::Event>(event.body);
+                                    const wire::Decoded<directory::Event> decoded(event.body);
                                     if (decoded && std::holds_alternative<directory::StandingChanged>(*decoded))
                                       look = true;
                                   },

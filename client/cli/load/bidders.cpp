@@ -42,13 +42,12 @@ class Bidder {
   std::optional<Money> bid(const Money& amount) {
     const TimePoint sent = bus::steady_now();
     const auto outcome = cluster_.connection().command(
-        auction_.group, wire::encode_any(auction::Command(auction::Bid{cluster_.settings().as, amount})));
+        auction_.group, wire::encode_as<auction::Command>(auction::Bid{cluster_.settings().as, amount}));
     if (outcome.kind == client::OutcomeKind::cancelled) return {};
     const TimePoint answered = bus::steady_now();
     if (outcome.kind == client::OutcomeKind::unknown_group) auction_ = need(cluster_.auction(auction_.id));  // restored
-    const auto reply = outcome.kind == client::OutcomeKind::ok ? wire::decode_any<auction::Reply>(outcome.body)
-                                                               : Result<auction::Reply>(fail(outcome.message));
-    const auto* judged = reply ? std::get_if<auction::BidReply>(&*reply) : nullptr;
+    const wire::Decoded<auction::Reply> reply(outcome.kind == client::OutcomeKind::ok ? outcome.body : BytesView());
+    const auto* judged = reply.get_if<auction::BidReply>();
     const std::string verdict(judged != nullptr ? words_for(judged->verdict) : client::print(outcome.kind));
     tell(amount, verdict, judged, outcome, sent, answered);
     if (judged == nullptr) return {};

@@ -51,12 +51,11 @@ class Liker {
   void like(std::uint32_t count) {
     const TimePoint sent = bus::steady_now();
     const auto outcome =
-        cluster_.connection().command(group_, wire::encode_any(likes::Command(likes::Like{options_.thing, count})));
+        cluster_.connection().command(group_, wire::encode_as<likes::Command>(likes::Like{options_.thing, count}));
     if (outcome.kind == client::OutcomeKind::cancelled) return;
     const TimePoint answered = bus::steady_now();
-    const auto reply = outcome.kind == client::OutcomeKind::ok ? wire::decode_any<likes::Reply>(outcome.body)
-                                                               : Result<likes::Reply>(fail(outcome.message));
-    const auto* liked = reply ? std::get_if<likes::Liked>(&*reply) : nullptr;
+    const wire::Decoded<likes::Reply> reply(outcome.kind == client::OutcomeKind::ok ? outcome.body : BytesView());
+    const auto* liked = reply.get_if<likes::Liked>();
     const std::string verdict(liked != nullptr ? likes::words_for(liked->verdict) : client::print(outcome.kind));
     Row line{{"thing", options_.thing},
              {"liker", cluster_.settings().as},

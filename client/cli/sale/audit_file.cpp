@@ -29,25 +29,27 @@ bool begins_with_audit_magic(const std::string& file) {
 }
 
 /// Answers the questions that an audit asks, as the sale did when the file was written.
-sale::Answer answer_from(const AuditFile& audit, const sale::Question& question) {
+Bytes answer_from(const AuditFile& audit, BytesView encoded) {
+  const wire::Decoded<sale::Question> question(encoded);
+  const auto answer = wire::encode_as<sale::Answer>;
   const auto number_of = [](const LotRecordForAudit& lot) { return std::string_view(lot.story.number); };
-  if (std::holds_alternative<sale::AskSale>(question)) return audit.sale;
-  if (const auto* list = std::get_if<sale::AskLots>(&question)) {
+  if (question.get_if<sale::AskSale>() != nullptr) return answer(audit.sale);
+  if (const auto* list = question.get_if<sale::AskLots>()) {
     sale::Lots page{audit.lots.size(), {}};
     auto lot = list->after.empty() ? audit.lots.begin()
                                    : std::ranges::upper_bound(audit.lots, std::string_view(list->after),
                                                               sale::LotNumberLess{}, number_of);
     for (; lot != audit.lots.end() && page.lots.size() < sale::kMaxList; ++lot) page.lots.push_back(lot->story.lot);
-    return page;
+    return answer(page);
   }
-  const auto* story = std::get_if<sale::AskStory>(&question);
-  const auto* bids = std::get_if<sale::AskBids>(&question);
-  if (!story && !bids) return sale::Refused{"the audit file does not contain this information"};
+  const auto* story = question.get_if<sale::AskStory>();
+  const auto* bids = question.get_if<sale::AskBids>();
+  if (!story && !bids) return answer(sale::Refused{"the audit file does not contain this information"});
   const std::string& number = story ? story->lot : bids->lot;
   const auto lot = std::ranges::lower_bound(audit.lots, std::string_view(number), sale::LotNumberLess{}, number_of);
   if (lot == audit.lots.end() || sale::compare_lot_numbers(lot->story.number, number) != 0)
-    return sale::Refused{"the audit file has no lot " + number};
-  return story ? sale::Answer(lot->story) : sale::Answer(lot->bids);
+    return answer(sale::Refused{"the audit file has no lot " + number});
+  return story ? answer(lot->story) : answer(lot->bids);
 }
 
 /// Paging relies on the order of the lots, and must come to an end whatever the file holds.
@@ -83,8 +85,7 @@ std::optional<OpenedSale> open_audit_file(const std::string& file, const std::st
     fail_with(Exit::not_found,
               file + " is the audit of sale " + harmless(read->sale.terms.sale) + ", not of " + harmless(id));
   const auto audit = std::make_shared<const AuditFile>(*std::move(read));
-  return OpenedSale{{id, [audit](const sale::Question& question) { return answer_from(*audit, question); }},
-                    audit->sale};
+  return OpenedSale{{id, [audit](BytesView question) { return answer_from(*audit, question); }}, audit->sale};
 }
 
 }  // namespace gavel::cli

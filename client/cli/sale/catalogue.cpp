@@ -312,7 +312,7 @@ void add_sale_catalogue(const SaleGroups& under, Context& context) {
       .takes("--pictures DIRECTORY", "Look for picture files here (default: the directory of FILE)")
       .takes("--reason TEXT", "Give a public reason for changing lots that are open or have bids");
   for (const char* repeatable : {"--map", "--ignore"})
-    under.sale.get_subcommand("import")->get_option(repeatable)->join('\n');
+    under.sale.find_subcommand("import")->find_option(repeatable)->join('\n');
   takes_fields(SaleCommand(
                    under.lot, context, [](Context& in, const TypedWords& typed) { put_lot(in, typed, true); }, "add",
                    "Add one lot to a sale (admin)",

@@ -81,7 +81,7 @@ class ClerksDesk {
     sign_at_ = bus::steady_now() + (patience == Duration{} ? 5s : std::clamp<Duration>(patience / 4, 50ms, 5s));
     Connection& connection = context_.cluster().connection();
     connection.forget(sign_);
-    sign_ = connection.begin_command(opened_.calls.listed().group, wire::encode_any(sale::Command{sale::Desk{}}), 5s,
+    sign_ = connection.begin_command(opened_.calls.listed().group, wire::encode_as<sale::Command>(sale::Desk{}), 5s,
                                      [this](const client::Outcome& outcome) {
                                        if (const auto error = error_in(outcome)) message_ = error->message;
                                      });
@@ -179,7 +179,7 @@ class ClerksDesk {
     enter_bid({lot.number, {}, amount, false, false, key == 't' ? sale::Via::telephone : sale::Via::floor});
   }
 
-  void call(const sale::Command& command) {
+  void call(wire::MessageRef<sale::Command> command) {
     if (const auto lot = need(opened_.calls.tell(command)).lot) number_ = lot->number;
   }
 

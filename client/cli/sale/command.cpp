@@ -28,7 +28,8 @@ SaleCalls sale_in_file(const std::string& file, const std::string& id) {
     const auto parts = take_apart(group);
     if (!parts) fail_with(Exit::internal, file + ": " + parts.error().message);
     if (!parts->sale) continue;
-    if (parts->title() == id) return {id, [state = parts->sale](BytesView question) { return state->query(question); }};
+    if (parts->title() == id)
+      return SaleCalls::in_backup(id, [state = parts->sale](BytesView question) { return state->query(question); });
     others.push_back(harmless(parts->title()));
   }
   fail_with(Exit::not_found, file + " contains no sale " + gavel::quoted(id) +
@@ -60,14 +61,14 @@ std::uint64_t TypedWords::number(const std::string& name, std::uint64_t most) co
   return number;
 }
 
-SaleCommand::SaleCommand(CLI::App& under, Context& context, Run run, const char* name, const char* about,
+SaleCommand::SaleCommand(args::Command& under, Context& context, Run run, const char* name, const char* about,
                          const char* examples)
     : app_(under.add_subcommand(name, with_examples(about, examples))) {
   app_->callback(
       [&context, run, typed = typed_] { context.action = [&context, run, typed] { run(context, *typed); }; });
 }
 
-CLI::App& SaleCommand::group(CLI::App& under, const char* name, const char* about, const char* examples) {
+args::Command& SaleCommand::group(args::Command& under, const char* name, const char* about, const char* examples) {
   return *under.add_subcommand(name, with_examples(about, examples))->require_subcommand(1);
 }
 
@@ -84,7 +85,7 @@ SaleCommand& SaleCommand::needs(std::string_view name, std::string_view about) {
 }
 
 SaleCommand& SaleCommand::one_of(const std::vector<std::string>& words) {
-  last_->check(CLI::IsMember(std::vector<std::string>(words)));
+  last_->check(args::IsMember(std::vector<std::string>(words)));
   return *this;
 }
 
@@ -112,7 +113,7 @@ bool names_lot(const std::string& typed) { return typed.find('/') != std::string
 bool is_of_sale(Context& context, const std::string& typed) {
   if (typed.empty() || names_lot(typed)) return !typed.empty();
   const auto near = need(checked(context.cluster().connection().local(
-      kDirectoryGroup, wire::encode_any(directory::Question{directory::AskSales{typed}}))));
+      kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskSales{typed}))));
   const auto known = expect<directory::Sales, directory::Answer>(near);
   return known && !known->sales.empty();
 }
@@ -154,7 +155,7 @@ void ProgressLine::show(std::size_t done, std::size_t all) {
   std::cerr << '\r' << what_ << ": " << percent_ << " %";
 }
 
-void add_sale_commands(CLI::App& app, Context& context) {
+void add_sale_commands(args::Command& app, Context& context) {
   const SaleGroups under{SaleCommand::group(app, "sale", "Run a sale of many lots, or take part in one",
                                             "sale add winter \"Winter sale\" --premium 25 --tax 19\n"
                                             "sale import winter lots.xlsx\n"

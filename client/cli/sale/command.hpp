@@ -35,9 +35,10 @@ class SaleCommand {
  public:
   using Run = void (*)(Context&, const TypedWords&);
   /// `examples`: a line each, without "gavel".
-  SaleCommand(CLI::App& under, Context& context, Run run, const char* name, const char* about, const char* examples);
+  SaleCommand(args::Command& under, Context& context, Run run, const char* name, const char* about,
+              const char* examples);
   /// One that has commands of its own.
-  static CLI::App& group(CLI::App& under, const char* name, const char* about, const char* examples);
+  static args::Command& group(args::Command& under, const char* name, const char* about, const char* examples);
 
   /// "SALE", or "--limit AMOUNT".
   SaleCommand& takes(std::string_view name, std::string_view about);
@@ -53,8 +54,8 @@ class SaleCommand {
   SaleCommand& or_of_file() { return takes("--file FILE", "Read from this backup or archive instead of the cluster"); }
 
  private:
-  CLI::App* app_;
-  CLI::Option* last_ = nullptr;
+  args::Command* app_;
+  args::Option* last_ = nullptr;
   std::shared_ptr<TypedWords> typed_ = std::make_shared<TypedWords>();
 };
 
@@ -105,9 +106,9 @@ class ProgressLine {
 
 // Each file's commands: under `gavel sale`, under `gavel lot`, and under `gavel` itself.
 struct SaleGroups {
-  CLI::App& sale;
-  CLI::App& lot;
-  CLI::App& top;
+  args::Command& sale;
+  args::Command& lot;
+  args::Command& top;
 };
 void add_sale_setup(const SaleGroups& under, Context& context);
 void add_sale_catalogue(const SaleGroups& under, Context& context);

@@ -13,7 +13,7 @@ bool is_billed(OpenedSale& opened, const std::string& lot) {
   return times > 0;
 }
 
-void tell_of_lot(Context& context, OpenedSale& opened, const sale::Command& command) {
+void tell_of_lot(Context& context, OpenedSale& opened, wire::MessageRef<sale::Command> command) {
   const auto lot = need(opened.calls.tell(command)).lot.value();
   context.output().record(lot_row(opened.id(), lot).row, describe_lot(opened.id(), lot));
   if (!std::holds_alternative<sale::Respond>(command) && is_billed(opened, lot.number))

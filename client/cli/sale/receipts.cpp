@@ -31,7 +31,7 @@ Row receipt_row(const sale::Receipt& receipt) {
       .time("time", bid.time)
       .text("chain", in_hex(receipt.chain))
       .text("signer", signer_name(receipt.signer))
-      .text("signed", in_hex(wire::encode_any(sale::Answer{receipt})))
+      .text("signed", in_hex(wire::encode_as<sale::Answer>(receipt)))
       .row;
 }
 
@@ -110,8 +110,8 @@ sale::Receipt read_receipt(const std::string& file) {
   const Row written = Row::parse(text ? text->utf8 : "", is_flat, false);
   if (!written.is_object() || !written.contains("signed"))
     fail_with(Exit::usage, file + " is not a receipt. Get one with gavel lot receipt get");
-  const auto message = wire::decode_any<sale::Answer>(bytes_of_hex(cell(written["signed"])));
-  const auto* receipt = message ? std::get_if<sale::Receipt>(&*message) : nullptr;
+  const wire::Decoded<sale::Answer> message(bytes_of_hex(cell(written["signed"])));
+  const auto* receipt = message.get_if<sale::Receipt>();
   if (!receipt || !sale::is_signed(*receipt))
     fail_with(Exit::rejected, file + " failed verification: its signature is invalid");
   const Row said = receipt_row(*receipt);
@@ -122,7 +122,7 @@ sale::Receipt read_receipt(const std::string& file) {
 }
 
 void add_sale_receipts(const SaleGroups& under, Context& context) {
-  CLI::App& receipt =
+  args::Command& receipt =
       SaleCommand::group(under.top, "receipt", "Get and verify signed bid receipts",
                          "lot receipt get winter/12A > bid.json\nlot receipt verify bid.json --key cluster.pub");
   SaleCommand(receipt, context, get_receipt, "get",

@@ -64,7 +64,7 @@ void show_cart(Context& context) {
 }
 
 /// Once the cart has changed, the command has succeeded, whether or not its items can be shown.
-void change_cart(Context& context, Shopping& shopping, const customers::Command& command) {
+void change_cart(Context& context, Shopping& shopping, wire::MessageRef<customers::Command> command) {
   const auto lines = shopping.done(shopping.calls().change_cart(command));
   const auto items = items_in(shopping, lines);
   if (items) return show_lines(context, lines, *items);

@@ -10,8 +10,8 @@ bool somebody_is_there(const Context& context) {
   return context.output().for_people() && ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0;
 }
 
-bool agrees(Context& context, const std::string& question) {
-  std::cerr << question << " [y/N] " << std::flush;
+std::string read_answer(Context& context, const std::string& prompt) {
+  std::cerr << prompt << ' ' << std::flush;
   std::string answer;
   while (answer.find('\n') == std::string::npos) {
     if (interrupted()) fail_with(Exit::interrupted, "");
@@ -21,6 +21,11 @@ bool agrees(Context& context, const std::string& question) {
     if (count <= 0) break;
     answer.append(buffer, static_cast<std::size_t>(count));
   }
+  return answer;
+}
+
+bool agrees(Context& context, const std::string& question) {
+  const std::string answer = read_answer(context, question + " [y/N]");
   return answer.starts_with('y') || answer.starts_with('Y');
 }
 

@@ -9,7 +9,9 @@ namespace gavel::cli {
 
 /// There is a person who reads questions and types answers.
 bool somebody_is_there(const Context& context);
-/// Waits for the answer while the connection goes on; anything but yes means no.
+/// Reads one line from the terminal while the connection stays alive. The end of input counts as an empty line.
+std::string read_answer(Context& context, const std::string& prompt);
+/// Any answer but yes means no.
 bool agrees(Context& context, const std::string& question);
 /// Whether a command that has `--yes` should prompt.
 bool needs_confirmation(const Context& context);

@@ -175,7 +175,7 @@ void carry_out(Link& link, const Operation& operation, const Fields& named, cons
 
 void like_lot(Link& link, const Operation& operation, const Fields& named, const Visit& visit) {
   in_group(link, kSaleScope, named, visit, [&link, &operation, named, visit](GroupId group) {
-    link.look(group, encoded(sale::AskStory{named.at("lot")}), kFresh,
+    link.look(group, wire::encode_as<sale::Question>(sale::AskStory{named.at("lot")}), kFresh,
               [&link, &operation, named, visit](const client::Outcome& outcome) {
                 if (const auto story = answer_in<sale::Story, sale::Answer>(outcome))
                   return carry_out(link, operation, {{"sale", named.at("sale")}, {"lot", story->number}}, visit);
@@ -201,7 +201,7 @@ void if_of_house(Link& link, const Visit& visit, const Task& go_on) {
   const auto log_in = LogIn::of(visit->request);
   if (!log_in) return visit->answer(without_log_in());
   in_group(link, kAccountScope, {}, visit, [&link, visit, log_in, go_on](GroupId group) {
-    const Bytes who = encoded(customers::AskSession{{log_in->account, {log_in->id}}});
+    const Bytes who = wire::encode_as<customers::Question>(customers::AskSession{{log_in->account, {log_in->id}}});
     // The gateway's own word, for the page is wanted most when there is no majority.
     call(link, {log_in->visitor(visit->request), {0, group, wire::CallKind::local, {}, {}, who}},
          [visit, go_on](const client::Outcome& outcome) {

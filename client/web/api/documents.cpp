@@ -48,20 +48,20 @@ void send_invoice(const InvoiceRequest& request, const client::Outcome& outcome)
 }
 
 void read_sale_and_invoice(const PendingInvoice& request) {
-  const Bytes question = wire::encode_any(sale::Question(sale::AskSale{}));
+  const Bytes question = wire::encode_as<sale::Question>(sale::AskSale{});
   request->link.look(request->group, question, 250ms, [request](const client::Outcome& outcome) {
     auto view = answer_in<sale::SaleView, sale::Answer>(outcome);
     if (!view) return request->visit->answer(refusal_for(outcome));
     request->view = *std::move(view);
     request->link.connection().begin_for(
         {request->log_in.visitor(request->visit->request),
-         {0, request->group, wire::CallKind::query, {}, {}, wire::encode_any(sale::Question(request->question))}},
+         {0, request->group, wire::CallKind::query, {}, {}, wire::encode_as<sale::Question>(request->question)}},
         Link::kTimeout, [request](const client::Outcome& invoices) { send_invoice(*request, invoices); });
   });
 }
 
 void read_cluster_zone(const PendingInvoice& request) {
-  const Bytes question = wire::encode_any(directory::Question(directory::AskHouseRules{}));
+  const Bytes question = wire::encode_as<directory::Question>(directory::AskHouseRules{});
   request->link.look(kDirectoryGroup, question, 1s, [request](const client::Outcome& outcome) {
     const auto now = answer_in<directory::HouseRulesNow, directory::Answer>(outcome);
     if (!now) return request->visit->answer(refusal_for(outcome));

@@ -48,7 +48,7 @@ void SaleFeed::read() {
   if (!stale_ || std::exchange(reading_, true)) return;
   stale_ = false;
   reading_since_ = bus::steady_now();
-  ask(encoded(sale::AskSale{}), [this](const client::Outcome& outcome) {
+  ask(wire::encode_as<sale::Question>(sale::AskSale{}), [this](const client::Outcome& outcome) {
     const auto view = answer_in<sale::SaleView, sale::Answer>(outcome);
     if (!view) return end_reading(&outcome);
     edition_ = view->edition;
@@ -61,7 +61,7 @@ void SaleFeed::read() {
 
 /// What has changed since the reading has `begun` comes as an event too, with its own slot.
 void SaleFeed::read_lots(Slot begun, std::vector<std::string> order) {
-  const Bytes question = encoded(sale::AskLots{order.empty() ? "" : order.back()});
+  const Bytes question = wire::encode_as<sale::Question>(sale::AskLots{order.empty() ? "" : order.back()});
   ask(question, [this, begun, order = std::move(order)](const client::Outcome& outcome) mutable {
     const auto page = answer_in<sale::Lots, sale::Answer>(outcome);
     if (!page) return end_reading(&outcome);
@@ -78,7 +78,7 @@ void SaleFeed::read_lots(Slot begun, std::vector<std::string> order) {
 }
 
 void SaleFeed::read_room() {
-  ask(encoded(chat::AskRoom{{}, {}, kLines}), [this](const client::Outcome& outcome) {
+  ask(wire::encode_as<chat::Question>(chat::AskRoom{{}, {}, kLines}), [this](const client::Outcome& outcome) {
     const auto room = answer_in<chat::RoomState, chat::Answer>(outcome);
     if (!room) return end_reading(&outcome);
     for (const auto& line : room->lines) take(line);
@@ -98,14 +98,15 @@ void SaleFeed::end_reading(const client::Outcome* failure) {
 void SaleFeed::check() {
   read();
   if (reading_ || std::exchange(asking_, true)) return;
-  ask(encoded(sale::AskSale{}), [this, begun = bus::steady_now()](const client::Outcome& outcome) {
-    asking_ = false;
-    const auto view = answer_in<sale::SaleView, sale::Answer>(outcome);
-    if (!view) return confirm(begun, &outcome);
-    put("sale", {}, json_of(*view));
-    stale_ = stale_ || view->edition != edition_;
-    stale_ || reading_ ? read() : confirm(begun, nullptr);
-  });
+  ask(wire::encode_as<sale::Question>(sale::AskSale{}),
+      [this, begun = bus::steady_now()](const client::Outcome& outcome) {
+        asking_ = false;
+        const auto view = answer_in<sale::SaleView, sale::Answer>(outcome);
+        if (!view) return confirm(begun, &outcome);
+        put("sale", {}, json_of(*view));
+        stale_ = stale_ || view->edition != edition_;
+        stale_ || reading_ ? read() : confirm(begun, nullptr);
+      });
 }
 
 void SaleFeed::confirm(TimePoint begun, const client::Outcome* failure) {
@@ -132,7 +133,7 @@ void SaleFeed::refresh() {
 }
 
 void SaleFeed::read_likes(GroupId group, const std::string& from) {
-  link_.connection().begin_local(group, encoded(likes::AskCounts{from}), 1s,
+  link_.connection().begin_local(group, wire::encode_as<likes::Question>(likes::AskCounts{from}), 1s,
                                  while_here([this, group, prefix = id_ + '/'](const client::Outcome& outcome) {
                                    const auto page = answer_in<likes::Counts, likes::Answer>(outcome);
                                    if (!page) return;
@@ -147,12 +148,12 @@ void SaleFeed::read_likes(GroupId group, const std::string& from) {
 
 void SaleFeed::on_event(const client::Event& event) {
   if (!event.topic.empty()) {
-    const auto talk = wire::decode_any<chat::Event>(event.body);
-    if (const auto* said = talk ? std::get_if<chat::Said>(&*talk) : nullptr) take(said->line);
+    const wire::Decoded<chat::Event> talk(event.body);
+    if (const auto* said = talk.get_if<chat::Said>()) take(said->line);
     return;
   }
-  const auto any = wire::decode_any<sale::Event>(event.body);
-  const auto* news = any ? std::get_if<sale::LotNews>(&*any) : nullptr;
+  const wire::Decoded<sale::Event> any(event.body);
+  const auto* news = any.get_if<sale::LotNews>();
   // What the house does to a lot has a reason, and may have changed its terms.
   if (!news || !slots_.contains(news->lot.number) || (news->note && !news->note->reason.empty())) stale_ = true;
   if (news && news->note) put("notes", news->lot.number, json_of(*news->note), event.slot);

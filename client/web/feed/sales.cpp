@@ -29,7 +29,7 @@ void Sales::list(const Visit& visit) {
     if (listed->empty()) return visit->answer(json_response(R"({"sales":[]})"));
     const auto briefs = std::make_shared<Fields>();
     for (const directory::Sale& one : *listed)
-      link_.look(one.group, encoded(sale::AskSale{}), 2s,
+      link_.look(one.group, wire::encode_as<sale::Question>(sale::AskSale{}), 2s,
                  [visit, briefs, id = one.id, all = listed->size()](const client::Outcome& outcome) {
                    (*briefs)[id] = text_of(brief_of(id, outcome));
                    if (briefs->size() < all) return;
@@ -66,7 +66,7 @@ void Sales::keep_up() {
 }
 
 void Sales::picture(const std::string& sale, const std::string& hash, const Visit& visit) {
-  const Bytes question = encoded(sale::AskPicture{from_hex(hash).value_or("")});
+  const Bytes question = wire::encode_as<sale::Question>(sale::AskPicture{from_hex(hash).value_or("")});
   link_.find_sale(sale, [this, question, visit](const auto& group) {
     if (!group) return visit->answer(group.error());
     link_.look(*group, question, 1h, [this, group = *group, question, visit](const client::Outcome& outcome) {

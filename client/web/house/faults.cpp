@@ -39,8 +39,8 @@ Result<Fields> inject_fault(cli::Settings settings, Fields lasting, const std::s
     return fail("invalid fault: expected kill, freeze, cut, slow or heal");
   const auto any = cli::Connection::to_any(settings);
   if (!any) return fail(any.error().message);
-  const auto known =
-      answer_in<directory::Nodes, directory::Answer>((*any)->local(kDirectoryGroup, encoded(directory::AskNodes{})));
+  const auto known = answer_in<directory::Nodes, directory::Answer>(
+      (*any)->local(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskNodes{})));
   if (!known) return fail("cannot get the list of nodes from the cluster; retry in a moment");
   const auto struck = std::ranges::find(known->nodes, node, &directory::NodeRecord::name);
   if (struck == known->nodes.end()) return fail("node not found; gavel cluster nodes lists the node names");

@@ -38,6 +38,10 @@ std::string isolation(const host::Company& company, const Reach& reach) {
   const std::string alone = "cannot reach " +
                             std::string(company.known > 0 ? "any of the other nodes" : "any other node") +
                             " of cluster " + reach.cluster;
+  // A member on loopback has joined nodes on this machine, so another address would not help.
+  if (only_this_machine(reach) && company.member)
+    return alone + ": start the nodes that are stopped. This node listens at " + reach.clients +
+           ", so only nodes on this machine can reach it";
   if (only_this_machine(reach))
     return alone + ": it listens at " + reach.clients +
            ", which other machines cannot reach. Set a reachable address with --listen ADDRESS (" + sought(reach) + ")";

@@ -21,7 +21,7 @@ constexpr int kMostLooks = 16;
 
 }  // namespace
 
-PaymentClient::PaymentClient(PaymentService service, std::uint64_t seed, host::PaymentOptions options)
+PaymentClient::PaymentClient(PaymentService service, std::uint64_t seed, outbox::PaymentOptions options)
     : service_(std::move(service)), calls_(options, Random(seed)) {}
 
 bool PaymentClient::ask(Call call, TimePoint now) {
@@ -94,11 +94,11 @@ void PaymentClient::on_message(BytesView payload) {
     return;
   }
   if (const auto* refused = std::get_if<payment::Refused>(&*answer))
-    trouble_ = "the payment service rejected this node's request: " + host::plain_reason(refused->message);
+    trouble_ = "the payment service rejected this node's request: " + outbox::plain_reason(refused->message);
   const auto take = [this](const auto& outcome) {
     trouble_.clear();
     if (outcome.verdict == payment::Verdict::unavailable) {
-      const std::string reason = host::plain_reason(outcome.message);
+      const std::string reason = outbox::plain_reason(outcome.message);
       trouble_ = "the payment service is unavailable" + (reason.empty() ? "" : ": " + reason);
     }
     if (calls_.take(outcome)) outcomes_.emplace_back(outcome);

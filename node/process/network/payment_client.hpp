@@ -11,7 +11,7 @@
 
 #include "common/base/ids.hpp"
 #include "common/bus/client_socket.hpp"
-#include "node/host/payment_calls.hpp"
+#include "node/outbox/payment_calls.hpp"
 
 namespace gavel::node {
 
@@ -25,10 +25,10 @@ struct PaymentService {
 
 class PaymentClient final : private bus::ClientSink {
  public:
-  using Call = host::PaymentCalls::Call;
-  using Outcome = host::PaymentCalls::Outcome;
+  using Call = outbox::PaymentCalls::Call;
+  using Outcome = outbox::PaymentCalls::Outcome;
 
-  PaymentClient(PaymentService service, std::uint64_t seed, host::PaymentOptions options = {});
+  PaymentClient(PaymentService service, std::uint64_t seed, outbox::PaymentOptions options = {});
 
   /// False: as many as there may be are under way, and nothing was done. It leaves with the next turn().
   [[nodiscard]] bool ask(Call call, TimePoint now);
@@ -44,7 +44,7 @@ class PaymentClient final : private bus::ClientSink {
   bool waits() const { return calls_.under_way() > 0; }
   /// Why nothing is answered, for people; empty while nothing is wrong.
   const std::string& trouble() const { return trouble_; }
-  const host::PaymentCalls& calls() const { return calls_; }
+  const outbox::PaymentCalls& calls() const { return calls_; }
 
  private:
   void on_reached() override;
@@ -55,7 +55,7 @@ class PaymentClient final : private bus::ClientSink {
 
   const PaymentService service_;
   bus::ClientSocket socket_;
-  host::PaymentCalls calls_;
+  outbox::PaymentCalls calls_;
   std::vector<Outcome> outcomes_;
   std::string trouble_;
   TimePoint now_ = kLongAgo;         ///< of the present turn

@@ -49,7 +49,7 @@ void Payments::turn(Now now, host::Node& node, host::NodeEffects& effects) {
     if (charged && charged->verdict == payment::Verdict::other_charge)
       log_.warn("payment key " + charged->key +
                 " was already used for a different charge, probably before a restore (" +
-                host::plain_reason(charged->message) + "). Check that charge at your payment provider");
+                outbox::plain_reason(charged->message) + "). Check that charge at your payment provider");
     if (refunded && logged_refunds_.erase(refunded->key) > 0)
       log_.info("refund of payment " + refunded->key + " succeeded");
     node.on_payment(now, outcome, effects);
@@ -72,7 +72,7 @@ void Payments::log_refunds() {
   const auto& failed = client_->calls().failed_refunds();
   if (failed.size() == logged_refunds_.size()) return;
   for (const auto& [key, reason] : failed)
-    if (logged_refunds_.insert(key).second) log_.warn(host::failed_refund_alarm(key, reason));
+    if (logged_refunds_.insert(key).second) log_.warn(outbox::failed_refund_alarm(key, reason));
 }
 
 void Payments::find() {

@@ -113,7 +113,7 @@ void check_together(const BidsTyped& typed) {
 
 }  // namespace
 
-void add_bids_command(CLI::App& app, Context& context) {
+void add_bids_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("bids", kBidsAbout);
   auto typed = std::make_shared<BidsTyped>();
   add_load_options(*command, typed->load);

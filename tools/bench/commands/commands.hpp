@@ -2,13 +2,13 @@
 // and runs when the whole line has been understood; it returns the exit code.
 #pragma once
 
-#include <CLI/CLI.hpp>
 #include <functional>
 #include <iostream>
 #include <memory>
 
 #include "client/print/failure.hpp"
 #include "client/print/output.hpp"
+#include "common/args/args.hpp"
 #include "tools/bench/cluster/target.hpp"
 
 namespace gavel::bench {
@@ -27,26 +27,26 @@ struct Context {
 };
 
 /// -o, with csv as one more format than `gavel` has.
-void add_output_option(CLI::App& app, Context& context);
+void add_output_option(args::Command& app, Context& context);
 /// `--placement spread` or `any`; as it stands by default.
-CLI::Option* add_placement_option(CLI::App& app, bool& spread);
+args::Option* add_placement_option(args::Command& app, bool& spread);
 /// --nodes, --durability and what else there is to choose about a cluster of one's own.
-void add_cluster_options(CLI::App& command, Context& context, std::size_t nodes);
+void add_cluster_options(args::Command& command, Context& context, std::size_t nodes);
 /// A length of time as it was typed for that option; more than nothing. Throws Failure{usage}.
 Duration length_option(const std::string& option, const std::string& text);
 
-void add_bids_command(CLI::App& app, Context& context);
-void add_likes_command(CLI::App& app, Context& context);
-void add_limits_command(CLI::App& app, Context& context);
-void add_failover_command(CLI::App& app, Context& context);
-void add_idle_command(CLI::App& app, Context& context);
-void add_soak_command(CLI::App& app, Context& context);
-void add_growth_command(CLI::App& app, Context& context);
-void add_shop_command(CLI::App& app, Context& context);
-void add_keys_command(CLI::App& app, Context& context);
-void add_sales_command(CLI::App& app, Context& context);
-void add_web_command(CLI::App& app, Context& context);
-void add_released_command(CLI::App& app, Context& context);
-void add_goals_command(CLI::App& app, Context& context);
+void add_bids_command(args::Command& app, Context& context);
+void add_likes_command(args::Command& app, Context& context);
+void add_limits_command(args::Command& app, Context& context);
+void add_failover_command(args::Command& app, Context& context);
+void add_idle_command(args::Command& app, Context& context);
+void add_soak_command(args::Command& app, Context& context);
+void add_growth_command(args::Command& app, Context& context);
+void add_shop_command(args::Command& app, Context& context);
+void add_keys_command(args::Command& app, Context& context);
+void add_sales_command(args::Command& app, Context& context);
+void add_web_command(args::Command& app, Context& context);
+void add_released_command(args::Command& app, Context& context);
+void add_goals_command(args::Command& app, Context& context);
 
 }  // namespace gavel::bench

@@ -62,18 +62,18 @@ cli::Exit failover(Context& context, const FailoverOptions& options) {
 
 }  // namespace
 
-void add_failover_command(CLI::App& app, Context& context) {
+void add_failover_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("failover", kFailoverAbout);
   auto options = std::make_shared<FailoverOptions>();
   command->add_option("--runs", options->runs, "Kill the leader N times")
-      ->check(CLI::Range(1, 10'000).description(""))
+      ->check(args::Range(1, 10'000).description(""))
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--rate", options->rate, "Send N bids per second (default: half of peak throughput)")
-      ->check(CLI::Range(1.0, 1e7).description(""))
+      ->check(args::Range(1.0, 1e7).description(""))
       ->type_name("R");
   command->add_option("--lots", options->lots, "Bid in a sale of N lots (1 to 5000) instead of an auction")
-      ->check(CLI::Range(1, 5000).description(""))
+      ->check(args::Range(1, 5000).description(""))
       ->type_name("N");
   add_cluster_options(*command, context, 5);
   command->callback(

@@ -58,11 +58,11 @@ cli::Exit goals(const Context& context, const GoalsTyped& typed) {
 
 }  // namespace
 
-void add_goals_command(CLI::App& app, Context& context) {
+void add_goals_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("goals", kGoalsAbout);
   auto typed = std::make_shared<GoalsTyped>();
   command->add_option("--runs", typed->runs, "Repeat each measurement N times and report the median")
-      ->check(CLI::Range(1, 1000).description(""))
+      ->check(args::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--for", typed->length, "Run each measurement for this long")

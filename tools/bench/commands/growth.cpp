@@ -45,22 +45,22 @@ cli::Exit growth(const Context& context, const GrowthTyped& typed) {
 
 }  // namespace
 
-void add_growth_command(CLI::App& app, Context& context) {
+void add_growth_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("growth", kGrowthAbout);
   auto typed = std::make_shared<GrowthTyped>();
   command->add_option("--turns", typed->options.turns, "Repeat each measurement N times and compare the medians")
-      ->check(CLI::Range(1, 1000).description(""))
+      ->check(args::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--for", typed->length, "Run each measurement for this long")
       ->capture_default_str()
       ->type_name("DURATION");
   command->add_option("--rate", typed->options.rate, "Send N bids per second")
-      ->check(CLI::Range(1.0, 1e7).description(""))
+      ->check(args::Range(1.0, 1e7).description(""))
       ->capture_default_str()
       ->type_name("R");
   command->add_option("--log", typed->options.log, "Fill the shorter log with N bids")
-      ->check(CLI::Range(1, 10'000'000).description(""))
+      ->check(args::Range(1, 10'000'000).description(""))
       ->capture_default_str()
       ->type_name("N");
   add_cluster_options(*command, context, 3);

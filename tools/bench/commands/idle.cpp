@@ -35,7 +35,7 @@ cli::Exit idle(const Context& context, const IdleTyped& typed) {
 
 }  // namespace
 
-void add_idle_command(CLI::App& app, Context& context) {
+void add_idle_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("idle", kIdleAbout);
   auto typed = std::make_shared<IdleTyped>();
   command->add_option("--for", typed->length, "Measure for this long")->capture_default_str()->type_name("DURATION");

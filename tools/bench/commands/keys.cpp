@@ -55,18 +55,18 @@ cli::Exit compare_keys(const Context& context, const KeysTyped& typed) {
 
 }  // namespace
 
-void add_keys_command(CLI::App& app, Context& context) {
+void add_keys_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("keys", kKeysAbout);
   auto typed = std::make_shared<KeysTyped>();
   command->add_option("--runs", typed->runs, "Repeat each measurement N times and compare the medians")
-      ->check(CLI::Range(1, 1000).description(""))
+      ->check(args::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--for", typed->length, "Run each measurement for this long")
       ->capture_default_str()
       ->type_name("DURATION");
   command->add_option("--lots", typed->lots, "Bid in a sale of N lots (1 to 5000) instead of an auction")
-      ->check(CLI::Range(1, 5000).description(""))
+      ->check(args::Range(1, 5000).description(""))
       ->type_name("N");
   add_cluster_options(*command, context, 3);
   command->callback(

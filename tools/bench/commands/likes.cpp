@@ -47,15 +47,15 @@ cli::Exit likes(const Context& context, const LikesTyped& typed) {
 
 }  // namespace
 
-void add_likes_command(CLI::App& app, Context& context) {
+void add_likes_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("likes", kLikesAbout);
   auto typed = std::make_shared<LikesTyped>();
   command->add_option("--likers", typed->likers, "Use N clients")
-      ->check(CLI::Range(1, 10'000).description(""))
+      ->check(args::Range(1, 10'000).description(""))
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--each", typed->each, "Send N likes per second from each client")
-      ->check(CLI::Range(0.01, 1e6).description(""))
+      ->check(args::Range(0.01, 1e6).description(""))
       ->capture_default_str()
       ->type_name("R");
   command->add_option("--for", typed->length, "Measure for this long")->capture_default_str()->type_name("DURATION");

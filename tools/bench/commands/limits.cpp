@@ -82,18 +82,18 @@ cli::Exit limits(const Context& context, const LimitsTyped& typed) {
 
 }  // namespace
 
-void add_limits_command(CLI::App& app, Context& context) {
+void add_limits_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("limits", kLimitsAbout);
   auto typed = std::make_shared<LimitsTyped>();
   command->add_option("--turns", typed->turns, "Repeat each measurement N times and report the median")
-      ->check(CLI::Range(1, 1000).description(""))
+      ->check(args::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--for", typed->length, "Run each measurement for this long")
       ->capture_default_str()
       ->type_name("DURATION");
   command->add_option("--size", typed->size, "Set the size of raw messages and bids")
-      ->check(CLI::Range(1, 65'536).description(""))
+      ->check(args::Range(1, 65'536).description(""))
       ->capture_default_str()
       ->type_name("BYTES");
   add_cluster_options(*command, context, 3);

@@ -44,19 +44,19 @@ std::string is_finite(const std::string& text) {
 
 }  // namespace
 
-void add_load_options(CLI::App& command, TypedLoad& typed) {
+void add_load_options(args::Command& command, TypedLoad& typed) {
   command
       .add_option("--clients", typed.clients,
                   "Use N client connections (default: 8, or one per auction with --amounts rising)")
-      ->check(CLI::Range(1, 10'000).description(""))
+      ->check(args::Range(1, 10'000).description(""))
       ->type_name("C");
   auto* in_flight =
       command.add_option("--in-flight", typed.in_flight, "Keep N requests in flight across all clients (default: 512)")
-          ->check(CLI::Range(1, 640'000).description(""))
+          ->check(args::Range(1, 640'000).description(""))
           ->type_name("N");
   command
       .add_option("--rate", typed.rate, "Send N requests per second, and measure latency from the scheduled send time")
-      ->check(CLI::Range(0.01, 1e7).description(""))
+      ->check(args::Range(0.01, 1e7).description(""))
       ->check(is_finite)
       ->excludes(in_flight)
       ->type_name("R");
@@ -66,9 +66,9 @@ void add_load_options(CLI::App& command, TypedLoad& typed) {
       ->type_name("DURATION");
 }
 
-void add_bid_options(CLI::App& command, TypedLoad& typed) {
+void add_bid_options(args::Command& command, TypedLoad& typed) {
   command.add_option("--size", typed.size, "Pad each bid to this size, as far as its fields allow")
-      ->check(CLI::Range(1, 65'536).description(""))
+      ->check(args::Range(1, 65'536).description(""))
       ->capture_default_str()
       ->type_name("BYTES");
   command
@@ -88,12 +88,12 @@ void add_bid_options(CLI::App& command, TypedLoad& typed) {
       })
       ->type_name("WHICH");
   command.add_option("--auctions", typed.auctions, "Spread the clients evenly over N auctions")
-      ->check(CLI::Range(1, 900).description(""))
+      ->check(args::Range(1, 900).description(""))
       ->capture_default_str()
       ->type_name("N");
   command.add_option("--lots", typed.lots, "Bid on N open lots of one sale instead of auctions")
-      ->check(CLI::Range(1, 5000).description(""))
-      ->excludes("--auctions")
+      ->check(args::Range(1, 5000).description(""))
+      ->excludes(command.find_option("--auctions"))
       ->type_name("N");
 }
 

@@ -1,9 +1,9 @@
 // The options of a load, as they are typed, and what they mean together.
 #pragma once
 
-#include <CLI/CLI.hpp>
 #include <string>
 
+#include "common/args/args.hpp"
 #include "tools/bench/load/bids_run.hpp"
 
 namespace gavel::bench {
@@ -24,8 +24,8 @@ struct TypedLoad {
   std::size_t lots = 0;
 };
 
-void add_load_options(CLI::App& command, TypedLoad& typed);
-void add_bid_options(CLI::App& command, TypedLoad& typed);
+void add_load_options(args::Command& command, TypedLoad& typed);
+void add_bid_options(args::Command& command, TypedLoad& typed);
 /// Throws Failure{usage}.
 BidsOptions understand(TypedLoad typed);
 

@@ -35,7 +35,7 @@ void Context::show(const std::vector<cli::Section>& sections) const {
   }
 }
 
-CLI::Option* add_placement_option(CLI::App& app, bool& spread) {
+args::Option* add_placement_option(args::Command& app, bool& spread) {
   return app
       .add_option_function<std::string>(
           "--placement", [&spread](const std::string& how) { spread = how == "spread"; },
@@ -47,7 +47,7 @@ CLI::Option* add_placement_option(CLI::App& app, bool& spread) {
       ->type_name("HOW");
 }
 
-void add_output_option(CLI::App& app, Context& context) {
+void add_output_option(args::Command& app, Context& context) {
   static const std::map<std::string, cli::Format> kFormats{{"table", cli::Format::table},
                                                            {"json", cli::Format::json},
                                                            {"jsonl", cli::Format::jsonl},
@@ -68,14 +68,14 @@ void add_output_option(CLI::App& app, Context& context) {
       ->type_name("FORMAT");
 }
 
-void add_cluster_options(CLI::App& command, Context& context, std::size_t nodes) {
+void add_cluster_options(args::Command& command, Context& context, std::size_t nodes) {
   auto& own = context.target.own;
   constexpr const char* kGroup = "Temporary cluster (used unless you pass --node, --cluster or a beacon option)";
   command
       .add_option_function<std::size_t>(
           "--nodes", [&own](std::size_t count) { own.nodes = count; },
           "Start N nodes (default: " + std::to_string(nodes) + ")")
-      ->check(CLI::Range(1, 64).description(""))
+      ->check(args::Range(1, 64).description(""))
       ->type_name("N")
       ->group(kGroup);
   command.add_option("--durability", own.durability, "Set the durability: fsync or memory")

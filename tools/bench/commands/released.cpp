@@ -43,21 +43,21 @@ cli::Exit compare_released(const Context& context, const ReleasedTyped& typed) {
 
 }  // namespace
 
-void add_released_command(CLI::App& app, Context& context) {
+void add_released_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("released", kReleasedAbout);
   auto typed = std::make_shared<ReleasedTyped>();
   command->add_option("--runs", typed->runs, "Repeat each measurement N times and compare the medians")
-      ->check(CLI::Range(1, 1000).description(""))
+      ->check(args::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--for", typed->length, "Run each measurement for this long")
       ->capture_default_str()
       ->type_name("DURATION");
   command->add_option("--at-least", typed->at_least, "Exit with code 3 if the throughput ratio is below this value")
-      ->check(CLI::Range(0.0, 1000.0).description(""))
+      ->check(args::Range(0.0, 1000.0).description(""))
       ->type_name("RATIO");
   add_cluster_options(*command, context, 3);
-  command->get_option("--node-program")
+  command->find_option("--node-program")
       ->required()
       ->description("Compare this older gavel-node with the one next to gavel-bench");
   command->callback(

@@ -139,15 +139,15 @@ cli::Exit measure_sales(const Context& context, const SalesTyped& typed) {
 
 }  // namespace
 
-void add_sales_command(CLI::App& app, Context& context) {
+void add_sales_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("sales", kSalesAbout);
   auto typed = std::make_shared<SalesTyped>();
   command->add_option("--runs", typed->runs, "Repeat each measurement N times and compare the medians")
-      ->check(CLI::Range(1, 1000).description(""))
+      ->check(args::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--sales", typed->sales, "Create N sales on five nodes: one with 5,000 lots, the others with 300")
-      ->check(CLI::Range(1, 256).description(""))
+      ->check(args::Range(1, 256).description(""))
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--for", typed->length, "Run each measurement for this long")

@@ -265,7 +265,7 @@ cli::Exit shop(Context& context, ShopTyped typed) {
 
 }  // namespace
 
-void add_shop_command(CLI::App& app, Context& context) {
+void add_shop_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("shop", kShopAbout);
   auto typed = std::make_shared<ShopTyped>();
   command->add_option("--clients", typed->clients, "Set the numbers of concurrent clients, as SELLERS+BUYERS")
@@ -280,11 +280,11 @@ void add_shop_command(CLI::App& app, Context& context) {
       ->capture_default_str()
       ->type_name("WHAT,...");
   command->add_option("--runs", typed->runs, "Run each case N times")
-      ->check(CLI::Range(1, 1000).description(""))
+      ->check(args::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--calls", typed->run.load.calls, "Send N requests per client in each run")
-      ->check(CLI::Range(1, 10'000'000).description(""))
+      ->check(args::Range(1, 10'000'000).description(""))
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--at-most", typed->most, "Stop each run after this long, even if requests remain")

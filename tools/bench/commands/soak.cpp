@@ -81,7 +81,7 @@ cli::Exit soak(const Context& context, const SoakTyped& typed) {
 
 }  // namespace
 
-void add_soak_command(CLI::App& app, Context& context) {
+void add_soak_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("soak", kSoakAbout);
   auto typed = std::make_shared<SoakTyped>();
   typed->load.length = "10m";
@@ -91,7 +91,7 @@ void add_soak_command(CLI::App& app, Context& context) {
       ->capture_default_str()
       ->type_name("DURATION");
   command->add_option("--limit", typed->limit_mb, "Fail if a node uses more than N megabytes")
-      ->check(CLI::Range(1.0, 1e6).description(""))
+      ->check(args::Range(1.0, 1e6).description(""))
       ->type_name("MB");
   add_cluster_options(*command, context, 3);
   command->callback([&context, typed] { context.action = [&context, typed] { return soak(context, *typed); }; });

@@ -136,15 +136,15 @@ cli::Exit measure_web(const Context& context, const WebTyped& typed) {
 
 }  // namespace
 
-void add_web_command(CLI::App& app, Context& context) {
+void add_web_command(args::Command& app, Context& context) {
   auto* command = app.add_subcommand("web", kWebAbout);
   auto typed = std::make_shared<WebTyped>();
   command->add_option("--visitors", typed->visitors, "Connect N visitors to a sale of 300 lots")
-      ->check(CLI::Range(2, 19000).description(""))
+      ->check(args::Range(2, 19000).description(""))
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--rate", typed->rate, "Place N accepted bids per second")
-      ->check(CLI::Range(1, 1000).description(""))
+      ->check(args::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
   command->add_option("--for", typed->length, "Run each measurement for this long")

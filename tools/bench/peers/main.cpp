@@ -1,7 +1,6 @@
 // The program `gavel-bench-peers`: Gavel and other systems under the same loads on this machine.
 #include <unistd.h>
 
-#include <CLI/CLI.hpp>
 #include <clocale>
 #include <csignal>
 #include <cstdlib>
@@ -9,7 +8,7 @@
 #include <iostream>
 
 #include "client/print/options.hpp"
-#include "common/base/typed_words.hpp"
+#include "common/args/args.hpp"
 #include "common/base/version.hpp"
 #include "common/bus/standard_streams.hpp"
 #include "tools/bench/commands/commands.hpp"
@@ -48,15 +47,15 @@ std::string temporary_directory() {
   return place != nullptr && *place != '\0' ? place : "/tmp";
 }
 
-void declare(CLI::App& app, Typed& typed) {
+void declare(args::Command& app, Typed& typed) {
   app.set_version_flag("--version", std::string("gavel-bench-peers ") + kVersion);
   app.add_option("--only", typed.run.only, "Measure only these peers")->delimiter(',')->type_name("PEER,...");
   app.add_option("--runs", typed.run.rounds, "Run N rounds and report the median ratio")
-      ->check(CLI::Range(1, 1000).description(""))
+      ->check(args::Range(1, 1000).description(""))
       ->capture_default_str()
       ->type_name("N");
   app.add_option("--in-flight", typed.run.in_flight, "Keep N writes in flight at full load, in both systems")
-      ->check(CLI::Range(2, 65'536).description(""))
+      ->check(args::Range(2, 65'536).description(""))
       ->capture_default_str()
       ->type_name("N");
   app.add_option("--for", typed.measured, "Run each measurement for this long")
@@ -77,19 +76,19 @@ void declare(CLI::App& app, Typed& typed) {
   alone->fallthrough();
   alone->add_option("peer", typed.alone, "Which")->required()->type_name("PEER");
   auto* in_flight = alone->add_option("--in-flight", typed.alone_in_flight, "Keep N requests in flight")
-                        ->check(CLI::Range(1, 65'536).description(""))
+                        ->check(args::Range(1, 65'536).description(""))
                         ->capture_default_str()
                         ->type_name("N");
   alone
       ->add_option("--rate", typed.rate, "Send N requests per second, and measure latency from the scheduled send time")
-      ->check(CLI::Range(1.0, 1e6).description(""))
+      ->check(args::Range(1.0, 1e6).description(""))
       ->excludes(in_flight)
       ->type_name("R");
 }
 
 /// For rounds.cpp alone: what a child of this program is to do.
-void declare_turn(CLI::App& app, Typed& typed) {
-  auto* turn = app.add_subcommand("turn", "")->group("");
+void declare_turn(args::Command& app, Typed& typed) {
+  auto* turn = app.add_subcommand("turn", "")->hide();
   turn->fallthrough();
   turn->add_option("peer", typed.turn)->required();
 }
@@ -176,16 +175,12 @@ int main(int argc, char** argv) {
   typed.run.directory = temporary_directory();
   std::error_code ignored;
   typed.run.bench = (std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path() / "gavel-bench").string();
-  CLI::App app(kAbout, "gavel-bench-peers");
+  args::Command app(kAbout, "gavel-bench-peers");
   declare(app, typed);
   declare_turn(app, typed);
-  try {
-    gavel::take_words_as_typed(app);
-    app.parse(argc, argv);
-  } catch (const CLI::ParseError& error) {
-    if (error.get_exit_code() == 0) return app.exit(error, std::cout, std::cout);
-    return refuse(cli::harmless(error.what()) + "; see gavel-bench-peers --help", cli::Exit::usage);
-  }
+  if (const auto stop = app.parse(argc, argv))
+    return stop->is_error() ? refuse(cli::harmless(stop->message) + "; see gavel-bench-peers --help", cli::Exit::usage)
+                            : 0;
   hold_interrupts();
   look_for_servers_too();
   std::signal(SIGPIPE, SIG_IGN);  // of connections to nodes that are ended

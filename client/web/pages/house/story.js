@@ -41,11 +41,11 @@ function wordsForStep(step, election) {
     case 'token': return wordsForToken(step, election);
     case 'rejected': return [`${from} rejects ${to}`, `${from} has already voted in a higher term.`];
     case 'answer': return [`${to} fetches the latest entries from ${from}`, `${from} has the most recent log among the voters: ${label}.`];
-    case 'ask_vote': return label.startsWith('would')
+    case 'ask_vote': return label.includes('pre-vote')
       ? [`${from} requests a pre-vote from ${to}`, 'A pre-vote does not change the term, so an isolated node cannot disrupt the group.']
       : [`${from} requests a vote from ${to}`, `${from} is a candidate for term ${term}.`];
-    case 'vote': return label === 'would' ? [`${from} grants ${to} a pre-vote`, `${from} has no leader, and ${to}’s log is up to date.`]
-      : label.startsWith('no') ? [`${from} refuses to vote for ${to}`, `${from} still has a leader, has voted for another node, or has a newer log.`]
+    case 'vote': return label.includes('pre-vote') ? [`${from} grants ${to} a pre-vote`, `${from} has no leader, and ${to}’s log is up to date.`]
+      : label.startsWith('refuses') ? [`${from} refuses to vote for ${to}`, `${from} still has a leader, has voted for another node, or has a newer log.`]
         : [`${from} votes for ${to}`, `${from} writes its vote to disk before it responds.`];
     case 'view': return [`${from} becomes the leader`, `Its first entry starts term ${term} at the same index in every log.`];
     default: return undefined;
@@ -81,7 +81,7 @@ export function scenesOf(election) {
     const { kind, ms, from, to, candidate } = step;
     const words = wordsForStep(step, election);
     if (kind === 'view') group = { ...group, leader: from };
-    const isBallot = ['ask_vote', 'vote'].includes(kind) && step.term && !step.label.startsWith('would');
+    const isBallot = ['ask_vote', 'vote'].includes(kind) && step.term && !step.label.includes('pre-vote');
     if (isBallot) votes.set(step.term, [...new Set([...votes.get(step.term) ?? [], from])]);
     const ballot = isBallot ? { candidate: kind === 'vote' ? to : from, promised: votes.get(step.term) ?? [] } : undefined;
     if (words && words[0] !== scenes.at(-1)?.say) scenes.push({ say: words[0], why: words[1], ms, nodes, group, ballot, token: kind === 'token' ? step : undefined });
