@@ -109,7 +109,7 @@ void bid_in_sale(const Settings& settings, const BiddersOptions& options, std::s
                    .money("amount", bid.amount.minor)
                    .flag("maximum", bid.maximum)
                    .text("verdict", verdict)
-                   .flag("acknowledged", reply.has_value())
+                   .flag("acknowledged", static_cast<bool>(reply))
                    .number("ordinal", reply ? reply->ordinal : 0)
                    .row;
     line.update(audit_row(calls.outcome(), sent, bus::steady_now()));

@@ -16,7 +16,7 @@ bool is_billed(OpenedSale& opened, const std::string& lot) {
 void tell_of_lot(Context& context, OpenedSale& opened, wire::MessageRef<sale::Command> command) {
   const auto lot = need(opened.calls.tell(command)).lot.value();
   context.output().record(lot_row(opened.id(), lot).row, describe_lot(opened.id(), lot));
-  if (!std::holds_alternative<sale::Respond>(command) && is_billed(opened, lot.number))
+  if (command.kind != sale::Respond::kKind && is_billed(opened, lot.number))
     std::cerr << "gavel: the lot is already invoiced; to correct the invoice, run: gavel sale bill " << opened.id()
               << '\n';
 }
