@@ -39,7 +39,12 @@ template Range::Range(std::int64_t, std::int64_t);
 template Range::Range(std::uint64_t, std::uint64_t);
 template Range::Range(double, double);
 
-IsMember::IsMember(const Words& words) : Validator(validator_of(CLI::IsMember(Words(words)))) {}
+IsMember::IsMember(const Words& words) : Validator(validator_of(CLI::IsMember(Words(words)))) {
+  check = [words](const string& value) {
+    if (std::ranges::find(words, value) != words.end()) return string();
+    return "'" + value + "' is not a valid choice; use one of " + CLI::detail::join(words, ", ");
+  };
+}
 
 Option* Option::required(bool value) { return option_->required(value), this; }
 Option* Option::check(const Check& check) { return option_->check(check), this; }

@@ -11,10 +11,10 @@ const char* broken_invariant(const Progress& before, const Progress& after) {
     if (after.commit < before.commit) return "I4: the commit index never decreases";
     if (after.level < before.level) return "I4: the feature level never decreases";
   }
-  if (after.promised == before.promised && after.leads && before.leads && after.last < before.last)
-    return "I3: a leader never removes entries from its log";
-  if (after.leads) {
-    if (after.promised.uid != after.self) return "I1: a replica leads only its own term";
+  if (after.leads && after.promised.uid != after.self) return "I1: a replica leads only its own term";
+  if (after.leads && !after.takes_orders && !before.takes_orders) {
+    if (after.promised == before.promised && before.leads && after.last < before.last)
+      return "I3: a leader never removes entries from its log";
     if (after.view != after.promised) return "I3: a leader's log contains the view of its term";
     if (after.match != after.last) return "I2: a leader's whole log matches itself";
   }

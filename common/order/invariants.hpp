@@ -12,6 +12,8 @@ struct Progress {
   Uid self;
   wire::Term promised;
   bool leads = false;
+  /// It appends entries that peers send. A faulty peer must not be able to stop it through an assertion.
+  bool takes_orders = false;
   /// The replica has given up its state, and may replace it with an older copy.
   bool diverged = false;
   Level level = kFirstLevel;

@@ -264,8 +264,17 @@ Replica::~Replica() = default;
 namespace {
 
 Progress progress_of(const Core& core) {
-  return {core.self(),     core.promised, core.leads(), core.diverged,   core.applier.level(),
-          core.log.base(), core.commit,   core.match,   core.log.last(), core.log.derived().view.term};
+  return {core.self(),
+          core.promised,
+          core.leads(),
+          core.takes_orders(),
+          core.diverged,
+          core.applier.level(),
+          core.log.base(),
+          core.commit,
+          core.match,
+          core.log.last(),
+          core.log.derived().view.term};
 }
 
 }  // namespace

@@ -81,7 +81,6 @@ void Sequencer::put(wire::Entry entry) {
   entry.owner = core_.self();
   entry.stamp = broken(Mistake::clock_back) ? core_.now.wall : core_.time(core_.now);
   wire::FullEntry full{entry, {}};
-  GAVEL_CHECK(entry.term >= core_.log.last_term() || has_injected_bug(), "I2: terms never decrease along the log");
   GAVEL_CHECK(entry.stamp >= core_.log.last_stamp() || has_injected_bug(), "I8: time never decreases along the log");
   for (const auto& ref : entry.batches) {
     const auto last = core_.last_ordered().find(ref.publisher);

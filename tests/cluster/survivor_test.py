@@ -50,7 +50,7 @@ class Survivor(ClusterTest):
             shutil.rmtree(node.data)
         self.cluster.stop()
         before = digests(survivor.data)
-        self.assertIn("Bids that were acknowledged without this node are missing",
+        self.assertIn("bids that this node never received, they are missing",
                       self.gavel("history", auction, "--data-dir", survivor.data))
         history = self.client.ask("history", auction, "--data-dir", survivor.data)
         held = {"node": survivor.name, "applied": 0, "digest": "", "trouble": None, "bids": [bid_of(row) for row in history]}

@@ -6,7 +6,7 @@ set_target_properties(property_services PROPERTIES UNITY_BUILD_BATCH_SIZE 3)
 target_sources(property_order PRIVATE ${PROJECT_SOURCE_DIR}/tests/unit/order_pipe.cpp)
 # The marketplace beside a plain model of it, with mistakes that can be switched on.
 gavel_add_test(property_shop LABEL property SOURCES shop_model.cpp shop_world.cpp)
-gavel_link_mutants(property_shop node/shop)
+gavel_link_mutants(property_shop node/services node/shop)
 # A sale beside its rules on paper, with mistakes that can be switched on.
 gavel_add_test(property_sale LABEL property SOURCES sale_model.cpp sale_play.cpp)
 gavel_link_mutants(property_sale common/sale node/sale)

@@ -240,7 +240,7 @@ class Commands(unittest.TestCase):
         self.assertIn("capacity to replace node-2", " ".join(h["what"] for h in self.status("healing")))
         self.assertTrue(self.data("undrain", "node-2")["changed"])
         self.assertEqual({s["state"] for s in self.data("servers")}, {"up"})
-        self.assertIn("is up", self.gavel("remove", "node-2", code=3))
+        self.assertIn("is still up", self.gavel("remove", "node-2", code=3))
         self.assertIn("node-1", self.gavel("drain", "nobody", code=4))
 
     def test_the_lead_is_handed_over_and_bids_only_take_longer(self):

@@ -44,7 +44,7 @@ WRONG = [
     ('join = ["10.0.0.5"]', 1, "should be HOST:PORT"),
     ('cpus = "1-"', 1, "'1-' is not a valid CPU list"),
     ("cpus = 0", 1, 'cpus cannot be a whole number; for example, write cpus = "LIST"'),
-    ('log-level = "loud"', 1, "log-level: loud not in {trace,debug,info,warn,error}"),
+    ('log-level = "loud"', 1, "log-level: 'loud' is not a valid choice; use one of trace, debug, info, warn, error"),
     ("[timing]\nheartbeat = 20", 1, "unknown setting 'timing'"),
     ("timing.heartbeat = 20", 1, "unknown setting 'timing'"),
     ("slots = 3\nslots = 4", 2, "cannot redefine"),

@@ -43,6 +43,10 @@ TEST_CASE("each invariant of a step fires on what breaks it") {
   CHECK(broken_by([](Progress& p) { p.match = Slot{8}; }) == "I2: a leader's whole log matches itself");
 }
 
+TEST_CASE("a malformed message to a leader that shares its log with others does not stop it") {
+  CHECK(broken_by([](Progress& p) { p.takes_orders = true, p.last = Slot{10}; }).empty());
+}
+
 TEST_CASE("a replica that has diverged may go back to an older copy of the state") {
   Progress diverged = kSoundLeader;
   diverged.diverged = true;

@@ -58,7 +58,7 @@ constexpr const char* kFooter =
 
 /// Says what is wrong and where to read what would be right; the exit code.
 int refuse(const std::string& what) {
-  std::cerr << "gavel-sniff: " << what << "; see gavel-sniff --help\n";
+  std::cerr << "gavel-sniff: " << what << (what.ends_with('?') ? " See" : "; see") << " gavel-sniff --help\n";
   return 2;
 }
 

@@ -231,7 +231,8 @@ void Sniffing::say_summary() {
   messages_ << std::endl;
   if (!view_ || !filter_ || (shown_ > 0 && view_->told_anything())) return;
   for (const std::string& text : filter_->unknown(names_))
-    messages_ << kMe << "saw no node or group named '" << cli::harmless(text) << "'; check the filter" << std::endl;
+    messages_ << kMe << "saw no node, group or sale named '" << cli::harmless(text) << "'; check the filter"
+              << std::endl;
 }
 
 }  // namespace gavel::sniffer

@@ -164,13 +164,13 @@ std::string doubt_about(const Survivor& survivor, const UnpackedGroup& auction) 
          (unsure == 0 ? "All listed bids were committed, up to log index " + committed
                       : "Bids up to log index " + committed + " were committed. The list includes " +
                             plural(unsure, "later bid") + " that may never have been acknowledged") +
-         ". Bids that were acknowledged without this node are missing";
+         ". If the cluster acknowledged bids that this node never received, they are missing";
 }
 
 std::string doubt() {
   return "This is one node's copy of the data. Entries up to the log index under COMMITTED were committed.\n"
          "UNSURE counts later bids, which are included but may never have been acknowledged.\n"
-         "Bids that were acknowledged without this node are missing.";
+         "If the cluster acknowledged bids that this node never received, they are missing.";
 }
 
 void verify_survivor(Output output, const std::string& directory) {

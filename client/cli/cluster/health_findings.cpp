@@ -72,7 +72,7 @@ std::string advice_for_quorum(const GroupView& group) {
   if (absent.empty()) return "start its nodes";
   const std::string verb = running == 0 ? "start " : running == absent.size() ? "reconnect " : "start or reconnect ";
   const std::size_t needed = group.majority() - group.heard;
-  if (needed == 1) return verb + joined(absent, " or ");
+  if (needed == 1 && absent.size() <= 2) return verb + joined(absent, " or ");
   return verb + (needed < absent.size() ? std::to_string(needed) + " of " : "") + joined(absent);
 }
 
@@ -120,7 +120,7 @@ std::string Search::told_from_namesake(const directory::NodeRecord& node) const 
   const bool shares = std::ranges::any_of(sight_.nodes, [&](const NodeAnswer& other) {
     return other.node.uid != node.uid && other.node.name == node.name && other.report;
   });
-  return shares && node.uid ? "; this is uid " + print(node.uid) + ", not the running node with the same name" : "";
+  return shares && node.uid ? "; this is the old ID " + print(node.uid) + " of a node that now runs with a new ID" : "";
 }
 
 void Search::look_at(const NodeAnswer& one) {
@@ -133,7 +133,9 @@ void Search::look_at(const NodeAnswer& one) {
     add(Health::degraded, "node", name, "",
         (one.report ? "responds to clients, but is marked " : "is ") + std::string(directory::words_for(node.life)) +
             (node.down_since == WallTime{} ? "" : ", last seen " + moment(node.down_since)) + seats +
-            advice_for_absent(one));
+            (told_from_namesake(node).empty()
+                 ? advice_for_absent(one)
+                 : "; to remove the old ID, run: gavel cluster remove " + hex(node.uid.value)));
   else if (!one.report)
     add(Health::degraded, "silent", name, "",
         "does not respond" + seats + "; check that the node is running and that this machine can reach it");

@@ -207,7 +207,9 @@ void bid_for_lot(Context& context, const BidOptions& options) {
     bid.meant = true;
     reply = need(opened.calls.bid(bid));
   }
-  if (!reply.lot) fail_with(Exit::not_found, "there is no lot " + gavel::quoted(address.lot) + " in " + opened.id());
+  if (!reply.lot)
+    fail_with(Exit::not_found, "there is no lot " + gavel::quoted(address.lot) + " in " + opened.id() +
+                                   "; to list its lots, run: gavel lot list " + opened.id());
   take_part(context);
   SaleRow all = lot_row(opened.id(), *reply.lot);
   all.text("bidder", bid.bidder)

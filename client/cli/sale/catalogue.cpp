@@ -293,7 +293,8 @@ void save_picture(Context& context, const TypedWords& typed) {
 }  // namespace
 
 void add_sale_catalogue(const SaleGroups& under, Context& context) {
-  SaleCommand(under.sale, context, import_catalogue, "import", "Import lots from a spreadsheet, all or none (admin)",
+  SaleCommand(under.sale, context, import_catalogue, "import",
+              "Import lots from a spreadsheet if every row is valid (admin)",
               "sale import winter lots.xlsx\nsale import winter lots.csv --dry-run\n"
               "sale import winter lots.csv --map \"Name=seller\" --ignore \"Sales Tax\"\n"
               "sale import winter items.csv --number-from 1 --default-start 10")

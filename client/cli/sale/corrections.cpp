@@ -77,8 +77,8 @@ void add_sale_corrections(const SaleGroups& under, Context& context) {
               "Resume a sale; lots keep their time left (admin)", "sale resume winter --reason \"the power is back\"")
       .of_sale()
       .with_reason();
-  SaleCommand(under.sale, context, with_sale<Action::end>, "end", "End all lots now, passing unopened ones (admin)",
-              "sale end winter --reason \"the hall closes\"")
+  SaleCommand(under.sale, context, with_sale<Action::end>, "end",
+              "Close all lots now; unopened lots stay unsold (admin)", "sale end winter --reason \"the hall closes\"")
       .of_sale()
       .with_reason();
   const auto of_house = [&](SaleCommand::Run run, const char* name, const char* about, const char* example) {

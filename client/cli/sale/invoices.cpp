@@ -45,7 +45,7 @@ void print_invoices(Context& context, const OpenedSale& opened, const std::vecto
 void bill_sale(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   const auto first = need(opened.calls.tell(sale::IssueInvoices{typed["--for"]}, Remedy::see_invoices)).invoice;
-  print_invoices(context, opened, need(opened.calls.invoices({}, first)), "all sold lots are already billed");
+  print_invoices(context, opened, need(opened.calls.invoices({}, first)), "there are no sold lots left to bill");
 }
 
 void list_invoices(Context& context, const TypedWords& typed) {
@@ -88,8 +88,9 @@ ClusterResult<sale::Invoice> invoice_numbered(OpenedSale& opened, const std::str
   const auto page = opened.calls.ask<sale::Invoices>(sale::AskInvoices{bidder, number});
   if (!page) return fail(page.error());
   if (page->invoices.empty() || page->invoices.front().number != number)
-    return fail(ErrorKind::not_found,
-                (bidder.empty() ? "there is" : harmless(bidder) + " has") + " no such invoice in " + opened.id());
+    return fail(ErrorKind::not_found, (bidder.empty() ? "there is" : harmless(bidder) + " has") +
+                                          " no such invoice in " + opened.id() +
+                                          "; to list the invoices, run: gavel sale invoices " + opened.id());
   return page->invoices.front();
 }
 

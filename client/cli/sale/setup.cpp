@@ -41,7 +41,8 @@ sale::Terms with_typed_terms(sale::Terms terms, const TypedWords& typed) {
 void takes_terms(SaleCommand& command) {
   command
       .takes("--steps TABLE",
-             "Bid increments: \"5 100:10\" is 5, and 10 from a price of 100 on (default: 5 to 10 % of the price, at "
+             "Bid increments: \"5 100:10\" means 5 below a price of 100, and 10 from 100 (default: 5 to 10 % of the "
+             "price, at "
              "most 5,000)")
       .takes("--soft-close TIME", "Keep a lot open for at least this long after each bid (default: none)")
       .takes("--cap TIME", "Limit how far the soft close can extend a lot (default: no limit)")

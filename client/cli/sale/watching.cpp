@@ -196,7 +196,8 @@ void watch_sale(Context& context, const std::string& typed, bool go_on) {
   };
   need(board.catch_up());
   if (!address.lot.empty() && !board.find(address.lot))
-    fail_with(Exit::not_found, "there is no lot " + gavel::quoted(address.lot) + " in " + opened.id());
+    fail_with(Exit::not_found, "there is no lot " + gavel::quoted(address.lot) + " in " + opened.id() +
+                                   "; to list its lots, run: gavel lot list " + opened.id());
   for (const auto& lot : board.lots()) board.on_lot(lot, {});
   while (go_on && std::ranges::any_of(board.lots(),
                                       [&](const auto& lot) { return !has_ended(lot.view.state) && is_meant(lot); })) {

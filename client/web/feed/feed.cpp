@@ -33,12 +33,14 @@ void Feed::join(const std::shared_ptr<Channel>& channel, Slot from) {
 
 const Content& Feed::whole(bool fresh) {
   const TimePoint begun = bus::steady_now();
-  if (begun < whole_until_ && (!fresh || begun < whole_fresh_until_)) return whole_;
+  if (begun < whole_least_until_ || (begun < whole_until_ && (!fresh || begun < whole_fresh_until_))) return whole_;
   const Slot place = settle();
+  if (begun < whole_until_ && board_.version() == whole_version_) return whole_;
   whole_ = compressed(kJson, message(place, board_.since(0)));
   whole_version_ = board_.version();
   const TimePoint done = bus::steady_now();
   whole_until_ = begun + 20 * (done - begun);
+  whole_least_until_ = done - begun < kMostAge / 4 ? kLongAgo : begun + 4 * (done - begun);
   whole_fresh_until_ = done + kMostAge;
   return whole_;
 }

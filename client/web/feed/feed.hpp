@@ -46,7 +46,7 @@ class Feed : public std::enable_shared_from_this<Feed> {
   void send_slice();
   void end_round();
   SharedBytes message(Slot place, const std::string& members) const;
-  /// Rendering is rationed to a twentieth of the time, unless the copy must be `fresh`.
+  /// Rendering is rationed to a twentieth of the time, or to a quarter if the copy must be `fresh`.
   const Content& whole(bool fresh);
 
   std::function<WallTime()> clock_;
@@ -64,6 +64,7 @@ class Feed : public std::enable_shared_from_this<Feed> {
   Content whole_;
   Board::Version whole_version_ = 0;
   TimePoint whole_until_ = kLongAgo;
+  TimePoint whole_least_until_ = kLongAgo;
   TimePoint whole_fresh_until_ = kLongAgo;
 };
 

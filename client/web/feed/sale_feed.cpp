@@ -13,6 +13,8 @@ SaleFeed::SaleFeed(Loop& loop, Link& link, std::string id, GroupId group)
 
 SaleFeed::~SaleFeed() {
   for (const auto& [topic, watch] : watches_) link_.connection().unwatch(watch);
+  for (const auto& [arrived, visit] : waiting_)
+    visit->answer(refusal(503, "unavailable", "the sale was archived or restored during the request; try again"));
 }
 
 void SaleFeed::serve_when_read(const Visit& visit) {

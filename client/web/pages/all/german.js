@@ -78,7 +78,7 @@ export default {
   'Has a reserve': 'Mit Mindestpreis',
   'Highest bid': 'Höchstgebot',
   'Highest bidder': 'Höchstbietend',
-  'Highest bidder: {0}. Outbid: {1}. Won: {2}.': 'Höchstbietend: {0}. Überboten: {1}. Ersteigert: {2}.',
+  'Your lots: {0} leading, {1} outbid, {2} won.': 'Ihre Lose: {0} mit Höchstgebot, {1} überboten, {2} ersteigert.',
   'I already have an account': 'Ich habe bereits ein Konto',
   'Incorrect name or password.': 'Name oder Passwort ist falsch.',
   'Invoice {0}': 'Rechnung {0}',
@@ -225,8 +225,7 @@ export default {
   'Won': 'Ersteigert',
   'Write a message': 'Nachricht schreiben',
   'You': 'Sie',
-  'You are registered and can now bid. No bid has been placed yet.':
-    'Sie sind registriert und können jetzt bieten. Es wurde noch kein Gebot abgegeben.',
+  'You are registered. Registering does not place a bid.': 'Sie sind registriert. Mit der Registrierung geben Sie noch kein Gebot ab.',
   'You are sending messages too quickly. Wait a moment and try again.':
     'Sie senden zu schnell. Warten Sie kurz und versuchen Sie es erneut.',
   'You can raise your maximum bid, but you cannot lower it.': 'Sie können Ihr Maximalgebot erhöhen, aber nicht senken.',

@@ -74,6 +74,11 @@ export function priceIn(typed, currency) {
 }
 
 export const number = new Intl.NumberFormat(locale).format;
+/** "2 minutes" or "90 seconds". @param {number} milliseconds */
+export function duration(milliseconds) {
+  const [unit, length] = milliseconds % 60000 === 0 ? ['minute', 60000] : ['second', 1000];
+  return new Intl.NumberFormat(locale, { style: 'unit', unit, unitDisplay: 'long' }).format(milliseconds / length);
+}
 export const time = new Intl.DateTimeFormat(locale, { timeStyle: 'medium' }).format;
 export const date = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format;
 

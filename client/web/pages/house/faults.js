@@ -7,7 +7,7 @@ const outcomes = {
   Freeze: 'is frozen for 5 seconds. Its connections stay open',
   Cut: 'is cut off. It cannot send to or receive from other nodes',
   Slow: 'is slow. Its disk writes and incoming messages are delayed by 50 ms',
-  Heal: 'is no longer cut off or slow',
+  Heal: 'is no longer cut off or slow. If it was killed, it stays down until you restart it',
 };
 
 /** @param {string} name */

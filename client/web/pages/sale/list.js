@@ -43,7 +43,7 @@ function rowOf(view, current) {
 function tally() {
   const fates = views().map(fateAt);
   const count = (/** @type {string} */ fate) => fates.filter(one => one === fate).length;
-  return [fates.some(Boolean) && t('Highest bidder: {0}. Outbid: {1}. Won: {2}.', count('leads'), count('outbid'), count('won')),
+  return [fates.some(Boolean) && t('Your lots: {0} leading, {1} outbid, {2} won.', count('leads'), count('outbid'), count('won')),
     mine.limit > 0 && t('Your bids use {0} of your {1} bidding limit.', amount(mine.committed), amount(mine.limit))].filter(Boolean).join(' ');
 }
 

@@ -93,7 +93,7 @@ function facts(lot) {
   return [quantity > 1 && t('{0} items, sold as one lot.', quantity), buy_now > 0 && t('Buy-now price: {0}. A bid or maximum bid of this amount buys the lot immediately.', amount(buy_now)),
     kind === 'dutch' && t('The price falls until a bidder buys the lot.'), kind === 'vickrey' && t('The winner pays the second-highest bid.'),
     charges(), taxed === 'both' && t('Tax also applies to the hammer price.'),
-    ...notes.map(note => `${moment(note.time, now())}, ${note.what}: ${note.reason}`)];
+    ...new Set(notes.map(note => `${moment(note.time, now())}, ${note.what}: ${note.reason}`))];
 }
 
 /** The board omits the condition report, so that comes from the lot's story. @param {string} lot */

@@ -2,7 +2,7 @@
 import { el } from '../all/dom.js';
 import { amount, api, board, hasEnded, id, isSealed, priceOf, whole } from '../all/sale.js';
 import { account, ask, complain, gavel, loggedIn, notice } from '../all/site.js';
-import { countdown, rate, t } from '../all/words.js';
+import { duration, rate, t } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
 
@@ -88,7 +88,7 @@ export function remembered(name) {
 
 export const favourites = remembered('favourites');
 
-export const softClose = () => board.sale.terms.window > 0 && t('A bid in the last {0} extends the lot’s closing time.', countdown(board.sale.terms.window));
+export const softClose = () => board.sale.terms.window > 0 && t('A bid in the last {0} extends the lot’s closing time.', duration(board.sale.terms.window));
 
 /** What comes on top of the hammer price; empty if nothing does. */
 export function charges() {
@@ -105,6 +105,6 @@ export async function registered() {
   const content = [el('p', t('Every bid is binding. Other bidders see only your paddle number. The auction house sees your name.')),
     softClose() && el('p', softClose()), charges() && el('p', charges()), terms.conditions && el('p.serif.lines', terms.conditions)];
   if (!mine.paddle) await ask(t('Register for {0}', terms.title), content, t('Accept'), () => gavel.command(`${api}/register`, { revision }).then(readMine));
-  if (mine.paddle) notice('lead', t('Paddle {0}', mine.paddle), t('You are registered and can now bid. No bid has been placed yet.'));
+  if (mine.paddle) notice('lead', t('Paddle {0}', mine.paddle), t('You are registered. Registering does not place a bid.'));
   return false;
 }
