@@ -7,6 +7,7 @@
 #include <fstream>
 
 #include "client/cli/room/chat_commands.hpp"
+#include "client/print/advice.hpp"
 #include "client/remote/chat_rows.hpp"
 #include "client/remote/chat_secret.hpp"
 #include "client/remote/room_calls.hpp"
@@ -141,9 +142,9 @@ TEST_CASE("terminal: the person is drawn once, kept for the user alone, and the 
   const auto place = std::filesystem::temp_directory_path() / ("gavel-person-" + std::to_string(::getpid()));
   std::filesystem::create_directories(place);
   const std::string file = (place / "person").string();
-  const auto first = secret_kept_in(file).value();
+  const auto first = need(secret_kept_in(file));
   CHECK(first.bytes.size() == chat::kSecretBytes);
-  CHECK(secret_kept_in(file) == first);
+  CHECK(need(secret_kept_in(file)) == first);
   struct stat about {};
   REQUIRE(::stat(file.c_str(), &about) == 0);
   CHECK((about.st_mode & 0777U) == 0600U);

@@ -12,6 +12,7 @@
 
 #include "client/cli/commands.hpp"
 #include "client/cli/terminal/shell.hpp"
+#include "client/print/advice.hpp"
 #include "client/remote/shop_calls.hpp"
 #include "client/remote/shop_memory.hpp"
 #include "client/remote/shop_rows.hpp"
@@ -206,7 +207,7 @@ TEST_CASE("market: a purchase whose end nobody heard goes on when it is said aga
   CHECK(again.err.find("resuming your interrupted purchase") != std::string::npos);
   CHECK(market.data({"buyer", "purchases"}).size() == 1);
   CHECK(market.data({"buyer", "item", "1"})["units"] == 1);
-  CHECK_FALSE(ShopMemory(shop::FakeShop::kCluster, state_file("")).begun(ann.account, {}).value());
+  CHECK_FALSE(need(ShopMemory(shop::FakeShop::kCluster, state_file("")).begun(ann.account, {})));
 }
 
 TEST_CASE("market: a purchase whose end nobody heard goes on after others were made, in whatever order it is typed") {

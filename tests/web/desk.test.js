@@ -40,7 +40,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await shows(desk, '#have', '€155');
     await desk.keyboard.press('h');
     await desk.locator('dialog input').pressSequentially('9\n');
-    await shows(desk, 'dialog .wrong', 'Nobody has paddle 9');
+    await shows(desk, 'dialog .wrong', 'Paddle 9 is not registered');
     await desk.fill('dialog input', '1');
     await desk.keyboard.press('Enter');
     await shows(hall, '.state', 'SoldPaddle 1');
