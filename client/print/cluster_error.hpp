@@ -120,7 +120,7 @@ class ClusterResult {
   ClusterResult() : value_() {}
   template <class From = T>
   requires(!std::is_same_v<std::remove_cvref_t<From>, ClusterResult> && std::is_convertible_v<From, T>)
-      ClusterResult(From&& value)
+      ClusterResult(From&& value)  // NOLINT(bugprone-forwarding-reference-overload): the constraint prevents that
       : value_(std::forward<From>(value)) {}
   ClusterResult(Failed&& failed) : status_(std::move(failed)) {}
   ClusterResult(const ClusterResult& other) : status_(other.status_) {

@@ -144,7 +144,7 @@ ClusterResult<chat::RoomReply> require_in_room(Cluster& cluster, const RoomPlace
   auto refusal = refusal_of(reply.verdict, reply.message);
   if (reply.verdict == chat::Verdict::unknown_room && place.room.starts_with(chat::kPrivateMark))
     refusal.help = {Remedy::open_room, place.room};
-  return fail(std::move(refusal));
+  return fail(refusal);
 }
 
 ClusterResult<Told<chat::RoomState>> look_into_room(Cluster& cluster, const RoomPlace& place, const chat::Speaker& who,

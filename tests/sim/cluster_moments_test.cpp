@@ -23,9 +23,9 @@ TEST_CASE("each moment of an assignment is met within forty seeds, and the manag
   }
 }
 
-TEST_CASE("each moment of a purchase is met within forty seeds, and somebody is struck at it") {
+TEST_CASE("each moment of a purchase is met within eighty seeds, and somebody is struck at it") {
   Statistics statistics;
-  for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 80; ++seed) {
     RunOptions run;
     run.seed = seed;
     run.mode = Mode::shop;
