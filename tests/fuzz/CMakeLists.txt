@@ -49,12 +49,12 @@ if(GAVEL_FUZZ)
           client/office/import/cell_values client/office/import/column_names client/office/import/columns
           client/office/import/lot_label client/sheet/csv client/sheet/text_file client/sheet/xlsx
           client/sheet/empty_rows client/sheet/markup client/sheet/number_format
-          client/print/output client/print/paint client/print/times client/print/zones common/text/text
+          client/print/output client/print/paint client/print/times client/print/zones
           client/web/api/operations client/web/api/shape client/web/http/exchange)
     target_sources(text_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)
   endforeach()
   find_package(date REQUIRED)
-  target_link_libraries(text_fuzz PRIVATE gavel_sale gavel_store date::date-tz csv pugixml xlsxwriter zip sodium z)
+  target_link_libraries(text_fuzz PRIVATE gavel_sale gavel_text gavel_store date::date-tz csv pugixml xlsxwriter zip sodium z)
   foreach(part IN ITEMS client/remote/interrupts tools/sniffer/capture/patient_io tools/sniffer/capture/recording
           tools/sniffer/capture/source)
     target_sources(files_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)
