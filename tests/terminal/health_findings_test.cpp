@@ -109,7 +109,7 @@ TEST_CASE("terminal: a node that is gone is told from the one that has joined un
   cluster.dies(3);
   cluster.node(1).node.name = "n3";
   CHECK(cluster.findings().front().what.starts_with(
-      "does not respond (member of directory, lot-7); this is the old ID 3 of a node that now runs with a new ID"));
+      "does not respond (member of directory, lot-7); its ID is 3, and a running node has the same name"));
   const auto rows = nodes_for_people(cluster.sight, groups_in(cluster.sight)).rows;
   CHECK(rows[0]["node"] == "n3 (1)");
   CHECK(rows[1]["node"] == "n2");

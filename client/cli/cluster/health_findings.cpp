@@ -120,7 +120,7 @@ std::string Search::told_from_namesake(const directory::NodeRecord& node) const 
   const bool shares = std::ranges::any_of(sight_.nodes, [&](const NodeAnswer& other) {
     return other.node.uid != node.uid && other.node.name == node.name && other.report;
   });
-  return shares && node.uid ? "; this is the old ID " + print(node.uid) + " of a node that now runs with a new ID" : "";
+  return shares && node.uid ? "; its ID is " + print(node.uid) + ", and a running node has the same name" : "";
 }
 
 void Search::look_at(const NodeAnswer& one) {
@@ -133,9 +133,7 @@ void Search::look_at(const NodeAnswer& one) {
     add(Health::degraded, "node", name, "",
         (one.report ? "responds to clients, but is marked " : "is ") + std::string(directory::words_for(node.life)) +
             (node.down_since == WallTime{} ? "" : ", last seen " + moment(node.down_since)) + seats +
-            (told_from_namesake(node).empty()
-                 ? advice_for_absent(one)
-                 : "; to remove the old ID, run: gavel cluster remove " + hex(node.uid.value)));
+            advice_for_absent(one));
   else if (!one.report)
     add(Health::degraded, "silent", name, "",
         "does not respond" + seats + "; check that the node is running and that this machine can reach it");
