@@ -87,7 +87,7 @@ status: ## show its nodes, groups and leaders
 kill-leader: ## kill the leader of a running auction, or else the metadata leader
 	@$(cluster) kill-leader
 
-kill: ## kill node N (make kill N=3)
+kill: ## kill node N, the payment service or the web server (make kill N=3, N=payment, N=web)
 	@$(cluster) kill $(N)
 
 partition: ## split the network between two sets of nodes (make partition A=1,2 B=3,4,5)

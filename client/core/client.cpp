@@ -136,6 +136,7 @@ void Client::set_log_in(std::string account, Bytes id) {
 }
 
 void Client::watch(TimePoint now, GroupId group, Slot slot, std::uint32_t index, Bytes topic) {
+  if (watches_.size() == 0) served_at_ = now;
   watches_.add({group, std::move(topic)}, slot, index);
   tick(now);
 }
@@ -221,6 +222,7 @@ std::optional<std::string> Client::next_gateway(TimePoint now) {
 
 void Client::leave(TimePoint now, NoteKind why, const std::string& text) {
   note(why, text);
+  if (welcomed()) served_at_ = heard_;
   end_link();
   connect_if_wanted(now);
   if (link_ == Link::none) effects_.emplace_back(Disconnect{});
@@ -310,6 +312,13 @@ std::string Client::why_unreachable(TimePoint now) const {
   if (known == 1 && !cause.empty()) return "cannot connect to " + cause;
   return "cannot connect to " + (known == 1 ? "the node" : "any of " + std::to_string(known) + " known nodes") +
          (cause.empty() ? "" : " (" + cause + ")");
+}
+
+std::string Client::outage(TimePoint now) const {
+  if (watches_.size() == 0) return {};
+  if (welcomed() || now < served_at_ + options_.outage_after + kRoundTripsToConnect * round_trip())
+    return watches_.why_stalled(now);
+  return all_full_.empty() ? gateways_.all_refused().value_or(why_unreachable(now)) : all_full_;
 }
 
 void Client::check_link(TimePoint now) {
@@ -761,6 +770,17 @@ void Client::on(TimePoint now, const wire::PushedGap& gap) {
   if (restored) leave_cluster();  // the gateway does not know its identity yet, or the former cluster had none
   effects_.emplace_back(Resync{gap.group, gap.slot, gap.topic, restored});
   watches_.refresh(now, options_.watch_refresh, [this](const wire::Watch& watch) { send(watch); });
+}
+
+/// Another gateway may be on the right side of a partition. A client stays while any of its watches works.
+void Client::on(TimePoint now, const wire::WatchStalled& stalled) {
+  const Duration patience = options_.outage_after + kRoundTripsToConnect * round_trip();
+  if (!watches_.stall(now, now + patience, stalled) || now - linked_since_ < patience) return;
+  if (options_.only_given || !gateways_.has_other(endpoint_, now)) return;
+  send_gathered();
+  send(wire::Bye{});
+  gateways_.failed(endpoint_, now);
+  leave(now, NoteKind::gateway_slow, stalled.cause + "; trying another node");
 }
 
 void Client::on(TimePoint now, const wire::Pong& pong) {

@@ -98,6 +98,9 @@ class Client {
   // -- what can be seen -----------------------------------------------------------------------------------------------
 
   bool welcomed() const { return link_ == Link::welcomed; }
+  /// Why the watches get no events, so that what the user sees may be out of date. Empty while they do, and during a
+  /// failover of normal length.
+  std::string outage(TimePoint now) const;
   Uid gateway() const { return welcomed() ? gateway_uid_ : Uid{}; }
   const std::string& gateway_name() const { return gateway_name_; }
   /// What may be said to the gateway, and answered by it; the first release's while there is none.
@@ -129,6 +132,7 @@ class Client {
   }
   void on(TimePoint now, wire::Pushed& pushed);
   void on(TimePoint now, const wire::PushedGap& gap);
+  void on(TimePoint now, const wire::WatchStalled& stalled);
   void on(TimePoint now, const wire::Pong& pong);
   void on(TimePoint now, const wire::Redirect& redirect);
   void on(TimePoint, const wire::StatusReport& report) { on_operated<wire::StatusQuery>(report); }
@@ -214,8 +218,9 @@ class Client {
   /// Why no gateway takes this client, since one said that all are full; empty once one does.
   std::string all_full_;
   TimePoint linked_since_ = kLongAgo;
-  bool reached_ = false;       ///< TCP has connected in the current attempt
-  bool waits_longer_ = false;  ///< the current attempt continues beyond connect_deadline()
+  TimePoint served_at_ = kLongAgo;  ///< When the client last had a gateway, or began to need one for a watch.
+  bool reached_ = false;            ///< TCP has connected in the current attempt
+  bool waits_longer_ = false;       ///< the current attempt continues beyond connect_deadline()
   /// Attempts that begin from then on may wait longer. kNever: a gateway has responded since the last attempt began.
   TimePoint patient_from_ = kLongAgo;
   std::uint32_t silent_attempts_ = 0;  ///< since a gateway last responded

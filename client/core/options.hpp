@@ -57,6 +57,9 @@ struct Options {
   Duration unknown_group_patience = 600ms;
   /// A silent watch is asked for again so often, lest it was lost or its group unknown to the gateway.
   Duration watch_refresh = 1s;
+  /// A watcher without a gateway for this long reports an outage. A gateway's report of a stalled group is valid for
+  /// the same time.
+  Duration outage_after = 2s;
 
   /// Commands of one session that may be under way at once; far below what a session keeps replies for.
   std::uint64_t window = 32;

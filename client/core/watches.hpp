@@ -7,6 +7,7 @@
 #include <limits>
 #include <map>
 #include <optional>
+#include <string>
 #include <utility>
 
 #include "common/base/time.hpp"
@@ -35,6 +36,24 @@ class Watches {
     if (at == open_.end() || !at->second.before(pushed.slot, pushed.index)) return false;
     at->second = {pushed.slot, pushed.index, now};
     return true;
+  }
+  /// Records that the gateway gets no events of a group. Returns true if that holds for every watch.
+  bool stall(TimePoint now, TimePoint until, const wire::WatchStalled& stalled) {
+    bool all = !open_.empty();
+    for (auto& [topic, seen] : open_) {
+      if (topic.group == stalled.group) {
+        seen.stalled_until = until;
+        seen.stall = stalled.cause;
+      }
+      all = all && now < seen.stalled_until;
+    }
+    return all;
+  }
+  /// Why a watch gets no events. Empty if none is stalled.
+  std::string why_stalled(TimePoint now) const {
+    for (const auto& [topic, seen] : open_)
+      if (now < seen.stalled_until) return seen.stall;
+    return {};
   }
   /// Up to where the watch has seen; 0 if it has begun with nothing yet.
   Slot seen(const Topic& topic) const {
@@ -82,6 +101,8 @@ class Watches {
     Slot slot;
     std::uint32_t index = 0;
     TimePoint fresh = kLongAgo;
+    TimePoint stalled_until = kLongAgo;
+    std::string stall = {};
     /// To watch from now on, said again, would leave out what happened in between: once a link is enough.
     TimePoint due(Duration refresh) const {
       const bool from_now_on = !slot && index == 0;

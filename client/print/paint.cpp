@@ -3,6 +3,7 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
+#include <atomic>
 #include <cstdlib>
 #include <cstring>
 #include <iostream>
@@ -52,8 +53,18 @@ Extent terminal_extent(int fd) {
 }
 
 // Lines longer than the terminal is wide are cut by it, not wrapped.
-Repainter::Repainter() { std::cout << "\x1b[?7l\x1b[?25l" << std::flush; }
-Repainter::~Repainter() { std::cout << "\x1b[?7h\x1b[?25h" << std::flush; }
+static std::atomic<int> repainters = 0;
+
+bool Repainter::is_active() { return repainters > 0; }
+
+Repainter::Repainter() {
+  ++repainters;
+  std::cout << "\x1b[?7l\x1b[?25l" << std::flush;
+}
+Repainter::~Repainter() {
+  --repainters;
+  std::cout << "\x1b[?7h\x1b[?25h" << std::flush;
+}
 
 void Repainter::show(const std::string& picture) {
   std::vector<std::string> lines;

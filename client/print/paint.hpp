@@ -33,6 +33,8 @@ class Repainter {
 
   /// Lines end with newlines. What does not fit below each other is left out, and the last line says how much.
   void show(const std::string& picture);
+  /// Whether one exists, in which case other output would garble its picture.
+  static bool is_active();
 
  private:
   bool first_ = true;

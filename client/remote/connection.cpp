@@ -5,6 +5,7 @@
 #include <iostream>
 
 #include "client/print/output.hpp"
+#include "client/print/paint.hpp"
 #include "client/remote/pass.hpp"
 #include "common/bus/clock.hpp"
 #include "common/bus/endpoint.hpp"
@@ -70,7 +71,9 @@ Connection::Connection(const Settings& settings, client::Options options)
       id_(options.id),
       to_one_node_(options.only_given),
       client_(std::move(options), Random(bus::random_seed())) {
-  socket_.set_pass(pass_for(settings));
+  auto pass = pass_for(settings);
+  has_key_ = pass.has_value();
+  socket_.set_pass(std::move(pass));
   client_.set_log_in(settings.account, settings.log_in);
 }
 
@@ -206,6 +209,22 @@ void Connection::turn(TimePoint until) {
   socket_.poll(std::min({until, client_.next_deadline(), now + kLongestSleep}), *this);
   client_.tick(bus::steady_now());
   carry_out();
+  check_outage(now);
+}
+
+void Connection::check_outage(TimePoint now) {
+  if (now < check_outage_at_) return;
+  check_outage_at_ = now + 100ms;
+  const bool had_outage = !outage_.empty();
+  outage_ = harmless(client_.outage(now));
+  if (!outage_.empty() && !client_.welcomed())
+    outage_ += has_key_ ? "; if the cluster's key was rotated, restart with the new key"
+                        : "; if the cluster now requires a key, restart with --key FILE";
+  if (Repainter::is_active() || had_outage == !outage_.empty()) return;
+  if (!had_outage)
+    std::cerr << "gavel: lost the connection, so what you see may be out of date (retrying): " + outage_ + '\n';
+  else if (watched() > 0)
+    std::cerr << "gavel: the connection is restored\n";
 }
 
 bool Connection::turn(TimePoint until, int fd) {

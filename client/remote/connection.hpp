@@ -75,6 +75,10 @@ class Connection final : private bus::ClientSink {
   bool is_watched(GroupId group, const Bytes& topic) const { return listeners_.contains({group, topic}); }
   std::size_t watched() const { return listeners_.size(); }
 
+  /// Why no events arrive, with advice. Empty while they do. A change is also reported on stderr, unless a
+  /// full-screen display is active, which shows this text itself.
+  const std::string& outage() const { return outage_; }
+
   /// Lets things happen until something did, or the time has come.
   void turn(TimePoint until);
   /// As turn(), and returns true at once when `fd` has something to read.
@@ -103,6 +107,7 @@ class Connection final : private bus::ClientSink {
   client::CallId begin(client::CallId call, Done done);
   void complete(client::Completed& completed);
   void probe(const Bytes& datagram);
+  void check_outage(TimePoint now);
 
   Settings settings_;
   ClientId id_;
@@ -119,6 +124,9 @@ class Connection final : private bus::ClientSink {
   bool busy_ = false;     ///< something came or went in this turn
   bool doubted_ = false;  ///< the gateway, what it answered last of its own state; people were told
   bool has_commanded_ = false;
+  bool has_key_ = false;
+  std::string outage_;
+  TimePoint check_outage_at_ = kLongAgo;
 
   struct Heard {
     std::uint64_t id = 0;

@@ -153,7 +153,10 @@ ClusterResult<void> ShopCalls::create(const std::string& name, const desk::Passw
 
 ClusterResult<shop::Caller> ShopCalls::log_in(const std::string& name, const desk::Password& password,
                                               const desk::Password& next) {
-  if (auto checked = check_password(password); !checked) return fail(checked.error());
+  if (auto checked = check_password(password); !checked) {
+    checked.error().message = "that is not the password of " + harmless(name) + ": " + checked.error().message;
+    return fail(checked.error());
+  }
   shop::SessionKey id{bus::random_bytes(shop::kSessionKeyBytes)};
   return at_desk<customers::SessionNow>(desk::Enter{name, password, id, next}, {Remedy::see_login, harmless(name)})
       .map([&](auto now) {

@@ -35,9 +35,9 @@ bool is_paid(shop::PurchaseState state) {
   return state == shop::PurchaseState::paid || state == shop::PurchaseState::done;
 }
 
-std::string things_in(const shop::Purchase& purchase) {
+std::string things_in(const shop::Purchase& purchase, const char* times = " ") {
   std::vector<std::string> things;
-  for (const auto& line : purchase.lines) things.push_back(std::to_string(line.units) + " " + harmless(line.name));
+  for (const auto& line : purchase.lines) things.push_back(std::to_string(line.units) + times + harmless(line.name));
   return joined(things);
 }
 
@@ -89,8 +89,8 @@ std::string describe(const products::ShopItem& item) {
 }
 
 std::string describe(const shop::Purchase& purchase) {
-  return "purchase " + std::to_string(purchase.number) + ": " + things_in(purchase) + " for " + format(purchase.total) +
-         ": " + std::string(words_for(purchase.state));
+  return "purchase " + std::to_string(purchase.number) + " is " + std::string(words_for(purchase.state)) + ": " +
+         things_in(purchase, " × ") + " for " + format(purchase.total);
 }
 
 std::string describe(const customers::Rating& rating) {

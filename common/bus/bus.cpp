@@ -66,6 +66,7 @@ class Bus::Impl {
   bool send_client(BytesView routing_id, BytesView payload);
   std::string client_address() const { return frames_.address(); }
   Bytes client_key() const { return frames_.key(); }
+  std::uint16_t client_port() const { return frames_.local_port(); }
 
   const BusOptions options;
   zmq::context_t context;
@@ -375,6 +376,12 @@ const BusCounters& Bus::counters() const { return impl_->counters; }
 
 std::string Bus::client_address() const { return impl_->client_address(); }
 Bytes Bus::client_key() const { return impl_->client_key(); }
+
+std::uint16_t Bus::client_door() const {
+  const std::string& plain = bound().client;
+  const int door = impl_->client_port() - std::stoi(plain.substr(plain.rfind(':') + 1));
+  return static_cast<std::uint16_t>(std::max(door, 0));
+}
 
 Bus::Doors Bus::doors() const {
   return {impl_->sockets.at_client_router.connections(), impl_->sockets.at_client_router.shut()};

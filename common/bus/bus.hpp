@@ -131,6 +131,8 @@ class Bus {
   std::string client_address() const;
   /// The open key that it has shown; empty: it came in at the plain door.
   Bytes client_key() const;
+  /// The `Lock::door` through which that client connected, or 0 if it has no key.
+  std::uint16_t client_door() const;
   /// To one client. False: its connection is gone or its queue is full.
   bool send_client(BytesView routing_id, BytesView payload);
 

@@ -1,5 +1,7 @@
 #include "common/bus/socket.hpp"
 
+#include <netinet/in.h>
+#include <sys/socket.h>
 #include <zmq.h>
 
 #include <algorithm>
@@ -122,6 +124,12 @@ int Frames::connection() const { return zmq_msg_get(const_cast<zmq::message_t&>(
 std::string Frames::address() const {
   const char* address = zmq_msg_gets(frames_[0].handle(), "Peer-Address");
   return address == nullptr ? std::string() : address;
+}
+
+std::uint16_t Frames::local_port() const {
+  sockaddr_in6 address{};  // An IPv4 address has its port at the same offset.
+  socklen_t size = sizeof address;
+  return ::getsockname(connection(), reinterpret_cast<sockaddr*>(&address), &size) == 0 ? ntohs(address.sin6_port) : 0;
 }
 
 Bytes Frames::key() const {

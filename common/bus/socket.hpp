@@ -52,6 +52,8 @@ class Frames {
   int connection() const;
   /// The address of who sent it, without its port; empty: not known.
   std::string address() const;
+  /// The port on this side of the connection, or 0 if the connection has closed.
+  std::uint16_t local_port() const;
   /// The open key that who sent it has shown, 32 bytes; empty: it came in without one.
   Bytes key() const;
 

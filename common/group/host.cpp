@@ -243,7 +243,8 @@ void Host::Impl::on_frame(BytesView frame) {
   if (auto message = opened->body<wire::OrderMessage>()) step(order::Received{from, *std::move(message)});
   if (failure_ || !replica_ || !replica_->outlived()) return;
   const std::string why =
-      "this member's data is stale: the group's log has entries from a later run of it; start it with an empty "
+      "this member's data is stale: the group's log has entries that the member wrote after this data; start it with "
+      "an empty "
       "directory";
   failure_ = Error{settings_.data + ": " + why};
   if (const auto kept = life_.give_up(why); !kept) say(kept.error().message);

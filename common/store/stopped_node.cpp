@@ -84,8 +84,9 @@ tl::expected<StoppedNode, Unreadable> read_stopped_node(const std::string& direc
   if (!fs::is_directory(directory, ignored)) return refuse(Why::absent, "'" + directory + "' is not a directory");
   const SharedLock lock(directory + "/lock");
   if (lock.in_use())
-    return refuse(Why::in_use, directory + ": is in use by process " + text_in(directory + "/lock") +
-                                   ", a running node; query that node instead, or stop it first");
+    return refuse(Why::in_use,
+                  directory + ": is in use by process " + text_in(directory + "/lock") +
+                      ", because its node is running; stop the node, or run the command against the cluster");
   if (!fs::is_directory(log, ignored))
     return refuse(
         Why::absent,

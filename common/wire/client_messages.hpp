@@ -216,6 +216,15 @@ struct PushedGap {
   GAVEL_FIELDS(group, slot, topic);
 };
 inline constexpr Slot kNoMoreEvents{~std::uint64_t{0}};
+/// The gateway cannot get the events of a watched group now, for example because it cannot reach a quorum. While that
+/// lasts, it responds with this message to each Watch and Ping. The watch stays in place, and misses no event.
+struct WatchStalled {
+  static constexpr std::uint64_t kKind = 1030;
+  static constexpr Level kSince = 3;
+  GroupId group;
+  std::string cause;
+  GAVEL_FIELDS(group, cause);
+};
 
 struct Ping {
   static constexpr std::uint64_t kKind = 69;
@@ -313,6 +322,9 @@ struct ClientsQuery {
   std::uint64_t id = 0;
   GAVEL_FIELDS(id);
 };
+/// The cluster key with which a client connected.
+enum class KeyUsed : std::uint8_t { unreported = 0, none = 1, current = 2, former = 3 };
+constexpr bool is_known(KeyUsed key) { return key <= KeyUsed::former; }
 struct ClientRecord {
   ClientId client;
   std::string name;
@@ -320,12 +332,15 @@ struct ClientRecord {
   Duration idle{};  ///< since it was last heard
   std::uint32_t calls = 0;
   std::vector<GroupId> watches;
-  GAVEL_FIELDS(client, name, stays, idle, calls, watches);
+  KeyUsed key = KeyUsed::unreported;
+  std::string address = {};  ///< Without a port. Empty if the gateway does not know it.
+  GAVEL_FIELDS(client, name, stays, idle, calls, watches, key, address);
+  static constexpr std::size_t fields_at(Level at) { return at < 3 ? 6 : 8; }
 };
 struct ClientList {
   static constexpr std::uint64_t kKind = 76;
   std::uint64_t id = 0;
-  std::vector<ClientRecord> clients;  ///< the first kMostClients
+  std::vector<ClientRecord> clients;  ///< At most kMostClients. Those without the current key come first.
   std::uint64_t total = 0;
   GAVEL_FIELDS(id, clients, total);
 };
@@ -416,6 +431,6 @@ struct SetLogLevel {
 using FromClient = std::variant<Hello, Call, Watch, Unwatch, Ping, StatusQuery, Bye, ClientsQuery, TransferLead,
                                 SetFaults, BackupQuery, RestorePiece, SetLogLevel, Calls, Credential, VisitorCall>;
 using ToClient = std::variant<Welcome, Refused, Answer, Pushed, PushedGap, Pong, StatusReport, Redirect, ClientList,
-                              Operated, BackupPiece, Answers>;
+                              Operated, BackupPiece, Answers, WatchStalled>;
 
 }  // namespace gavel::wire

@@ -209,10 +209,9 @@ Objection check_start(const DirectoryState& state, const directory::StartAuction
   const auto item = state.items.find(start.item);
   if (item == state.items.end()) return refused(Refusal::unknown_item, "there is no item " + quoted(start.item));
   if (item->second.state == directory::ItemState::running || item->second.state == directory::ItemState::sold)
-    return refused(
-        Refusal::not_on_offer,
-        worded(released::kNotOnOffer, "cannot start the auction: item {0} is already {1}, so it is not on offer",
-               {start.item, words_for(item->second.state)}));
+    return refused(Refusal::not_on_offer,
+                   worded(released::kNotOnOffer, "cannot start the auction: item {0} is already {1}",
+                          {start.item, words_for(item->second.state)}));
   return {};
 }
 

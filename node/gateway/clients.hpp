@@ -37,6 +37,8 @@ struct Client {
   std::uint64_t last_kind = 0;         ///< The kind of its previous query to a sale.
   /// While a VisitorCall is handled: the visitor's address. `owner` and `log_in` are the visitor's then, too.
   std::optional<std::string> visitor;
+  wire::KeyUsed key_used = wire::KeyUsed::none;
+  std::string address;
 };
 
 class Clients {

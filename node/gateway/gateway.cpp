@@ -289,14 +289,23 @@ void Gateway::on(Now now, BytesView routing_id, const wire::Watch& watch, host::
     return refuse(routing_id, wire::RefusedFor::too_much,
                   "a client may watch at most " + std::to_string(most) + " topics", effects);
   if (hosted) watches_.pump(now.at, routing_id, topic, hosted->history, pusher(effects));
+  report_stall(now, routing_id, watch.group, effects);
+}
+
+void Gateway::report_stall(Now now, BytesView routing_id, GroupId group, host::NodeEffects& effects) {
+  const Level level = clients_.find(routing_id)->level;
+  if (level < wire::WatchStalled::kSince) return;
+  if (auto cause = unavailability_.cause(now, group); !cause.empty())
+    send(routing_id, wire::WatchStalled{group, std::move(cause)}, effects, level);
 }
 
 void Gateway::on(Now /*now*/, BytesView routing_id, const wire::Unwatch& unwatch, host::NodeEffects& /*effects*/) {
   watches_.unwatch(routing_id, {unwatch.group, unwatch.topic});
 }
 
-void Gateway::on(Now /*now*/, BytesView routing_id, const wire::Ping& ping, host::NodeEffects& effects) {
+void Gateway::on(Now now, BytesView routing_id, const wire::Ping& ping, host::NodeEffects& effects) {
   send(routing_id, wire::Pong{ping.id}, effects);
+  for (const GroupId group : watches_.of(routing_id)) report_stall(now, routing_id, group, effects);
 }
 
 void Gateway::on(Now now, BytesView routing_id, const wire::StatusQuery& query, host::NodeEffects& effects) {
@@ -712,18 +721,19 @@ void Gateway::send_on(std::size_t most, const std::function<std::optional<wire::
 wire::ClientList Gateway::list(Now now) const {
   wire::ClientList list;
   list.total = clients_.size();
-  for (const auto& [id, client] : clients_.all()) {
-    if (list.clients.size() >= wire::kMostClients) break;
-    list.clients.push_back({client.id, client.name, client.stays, now.at - client.heard,
-                            static_cast<std::uint32_t>(client.calls), watches_.of(id)});
-  }
+  // An operator who changes the key looks for the clients that lack it, so the limit must not hide them.
+  for (const auto key : {wire::KeyUsed::former, wire::KeyUsed::none, wire::KeyUsed::current})
+    for (const auto& [id, client] : clients_.all())
+      if (client.key_used == key && list.clients.size() < wire::kMostClients)
+        list.clients.push_back({client.id, client.name, client.stays, now.at - client.heard,
+                                static_cast<std::uint32_t>(client.calls), watches_.of(id), key, client.address});
   return list;
 }
 
 void Gateway::on(Now now, BytesView routing_id, const wire::ClientsQuery& query, host::NodeEffects& effects) {
   auto found = list(now);
   found.id = query.id;
-  send(routing_id, std::move(found), effects);
+  send(routing_id, std::move(found), effects, clients_.find(routing_id)->level);
 }
 
 void Gateway::end_watches(host::NodeEffects& effects) {

@@ -137,6 +137,8 @@ class Gateway {
               Level level = kFirstLevel);
   /// `level`: of the client; what came later than the first release is sent to whom is known to understand it.
   void send(BytesView routing_id, const wire::ToClient& message, host::NodeEffects& effects, Level level = kFirstLevel);
+  /// Tells a watcher if no events of the group can arrive now.
+  void report_stall(Now now, BytesView routing_id, GroupId group, host::NodeEffects& effects);
   Duration time_to_wait() const;
 
   static constexpr std::size_t kSentAwayAtOnce = 8;

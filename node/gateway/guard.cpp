@@ -64,7 +64,12 @@ void wrap_sale_question(Client& client, std::uint64_t kind, Bytes& body, bool ho
 
 void Guard::identify(Client& client) const {
   if (setup_.client_key) client.key = setup_.client_key();
-  if (!client.key.empty()) client.owner = owner_of(client.key, {});
+  if (setup_.client_address) client.address = setup_.client_address();
+  if (!client.key.empty()) {
+    client.owner = owner_of(client.key, {});
+    const bool former = setup_.client_has_former_key && setup_.client_has_former_key();
+    client.key_used = former ? wire::KeyUsed::former : wire::KeyUsed::current;
+  }
   client.is_operator = std::count(setup_.operators.begin(), setup_.operators.end(), client.key) > 0;
 }
 

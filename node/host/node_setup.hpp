@@ -66,6 +66,8 @@ struct NodeSetup {
   std::function<bool()> client_is_local;
   /// The open key that it has shown, empty if none. May be empty: this node has no key.
   std::function<Bytes()> client_key;
+  /// Whether that client connected with the former cluster key. May be empty: this node has no former key.
+  std::function<bool()> client_has_former_key;
   /// 32 bytes that nobody can guess. May be empty: a new sale keeps the secret that it came with.
   std::function<Bytes()> draw_secret;
   /// With the house key. May be empty: this node has none.

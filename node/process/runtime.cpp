@@ -186,6 +186,10 @@ host::NodeSetup Runtime::setup() const {
   out.client_address = [this] { return bus_->client_address(); };
   out.client_is_local = [this] { return is_of_this_machine(bus_->client_address(), bus_->bound().client); };
   if (!settings_.keys.empty()) out.client_key = [this] { return bus_->client_key(); };
+  if (settings_.keys.size() > 1)
+    out.client_has_former_key = [this, door = keys::lock_of(settings_.keys.back()).door] {
+      return bus_->client_door() == door;
+    };
   for (const auto& key : settings_.keys) {
     out.operators.push_back(keys::pass_of(key).own.open);
     out.web_servers.push_back(keys::pass_of(keys::share_of(key, keys::Holder::web)).own.open);

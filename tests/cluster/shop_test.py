@@ -44,6 +44,13 @@ class Shop(unittest.TestCase):
         print(told, flush=True)
         self.assertRegex(told, "purchase 1|payment was declined")
         self.assertIn("the payment service is up", self.cluster("status"))
+        address = self.cluster("restart", "web").split()[-1]
+        for service, name in (("payment", "the payment service"), ("web", "the web server")):
+            self.cluster("kill", service)
+            self.assertIn(f"{name} is down", self.cluster("status"))
+            self.cluster("restart", service)
+            self.assertIn(f"{name} is up", self.cluster("status"))
+        self.assertIn(f"at {address}", self.cluster("status"))
         self.assertIn("the payment service", self.cluster("down"))
         self.cluster("shop", "--keep")
         again = next(line for line in commands.splitlines() if "env" in line)

@@ -341,7 +341,7 @@ TEST_CASE("a member that was let in asks those again who have answered, and ends
     (*in_its_place)->poll(kLongAgo, ear);
     return !members.failure.empty();
   }));
-  CHECK_THAT(members.failure, Catch::Contains("has seen a later run of it (start number"));
+  CHECK_THAT(members.failure, Catch::Contains("saw it start again (start "));
 }
 
 TEST_CASE("after a whole group was put back, a member on its abandoned data takes no part, and the others go on") {

@@ -494,7 +494,7 @@ TEST_CASE("a node that was let in goes on asking whether anybody knows a later l
     const Incarnation later{setup.self.incarnation.value + (std::uint64_t{1} << 24U)};
     deliver(2, wire::seal(wire::Envelope{setup.cluster, kDirectoryGroup, Uid{1}, later}, wire::Beat{}));
     REQUIRE(world.run_until([&] { return first.exit.has_value(); }, 5s));
-    CHECK_THAT(first.exit->reason, Catch::Contains("node n2 has seen a later run of it (start number"));
+    CHECK_THAT(first.exit->reason, Catch::Contains("node n2 saw it start again (start "));
     CHECK_THAT(first.exit->reason, Catch::Contains("run `gavel cluster verify`"));
   }
   SECTION("but does not give way to a process that came after it") {

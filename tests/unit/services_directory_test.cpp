@@ -132,7 +132,7 @@ TEST_CASE("an auction is led by the highest uid of four nodes, and the item is o
   REQUIRE(service.events.size() == 2);
   CHECK(std::get<AuctionChanged>(service.events[1]).auction.id == "lot-7");
   CHECK(service.expect<Refused>(StartAuction{"lot-7", std::chrono::seconds(60), {}, "olga"}).message ==
-        "cannot start the auction: item lot-7 is already running, so it is not on offer");
+        "cannot start the auction: item lot-7 is already running");
 }
 
 TEST_CASE("the answer says what few nodes mean for safety") {
@@ -189,7 +189,7 @@ TEST_CASE("a closed auction frees its nodes, and its result stays") {
   CHECK(service.machine.items().at(item).state == ItemState::sold);
   CHECK(service.ask<AuctionAnswer>(AskAuction{item}).auction.outcome->winner == "ada");
   CHECK(service.expect<Refused>(StartAuction{item, std::chrono::seconds(60), {}, ""}).message ==
-        "cannot start the auction: item lot-1 is already sold, so it is not on offer");
+        "cannot start the auction: item lot-1 is already sold");
 }
 
 TEST_CASE("a close that is said again changes nothing, and another one is refused") {

@@ -2,6 +2,7 @@
 
 import os
 import re
+from urllib.parse import urlsplit
 
 from local_cluster import LocalCluster
 from processes import Failure, Process, wait_until
@@ -25,14 +26,21 @@ def launch(cluster: LocalCluster, picture: bool = True) -> tuple[Process, str]:
     return process, wait_until("gavel-web listens", lambda: ADDRESS.search(log.read_text()), 10)[0]
 
 
-def launch_with(cluster: LocalCluster) -> str:
-    """Starts a server that runs until the cluster stops, on the usual port if that is free. Returns its address."""
+def address_of(cluster: LocalCluster) -> str | None:
+    """Where the cluster's web server listens, or last listened."""
     log = cluster.directory / "web.log"
-    for port in (USUAL_PORT, 0):
+    address = ADDRESS.search(log.read_text()) if log.exists() else None
+    return address[0] if address else None
+
+
+def launch_with(cluster: LocalCluster) -> str:
+    """Starts a server that runs until the cluster stops, on its previous or usual port if that is free. Returns its address."""
+    log = cluster.directory / "web.log"
+    for port in (urlsplit(address_of(cluster) or "").port or USUAL_PORT, 0):
         log.unlink(missing_ok=True)
         cluster.web = process = Process.start([*command(cluster), "--allow-faults", "--listen", f"127.0.0.1:{port}"], log)
         cluster.save()
         wait_until("gavel-web listens", lambda: not process.alive() or ADDRESS.search(log.read_text()), 10)
-        if process.alive() and (address := ADDRESS.search(log.read_text())):
-            return address[0]
+        if process.alive() and (address := address_of(cluster)):
+            return address
     raise Failure(f"gavel-web did not start; see {log}")

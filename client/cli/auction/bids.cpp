@@ -92,7 +92,9 @@ void bid(Context& context, const BidOptions& options) {
                                      ")");
   if (!accepted)
     fail_with(reply.verdict == auction::Verdict::unknown_auction ? Exit::not_found : Exit::rejected,
-              std::string(words_for(reply.verdict)) + ": " + harmless(reply.message));
+              std::string(words_for(reply.verdict)) + ": " + harmless(reply.message) +
+                  (reply.verdict == auction::Verdict::own_item ? "; bid as another user, with --as NAME or gavel login"
+                                                               : ""));
   if (!asks) tell_leader(context, auction, bidder, reply.ordinal);
 }
 

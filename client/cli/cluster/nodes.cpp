@@ -166,7 +166,27 @@ void ask(const Settings& settings, Asked& asked) {
     asked.silence = undecodable_response(outcome.gateway_name, list.error());
 }
 
-void clients(Context& context, const std::string& only) {
+struct ClientsOptions {
+  std::string node;
+  bool former_key = false;
+  bool no_key = false;
+};
+
+Row row_of(wire::KeyUsed key) {
+  constexpr std::array kWords{"", "none", "current", "former"};
+  return key == wire::KeyUsed::unreported ? Row() : Row(kWords.at(static_cast<std::size_t>(key)));
+}
+
+/// Fails if the node does not say which keys its clients use, because an empty list would then be a wrong answer.
+bool is_wanted(const ClientsOptions& options, const wire::ClientRecord& client, const std::string& node) {
+  if (!options.former_key && !options.no_key) return true;
+  if (client.key == wire::KeyUsed::unreported)
+    fail_with(Exit::rejected, "node " + harmless(node) + " does not report the keys of its clients; upgrade it first");
+  return client.key == (options.former_key ? wire::KeyUsed::former : wire::KeyUsed::none);
+}
+
+void clients(Context& context, const ClientsOptions& options) {
+  const std::string& only = options.node;
   Cluster& cluster = context.cluster();
   const auto nodes = need(cluster.nodes());
   const auto titles = need(cluster.titles_near());
@@ -179,13 +199,20 @@ void clients(Context& context, const std::string& only) {
   at_once(all.size(), [&](std::size_t i) { ask(context.settings, all[i]); });
 
   Section section = clients_section();
+  const bool by_key = options.former_key || options.no_key;
+  if (by_key) {
+    section.columns.push_back({"address", "ADDRESS"});
+    section.if_empty = options.former_key ? "no other client uses the former key" : "every other client uses a key";
+  }
   std::uint64_t unnamed = 0;
   for (const Asked& one : all) {
     if (one.forbidden) fail_with(Exit::not_authorised, one.silence);
     if (!one.list) continue;
-    unnamed += one.list->total - one.list->clients.size();
-    for (const auto& client : one.list->clients) {
-      if (client.client == one.asker) continue;
+    const auto& listed = one.list->clients;
+    if (!by_key || listed.empty() || listed.back().key != wire::KeyUsed::current)
+      unnamed += one.list->total - listed.size();
+    for (const auto& client : listed) {
+      if (!is_wanted(options, client, one.node.name) || client.client == one.asker) continue;
       Row watches = Row::array();
       for (const GroupId group : client.watches) watches.push_back(title_among(titles, group));
       section.rows.push_back({{"name", client.name},
@@ -195,7 +222,9 @@ void clients(Context& context, const std::string& only) {
                               {"idle", print(client.idle)},
                               {"calls", client.calls},
                               {"watches", std::move(watches)},
-                              {"you", client.client == cluster.connection().id()}});
+                              {"you", client.client == cluster.connection().id()},
+                              {"key", row_of(client.key)},
+                              {"address", client.address.empty() ? Row() : Row(client.address)}});
     }
   }
   std::sort(section.rows.begin(), section.rows.end(), [](const Row& a, const Row& b) {
@@ -240,10 +269,13 @@ void add_node_commands(args::Command& app, Context& context) {
                                  "List the connected clients\n\n"
                                  "Examples:\n"
                                  "  gavel cluster clients\n"
+                                 "  gavel cluster clients --former-key\n"
                                  "  gavel cluster clients n3 -o json");
-  auto* node = app.keep<std::string>();
-  who->add_option("NODE", *node, "List only this node's clients (name or uid)");
-  who->callback(context.deferred([&context, node] { clients(context, *node); }));
+  auto* options = app.keep<ClientsOptions>();
+  who->add_option("NODE", options->node, "List only this node's clients (name or uid)");
+  auto* former = who->add_flag("--former-key", options->former_key, "List only clients that still use the former key");
+  who->add_flag("--no-key", options->no_key, "List only clients that connected without a key")->excludes(former);
+  who->callback(context.deferred([&context, options] { clients(context, *options); }));
 }
 
 }  // namespace gavel::cli

@@ -262,7 +262,12 @@ class ClerksDesk {
     });
     picture +=
         line(next == board_.lots().end() ? "" : "next: " + next->terms.number + "  " + next->terms.title, Ink::faint);
-    picture += line(message_.empty() && opened_.view.paused != WallTime{} ? "the sale is paused" : message_, Ink::bad) +
+    const std::string& outage = context_.cluster().connection().outage();
+    const bool shows_pause = message_.empty() && opened_.view.paused != WallTime{};
+    picture += line(!outage.empty() ? "NOT CONNECTED: " + outage
+                    : shows_pause   ? "the sale is paused"
+                                    : message_,
+                    Ink::bad) +
                line("> " + entry_) + (has_rows(22) ? std::string("\n") + kDeskKeys : "");
     if (picture != shown_) screen_->show(shown_ = picture);
   }

@@ -137,9 +137,11 @@ class SaleScreen {
     const Lots lots = listed();
     const auto count = std::ssize(lots);
     first_ = std::max<std::ptrdiff_t>(0, std::min(first_, count - page()));
-    const char* state = is_silent_ || !context_.cluster().connection().client().welcomed() ? "NOT CONNECTED  "
-                        : board_.view().paused != WallTime{}                               ? "PAUSED  "
-                                                                                           : "";
+    const Connection& connection = context_.cluster().connection();
+    const char* state = is_silent_ || !connection.client().welcomed() || !connection.outage().empty()
+                            ? "NOT CONNECTED  "
+                        : board_.view().paused != WallTime{} ? "PAUSED  "
+                                                             : "";
     const std::string head =
         state + harmless(board_.view().terms.title) + (paddle_ == 0 ? "" : ", paddle " + std::to_string(paddle_)) +
         "  " + std::to_string(std::min(first_ + 1, count)) + "-" + std::to_string(std::min(first_ + page(), count)) +

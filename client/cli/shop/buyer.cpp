@@ -147,7 +147,7 @@ void add_looking(args::Command& buyer, Context& context) {
       ->capture_default_str();
   find->callback(context.deferred([&context, options] { search(context, *options); }));
 
-  auto* id = buyer.keep<std::uint64_t>(0);
+  auto* id = buyer.keep<std::uint64_t>();
   auto* item = buyer.add_subcommand("item", "Show one item\n\nExamples:\n  gavel shop show 7");
   item->add_option("ITEM", *id, "The item number, from gavel shop search")->required()->check(shop_item_number);
   item->callback(context.deferred([&context, id] { show_item(context, *id); }));
