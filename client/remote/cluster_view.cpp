@@ -128,7 +128,8 @@ GroupView group_in(const Sight& sight, GroupId id, const Names& names,
   const wire::GroupStatus* newest = view.word;
   for (const NodeAnswer& one : sight.nodes) {
     const auto* own = serving(one, id);
-    if (view.word == nullptr && own != nullptr && (newest == nullptr || own->last > newest->last)) newest = own;
+    if (view.word != nullptr || own == nullptr || own->config.voters.empty()) continue;
+    if (newest == nullptr || own->last > newest->last) newest = own;
   }
   if (newest != nullptr)
     view.config = newest->config;
@@ -148,8 +149,7 @@ GroupView group_in(const Sight& sight, GroupId id, const Names& names,
   for (const MemberView& member : view.members) {
     if (!member.is_voter) continue;
     const auto* entry = entry_of(view.word, member.uid);
-    if (view.word != nullptr ? entry != nullptr && entry->heard : member.own != nullptr || member.is_leader)
-      ++view.heard;
+    if (view.word != nullptr ? entry != nullptr && entry->heard : member.has_data() || member.is_leader) ++view.heard;
   }
   if (view.auction != nullptr) view.healing = healing(*view.auction, view.word, records);
   if (view.sale != nullptr && !view.ended) view.healing = healing(view.sale->members, view.word, records);
@@ -222,15 +222,23 @@ ClusterResult<Sight> look_around(Cluster& cluster, const Sight* before) {
   std::vector<directory::NodeRecord> known;
   if (before != nullptr)
     for (const NodeAnswer& one : before->nodes) known.push_back(one.node);
-  if (auto read = read_directory(cluster, known, sight); !read) {
-    const bool somebody_is_there = !known.empty() || read.error().kind == ErrorKind::not_found;
-    if (read.error().kind == ErrorKind::interrupted || !somebody_is_there) return fail(read.error());
-  }
+  const auto read = read_directory(cluster, known, sight);
+  if (!read && read.error().kind == ErrorKind::interrupted) return fail(read.error());
+  const bool somebody_is_there = read || !known.empty() || read.error().kind == ErrorKind::not_found;
+  // A node that waits to join cannot list the cluster, but it names the members that it hears.
+  if (!somebody_is_there && read.error().help.remedy != Remedy::try_later) return fail(read.error());
   if (sight.standing.empty() && before != nullptr) sight.standing = before->standing;
   if (sight.auctions.empty() && before != nullptr) sight.auctions = before->auctions;
   if (sight.sales.empty() && before != nullptr) sight.sales = before->sales;
   sight.nodes = ask_nodes(cluster, std::move(known));
+  const auto responded = [](const NodeAnswer& one) { return one.report.has_value(); };
+  if (!std::ranges::all_of(sight.nodes, responded) || leaders_word(sight.nodes, kDirectoryGroup) == nullptr) {
+    sight.joining = ask_elsewhere(cluster, sight.nodes);
+    find_hung_nodes(sight.nodes);
+  }
   if (interrupted()) return fail(ErrorKind::interrupted, "");
+  const auto is_member = [](const NodeAnswer& one) { return one.report && !is_joining(one); };
+  if (!somebody_is_there && std::ranges::none_of(sight.nodes, is_member)) return fail(read.error());
   return sight;
 }
 

@@ -24,6 +24,8 @@ struct Sight {
   /// Empty if nobody asked.
   GroupProbes probes;
   std::map<GroupId, directory::Sale> sales = {};
+  /// Running nodes that `nodes` does not list, because the cluster has not admitted them.
+  std::vector<NodeAnswer> joining = {};
 
   /// At least one node answered.
   bool any_answer() const;
@@ -49,6 +51,9 @@ struct MemberView {
   /// nothing where that is not known.
   std::optional<std::uint64_t> lag;
   std::optional<std::uint64_t> durable_lag;
+
+  /// It responded with a replica that is not empty.
+  bool has_data() const { return own != nullptr && !own->observer && !own->config.voters.empty(); }
 };
 
 struct GroupView {

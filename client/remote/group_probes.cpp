@@ -58,7 +58,9 @@ GroupProbes probe_groups(const Settings& settings, const Sight& sight) {
   std::vector<std::map<GroupId, bool>> answered(sight.nodes.size());
   at_once(sight.nodes.size(), [&](std::size_t i) {
     const auto groups = groups_of(sight.nodes[i], sight);
-    if (!groups.empty()) answered[i] = ask_through(settings, sight.nodes[i].node.endpoints.client, groups);
+    const NodeAnswer& one = sight.nodes[i];
+    if (!groups.empty())
+      answered[i] = ask_through(settings, one.reached_at.empty() ? one.node.endpoints.client : one.reached_at, groups);
   });
   GroupProbes probes;
   for (std::size_t i = 0; i < answered.size(); ++i)

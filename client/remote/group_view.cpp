@@ -14,9 +14,9 @@ const directory::NodeRecord* record_of(const std::vector<directory::NodeRecord>&
 std::string progress(const wire::GroupStatus& word, Uid uid) {
   const auto at =
       std::find_if(word.members.begin(), word.members.end(), [&](const auto& member) { return member.uid == uid; });
-  if (at == word.members.end() || !at->heard) return "no response yet";
+  if (at == word.members.end() || !at->heard) return "waiting for the new replica to respond";
   const auto whole = std::max<std::uint64_t>(word.last.value, 1);
-  return "catching up, " + std::to_string(std::min<std::uint64_t>(100, 100 * at->durable.value / whole)) + " %";
+  return "copying the data, " + std::to_string(std::min<std::uint64_t>(100, 100 * at->durable.value / whole)) + " %";
 }
 
 }  // namespace
@@ -73,7 +73,7 @@ std::vector<std::string> healing(const std::vector<Uid>& members, const wire::Gr
   for (const Uid uid : members) {
     const auto* record = record_of(nodes, uid);
     if (record == nullptr || record->life == directory::Life::lost || record->draining)
-      lines.push_back("no node has capacity to replace " + name(uid) + " (" +
+      lines.push_back(std::string(kNoSpareNodeStep) + name(uid) + " (" +
                       (record == nullptr ? std::string("removed") : state_of(*record)) + "); add a node");
   }
   if (word == nullptr) {
@@ -89,12 +89,13 @@ std::vector<std::string> healing(const std::vector<Uid>& members, const wire::Gr
       if (!std::binary_search(members.begin(), members.end(), uid)) going.push_back(uid);
   for (std::size_t i = 0; i < std::max(coming.size(), going.size()); ++i) {
     if (i >= coming.size()) {
-      lines.push_back(name(going[i]) + " is leaving the group");
+      lines.push_back("removing the replica on " + name(going[i]));
       continue;
     }
-    const std::string step =
-        word->config.is_learner(coming[i]) ? progress(*word, coming[i]) : std::string("about to be added");
-    lines.push_back(name(coming[i]) + (i < going.size() ? " replaces " + name(going[i]) : " joins") + ": " + step);
+    const std::string step = word->config.is_learner(coming[i]) ? progress(*word, coming[i])
+                                                                : std::string("waiting for the leader to add it");
+    lines.push_back((i < going.size() ? "moving a replica from " + name(going[i]) + " to " : "adding a replica on ") +
+                    name(coming[i]) + ": " + step);
   }
   return lines;
 }

@@ -9,6 +9,8 @@
 
 namespace gavel::cli {
 
+/// How a line of healing() begins if no node can take over a replica.
+inline constexpr const char* kNoSpareNodeStep = "no node has capacity to replace ";
 /// The last line of healing() when no node reports that it is the group's leader.
 inline constexpr const char* kNoLeaderStep = "waiting for a leader";
 
@@ -23,7 +25,7 @@ const wire::GroupStatus* leaders_word(const std::vector<NodeAnswer>& nodes, Grou
 std::string role_of(const wire::GroupStatus& group, Uid node);
 
 /// What is still to happen until the group's configuration is what the directory wants; empty when nothing is.
-/// One line each: "n5 replaces n2: catching up, 63 %".
+/// One line each: "moving a replica from n2 to n5: copying the data, 63 %".
 std::vector<std::string> healing(const directory::Auction& auction, const wire::GroupStatus* word,
                                  const std::vector<directory::NodeRecord>& nodes);
 std::vector<std::string> healing(const std::vector<Uid>& members, const wire::GroupStatus* word,

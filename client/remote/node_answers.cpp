@@ -1,13 +1,46 @@
 #include "client/remote/node_answers.hpp"
 
+#include <netdb.h>
+#include <poll.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
 #include <algorithm>
+#include <cerrno>
+#include <set>
 #include <thread>
+
+#include "common/bus/endpoint.hpp"
 
 namespace gavel::cli {
 namespace {
 
 /// It may have come back a moment ago.
 constexpr Duration kToTheDead = 150ms;
+/// A report comes from another machine, so the number of endpoints that it can add is bounded.
+constexpr std::size_t kMostOtherEndpoints = 32;
+
+/// The kernel accepts connections for a process that is stopped or blocked, but not for one that has exited.
+bool accepts_connections(const std::string& endpoint) {
+  const auto address = bus::parse_endpoint(endpoint);
+  if (!address) return false;
+  addrinfo wanted{};
+  wanted.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV;
+  wanted.ai_socktype = SOCK_STREAM;
+  addrinfo* found = nullptr;
+  if (::getaddrinfo(address->host.c_str(), std::to_string(address->port).c_str(), &wanted, &found) != 0) return false;
+  pollfd socket{::socket(found->ai_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0), POLLOUT, 0};
+  const bool begun =
+      socket.fd >= 0 && (::connect(socket.fd, found->ai_addr, found->ai_addrlen) == 0 || errno == EINPROGRESS);
+  ::freeaddrinfo(found);
+  const auto patience = static_cast<int>((kToTheDead + measured_round_trip()) / 1ms);
+  bool accepted = begun && ::poll(&socket, 1, patience) == 1 && socket.revents == POLLOUT;
+  // A proxy in front of a process that has exited accepts the connection, and then closes it.
+  socket.events = POLLRDHUP;
+  accepted = accepted && ::poll(&socket, 1, patience) == 0;
+  if (socket.fd >= 0) ::close(socket.fd);
+  return accepted;
+}
 
 }  // namespace
 
@@ -53,12 +86,14 @@ std::vector<NodeAnswer> ask_nodes(Cluster& cluster, std::vector<directory::NodeR
     if (all[i].node.life != directory::Life::up) settings.timeout = std::min<Duration>(settings.timeout, kToTheDead);
     Connection connection(settings, all[i].node.endpoints.client);
     auto report = report_of(connection);
+    const bool responded = static_cast<bool>(report);
     if (report && all[i].node.uid && report->node != all[i].node.uid)
       report = fail(ErrorKind::unavailable, "a different node now uses its address");
     if (report)
       all[i].report = *std::move(report);
     else
       all[i].silence = std::move(report.error());
+    all[i].address_taken = responded && !all[i].report;
   });
   for (NodeAnswer& one : all) {
     if (!one.node.name.empty() || !one.report) continue;
@@ -69,6 +104,50 @@ std::vector<NodeAnswer> ask_nodes(Cluster& cluster, std::vector<directory::NodeR
     return std::pair(a.node.name, a.node.uid) < std::pair(b.node.name, b.node.uid);
   });
   return all;
+}
+
+bool is_joining(const NodeAnswer& one) {
+  return one.report && std::ranges::none_of(one.report->groups, [&](const wire::GroupStatus& status) {
+           return status.group == kDirectoryGroup && status.config.is_member(one.report->node);
+         });
+}
+
+std::vector<NodeAnswer> ask_elsewhere(Cluster& cluster, std::vector<NodeAnswer>& nodes) {
+  std::set<std::string> endpoints;
+  for (const std::string& typed : cluster.settings().nodes)
+    if (const auto address = bus::resolve(typed)) endpoints.insert(bus::to_endpoint(*address));
+  for (const NodeAnswer& one : nodes)
+    if (one.report)
+      for (const std::string& endpoint : one.report->joining)
+        if (endpoints.size() < kMostOtherEndpoints && bus::parse_endpoint(endpoint)) endpoints.insert(endpoint);
+  for (const NodeAnswer& one : nodes) endpoints.erase(one.node.endpoints.client);
+  for (const NodeAnswer& one : nodes)
+    if (one.address_taken) endpoints.insert(one.node.endpoints.client);
+  if (endpoints.empty()) return {};
+
+  std::vector<directory::NodeRecord> records;
+  for (const std::string& endpoint : endpoints) records.emplace_back().endpoints.client = endpoint;
+  std::vector<NodeAnswer> others;
+  for (NodeAnswer& other : ask_nodes(cluster, std::move(records))) {
+    const auto same = [&](const NodeAnswer& one) { return one.node.uid == other.node.uid; };
+    if (!other.report || std::ranges::any_of(others, same)) continue;
+    const auto listed = std::ranges::find_if(nodes, same);
+    if (listed == nodes.end()) {
+      others.push_back(std::move(other));
+    } else if (!listed->report) {
+      listed->report = std::move(other.report);
+      listed->reached_at = other.node.endpoints.client;
+    }
+  }
+  return others;
+}
+
+void find_hung_nodes(std::vector<NodeAnswer>& nodes) {
+  at_once(nodes.size(), [&](std::size_t i) {
+    NodeAnswer& one = nodes[i];
+    one.hung = !one.report && !one.address_taken && one.silence.kind == ErrorKind::unavailable &&
+               accepts_connections(one.node.endpoints.client);
+  });
 }
 
 }  // namespace gavel::cli

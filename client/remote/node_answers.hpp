@@ -17,7 +17,16 @@ struct NodeAnswer {
   std::optional<wire::StatusReport> report;
   /// Why there is no report.
   ClusterError silence;
+  /// There is no report, but its port accepts connections: the process exists, and is stopped or blocked.
+  bool hung = false;
+  /// There is no report, because a node with another uid responded at its address.
+  bool address_taken = false;
+  /// Set if the node responded only at an endpoint other than the one that it advertises.
+  std::string reached_at = {};
 };
+
+/// The node responded, and is not a member of the cluster.
+bool is_joining(const NodeAnswer& one);
 
 /// What the node at the other end says of itself.
 ClusterResult<wire::StatusReport> report_of(Connection& connection);
@@ -26,6 +35,13 @@ ClusterResult<wire::StatusReport> report_of(Connection& connection);
 ClusterResult<std::vector<NodeAnswer>> ask_nodes(Cluster& cluster);
 /// The same of these; of all that the gateway knows if there are none.
 std::vector<NodeAnswer> ask_nodes(Cluster& cluster, std::vector<directory::NodeRecord> nodes);
+
+/// Asks at the other endpoints that are known: those of --node, and those of nodes that wait to join. It completes
+/// the entries of `nodes` that did not respond, and returns the responding nodes that are not among them.
+std::vector<NodeAnswer> ask_elsewhere(Cluster& cluster, std::vector<NodeAnswer>& nodes);
+
+/// Sets NodeAnswer::hung.
+void find_hung_nodes(std::vector<NodeAnswer>& nodes);
 
 /// Runs `ask` with each index from 0 to `count` - 1, at the same time.
 void at_once(std::size_t count, const std::function<void(std::size_t)>& ask);

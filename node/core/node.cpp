@@ -5,6 +5,7 @@
 
 #include "common/base/print.hpp"
 #include "common/hosting/records.hpp"
+#include "common/wire/finding_codes.hpp"
 #include "node/core/node_parts.hpp"
 #include "node/core/services.hpp"
 
@@ -126,17 +127,24 @@ void Node::on_durable(Now machine, DiskTicket upto, NodeEffects& effects) {
 }
 
 void Node::on_storage_failed(Now machine, const std::string& why, NodeEffects& effects) {
+  on_storage_lost(machine,
+                  {wire::finding::kDiskFailed,
+                   "the disk failed: " + why +
+                       ". This node no longer acknowledges writes or leads groups, and its replicas move to other "
+                       "nodes. Free space or repair the disk, then restart the node"},
+                  effects);
+}
+
+void Node::on_storage_lost(Now machine, wire::Alarm alarm, NodeEffects& effects) {
   const Now now = parts_->clock.tell(machine);
-  effects.alarms.push_back("the disk failed: " + why +
-                           ". This node no longer acknowledges writes or leads groups, and its replicas move to other "
-                           "nodes. Free space or repair the disk, then restart the node");
+  effects.alarms.push_back(std::move(alarm));
   parts_->replicas.on_storage_failed(now, effects);
   parts_->settle(now, effects);
 }
 
 void Node::on_storage_note(Now machine, const std::string& note, NodeEffects& effects) {
   const Now now = parts_->clock.tell(machine);
-  effects.alarms.push_back(note);
+  effects.alarms.push_back({wire::finding::kLogWarning, note});
   parts_->settle(now, effects);
 }
 
@@ -235,7 +243,8 @@ const AuctionService* Node::auction(GroupId group) const {
   return hosted ? auction_in(hosted->replica->machine()) : nullptr;
 }
 
-const std::vector<std::string>& Node::alarms() const { return parts_->alarms; }
+const std::vector<wire::Alarm>& Node::alarms() const { return parts_->alarms; }
+std::string Node::subject_of_payment(const std::string& key) const { return parts_->outboxes.subject_of_payment(key); }
 
 wire::StatusReport Node::status(Now now) const { return parts_->report(parts_->clock.at(now.at)); }
 wire::StatusReport Node::overview(Now now) const { return parts_->overview(parts_->clock.at(now.at)); }

@@ -35,6 +35,14 @@ struct Company {
   std::size_t heard = 0;   ///< those of them that it heard lately
   std::size_t spoken = 0;  ///< those of them that it has spoken with: they get through to it, not only their beacons
   std::string unreached;   ///< "n1 at 10.0.0.1:7400": one that it heard and has not spoken with
+
+  struct Caller {
+    Uid uid;
+    std::string name;
+    std::string address;  ///< The one that it advertises, "10.0.0.1:7400". Empty if another node has claimed it since.
+  };
+  /// The nodes that have connected to this one and are sending to it now.
+  std::vector<Caller> callers = {};
 };
 
 class Node {
@@ -58,6 +66,8 @@ class Node {
   void on_durable(Now now, DiskTicket upto, NodeEffects& effects);
   /// Nothing more will become durable: the node follows from now on, and neither acks nor leads.
   void on_storage_failed(Now now, const std::string& why, NodeEffects& effects);
+  /// The same, for a cause that has its own alarm.
+  void on_storage_lost(Now now, wire::Alarm alarm, NodeEffects& effects);
   /// The disk has something to say, and goes on.
   void on_storage_note(Now now, const std::string& note, NodeEffects& effects);
   /// What came of NodeEffects::hashing, in any order.
@@ -90,7 +100,9 @@ class Node {
   const DirectoryService* directory() const;
   /// An auction as applied here; null if its group does not live here or its state has not arrived yet.
   const AuctionService* auction(GroupId group) const;
-  const std::vector<std::string>& alarms() const;
+  const std::vector<wire::Alarm>& alarms() const;
+  /// What a pending payment is for, such as "invoice winter-0001". Empty if this node does not know.
+  std::string subject_of_payment(const std::string& key) const;
   /// What a client is told that asks for the status, or for the clients.
   wire::StatusReport status(Now now) const;
   wire::ClientList clients(Now now) const;

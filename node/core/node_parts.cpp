@@ -5,6 +5,7 @@
 
 #include "common/base/check.hpp"
 #include "common/base/print.hpp"
+#include "common/wire/finding_codes.hpp"
 #include "common/wire/standstill.hpp"
 
 namespace gavel::host {
@@ -287,7 +288,7 @@ void Node::Parts::leave_as_copy(std::string why, NodeEffects& effects) {
     why +=
         ". The node has already served requests from the stale data, so bids may be lost and replicas may differ: run "
         "`gavel cluster verify`";
-  effects.alarms.push_back(why);
+  effects.alarms.push_back({wire::finding::kStaleData, why});
   effects.exit = Exit{1, std::move(why)};
 }
 
@@ -298,14 +299,15 @@ void Node::Parts::leave_if_unwanted(const DirectoryService& directory, NodeEffec
                              setup.cluster + " has registered a later run of this node",
                          effects);
   std::string why;
-  if (registration.removed(directory))
+  const bool removed = registration.removed(directory);
+  if (removed)
     why = "this node was removed from cluster " + setup.cluster +
           " by an operator while it was offline; restart it to rejoin the cluster, or delete its data directory";
   else
     why = upgrades.objection();
   if (why.empty()) return;
   exiting = true;
-  effects.alarms.push_back(why);
+  effects.alarms.push_back({removed ? wire::finding::kNodeRemoved : wire::finding::kVersionTooOld, why});
   effects.exit = Exit{1, std::move(why)};
 }
 
@@ -339,7 +341,7 @@ bool Node::Parts::others_lead(TimePoint at) const {
 void Node::Parts::keep_alarms(const NodeEffects& effects) {
   static constexpr std::size_t kMost = 64;
   for (const auto& alarm : effects.alarms)
-    if (alarms.size() < kMost && std::find(alarms.begin(), alarms.end(), alarm) == alarms.end())
+    if (alarms.size() < kMost && std::ranges::find(alarms, alarm.text, &wire::Alarm::text) == alarms.end())
       alarms.push_back(alarm);
 }
 
@@ -363,6 +365,24 @@ wire::StatusReport Node::Parts::report(Now now) const {
   return out;
 }
 
+std::vector<wire::Alarm> Node::Parts::current_alarms(Now now) const {
+  namespace finding = wire::finding;
+  auto out = alarms;
+  const auto add = [&](const char* code, std::string text) {
+    if (!text.empty()) out.push_back({code, std::move(text)});
+  };
+  for (const Uid uid : refused_behind)
+    if (upgrades.is_behind(uid)) add(finding::kVersionTooOld, words_for_program_of(uid));
+  for (const GroupId group : group_standstills.groups()) add(finding::kStalled, wire::standstill_alarm(name_of(group)));
+  mesh.add_alarms(now.at, out);
+  restart_check.add_alarms(now.at, out);
+  if (setup.more_alarms) setup.more_alarms(out);
+  outboxes.add_alarms(out);
+  add(finding::kClockOffset, clock.trouble());
+  add(finding::kFaultsInjected, faults.summary());
+  return out;
+}
+
 wire::StatusReport Node::Parts::overview(Now now) const {
   wire::StatusReport out;
   out.node = setup.self.uid;
@@ -374,16 +394,12 @@ wire::StatusReport Node::Parts::overview(Now now) const {
   out.room = setup.room;
   out.slots = setup.slots;
   out.draining = gateway.leaving();
-  out.alarms = alarms;
-  for (const Uid uid : refused_behind)
-    if (upgrades.is_behind(uid)) out.alarms.push_back(words_for_program_of(uid));
-  for (const GroupId group : group_standstills.groups()) out.alarms.push_back(wire::standstill_alarm(name_of(group)));
-  mesh.add_alarms(now.at, out.alarms);
-  if (auto waiting = restart_check.trouble(now.at); !waiting.empty()) out.alarms.push_back(std::move(waiting));
-  if (setup.more_alarms) setup.more_alarms(out.alarms);
-  outboxes.add_alarms(out.alarms);
-  if (auto trouble = clock.trouble(); !trouble.empty()) out.alarms.push_back(std::move(trouble));
-  if (auto injected = faults.summary(); !injected.empty()) out.alarms.push_back(std::move(injected));
+  out.coded_alarms = current_alarms(now);
+  for (const auto& alarm : out.coded_alarms)
+    if (!alarm.notice) out.alarms.push_back(alarm.text);
+  out.clock_offset = clock.error_of_machine().value_or(Duration{});
+  out.former_uids = setup.retired;
+  for (const auto* peer : mesh.joining(now.at)) out.joining.push_back(peer->endpoints.client);
   out.counters = counters.list();
   out.level = setup.level;
   if (clock.known()) out.time = now.wall;
@@ -401,6 +417,8 @@ Company Node::Parts::company(Now now) const {
     ++out.known;
     if (now.at > peer.heard + kRecent) continue;
     ++out.heard;
+    if (peer.introduced && now.at < peer.heard + 2s)
+      out.callers.push_back({uid, peer.name, peer.endpoints.client.substr(peer.endpoints.client.rfind('/') + 1)});
     if (peer.introduced)
       ++out.spoken;
     else if (peer.endpoints.client.size() > kScheme)

@@ -47,7 +47,9 @@ struct Node::Parts {
         group_standstills(replicas, setup.options.suspicion),
         group_restore(setup, mesh, replicas, placement, proposals),
         gateway(setup, replicas, placement, mesh, counters, faults, backup_export, group_restore,
-                [this](Now at) { return report(at); }) {}
+                [this](Now at) { return report(at); }) {
+    gateway.attach(clock);
+  }
 
   void on_refused(const wire::Refusal& refusal, NodeEffects& effects);
   /// Its program cannot follow what this cluster agreed on: what it says would be taken for another thing, and it is
@@ -81,6 +83,7 @@ struct Node::Parts {
   std::string name_of(GroupId group) const;
   wire::StatusReport report(Now now) const;
   wire::StatusReport overview(Now now) const;
+  std::vector<wire::Alarm> current_alarms(Now now) const;
   Company company(Now now) const;
 
   const NodeSetup setup;
@@ -115,7 +118,7 @@ struct Node::Parts {
   std::uint32_t load_told = 0;
   TimePoint drain_until = kNever;
   bool exiting = false;
-  std::vector<std::string> alarms;
+  std::vector<wire::Alarm> alarms;
   std::set<std::string> refused_versions;
   std::set<Uid> refused_behind;  ///< nodes whose programs are too old for this cluster
 };

@@ -24,6 +24,8 @@ constexpr Duration kPatience = 2s;        ///< for the clocks that could decide 
 constexpr Duration kLongPatience = 10s;   ///< for a majority of the directory's voters
 constexpr Duration kTakesOver = 5s;       ///< who comes to keep the time may have slept: the others say so
 constexpr WallTime kFirstYear{1'672'531'200'000'000};  ///< 2023: a clock that says less was never set
+/// After an operator's request, the keeper has this long to collect the voters' clocks.
+constexpr Duration kCorrection = 5s;
 constexpr int kSlowly = 1000;  ///< while an auction is open the time is drawn by one part in so many
 constexpr int kQuickly = 2;    ///< while none is
 
@@ -253,10 +255,21 @@ void ClusterClock::draw_as_keeper(const Keepers& keepers, Duration elapsed) {
   const auto agreed = clocks_of(ran_at_, keepers.voters, Of::machines).agreement();
   if (!agreed) return;
   const Offset aim = std::clamp(time_, agreed->first, agreed->second);
-  if (!keepers.open && aim > time_ && time_ < offset(kFirstYear, ran_at_))
+  const bool correcting = ran_at_ < correct_until_;
+  if (correcting && aim < time_) correct_until_ = ran_at_ + kCorrection;
+  if (correcting && aim > time_)
+    time_ = (agreed->first + agreed->second) / 2;
+  else if (!keepers.open && aim > time_ && time_ < offset(kFirstYear, ran_at_))
     time_ = aim;
   else
-    time_ = towards(time_, aim, elapsed / (keepers.open ? kSlowly : kQuickly));
+    time_ = towards(time_, aim, elapsed / (keepers.open && !correcting ? kSlowly : kQuickly));
+}
+
+bool ClusterClock::synchronize(TimePoint now) {
+  if (keeper_ != setup_.self.uid || !known_ || own_) return false;
+  heard_.clear();  // A jump cannot be undone, so it must not rest on readings from before the request.
+  correct_until_ = now + kCorrection;
+  return true;
 }
 
 std::optional<Duration> ClusterClock::error_of_machine() const {
@@ -269,7 +282,9 @@ std::string ClusterClock::trouble() const {
   const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(*error).count();
   return "this node's system clock is " + std::to_string(seconds < 0 ? -seconds : seconds) + " s " +
          (seconds < 0 ? "behind" : "ahead of") +
-         " the cluster's time; synchronize it with NTP. One wrong clock does not affect closing times";
+         " the cluster's time. If the clock is wrong, synchronize it with NTP. If it is right and most nodes report "
+         "the "
+         "same offset, run: gavel cluster sync-time";
 }
 
 }  // namespace gavel::host

@@ -49,6 +49,11 @@ class ClusterClock {
   void on(TimePoint now, Uid from, const wire::AskTime& ask, NodeEffects& effects) const;
   void on(TimePoint now, Uid from, const wire::TellTime& told);
 
+  /// Corrects the time to a majority's system clocks, even while auctions are open. It jumps forwards. It never jumps
+  /// back, because log entries are stamped with it, and runs at half speed instead. Returns false unless this node is
+  /// the keeper.
+  bool synchronize(TimePoint now);
+
   /// How far the machine's clock is ahead of the time; nothing while that is not known.
   std::optional<Duration> error_of_machine() const;
   /// The same in words, with what to do, if it is more than a second; else empty.
@@ -108,6 +113,7 @@ class ClusterClock {
   bool was_own_ = false;  ///< and may still be far from the others'
   Uid keeper_;
   TimePoint keeper_since_ = kLongAgo;
+  TimePoint correct_until_ = kLongAgo;  ///< See synchronize().
   TimePoint ran_at_;
   TimePoint void_until_;  ///< what was asked until then, by a former life or before a skip, is not heeded
 };

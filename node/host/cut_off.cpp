@@ -39,7 +39,8 @@ std::string why_not_joined(Now now, const NodeSetup& setup, const Replicas& repl
     if (peer.member && is_heard(now, mesh, uid)) heard += (heard.empty() ? "" : ", ") + peer.name;
   if (heard.empty()) return joining;
   return joining + ": it can reach " + heard +
-         ", but they have no leader to admit it; if the cluster has lost its quorum, start the nodes that are down";
+         ", but they have no leader to admit it. It has no data, so it cannot restore their quorum; run `gavel health` "
+         "for the next step";
 }
 
 }  // namespace gavel::host

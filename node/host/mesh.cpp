@@ -5,6 +5,7 @@
 
 #include "common/base/print.hpp"
 #include "common/wire/envelope.hpp"
+#include "common/wire/finding_codes.hpp"
 #include "node/host/node_setup.hpp"
 #include "node/services/mistakes.hpp"
 
@@ -70,9 +71,19 @@ void Mesh::tell_of_strangers(Now now, NodeEffects& effects) {
   }
 }
 
-void Mesh::add_alarms(TimePoint at, std::vector<std::string>& alarms) const {
+void Mesh::add_alarms(TimePoint at, std::vector<wire::Alarm>& alarms) const {
   for (const auto& [uid, stranger] : strangers_)
-    if (stranger.told && at <= stranger.heard + kStrangerGone) alarms.push_back(words_for(stranger));
+    if (stranger.told && at <= stranger.heard + kStrangerGone)
+      alarms.push_back({wire::finding::kForeignCluster, words_for(stranger)});
+}
+
+std::vector<const Mesh::Peer*> Mesh::joining(TimePoint at) const {
+  static constexpr Duration kRecent = 3s;
+  std::vector<const Peer*> out;
+  for (const auto& [uid, peer] : peers_)
+    if (!peer.member && peer.level != 0 && at <= peer.heard + kRecent && !peer.endpoints.client.empty())
+      out.push_back(&peer);
+  return out;
 }
 
 std::string Mesh::kept_out(TimePoint at) const {
@@ -132,7 +143,7 @@ void Mesh::on_twin(const wire::Beacon& beacon, NodeEffects& effects) const {
   const std::string why = "another process (" + beacon.name + " at " + beacon.peer +
                           ") has since started with this node's uid. This data directory is a duplicate or a stale "
                           "copy: delete it, then start a new node with an empty directory";
-  effects.alarms.push_back(why);
+  effects.alarms.push_back({wire::finding::kDuplicateNode, why});
   effects.exit = Exit{1, why};
 }
 

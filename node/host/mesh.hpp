@@ -83,7 +83,9 @@ class Mesh {
 
   const std::map<Uid, Peer>& peers() const { return peers_; }
   /// Whom it keeps out now, and what can be done about it; appends.
-  void add_alarms(TimePoint at, std::vector<std::string>& alarms) const;
+  void add_alarms(TimePoint at, std::vector<wire::Alarm>& alarms) const;
+  /// The nodes that were heard in the last seconds and are not members of the cluster.
+  std::vector<const Peer*> joining(TimePoint at) const;
   /// For clients: the cluster goes on without this node, which belongs to an earlier one of its name, and how it comes
   /// in. Empty: no other is heard, or this one has a leader.
   std::string kept_out(TimePoint at) const;

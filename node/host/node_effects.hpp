@@ -17,6 +17,7 @@
 #include "common/base/time.hpp"
 #include "common/order/effects.hpp"
 #include "common/store/log_store.hpp"
+#include "common/wire/alarm.hpp"
 #include "common/wire/log_levels.hpp"
 #include "common/wire/payment.hpp"
 #include "common/wire/services/directory.hpp"
@@ -107,7 +108,7 @@ struct NodeEffects {
   std::vector<HashPassword> hashing;
   std::vector<Subscription> subscriptions;
   std::vector<NodeNote> notes;
-  std::vector<std::string> alarms;      ///< for the operator, once each; the node also keeps them for its status
+  std::vector<wire::Alarm> alarms;      ///< for the operator, once each; the node also keeps them for its status
   std::optional<Bytes> beacon;          ///< what the UDP beacon says from now on
   std::optional<Duration> sync_delay;   ///< each sync of the disk takes so much longer from now on: a fault
   Duration freeze{};                    ///< the process is to stand still for so long: a fault

@@ -58,7 +58,7 @@ struct NodeSetup {
   /// What the outer layer counts, for the status; appends. May be empty.
   std::function<void(std::vector<wire::Counter>&)> more_counters;
   /// What is wrong around the node now, for the status; appends. May be empty.
-  std::function<void(std::vector<std::string>&)> more_alarms;
+  std::function<void(std::vector<wire::Alarm>&)> more_alarms;
 
   /// The address, without its port, of the client whose frame is being handled. May be empty: it is not known.
   std::function<std::string()> client_address;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/wire/finding_codes.hpp"
 #include "node/directory/directory_service.hpp"
 
 namespace gavel::host {
@@ -58,16 +59,26 @@ void Outboxes::on_payment(Now now, const payment::Outcome& outcome, NodeEffects&
       if (box.awaits_payment()) take_turn(now, group, led, effects, [&](auto& turn) { box.on_payment(turn, outcome); });
 }
 
-void Outboxes::add_alarms(std::vector<std::string>& alarms) const {
+void Outboxes::add_alarms(std::vector<wire::Alarm>& alarms) const {
   if (setup_.takes_payments) return;
   for (const auto& [group, led] : led_) {
     for (const auto& box : led.outboxes) {
       if (!box.awaits_payment() || !leader_of(group, led)) continue;
       std::string alarm(box.traits().unpaid_alarm);
       alarm += " but has no payment service. Restart it with --payment HOST:PORT";
-      if (std::ranges::find(alarms, alarm) == alarms.end()) alarms.push_back(std::move(alarm));
+      if (std::ranges::find(alarms, alarm, &wire::Alarm::text) == alarms.end())
+        alarms.push_back({wire::finding::kNoPaymentService, std::move(alarm)});
     }
   }
+}
+
+std::string Outboxes::subject_of_payment(const std::string& key) const {
+  for (const auto& [group, led] : led_) {
+    if (!leader_of(group, led)) continue;
+    for (const auto& box : led.outboxes)
+      if (auto subject = box.subject_of_payment(key); !subject.empty()) return subject;
+  }
+  return {};
 }
 
 const Hosted* Outboxes::leader_of(GroupId group, const Led& led) const {

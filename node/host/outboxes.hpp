@@ -33,7 +33,9 @@ class Outboxes {
   void on_payment(Now now, const payment::Outcome& outcome, NodeEffects& effects);
 
   /// Adds an alarm for each kind of payment that waits because this node has no payment service.
-  void add_alarms(std::vector<std::string>& alarms) const;
+  void add_alarms(std::vector<wire::Alarm>& alarms) const;
+  /// What a pending payment is for, such as "invoice winter-0001". Empty if no job of this node has the key.
+  std::string subject_of_payment(const std::string& key) const;
 
  private:
   struct Led {

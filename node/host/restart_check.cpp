@@ -5,6 +5,7 @@
 #include "common/order/doubt.hpp"
 #include "common/wire/archive.hpp"
 #include "common/wire/envelope.hpp"
+#include "common/wire/finding_codes.hpp"
 #include "common/wire/order_messages.hpp"
 #include "node/host/node_setup.hpp"
 
@@ -123,17 +124,20 @@ void RestartCheck::watch_for_twin(Now now, bool heard, NodeEffects& effects) {
   const std::string why =
       "another process is already running with this node's uid, so this data directory is a duplicate. The other "
       "process continues. Delete this copy, then start a new node with an empty directory";
-  effects.alarms.push_back(why);
+  effects.alarms.push_back({wire::finding::kDuplicateNode, why});
   effects.exit = Exit{1, why};
   twin_since_ = kNever;  // it is said once
 }
 
-std::string RestartCheck::trouble(TimePoint at) const {
+void RestartCheck::add_alarms(TimePoint at, std::vector<wire::Alarm>& alarms) const {
   static constexpr Duration kLong = 3s;
-  if (!admission_ || at < began_ + kLong) return {};
-  if (auto words = doubt(at); !words.empty() || !admission_->waits_for(kDirectoryGroup)) return words;
-  return "restarted, and is waiting for a quorum of the metadata group to confirm that its data is current; start the "
-         "nodes that are down";
+  if (!admission_ || at < began_ + kLong) return;
+  if (auto words = doubt(at); !words.empty())
+    alarms.push_back({wire::finding::kHistoryConflict, std::move(words)});
+  else if (admission_->waits_for(kDirectoryGroup))
+    alarms.push_back({wire::finding::kRestartWaiting,
+                      "restarted, and is waiting for a quorum of the metadata group to confirm that its data is "
+                      "current; start the nodes that are down"});
 }
 
 std::string RestartCheck::name_of(Uid uid) const {

@@ -34,7 +34,7 @@ class RestartCheck {
   /// In some group; others may wait yet.
   bool takes_part() const { return takes_part_; }
   /// For the operator, if the directory's group has waited for long, or somebody objects who cannot end this node.
-  std::string trouble(TimePoint at) const;
+  void add_alarms(TimePoint at, std::vector<wire::Alarm>& alarms) const;
 
  private:
   bool waits() const { return admission_ && admission_->waits(); }

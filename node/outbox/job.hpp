@@ -41,6 +41,8 @@ using Then = std::function<void(const View&, const Response&, Jobs& next)>;
 struct Payment {
   payment::Call call;
   Then<payment::Outcome> then;
+  /// Tells an operator what the payment is for, such as "invoice winter-0001". It must not name the payer.
+  std::function<std::string()> subject = {};
 };
 
 /// A command to the source's group, or to a built-in group of which the leader's node has a replica.

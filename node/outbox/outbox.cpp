@@ -56,6 +56,13 @@ void Outbox::on_reply(Turn& turn, std::uint64_t ticket, BytesView reply) {
   advance(turn, key, next);
 }
 
+std::string Outbox::subject_of_payment(const std::string& key) const {
+  const auto route = by_payment_key_.find(key);
+  if (route == by_payment_key_.end()) return {};
+  const auto& step = std::get<Payment>(jobs_.at(route->second).job.step);
+  return step.subject ? step.subject() : std::string();
+}
+
 void Outbox::advance(Turn& turn, const std::string& key, Jobs& next) {
   drop_routes(jobs_.at(key));
   jobs_.erase(key);

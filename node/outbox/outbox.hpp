@@ -43,6 +43,8 @@ class Outbox {
 
   const Source::Traits& traits() const { return source_->traits(); }
   bool awaits_payment() const { return !by_payment_key_.empty(); }
+  /// See Payment::subject. Empty if no job waits for this payment.
+  std::string subject_of_payment(const std::string& key) const;
   bool awaits_reply(std::uint64_t ticket) const { return by_ticket_.contains(ticket); }
 
  private:

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/base/plain_text.hpp"
+#include "common/wire/finding_codes.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel::outbox {
@@ -125,27 +126,30 @@ bool PaymentCalls::take(const Outcome& outcome) {
   }
   if (refunded) {
     const std::string reason = plain_reason(refunded->message);
-    failed_refunds_[refunded->key] =
-        reason.empty() ? "the payment service answered \"" + std::string(words_for(refunded->verdict)) + '"' : reason;
+    failed_refunds_[refunded->key] = reason.empty() ? std::string(words_for(refunded->verdict)) : reason;
   }
   return false;
 }
 
-void PaymentCalls::add_alarms(std::vector<std::string>& alarms) const {
+void PaymentCalls::add_alarms(std::vector<wire::Alarm>& alarms, const SubjectOf& subject_of) const {
   std::size_t named = 0;
   for (const auto& [key, reason] : failed_refunds_) {
     if (named++ == kNamedRefunds) {
-      alarms.push_back(std::to_string(failed_refunds_.size()) +
-                       " refunds have failed in all; this node's log lists every payment key");
+      alarms.push_back(
+          {wire::finding::kRefundFailed, std::to_string(failed_refunds_.size()) +
+                                             " refunds have failed in all; this node's log lists every payment key"});
       return;
     }
-    alarms.push_back(failed_refund_alarm(key, reason));
+    alarms.push_back(failed_refund_alarm(key, subject_of(key), reason));
   }
 }
 
-std::string failed_refund_alarm(const std::string& key, const std::string& reason) {
-  return "refund of payment " + key + " failed: " + reason +
-         "; the node retries until it succeeds. Look up this key at your payment provider";
+wire::Alarm failed_refund_alarm(const std::string& key, const std::string& subject, const std::string& reason) {
+  return {wire::finding::kRefundFailed,
+          "cannot refund " + (subject.empty() ? "a payment" : "the payment for " + subject) +
+              ": the payment service reports \"" + reason +
+              "\". Fix the cause at your payment provider, where the payment has the key " + key +
+              ". The node retries until the refund succeeds"};
 }
 
 TimePoint PaymentCalls::next() const { return due_.empty() ? kNever : std::max(due_.begin()->first, room_at_); }

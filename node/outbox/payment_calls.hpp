@@ -15,6 +15,7 @@
 
 #include "common/base/random.hpp"
 #include "common/base/time.hpp"
+#include "common/wire/alarm.hpp"
 #include "common/wire/payment.hpp"
 
 namespace gavel::outbox {
@@ -36,8 +37,10 @@ bool is_final(const payment::Outcome& outcome);
 std::string plain_reason(std::string_view message);
 /// Why a charge failed, for the payer to read. Empty if it did not fail, or if the provider gave no reason.
 std::string decline_reason(const payment::Charged& charged);
-/// The text for the node's status and log.
-std::string failed_refund_alarm(const std::string& key, const std::string& reason);
+/// Returns what the payment with this key is for, or an empty string if that is unknown.
+using SubjectOf = std::function<std::string(const std::string& key)>;
+/// The alarm for the node's status and log. `subject` may be empty.
+wire::Alarm failed_refund_alarm(const std::string& key, const std::string& subject, const std::string& reason);
 
 class PaymentCalls {
  public:
@@ -61,7 +64,7 @@ class PaymentCalls {
   /// The provider's latest reason for each refund that has failed and is being retried, by payment key.
   const std::map<std::string, std::string>& failed_refunds() const { return failed_refunds_; }
   /// One alarm for each of the first failed refunds, and one that counts the rest.
-  void add_alarms(std::vector<std::string>& alarms) const;
+  void add_alarms(std::vector<wire::Alarm>& alarms, const SubjectOf& subject_of) const;
 
   std::size_t under_way() const { return calls_.size(); }
   /// When send_due() has something to do.

@@ -7,6 +7,8 @@
 #include <thread>
 #include <utility>
 
+#include "common/base/print.hpp"
+#include "common/wire/finding_codes.hpp"
 #include "node/process/settings/settings.hpp"
 
 namespace gavel::node {
@@ -21,6 +23,7 @@ constexpr std::size_t kMostObjections = 16;
 constexpr Duration kObjectionGone = 5s;
 /// Longer than it takes to say that it is over.
 constexpr Duration kOverAgain = 15s;
+constexpr Duration kOneWayGone = 3s;
 constexpr std::size_t kScheme = 6;  // "tcp://"
 
 Lookout::Space space_of(const std::string& path) {
@@ -33,22 +36,22 @@ std::string megabytes(std::uint64_t bytes) { return std::to_string(bytes >> 20U)
 
 }  // namespace
 
-void Conditions::update(TimePoint now, const std::string& what, std::string text) {
+void Conditions::update(TimePoint now, const char* code, const std::string& what, std::string text) {
   const auto said = said_.find(what);
   if (!text.empty()) {
-    if (said == said_.end()) log_.warn(text);
-    said_[what] = {std::move(text), now};
+    if (said == said_.end()) log_.warn(wire::with_code(text, code));
+    said_[what] = {{code, std::move(text)}, now};
   } else if (said != said_.end()) {
-    said->second.text.clear();
+    said->second.alarm.text.clear();
     if (now < said->second.held + kOver) return;
     log_.info("resolved: " + what);
     said_.erase(said);
   }
 }
 
-void Conditions::add_to(std::vector<std::string>& alarms) const {
+void Conditions::add_to(std::vector<wire::Alarm>& alarms) const {
   for (const auto& [what, condition] : said_)
-    if (!condition.text.empty()) alarms.push_back(condition.text);
+    if (!condition.alarm.text.empty()) alarms.push_back(condition.alarm);
 }
 
 bool is_little(const Lookout::Space& space) {
@@ -70,7 +73,7 @@ void Lookout::look(Now now, const host::Node& node, const bus::Bus& bus) {
   look_at_disk(now);
   look_at_objections(now.at);
   const auto doors = bus.doors();
-  conditions_.update(now.at, "connection limit reached",
+  conditions_.update(now.at, wire::finding::kConnectionLimit, "connection limit reached",
                      !doors.clients_wait
                          ? ""
                          : "new clients must wait for a connection: " + std::to_string(doors.client_connections) +
@@ -89,7 +92,8 @@ void Lookout::look_at_objections(TimePoint now) {
   std::erase_if(objections_, [&](auto& entry) {
     auto& [node, objection] = entry;
     const bool gone = now > objection.heard + kObjectionGone;
-    conditions_.update(now, "the keys of " + node + " and this node differ", gone ? std::string() : objection.why);
+    conditions_.update(now, wire::finding::kKeyMismatch, "the keys of " + node + " and this node differ",
+                       gone ? std::string() : objection.why);
     return now > objection.heard + 2 * kObjectionGone + kOverAgain;
   });
 }
@@ -98,6 +102,7 @@ void Lookout::look_for_company(Now now, const host::Node& node, const bus::Bus& 
   const Reach reach{settings_.cluster, bus.endpoints().client.substr(kScheme), bus.beacon_address(), settings_.seeds,
                     door_};
   const auto company = node.company(now);
+  look_at_callers(now.at, company, reach);
   std::string why = isolation(company, reach);
   const bool uninvited = company.member && company.known == 0 && !invited_;
   if (why.empty() && !uninvited) {
@@ -106,10 +111,32 @@ void Lookout::look_for_company(Now now, const host::Node& node, const bus::Bus& 
     alone_since_ = now.at;
   }
   const bool long_enough = is_alone(now.at);
-  conditions_.update(now.at, "this node is isolated", long_enough ? std::move(why) : std::string());
+  conditions_.update(now.at, wire::finding::kIsolated, "this node is isolated",
+                     long_enough ? std::move(why) : std::string());
   if (!long_enough || !uninvited) return;
   invited_ = true;
   log_.info(invitation(reach));
+}
+
+/// A node that advertises this node's own address counts too: messages to it are sent, but arrive here.
+void Lookout::look_at_callers(TimePoint now, const host::Company& company, const Reach& reach) {
+  const auto unsent = std::exchange(unsent_, {});
+  for (const auto& caller : company.callers) {
+    if (!unsent.contains(caller.uid) && caller.address != reach.clients) continue;
+    if (one_way_.size() >= kMostObjections && !one_way_.contains(caller.uid)) continue;
+    auto& entry = one_way_.try_emplace(caller.uid, OneWay{caller, now, now}).first->second;
+    if (now > entry.seen + kOneWayGone) entry.since = now;
+    if (!caller.address.empty()) entry.caller = caller;
+    entry.seen = now;
+  }
+  std::erase_if(one_way_, [&](const auto& item) {
+    const OneWay& entry = item.second;
+    const bool applies = now <= entry.seen + kOneWayGone && entry.seen >= entry.since + kPatience;
+    conditions_.update(now, wire::finding::kAddressUnreachable,
+                       "cannot reach " + entry.caller.name + " (" + hex(entry.caller.uid.value) + ")",
+                       applies ? unreachable_caller(entry.caller, reach) : std::string());
+    return now > entry.seen + kOneWayGone + kOverAgain;
+  });
 }
 
 void Lookout::look_at_disk(Now now) {
@@ -125,7 +152,7 @@ void Lookout::look_at_disk(Now now) {
     } catch (const std::system_error&) {  // no more threads: the next time, perhaps
     }
   }
-  conditions_.update(now.at, "low disk space",
+  conditions_.update(now.at, wire::finding::kDiskSpaceLow, "low disk space",
                      !is_little(space_) || !settings_.durable
                          ? ""
                          : settings_.data_directory + " has " + megabytes(space_.free) + " of " +

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <future>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -24,14 +25,14 @@ class Conditions {
 
   /// `what`: its name in few words ("little space"). `text`: all that the operator has to know; empty: it does not
   /// hold.
-  void update(TimePoint now, const std::string& what, std::string text);
-  void add_to(std::vector<std::string>& alarms) const;
+  void update(TimePoint now, const char* code, const std::string& what, std::string text);
+  void add_to(std::vector<wire::Alarm>& alarms) const;
 
  private:
   static constexpr Duration kOver = 10s;
   struct Condition {
-    std::string text;  ///< empty: not now
-    TimePoint held;    ///< the last time that it did
+    wire::Alarm alarm;  ///< Its text is empty while the condition does not apply.
+    TimePoint held;     ///< the last time that it did
   };
 
   Log& log_;
@@ -53,12 +54,15 @@ class Lookout {
   bool is_alone(TimePoint now) const;
   /// A node is not heeded, and that for a reason that people can end.
   void on_objection(TimePoint now, const std::string& node, std::string why);
-  void add_alarms(std::vector<std::string>& alarms) const { conditions_.add_to(alarms); }
+  /// A message to this node could not be sent.
+  void on_unsent(Uid peer) { unsent_.insert(peer); }
+  void add_alarms(std::vector<wire::Alarm>& alarms) const { conditions_.add_to(alarms); }
   /// Of the data directory's disk, as it was last said.
   Space space() const { return space_; }
 
  private:
   void look_for_company(Now now, const host::Node& node, const bus::Bus& bus);
+  void look_at_callers(TimePoint now, const host::Company& company, const Reach& reach);
   void look_at_disk(Now now);
   void look_at_objections(TimePoint now);
 
@@ -76,6 +80,14 @@ class Lookout {
     TimePoint heard;
   };
   std::map<std::string, Objection> objections_;  ///< by the node's name
+  std::set<Uid> unsent_;                         ///< Since the last look.
+  /// A node that reaches this one, but cannot be reached in return.
+  struct OneWay {
+    host::Company::Caller caller;
+    TimePoint since;
+    TimePoint seen;
+  };
+  std::map<Uid, OneWay> one_way_;
   TimePoint alone_since_ = kNever;
   bool invited_ = false;
 };

@@ -198,9 +198,10 @@ host::NodeSetup Runtime::setup() const {
   if (!settings_.keys.empty()) out.sign = [this](BytesView words) { return keys::sign(settings_.keys.front(), words); };
   out.key_required = settings_.key_required;
   out.client_rate = settings_.client_rate.value_or(settings_.key_required ? kUsualClientRate : 0);
-  out.more_alarms = [this](std::vector<std::string>& alarms) {
+  out.more_alarms = [this](std::vector<wire::Alarm>& alarms) {
     lookout_.add_alarms(alarms);
-    payments_.add_alarms(alarms);
+    if (disk_watch_) disk_watch_->add_alarms(alarms);
+    if (node_) payments_.add_alarms(alarms, *node_);
   };
   return out;
 }
@@ -214,6 +215,7 @@ void Runtime::begin_to_serve() {
   if (settings_.bootstrap && !something_durable_) return;
   serving_ = true;
   if (auto published = publish_card(); !published) exit_ = host::Exit{1, published.error().message};
+  if (settings_.durable) disk_watch_ = std::make_unique<DiskWatch>(directory_.path, log_);
 }
 
 Result<void> Runtime::publish_card() const {
@@ -258,6 +260,7 @@ host::Exit Runtime::run() {
 void Runtime::look_around() {
   const Now now = bus::now();
   lookout_.look(now, *node_, *bus_);
+  if (disk_watch_ && !storage_failed_) look_at_disk(now);
   if (lookout_.is_alone(now.at))
     if (auto objection = proofs_.ask_seeds(seeds_.gateways(bus_->endpoints().client)); !objection.why.empty())
       lookout_.on_objection(now.at, objection.node, std::move(objection.why));
@@ -266,6 +269,17 @@ void Runtime::look_around() {
   if (!node_->ailment(now).empty()) return;
   neighbours_.keep(node_->neighbours());
   seeds_.forget_former(*bus_);
+}
+
+/// Writes to deleted files still succeed, but a restart would lose them. The node must stop acknowledging them.
+void Runtime::look_at_disk(Now now) {
+  disk_watch_->on_log_progress(now.at, syncs_.count(), storage_->queue().batches > 0);
+  auto loss = disk_watch_->loss();
+  if (!loss) return;
+  storage_failed_ = true;
+  unsubmitted_.clear();
+  node_->on_storage_lost(now, *std::move(loss), effects_);
+  carry_out();
 }
 
 /// What a dead peer said last may still wait in the sockets; heard after the hint, it would count as a sign of life.
@@ -456,7 +470,7 @@ void Runtime::carry_out_sends() {
   for (const auto& publish : effects_.publishes)
     bus_->publish(BytesView(publish.topic.data(), publish.topic.size()), publish.frame);
   for (const auto& send : effects_.peers) {
-    bus_->send(send.to, send.frame);
+    if (!bus_->send(send.to, send.frame)) lookout_.on_unsent(send.to);
     tap_->sent(send.to, send.frame);
   }
   for (const auto& seed : effects_.seeds) {
@@ -479,8 +493,13 @@ void Runtime::tell_people() {
     if (replica) note.term = replica->promised();
     log_.note(note, note.group ? node_->name_of(note.group) : std::string());
   }
-  for (const auto& alarm : effects_.alarms)
-    if (!effects_.exit || alarm != effects_.exit->reason) log_.error(alarm);  // that is its last line
+  for (const auto& alarm : effects_.alarms) {
+    std::string line = wire::with_code(alarm.text, alarm.code);
+    if (effects_.exit && alarm.text == effects_.exit->reason)
+      effects_.exit->reason = std::move(line);  // that is its last line
+    else
+      log_.error(line);
+  }
 }
 
 }  // namespace gavel::node

@@ -14,6 +14,7 @@
 #include "node/core/node.hpp"
 #include "node/process/console.hpp"
 #include "node/process/disk/data_directory.hpp"
+#include "node/process/disk/disk_watch.hpp"
 #include "node/process/disk/neighbours.hpp"
 #include "node/process/disk/time_note.hpp"
 #include "node/process/log.hpp"
@@ -64,6 +65,7 @@ class Runtime final : private bus::Sink {
   void on_signal();
   void tell_of_lost_peers();
   void look_around();
+  void look_at_disk(Now now);
 
   /// Carries out what the node asked for.
   void carry_out();
@@ -87,6 +89,7 @@ class Runtime final : private bus::Sink {
   TimeNote time_note_;
   Seeds seeds_;
   Lookout lookout_;
+  std::unique_ptr<DiskWatch> disk_watch_;  ///< Null until the node serves, and with --durability memory.
   std::optional<Tap> tap_;
   ProcessFaults process_faults_;
   std::unique_ptr<store::Storage> storage_;

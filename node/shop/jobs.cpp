@@ -91,14 +91,16 @@ class PurchaseJobs final : public outbox::Source {
   }
 
   static outbox::Payment pay(const Purchase& purchase, payment::Call call) {
-    return {std::move(call), [purchase](const View& view, const payment::Outcome& outcome, Jobs& next) {
+    return {std::move(call),
+            [purchase](const View& view, const payment::Outcome& outcome, Jobs& next) {
               // The lot is paid only once, so the earlier charge is refunded before the order moves on to its next key.
               // A new leader gets `other_charge` or `undone` again, and resumes from there.
               if (is_other_charge(outcome) && is_of_restored_auction(purchase, view))
                 next.push_back({key_of(purchase), pay(purchase, payment::Refund{charge_key(purchase)})});
               else
                 next.push_back({key_of(purchase), report(purchase, outcome, view.level)});
-            }};
+            },
+            [number = purchase.number] { return "shop purchase " + std::to_string(number); }};
   }
 
   static bool is_other_charge(const payment::Outcome& outcome) {

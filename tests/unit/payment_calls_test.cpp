@@ -98,9 +98,13 @@ TEST_CASE("a refund stays open after every verdict but undone, backs off, and ra
       pause = asker.calls.next() - now;
       now += pause;
     }
-    Keys alarms;
-    asker.calls.add_alarms(alarms);
-    CHECK(alarms == Keys{failed_refund_alarm("one", "no funds")});
+    std::vector<wire::Alarm> alarms;
+    asker.calls.add_alarms(alarms, [](const std::string& key) { return "invoice " + key; });
+    REQUIRE(alarms.size() == 1);
+    CHECK(alarms.front().code == "refund_failed");
+    CHECK_THAT(
+        alarms.front().text,
+        Catch::StartsWith("cannot refund the payment for invoice one: the payment service reports \"no funds\""));
     CHECK(asker.calls.ask(Charge{"two", "ben", kPrice}, now));  // It does not block charges.
     CHECK(asker.calls.take(Refunded{"one", Verdict::undone, kPrice, {}}));
     CHECK_FALSE(asker.calls.take(Refunded{"one", verdict, {}, "a late duplicate"}));
@@ -114,11 +118,11 @@ TEST_CASE("the alarms for failed refunds are bounded, and count those that they 
     REQUIRE(asker.calls.ask(Refund{std::to_string(i)}, kStart));
     asker.calls.take(Refunded{std::to_string(i), Verdict::declined, {}, {}});
   }
-  Keys alarms;
-  asker.calls.add_alarms(alarms);
+  std::vector<wire::Alarm> alarms;
+  asker.calls.add_alarms(alarms, [](const std::string& /*key*/) { return std::string(); });
   REQUIRE(alarms.size() == 11);
-  CHECK_THAT(alarms.front(), Catch::Contains("answered \"declined\""));
-  CHECK_THAT(alarms.back(), Catch::StartsWith("500 refunds"));
+  CHECK_THAT(alarms.front().text, Catch::Contains("a payment: the payment service reports \"declined\""));
+  CHECK_THAT(alarms.back().text, Catch::StartsWith("500 refunds"));
 }
 
 TEST_CASE("a provider's reason becomes bounded plain text, and never shows another payer's charge") {

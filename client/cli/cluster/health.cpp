@@ -63,7 +63,8 @@ std::string in_one_line(const Verdict& verdict) {
   const Finding& worst = verdict.findings.front();
   if (worst.kind == "no_answer") return harmless(worst.what);
   const std::string who = worst.node + (worst.node.empty() || worst.group.empty() ? "" : " in ") + worst.group;
-  return cell(verdict.summary["summary"]) + "; " + harmless(who + (who.empty() ? "" : ": ") + worst.what);
+  return cell(verdict.summary["summary"]) + "; " +
+         harmless(who + (who.empty() ? "" : ": ") + wire::with_code(worst.what, worst.code));
 }
 
 Exit exit_for(Health health) {
@@ -96,7 +97,7 @@ void health(Context& context, const HealthOptions& options) {
   const Health worst = worst_of(verdict.findings);
   if (output.for_people()) {
     output.text(cell(verdict.summary["summary"]));
-    if (!verdict.findings.empty()) output.list(findings_section(verdict.findings));
+    if (!verdict.findings.empty()) output.list(findings_table(verdict.findings));
   } else if (output.format() == Format::json) {
     Row all = verdict.summary;
     all["findings"] = findings_section(verdict.findings).rows;
@@ -110,18 +111,21 @@ void health(Context& context, const HealthOptions& options) {
 }  // namespace
 
 void add_health_command(args::Command& app, Context& context) {
-  auto* command = app.add_subcommand("health",
-                                     "Check the cluster and list each problem with its fix\n\n"
-                                     "Examples:\n"
-                                     "  gavel health && echo healthy\n"
-                                     "  gavel health --wait 30s              wait until the cluster is healthy\n"
-                                     "  gavel health --wait 30s --expect 3   also wait until three nodes have joined\n"
-                                     "  gavel health -o json\n\n"
-                                     "The check sends a test read through every voter of every group.\n"
-                                     "Exit code 0: the cluster is healthy.\n"
-                                     "Exit code 1: the cluster is degraded, but every group accepts requests.\n"
-                                     "Exit code 5: a group has no leader, has no quorum or is stalled, or no node\n"
-                                     "can report the cluster's status.");
+  auto* command =
+      app.add_subcommand("health",
+                         "Check the cluster and list each problem with its fix\n\n"
+                         "Examples:\n"
+                         "  gavel health && echo healthy\n"
+                         "  gavel health --wait 30s              wait until the cluster is healthy\n"
+                         "  gavel health --wait 30s --expect 3   also wait until three nodes have joined\n"
+                         "  gavel health -o json\n\n"
+                         "The check sends a test read through every voter of every group.\n"
+                         "Each finding ends with a code, such as [no_quorum]. The manual's troubleshooting\n"
+                         "page has a section for each code.\n"
+                         "Exit code 0: the cluster is healthy.\n"
+                         "Exit code 1: the cluster is degraded, but every group accepts requests.\n"
+                         "Exit code 5: a group has no leader, has no quorum or is stalled, or no node\n"
+                         "can report the cluster's status.");
   auto* options = app.keep<HealthOptions>();
   command->add_option("--wait", options->wait, "Wait up to this long to become healthy, e.g. 30s")
       ->type_name("DURATION");

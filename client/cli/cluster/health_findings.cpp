@@ -4,15 +4,20 @@
 #include <map>
 #include <set>
 
+#include "client/cli/cluster/health_clocks.hpp"
+#include "client/cli/cluster/health_quorum.hpp"
 #include "client/print/advice.hpp"
 #include "client/print/rows.hpp"
 #include "common/base/print.hpp"
 #include "common/wire/doubt.hpp"
+#include "common/wire/finding_codes.hpp"
 #include "common/wire/key_messages.hpp"
 #include "common/wire/standstill.hpp"
 
 namespace gavel::cli {
 namespace {
+
+namespace finding = wire::finding;
 
 /// Auctions of which members can be had, the directory of which all nodes are, and what its voters serve besides.
 std::size_t members_possible(const Sight& sight, const GroupView& group) {
@@ -46,40 +51,25 @@ std::string what_helps(const Sight& sight, const MemberView& member) {
   return "; check its network" + (doubt ? "" : ", and restart " + member.name + " if the problem persists");
 }
 
-/// Returns advice for a node that the directory has marked down or lost.
-std::string advice_for_absent(const NodeAnswer& one) {
-  if (one.report) return "; if this persists, check the network between it and the leader of the directory group";
-  if (one.node.life != directory::Life::lost) return "; start the node, or check its network if it is running";
-  return "; start the node, or if it is permanently gone, run: gavel cluster remove " + hex(one.node.uid.value);
+/// Nodes before feature level 3 send no codes.
+std::vector<wire::Alarm> alarms_of(const wire::StatusReport& report) {
+  if (!report.coded_alarms.empty()) return report.coded_alarms;
+  std::vector<wire::Alarm> alarms;
+  for (const std::string& text : report.alarms) alarms.push_back({finding::kAlarm, text});
+  return alarms;
 }
 
-/// Tells whether `group.heard` includes this voter.
-bool counts_for_quorum(const GroupView& group, const MemberView& voter) {
-  if (group.word == nullptr) return voter.own != nullptr || voter.is_leader;
-  const auto entry = std::ranges::find(group.word->members, voter.uid, &wire::MemberStatus::uid);
-  return entry != group.word->members.end() && entry->heard;
+bool has_alarm(const NodeAnswer& one, std::string_view code) {
+  return one.report &&
+         std::ranges::find(one.report->coded_alarms, code, &wire::Alarm::code) != one.report->coded_alarms.end();
 }
 
-/// Names the replicas that would restore the quorum, e.g. "start n3 or n4".
-std::string advice_for_quorum(const GroupView& group) {
-  std::vector<std::string> absent;
-  std::size_t running = 0;
-  for (const MemberView& member : group.members) {
-    if (!member.is_voter || counts_for_quorum(group, member)) continue;
-    absent.push_back(member.name);
-    if (member.own != nullptr) ++running;
-  }
-  if (absent.empty()) return "start its nodes";
-  const std::string verb = running == 0 ? "start " : running == absent.size() ? "reconnect " : "start or reconnect ";
-  const std::size_t needed = group.majority() - group.heard;
-  if (needed == 1 && absent.size() <= 2) return verb + joined(absent, " or ");
-  return verb + (needed < absent.size() ? std::to_string(needed) + " of " : "") + joined(absent);
-}
+std::string without_scheme(const std::string& endpoint) { return endpoint.substr(endpoint.rfind('/') + 1); }
 
 class Search {
  public:
   Search(const Sight& sight, const std::vector<GroupView>& groups, std::uint64_t most_lag)
-      : sight_(sight), groups_(groups), most_lag_(most_lag) {}
+      : sight_(sight), groups_(groups), most_lag_(most_lag), clocks_(clock_agreement(sight, groups.front())) {}
 
   void look_at(const NodeAnswer& one);
   void look_at(const GroupView& group);
@@ -87,25 +77,30 @@ class Search {
   void look_at_links();
   void look_at_versions();
   void look_at_keys();
+  void look_at_clocks();
   std::vector<Finding> take();
 
  private:
-  void add(Health health, const std::string& kind, const std::string& node, const std::string& group,
-           const std::string& what) {
-    found_.push_back({health, kind, node, group, what});
+  void add(Health health, const std::string& kind, const std::string& code, const std::string& node,
+           const std::string& group, const std::string& what) {
+    found_.push_back({health, kind, node, group, what, code});
   }
+  void look_at_absent(const NodeAnswer& one, const std::string& name);
+  /// What to do about a node that will not return.
+  std::string advice_for_lost(const directory::NodeRecord& node) const;
   void look_at_member(const GroupView& group, const MemberView& member);
   std::string seats_of(Uid node) const;
   /// Which of two nodes with one name is meant, as after a rejoin; else empty.
   std::string told_from_namesake(const directory::NodeRecord& node) const;
-  /// What this alarm says is a finding of the group.
-  bool repeats_a_standstill(const std::string& alarm) const;
+  /// Another finding describes the same problem, and has better advice.
+  bool is_superseded(const NodeAnswer& one, const wire::Alarm& alarm) const;
 
   const Sight& sight_;
   const std::vector<GroupView>& groups_;
   /// Said once of the node, and not again in each of its groups.
   std::set<Uid> gone_;
   std::uint64_t most_lag_;
+  std::optional<ClockAgreement> clocks_;
   std::vector<Finding> found_;
 };
 
@@ -123,74 +118,128 @@ std::string Search::told_from_namesake(const directory::NodeRecord& node) const 
   return shares && node.uid ? "; its ID is " + print(node.uid) + ", and a running node has the same name" : "";
 }
 
+std::string Search::advice_for_lost(const directory::NodeRecord& node) const {
+  std::vector<std::string> titles;
+  for (const GroupView& group : groups_)
+    if (!group.ended && !group.has_majority() && (group.id == kDirectoryGroup || group.config.is_voter(node.uid)))
+      titles.push_back(group.title);
+  // Removing a node needs a quorum, and gives none back.
+  if (!titles.empty()) return "see the advice for " + joined(titles);
+  return "run: gavel cluster remove " + hex(node.uid.value);
+}
+
+void Search::look_at_absent(const NodeAnswer& one, const std::string& name) {
+  const auto& node = one.node;
+  const bool up = node.life == directory::Life::up;
+  const std::string seats = seats_of(node.uid) + told_from_namesake(node);
+  const std::string state = "is " + std::string(directory::words_for(node.life)) +
+                            (node.down_since == WallTime{} ? "" : ", last seen " + moment(node.down_since));
+  const std::string what = (up ? "does not respond" : state) + seats;
+  const auto report = [&](const char* code, const std::string& text) {
+    add(Health::degraded, up ? "silent" : "node", code, name, "", text);
+  };
+  if (one.report)
+    report(finding::kHeartbeatsMissing,
+           "responds to clients, but is marked " + what.substr(std::string_view("is ").size()) +
+               "; if this persists, check the network between it and the leader of the directory group");
+  else if (successor_of(sight_, node.uid) != nullptr)
+    report(finding::kNodeReplaced, what + "; a node without its data has taken its place; " + advice_for_lost(node));
+  else if (one.hung)
+    report(finding::kNodeHung,
+           what +
+               "; it accepts connections, so its process is running but blocked or paused. Check whether its disk "
+               "is frozen, and read its log");
+  else if (up)
+    report(finding::kNodeDown, what + "; check that the node is running and that this machine can reach it");
+  else if (node.life != directory::Life::lost)
+    report(finding::kNodeDown, what + "; start the node, or check its network if it is running");
+  else
+    report(finding::kNodeDown, what + "; start the node, or if it is permanently gone, " + advice_for_lost(node));
+}
+
 void Search::look_at(const NodeAnswer& one) {
   const auto& node = one.node;
   const std::string name = node.name.empty() ? node.endpoints.client : node.name;
   const bool up = node.life == directory::Life::up;
-  const std::string seats = seats_of(node.uid) + told_from_namesake(node);
   if (!one.report) gone_.insert(node.uid);
-  if (!up)
-    add(Health::degraded, "node", name, "",
-        (one.report ? "responds to clients, but is marked " : "is ") + std::string(directory::words_for(node.life)) +
-            (node.down_since == WallTime{} ? "" : ", last seen " + moment(node.down_since)) + seats +
-            advice_for_absent(one));
-  else if (!one.report)
-    add(Health::degraded, "silent", name, "",
-        "does not respond" + seats + "; check that the node is running and that this machine can reach it");
-  if (up && node.uid && node.slots == 0)
-    add(Health::degraded, "node", name, "",
+  if (!up || !one.report) look_at_absent(one, name);
+  // Without the metadata group there are no records, and `slots` is unknown.
+  if (up && !node.version.empty() && node.slots == 0 && !has_alarm(one, finding::kDataDirectoryMissing))
+    add(Health::degraded, "node", finding::kDiskFailed, name, "",
         "cannot host replicas because its disk has failed; free or repair the disk, then restart the node");
   if (node.draining)
-    add(Health::degraded, "draining", name, "",
+    add(Health::degraded, "draining", finding::kDraining, name, "",
         "is draining and accepts no new replicas; to return it to service, run: gavel cluster undrain " + name);
   if (!one.report) return;
-  for (const std::string& alarm : one.report->alarms)
-    if (!repeats_a_standstill(alarm)) add(Health::degraded, "alarm", name, "", alarm);
+  if (!one.reached_at.empty())
+    add(Health::degraded, "silent", finding::kAddressUnreachable, name, "",
+        "responds at " + without_scheme(one.reached_at) + ", but not at " + without_scheme(node.endpoints.client) +
+            ", the address that it gives to clients and other nodes; restart it with --advertise " +
+            without_scheme(one.reached_at) + ", or another address that they can all reach");
+  for (const wire::Alarm& alarm : alarms_of(*one.report))
+    if (!is_superseded(one, alarm))
+      add(alarm.notice ? Health::healthy : Health::degraded, "alarm", alarm.code, name, alarm.group, alarm.text);
 }
 
-bool Search::repeats_a_standstill(const std::string& alarm) const {
+bool Search::is_superseded(const NodeAnswer& one, const wire::Alarm& alarm) const {
+  if (alarm.code == finding::kClockOffset)
+    return clocks_ && clocks_->differs_from_cluster() && std::ranges::count(clocks_->nodes, one.node.uid) > 0;
+  if (alarm.code == finding::kRestartWaiting)
+    return !groups_.front().has_majority() && diagnose_quorum(sight_, groups_.front()).code != finding::kNoQuorum;
   return std::any_of(groups_.begin(), groups_.end(), [&](const GroupView& group) {
-    return group.stands_still && wire::tells_of_standstill(alarm, group.title);
+    return group.stands_still && wire::tells_of_standstill(alarm.text, group.title);
   });
+}
+
+void Search::look_at_clocks() {
+  if (!clocks_ || !clocks_->differs_from_cluster()) return;
+  add(Health::degraded, "alarm", finding::kClusterTimeOffset, "", "",
+      clocks_->describe() + ", so lots close that much " + (clocks_->offset > Duration{} ? "later" : "earlier") +
+          " than announced. If that system time is right, run: gavel cluster sync-time");
 }
 
 void Search::look_at_member(const GroupView& group, const MemberView& member) {
   if (gone_.contains(member.uid)) return;
   if (!member.suspicion.empty())
-    add(Health::degraded, "suspect", member.name, group.title,
+    add(Health::degraded, "suspect", finding::kHeartbeatsMissing, member.name, group.title,
         "responds to clients, but its group receives no heartbeats from it" + what_helps(sight_, member));
   else if (!member.deafness.empty())
-    add(Health::degraded, "deaf", member.name, group.title, member.deafness + what_helps(sight_, member));
+    add(Health::degraded, "deaf", finding::kHeartbeatsMissing, member.name, group.title,
+        member.deafness + what_helps(sight_, member));
   else if (member.lag && *member.lag > most_lag_)
-    add(Health::degraded, "lag", member.name, group.title,
+    add(Health::degraded, "lag", finding::kReplicaLag, member.name, group.title,
         "is " + log_entries(*member.lag) + " behind the leader; if the lag grows, check its disk and its network");
   else if (member.durable_lag && *member.durable_lag > most_lag_)
-    add(Health::degraded, "lag", member.name, group.title,
+    add(Health::degraded, "lag", finding::kReplicaLag, member.name, group.title,
         "has not written the last " + log_entries(*member.durable_lag) + " to disk; if the lag grows, check its disk");
 }
 
 void Search::look_at(const GroupView& group) {
   if (group.ended) return;
-  if (!group.leader)
-    add(Health::broken, "no_leader", "", group.title,
-        group.has_majority() ? "has no leader, so requests wait for an election; if this persists, check the network "
-                               "between its members and read their logs"
-                             : "has no leader, and cannot elect one without a quorum");
-  if (!group.has_majority())
-    add(Health::broken, "no_majority", "", group.title,
-        "has no quorum: " + std::to_string(group.heard) + " of " + counted(group.config.voters.size(), "replica") +
-            (group.heard == 1 ? " is" : " are") + " up; " + advice_for_quorum(group));
+  if (!group.has_majority()) {
+    const auto [code, what] = diagnose_quorum(sight_, group);
+    if (!group.leader)
+      add(Health::broken, "no_leader", code, "", group.title, "has no leader, and cannot elect one without a quorum");
+    add(Health::broken, "no_majority", code, "", group.title, what);
+  } else if (!group.leader) {
+    add(Health::broken, "no_leader", finding::kNoLeader, "", group.title,
+        "has no leader, so requests wait for an election; if this persists, check the network between its members "
+        "and read their logs");
+  }
   if (group.stands_still && group.leader && group.has_majority())
-    add(Health::broken, "stalled", "", group.title,
+    add(Health::broken, "stalled", finding::kStalled, "", group.title,
         "is stalled: its leader, " + leader_of(group) +
             ", commits no requests; check the disks of its members and the network between them");
   for (const MemberView& member : group.members)
     if (member.is_voter) look_at_member(group, member);
+  if (!group.has_majority()) return;  // No replica can move, so adding a node would not help.
   for (const std::string& step : group.healing)
-    if (step != kNoLeaderStep) add(Health::degraded, "healing", "", group.title, step);
+    if (step != kNoLeaderStep)
+      add(Health::degraded, "healing",
+          step.starts_with(kNoSpareNodeStep) ? finding::kNoSpareNode : finding::kReplicaMoving, "", group.title, step);
   const std::size_t possible = members_possible(sight_, group);
   if (group.leader && group.healing.empty() && group.config.voters.size() < possible)
-    add(Health::degraded, "smaller", "", group.title,
+    add(Health::degraded, "smaller", finding::kTooFewReplicas, "", group.title,
         "has " + counted(group.config.voters.size(), "replica") + ", but the cluster has capacity for " +
             std::to_string(possible) + "; if no replica is added soon, read the log of its leader, " +
             leader_of(group));
@@ -198,7 +247,7 @@ void Search::look_at(const GroupView& group) {
 
 void Search::look_at_count(std::size_t expected) {
   if (sight_.nodes.size() >= expected) return;
-  add(Health::degraded, "too_few", "", "",
+  add(Health::degraded, "too_few", finding::kTooFewNodes, "", "",
       "the cluster has " + counted(sight_.nodes.size(), "node") + " of the " + std::to_string(expected) +
           " expected; start the missing nodes, or read their logs to see why they do not join");
 }
@@ -216,7 +265,7 @@ void Search::look_at_links() {
     for (const NodeAnswer& other : sight_.nodes)
       if (other.report && leader->config.is_voter(other.node.uid) && hears(*leader, other.node.uid) &&
           !hears(*word, other.node.uid))
-        add(Health::degraded, "cut", one.node.name, "",
+        add(Health::degraded, "cut", finding::kHeartbeatsMissing, one.node.name, "",
             "receives no heartbeats from " + other.node.name +
                 "; repair the network between them before you stop any node");
   }
@@ -237,7 +286,7 @@ void Search::look_at_versions() {
   what += levels.size() > 1 ? "; upgrade " + joined(levels.begin()->second) +
                                   " to enable the new features (until then, you can roll back any node)"
                             : "; upgrade the nodes that run an older version";
-  add(Health::degraded, "versions", "", "", std::move(what));
+  add(Health::degraded, "versions", finding::kMixedVersions, "", "", std::move(what));
 }
 
 /// A cluster may be meant to be open, and is no less healthy for it.
@@ -249,7 +298,7 @@ void Search::look_at_keys() {
       if (counter.name == wire::kOpenCounter && counter.value != 0) open.push_back(one.node.name);
   }
   if (!open.empty())
-    add(Health::healthy, "no_key", "", "",
+    add(Health::healthy, "no_key", finding::kNoKey, "", "",
         "no cluster key is required on " + joined(open) +
             ", so anyone on the network can read the traffic, bid as any user and administer the cluster; generate a "
             "key with `gavel cluster keygen cluster.key`, then restart each node with --key cluster.key (on a running "
@@ -299,7 +348,7 @@ std::string word_for(Health health) {
 
 std::vector<Finding> findings_in(const Sight& sight, const std::vector<GroupView>& groups, std::uint64_t most_lag,
                                  std::size_t nodes_expected) {
-  if (!sight.any_answer()) return {{Health::broken, "no_answer", "", "", kNobodyAnswers}};
+  if (!sight.any_answer()) return {{Health::broken, "no_answer", "", "", kNobodyAnswers, finding::kNoResponse}};
   Search search(sight, groups, most_lag);
   for (const NodeAnswer& one : sight.nodes) search.look_at(one);
   for (const GroupView& group : groups) search.look_at(group);
@@ -307,6 +356,7 @@ std::vector<Finding> findings_in(const Sight& sight, const std::vector<GroupView
   search.look_at_links();
   search.look_at_versions();
   search.look_at_keys();
+  search.look_at_clocks();
   return search.take();
 }
 
@@ -353,7 +403,7 @@ Row summary_row(const Sight& sight, const std::vector<GroupView>& groups, const 
 }
 
 Finding no_sight(const ClusterError& why) {
-  return {Health::broken, "no_answer", "", "", silence_for(why) + ": " + with_advice(why)};
+  return {Health::broken, "no_answer", "", "", silence_for(why) + ": " + with_advice(why), finding::kNoResponse};
 }
 
 Row summary_row(const ClusterError& why) {
@@ -376,8 +426,14 @@ Section findings_section(const std::vector<Finding>& findings) {
                             {"finding", finding.kind},
                             {"node", finding.node.empty() ? Row() : Row(finding.node)},
                             {"group", finding.group.empty() ? Row() : Row(finding.group)},
-                            {"what", finding.what}});
+                            {"what", finding.what},
+                            {"code", finding.code}});
   return section;
+}
+
+Section findings_table(std::vector<Finding> findings) {
+  for (Finding& one : findings) one.what = wire::with_code(one.what, one.code);
+  return findings_section(findings);
 }
 
 }  // namespace gavel::cli

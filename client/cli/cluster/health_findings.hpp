@@ -25,6 +25,9 @@ struct Finding {
   std::string node;   ///< empty if it is of none
   std::string group;  ///< likewise
   std::string what;
+  /// From common/wire/finding_codes.hpp, or from a newer node. It is finer than `kind`, and names a section of the
+  /// troubleshooting page.
+  std::string code;
 };
 
 /// A member may be this many slots behind its leader. A busy auction commits thousands a second, and the reports that
@@ -47,5 +50,7 @@ Finding no_sight(const ClusterError& why);
 Row summary_row(const ClusterError& why);
 
 Section findings_section(const std::vector<Finding>& findings);
+/// The same for people. Each code follows its text, so that the columns stay as they were released.
+Section findings_table(std::vector<Finding> findings);
 
 }  // namespace gavel::cli

@@ -42,7 +42,7 @@ void show_to_people(const Picture& picture, Output output, bool all) {
   output.text(headline(picture, output.coloured()));
   if (!picture.findings.empty()) {
     output.text("");
-    output.list(findings_section(picture.findings));
+    output.list(findings_table(picture.findings));
   }
   output.text("\n" + painted("nodes", Ink::strong, output.coloured()));
   output.list(nodes_for_people(picture.sight, picture.groups));

@@ -34,7 +34,7 @@ std::string isolation(const host::Company& company, const Reach& reach) {
            ports_for_nodes(reach.clients, reach.door) + " on this node, and " +
            (reach.door == 0 ? "the two ports after the client port"
                             : "the ports at the same offsets from the client port") +
-           " on the other node";
+           " on the other node. If that address is wrong, restart the other node with --advertise HOST:PORT";
   const std::string alone = "cannot reach " +
                             std::string(company.known > 0 ? "any of the other nodes" : "any other node") +
                             " of cluster " + reach.cluster;
@@ -47,7 +47,18 @@ std::string isolation(const host::Company& company, const Reach& reach) {
            ", which other machines cannot reach. Set a reachable address with --listen ADDRESS (" + sought(reach) + ")";
   return alone + ": " + sought(reach) +
          ". If beacons cannot cross your network, name a running node with --join HOST:PORT, and open the three "
-         "consecutive TCP ports of both nodes";
+         "consecutive TCP ports of both nodes. Other nodes respond to this node at " +
+         reach.clients + "; if they cannot reach that address, as with a container or NAT, set --advertise HOST:PORT";
+}
+
+std::string unreachable_caller(const host::Company::Caller& caller, const Reach& reach) {
+  if (caller.address == reach.clients)
+    return "cannot respond to node " + caller.name + ", because both nodes advertise the address " + reach.clients +
+           ". Restart each node with --advertise HOST:PORT, set to an address at which the other nodes can reach it";
+  return "receives messages from node " + caller.name + ", but cannot connect to the address that it advertises" +
+         (caller.address.empty() ? "" : ", " + caller.address) + ". If " + caller.name +
+         " runs in a container or behind NAT, restart it with --advertise HOST:PORT. Otherwise open its TCP ports in "
+         "the firewall";
 }
 
 std::string invitation(const Reach& reach) {

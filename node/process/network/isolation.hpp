@@ -20,6 +20,8 @@ struct Reach {
 
 /// Empty: it is not alone, or it founded the cluster and nobody came yet (that is what `invitation` is for).
 std::string isolation(const host::Company& company, const Reach& reach);
+/// Explains why messages to a node that reaches this one do not arrive.
+std::string unreachable_caller(const host::Company::Caller& caller, const Reach& reach);
 /// What a founder says to whoever wonders why nobody comes.
 std::string invitation(const Reach& reach);
 

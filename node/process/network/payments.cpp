@@ -5,6 +5,7 @@
 
 #include "common/bus/clock.hpp"
 #include "common/bus/endpoint.hpp"
+#include "common/wire/finding_codes.hpp"
 
 namespace gavel::node {
 
@@ -54,25 +55,29 @@ void Payments::turn(Now now, host::Node& node, host::NodeEffects& effects) {
       log_.info("refund of payment " + refunded->key + " succeeded");
     node.on_payment(now, outcome, effects);
   }
-  log_refunds();
+  log_refunds(node);
   const bool is_out = client_->waits() && !client_->trouble().empty();
   if (is_out == std::exchange(was_out_, is_out)) return;
-  is_out ? log_.warn("payments are pending: " + client_->trouble())
+  is_out ? log_.warn(wire::with_code("payments are pending: " + client_->trouble(), wire::finding::kPaymentsPending))
          : log_.info("the payment service is responding again");
 }
 
-void Payments::add_alarms(std::vector<std::string>& alarms) const {
+void Payments::add_alarms(std::vector<wire::Alarm>& alarms, const host::Node& node) const {
   if (!client_) return;
-  if (client_->waits() && !client_->trouble().empty()) alarms.push_back("payments are pending: " + client_->trouble());
-  client_->calls().add_alarms(alarms);
+  if (client_->waits() && !client_->trouble().empty())
+    alarms.push_back({wire::finding::kPaymentsPending, "payments are pending: " + client_->trouble()});
+  client_->calls().add_alarms(alarms, [&](const std::string& key) { return node.subject_of_payment(key); });
 }
 
 /// Logs each failed refund once. The logged keys are a subset of the failed ones, so equal sizes mean no news.
-void Payments::log_refunds() {
+void Payments::log_refunds(const host::Node& node) {
   const auto& failed = client_->calls().failed_refunds();
   if (failed.size() == logged_refunds_.size()) return;
-  for (const auto& [key, reason] : failed)
-    if (logged_refunds_.insert(key).second) log_.warn(outbox::failed_refund_alarm(key, reason));
+  for (const auto& [key, reason] : failed) {
+    if (!logged_refunds_.insert(key).second) continue;
+    const auto alarm = outbox::failed_refund_alarm(key, node.subject_of_payment(key), reason);
+    log_.warn(wire::with_code(alarm.text, alarm.code));
+  }
 }
 
 void Payments::find() {

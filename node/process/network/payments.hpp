@@ -32,11 +32,11 @@ class Payments {
   /// Sends what is due, and tells the node what was answered.
   void turn(Now now, host::Node& node, host::NodeEffects& effects);
   /// What keeps purchases from being paid, and the refunds that have failed.
-  void add_alarms(std::vector<std::string>& alarms) const;
+  void add_alarms(std::vector<wire::Alarm>& alarms, const host::Node& node) const;
 
  private:
   void find();
-  void log_refunds();
+  void log_refunds(const host::Node& node);
 
   const std::string place_;
   const std::string cluster_;
