@@ -57,6 +57,7 @@ void add_sale_commands(args::Command& app, Context& context);
 void add_status_command(args::Command& app, Context& context);
 void add_health_command(args::Command& app, Context& context);
 void add_ring_command(args::Command& app, Context& context);
+void add_sync_time_command(args::Command& cluster, Context& context);
 void add_log_level_command(args::Command& app, Context& context);
 void add_find_command(args::Command& app, Context& context);
 void add_node_commands(args::Command& app, Context& context);

@@ -123,6 +123,7 @@ client::Outcome Connection::set_faults(const wire::SetFaults& faults) {
 client::Outcome Connection::backup(GroupId group, std::uint64_t offset, bool database) {
   return wait(client_.backup(bus::steady_now(), group, offset, settings_.timeout, database));
 }
+client::Outcome Connection::sync_time() { return wait(client_.sync_time(bus::steady_now(), settings_.timeout)); }
 client::Outcome Connection::set_log_level(const std::string& level) {
   return wait(client_.set_log_level(bus::steady_now(), level, settings_.timeout));
 }

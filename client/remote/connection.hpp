@@ -46,6 +46,7 @@ class Connection final : private bus::ClientSink {
   // Of the gateway itself: the encoded answers.
   client::Outcome status();
   client::Outcome clients();
+  client::Outcome sync_time();
   client::Outcome transfer(GroupId group, Uid to);
   client::Outcome set_faults(const wire::SetFaults& faults);
   client::Outcome backup(GroupId group, std::uint64_t offset, bool database = false);

@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/wire/alarm.hpp"
 #include "common/wire/discovery_messages.hpp"
 #include "common/wire/order_messages.hpp"
 
@@ -309,9 +310,14 @@ struct StatusReport {
   std::vector<Counter> counters;
   Level level = kFirstLevel;  ///< what this node's program can do
   WallTime time{};            ///< of the cluster, as this node knows it; 0: it does not
+  /// The same alarms as `alarms` with their codes, and the notices.
+  std::vector<Alarm> coded_alarms = {};
+  Duration clock_offset{};                ///< The node's system clock minus `time`.
+  std::vector<Uid> former_uids = {};      ///< The uids that this node gave up when it lost their data.
+  std::vector<std::string> joining = {};  ///< The client endpoints of nodes that are waiting to join the cluster.
   GAVEL_FIELDS(id, node, incarnation, name, version, uptime, clients, room, slots, draining, alarms, groups, counters,
-               level, time);
-  static constexpr std::size_t fields_at(Level at) { return at < 2 ? 13 : 15; }
+               level, time, coded_alarms, clock_offset, former_uids, joining);
+  static constexpr std::size_t fields_at(Level at) { return at < 2 ? 13 : at < 3 ? 15 : 19; }
 };
 
 // ---- operations -------------------------------------------------------------------------------------------------
@@ -353,6 +359,14 @@ struct TransferLead {
   GroupId group;
   Uid to;
   GAVEL_FIELDS(id, group, to);
+};
+/// Asks the leader of the metadata group to correct the cluster's time to the system clocks of a majority of its
+/// voters, even while auctions are open. The response is Operated.
+struct SyncTime {
+  static constexpr std::uint64_t kKind = 1020;
+  static constexpr Level kSince = 3;
+  std::uint64_t id = 0;
+  GAVEL_FIELDS(id);
 };
 /// Faults to inject from now on, all others end; only a node that was started with --allow-faults takes it.
 struct SetFaults {
@@ -428,8 +442,9 @@ struct SetLogLevel {
   GAVEL_FIELDS(id, level);
 };
 
-using FromClient = std::variant<Hello, Call, Watch, Unwatch, Ping, StatusQuery, Bye, ClientsQuery, TransferLead,
-                                SetFaults, BackupQuery, RestorePiece, SetLogLevel, Calls, Credential, VisitorCall>;
+using FromClient =
+    std::variant<Hello, Call, Watch, Unwatch, Ping, StatusQuery, Bye, ClientsQuery, TransferLead, SetFaults,
+                 BackupQuery, RestorePiece, SetLogLevel, Calls, Credential, VisitorCall, SyncTime>;
 using ToClient = std::variant<Welcome, Refused, Answer, Pushed, PushedGap, Pong, StatusReport, Redirect, ClientList,
                               Operated, BackupPiece, Answers, WatchStalled>;
 

@@ -70,6 +70,7 @@ constexpr PermissionTable all_permissions() {
   table.allow<operators, wire::BackupQuery>("a backup");
   table.allow<operators, wire::RestorePiece>("restoring");
   table.allow<operators, wire::SetFaults>("injecting faults");
+  table.allow<operators, wire::SyncTime>("correcting the cluster's time");
   table.allow<operators, wire::SetLogLevel>("changing the log level");
   table.allow<operators, wire::ClientsQuery>("listing clients");
   table.allow<operators, rows::AskRows>("counting a database's rows");

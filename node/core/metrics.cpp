@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <functional>
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -280,6 +281,11 @@ std::string metrics(const Node& node, Now now, const Surroundings& around) {
   out.sample(in_seconds(overview.uptime));
   out.gauge("gavel_alarms", "Alarms that gavel status shows.");
   out.sample(static_cast<std::uint64_t>(overview.alarms.size()));
+  out.gauge("gavel_alarm", "Alarms of this node, by code.");
+  std::map<std::string, std::uint64_t> alarms;
+  for (const auto& alarm : overview.coded_alarms)
+    if (!alarm.notice) ++alarms[alarm.code];
+  for (const auto& [code, count] : alarms) out.sample(count, {{"code", code}});
   write_groups(out, node, now);
   write_order(out, node.counters().metrics);
   write_clients(out, node, overview, around);

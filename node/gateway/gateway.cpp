@@ -205,9 +205,9 @@ void Gateway::on(Now now, BytesView routing_id, wire::VisitorCall& visit, host::
 /// And what may keep it from it, as far as the program around the node knows.
 std::string Gateway::not_joined(Now now) const {
   std::string out = host::why_not_joined(now, setup_, replicas_, mesh_);
-  std::vector<std::string> alarms;
+  std::vector<wire::Alarm> alarms;
   if (setup_.more_alarms) setup_.more_alarms(alarms);
-  for (const auto& alarm : alarms) out += "; " + alarm;
+  for (const auto& alarm : alarms) out += "; " + wire::with_code(alarm.text, alarm.code);
   return out;
 }
 

@@ -62,6 +62,9 @@ class Gateway {
   /// The node is about to end: sends all who stay to other gateways.
   void leave(Now now, host::NodeEffects& effects);
 
+  /// Lets operators correct this clock.
+  void attach(host::ClusterClock& clock) { operations_.attach(clock); }
+
   /// Whom it serves.
   wire::ClientList list(Now now) const;
   /// The directory wants this node drained.

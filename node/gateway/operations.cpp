@@ -49,6 +49,12 @@ wire::Operated Operations::on(Now now, BytesView /*asker*/, const wire::Transfer
   return operated(true, "transferring leadership to " + name);
 }
 
+wire::Operated Operations::on(Now now, BytesView /*asker*/, const wire::SyncTime& request, host::NodeEffects& effects) {
+  if (!clock_->synchronize(now.at)) return {request.id, false, "this node is not the leader of the metadata group"};
+  effects.notes.push_back({{}, {}, "an operator asked to correct the cluster's time to the system clocks"});
+  return {request.id, true, {}};
+}
+
 wire::Operated Operations::on(Now /*now*/, BytesView /*asker*/, const wire::SetFaults& faults,
                               host::NodeEffects& effects) {
   auto objection = faults_.apply(faults, effects);

@@ -4,6 +4,7 @@
 
 #include "common/wire/client_messages.hpp"
 #include "node/host/backup_export.hpp"
+#include "node/host/cluster_clock.hpp"
 #include "node/host/faults.hpp"
 #include "node/host/group_restore.hpp"
 #include "node/host/placement.hpp"
@@ -22,12 +23,17 @@ class Operations {
         group_restore_(group_restore) {}
 
   wire::Operated on(Now now, BytesView asker, const wire::TransferLead& transfer, host::NodeEffects& effects);
+  wire::Operated on(Now now, BytesView asker, const wire::SyncTime& request, host::NodeEffects& effects);
   wire::Operated on(Now now, BytesView asker, const wire::SetFaults& faults, host::NodeEffects& effects);
   wire::BackupPiece on(Now now, BytesView asker, const wire::BackupQuery& query, host::NodeEffects& effects);
   wire::Operated on(Now now, BytesView asker, const wire::RestorePiece& piece, host::NodeEffects& effects);
   wire::Operated on(Now now, BytesView asker, const wire::SetLogLevel& wish, host::NodeEffects& effects);
 
+  /// Must be called before the first request.
+  void attach(host::ClusterClock& clock) { clock_ = &clock; }
+
  private:
+  host::ClusterClock* clock_ = nullptr;
   const host::NodeSetup& setup_;
   host::Replicas& replicas_;
   const host::Placement& placement_;

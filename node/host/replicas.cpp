@@ -10,6 +10,7 @@
 #include "common/hosting/records.hpp"
 #include "common/hosting/topics.hpp"
 #include "common/wire/envelope.hpp"
+#include "common/wire/finding_codes.hpp"
 #include "node/host/node_setup.hpp"
 
 namespace gavel::host {
@@ -284,8 +285,9 @@ void Replicas::narrate(Hosted& hosted, NodeEffects& effects) {
     counters_.metrics.count(note);
     if (note.kind == order::NoteKind::snapshot_installed) hosted.history.restart(hosted.replica->base());
     if (note.kind == order::NoteKind::diverged)
-      effects.alarms.push_back("group " + print(hosted.group) +
-                               ": this node's replica is corrupt or cannot be stored: " + note.text);
+      effects.alarms.push_back(
+          {wire::finding::kReplicaDiverged,
+           "group " + print(hosted.group) + ": this node's replica is corrupt or cannot be stored: " + note.text});
     effects.notes.push_back({hosted.group, note.kind, std::move(note.text), hosted.replica->promised()});
   }
 }

@@ -16,12 +16,20 @@ class InvoiceJobs final : public outbox::Source {
   bool list(const outbox::View& /*view*/, outbox::Jobs& due) override {
     for (auto& call : sale_.book().billing().charges(sale_.book().terms().limit.currency)) {
       std::string key = job_key(outbox::key_of(call), std::holds_alternative<payment::Refund>(call));
-      due.push_back({std::move(key), outbox::Payment{std::move(call), record}});
+      auto subject = [this, payment_key = outbox::key_of(call)] { return invoice_paid_by(payment_key); };
+      due.push_back({std::move(key), outbox::Payment{std::move(call), record, std::move(subject)}});
     }
     return true;
   }
 
  private:
+  std::string invoice_paid_by(const std::string& payment_key) const {
+    for (const Invoice& invoice : sale_.book().billing().invoices())
+      for (const Payment& payment : invoice.payments)
+        if (payment.reference == payment_key) return "invoice " + sale_.book().invoice_name(invoice.number);
+    return {};
+  }
+
   static std::string job_key(const std::string& payment_key, bool is_refund) {
     return (is_refund ? "refund " : "charge ") + payment_key;
   }

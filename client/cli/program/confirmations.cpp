@@ -27,6 +27,7 @@ constexpr auto kConfirmations = std::to_array<Confirmation>({
     {"lot withdraw", "withdraw {} and cancel all its bids?"},
     {"lot decline", "decline the offer of {}?"},
     {"cluster remove", "remove node {} from the cluster permanently?"},
+    {"cluster sync-time"},
     {"sale start"},
     {"lot reopen"},
     {"lot offer"},
