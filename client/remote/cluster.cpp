@@ -5,6 +5,7 @@
 #include "client/print/output.hpp"
 #include "client/print/rows.hpp"
 #include "client/remote/expected_answer.hpp"
+#include "client/remote/placement.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/services/auction_words.hpp"
 
@@ -249,6 +250,7 @@ ClusterResult<std::vector<directory::Sale>> Cluster::sales_near(const std::strin
 
 ClusterResult<directory::Sale> Cluster::add(const directory::AddSale& sale) {
   const auto outcome = connection_->command(kDirectoryGroup, encoded(sale));
+  if (is_too_new(outcome) && sale.replicas != 0) return fail(ErrorKind::rejected, kReplicasNeedUpgrade);
   if (is_too_new(outcome))
     return fail(ErrorKind::rejected,
                 "cannot add the sale: some nodes run a version without sales; upgrade all nodes first");

@@ -70,6 +70,10 @@ Objection check_node(const DirectoryState& state, const directory::RegisterNode&
   for (const auto* endpoint : {&node.endpoints.pub, &node.endpoints.peer, &node.endpoints.client})
     if (!is_plain_text(*endpoint, 1, directory::kMaxText))
       return refused(Refusal::bad_text, text_rule("endpoint", *endpoint, directory::kMaxText));
+  if (!node.domain.empty() && !directory::is_domain_name(node.domain))
+    return refused(Refusal::bad_text, quoted(node.domain) + " is not a valid failure domain; use 1 to " +
+                                          std::to_string(directory::kMaxDomainName) +
+                                          " letters, digits, dots, dashes or underscores");
   if (node.slots > kMaxSlots)
     return refused(Refusal::bad_node,
                    worded(released::kTooManySlots, "an auction capacity of {0} is too high; set --slots to at most {1}",
@@ -80,6 +84,12 @@ Objection check_node(const DirectoryState& state, const directory::RegisterNode&
         worded(released::kTooManyNodes, "the cluster has reached its limit of {0} nodes; remove a node first",
                {directory::kMaxNodes}));
   return {};
+}
+
+Objection check_replicas(std::uint32_t replicas) {
+  if (directory::is_replica_choice(replicas)) return {};
+  return refused(Refusal::limit_exceeded,
+                 "invalid number of replicas (" + std::to_string(replicas) + "); use 3, 5 or 7");
 }
 
 Objection check_item(const DirectoryState& state, const directory::AddItem& add) {

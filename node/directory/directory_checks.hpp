@@ -15,6 +15,7 @@ namespace gavel {
 using Objection = std::optional<directory::Refused>;
 
 Objection check_node(const DirectoryState& state, const directory::RegisterNode& node);
+Objection check_replicas(std::uint32_t replicas);
 Objection check_item(const DirectoryState& state, const directory::AddItem& add);
 Objection check_sale(const DirectoryState& state, const std::string& id);
 

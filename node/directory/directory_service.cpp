@@ -83,9 +83,10 @@ Reply DirectoryService::on(const Context& context, const directory::RegisterNode
                                      {},
                                      known && known->draining && !broken(Mistake::forgets_drain),
                                      anew ? state_.joined + 1 : known->joined};
-  if (known && same(*known, record)) return Done{false};
+  if (known && same(*known, record) && state_.placement.domain_of(node.uid) == node.domain) return Done{false};
   state_.joined = std::max(state_.joined, record.joined);
   state_.nodes[node.uid] = record;
+  state_.set_domain(node.uid, node.domain);
   push(events, directory::NodeChanged{record, true});
   if (anew && context.level >= 2 && !broken(Mistake::keeps_forerunner)) give_up_forerunners(context, record, events);
   staff(events);
@@ -134,6 +135,7 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::RemoveNo
   forget(remove.uid, events);
   staff(events);
   for (const auto& id : shrink(state_, remove.uid)) push(events, directory::AuctionChanged{state_.auctions.at(id)});
+  if (!state_.placement.domains.empty()) staff(events);  // A smaller group may call for a different placement.
   return Done{true};
 }
 
@@ -150,6 +152,7 @@ void DirectoryService::give_up_forerunners(const Context& context, const directo
 }
 
 void DirectoryService::forget(Uid uid, Events& events) {
+  state_.set_domain(uid, {});
   auto gone = state_.nodes.extract(uid);
   gone.mapped().life = directory::Life::lost;
   push(events, directory::NodeChanged{std::move(gone.mapped()), false});
@@ -285,13 +288,15 @@ Reply DirectoryService::on(const Context& context, const directory::AddSale& add
   const auto terms = sale::read_terms(add.terms, context.level);
   if (!terms) return Refused{Refusal::bad_text, terms.error().message};
   if (auto objection = check_sale(state_, terms->sale)) return *objection;
-  const auto members = pick_members_of_sale(state_);
+  if (auto objection = check_replicas(add.replicas)) return *objection;
+  const auto members = pick_members_of_sale(state_, add.replicas);
   if (members.empty())
     return Refused{Refusal::no_free_node,
                    worded(released::kNoNodeForSale,
                           "cannot create the sale: all nodes are down or drained; start or undrain a node")};
   const directory::Sale added{terms->sale, GroupId{++state_.groups}, add.terms, members, members, false, context.time};
   state_.add(added);
+  state_.set_replicas(added.id, add.replicas);
   return directory::Sales{{for_clients(added)}};
 }
 
@@ -301,6 +306,29 @@ Reply DirectoryService::on(const Context& context, const directory::SaleArchived
   auto& sale = state_.sales.at(known->id);
   sale.archived = context.time;
   sale.terms.clear();
+  state_.set_replicas(sale.id, 0);
+  return Done{true};
+}
+
+// ---- the number of replicas -------------------------------------------------------------------------------------
+
+Reply DirectoryService::on(const Context& /*context*/, const directory::SetReplicas& set, Events& events) {
+  if (auto objection = check_replicas(set.replicas)) return *objection;
+  if (std::exchange(state_.placement.replicas, set.replicas) == set.replicas) return Done{false};
+  staff(events);
+  return Done{true};
+}
+
+Reply DirectoryService::on(const Context& /*context*/, const directory::SetSaleReplicas& set, Events& events) {
+  if (auto objection = check_replicas(set.replicas)) return *objection;
+  const auto sale = state_.sales.find(set.sale);
+  if (sale == state_.sales.end()) return Refused{Refusal::unknown_auction, "there is no sale " + quoted(set.sale)};
+  if (sale->second.archived)
+    return Refused{Refusal::conflict, "cannot change the replicas of sale " + set.sale + ": it is archived"};
+  const auto before = state_.placement.sales;
+  state_.set_replicas(set.sale, set.replicas);
+  if (state_.placement.sales == before) return Done{false};
+  staff(events);
   return Done{true};
 }
 
@@ -419,6 +447,10 @@ Answer answer(const DirectoryState& state, const directory::AskHouseRules& /*ask
   return directory::HouseRulesNow{state.rules};
 }
 
+Answer answer(const DirectoryState& state, const directory::AskPlacement& /*ask*/) {
+  return directory::PlacementNow{state.placement};
+}
+
 Answer answer(const DirectoryState& state, const directory::AskStanding& /*ask*/) {
   directory::Standing standing;
   for (const auto& [name, group] : state.standing) standing.groups.push_back(group);
@@ -440,6 +472,8 @@ std::vector<std::string> DirectoryService::found_anew(Uid self, const std::set<G
   static constexpr std::uint64_t kGroupsSkipped = std::uint64_t{1} << 20U;
   std::vector<std::string> put_back;
   state_.nodes.clear();
+  state_.placement.domains.clear();
+  state_.placement.voters.clear();
   state_.cluster = cluster;
   state_.seats = 0;
   state_.groups += kGroupsSkipped;
@@ -468,6 +502,7 @@ std::vector<std::string> DirectoryService::found_anew(Uid self, const std::set<G
   std::erase_if(state_.sales,
                 [&](const auto& entry) { return !entry.second.archived && !groups.contains(entry.second.group); });
   std::erase_if(state_.sale_by_group, [&](const auto& entry) { return !state_.sales.contains(entry.second); });
+  std::erase_if(state_.placement.sales, [&](const auto& one) { return !state_.sales.contains(one.sale); });
   for (auto& [id, sale] : state_.sales) {
     if (sale.archived) continue;
     sale.genesis = sale.members = {self};

@@ -67,6 +67,8 @@ class DirectoryService {
   directory::Reply on(const Context&, const directory::SetHouseRules& set, Events& events);
   directory::Reply on(const Context& context, const directory::AddSale& add, Events& events);
   directory::Reply on(const Context& context, const directory::SaleArchived& archived, Events& events);
+  directory::Reply on(const Context&, const directory::SetReplicas& set, Events& events);
+  directory::Reply on(const Context&, const directory::SetSaleReplicas& set, Events& events);
   std::string next_lot();
   void forget(Uid uid, Events& events);
   /// Moves the seats that are due, and tells of it.

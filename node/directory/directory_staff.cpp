@@ -5,8 +5,10 @@
 #include <iterator>
 #include <optional>
 #include <set>
+#include <tuple>
 
 #include "common/base/check.hpp"
+#include "node/directory/domain_plan.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel {
@@ -37,19 +39,26 @@ Seats seats_in(const DirectoryState& state, Served served) {
   return seats;
 }
 
+std::map<Uid, NodeLoad> loads_in(const DirectoryState& state, Served served) {
+  std::map<Uid, NodeLoad> loads;
+  for (const auto& [uid, node] : state.nodes)
+    loads[uid] = served == Served::sales ? NodeLoad{0, directory::kMaxSales} : NodeLoad{node.used, node.slots};
+  if (served == Served::sales)
+    for (const auto& [id, members] : seats_in(state, served))
+      for (const Uid uid : members)
+        if (const auto load = loads.find(uid); load != loads.end()) ++load->second.used;
+  return loads;
+}
+
+std::size_t size_for(std::uint32_t chosen) { return chosen == 0 ? kMaxMembers : chosen; }
+
 /// Fit nodes with a free slot, the one to be taken next first.
 class Pool {
  public:
   Pool(const DirectoryState& state, Uid gone, Served served) {
-    std::map<Uid, std::uint32_t> sales;
-    if (served == Served::sales)
-      for (const auto& [id, members] : seats_in(state, served))
-        for (const Uid uid : members) ++sales[uid];
-    for (const auto& [uid, node] : state.nodes) {
-      const Free one =
-          served == Served::sales ? Free{sales[uid], uid, directory::kMaxSales} : Free{node.used, uid, node.slots};
-      if (uid != gone && may_serve(node) && (one.used < one.slots || broken(Mistake::seats_twice))) free_.insert(one);
-    }
+    for (const auto& [uid, load] : loads_in(state, served))
+      if (uid != gone && may_serve(state.nodes.at(uid)) && (load.used < load.capacity || broken(Mistake::seats_twice)))
+        free_.insert({load.used, uid, load.capacity});
   }
 
   static bool may_serve(const NodeRecord& node) {
@@ -122,7 +131,7 @@ class Plan {
 
   void fill_up() {
     for (const auto& [id, present] : present_) {
-      while (members(id).size() < kMaxMembers) {
+      while (members(id).size() < size_for(state_.placement.replicas_of(id))) {
         const auto another = pool_.take(members(id));
         if (!another) break;
         auto after = members(id);
@@ -151,10 +160,45 @@ void change_used(DirectoryState& state, const std::vector<Uid>& from, const std:
     if (!contains(from, uid)) ++state.nodes.at(uid).used;
 }
 
-std::vector<Uid> picked_for(const DirectoryState& state, Served served) {
+bool has_domains(const DirectoryState& state) { return !state.placement.domains.empty(); }
+
+Seats plan_for(const DirectoryState& state, Uid gone, Served served) {
+  if (!has_domains(state)) return Plan(state, gone, served).make();
+  return DomainPlan(state, loads_in(state, served), gone).changes(seats_in(state, served));
+}
+
+/// Returns the groups that have more members than they should, each without the members that are of least use. This
+/// follows a lower choice of replicas, or the removal of the last label.
+Seats trimmed(const DirectoryState& state, Served served) {
+  Seats smaller;
+  if (has_domains(state)) return smaller;
+  auto loads = loads_in(state, served);
+  // A group prefers the leader with the highest uid, so among equals the lowest uid leaves.
+  const auto usefulness = [&](Uid uid) {
+    const auto node = state.nodes.find(uid);
+    const bool listed = node != state.nodes.end();
+    const bool alive = listed && node->second.life != directory::Life::lost;
+    return std::tuple(listed, alive, alive && !node->second.is_leaving(), alive && node->second.is_fit(),
+                      -std::int64_t{loads[uid].used});
+  };
+  for (auto& [id, members] : seats_in(state, served)) {
+    const std::size_t size = size_for(state.placement.replicas_of(id));
+    if (members.size() <= size) continue;
+    while (members.size() > size) {
+      const auto least = std::ranges::min_element(members, {}, usefulness);
+      if (state.nodes.contains(*least)) --loads[*least].used;
+      members.erase(least);
+    }
+    smaller.emplace(id, std::move(members));
+  }
+  return smaller;
+}
+
+std::vector<Uid> picked_for(const DirectoryState& state, Served served, std::uint32_t chosen) {
+  if (has_domains(state)) return DomainPlan(state, loads_in(state, served), {}).new_group(chosen);
   Pool pool(state, {}, served);
   std::vector<Uid> members;
-  while (members.size() < kMaxMembers) {
+  while (members.size() < size_for(chosen)) {
     const auto next = pool.take(members);
     if (!next) break;
     insert(members, *next);
@@ -164,15 +208,20 @@ std::vector<Uid> picked_for(const DirectoryState& state, Served served) {
 
 }  // namespace
 
-std::vector<Uid> pick_members(const DirectoryState& state) { return picked_for(state, Served::auctions); }
-std::vector<Uid> pick_members_of_sale(const DirectoryState& state) { return picked_for(state, Served::sales); }
+std::vector<Uid> pick_members(const DirectoryState& state) {
+  return picked_for(state, Served::auctions, state.placement.replicas);
+}
 
-Seats seats_due(const DirectoryState& state, Uid gone) { return Plan(state, gone, Served::auctions).make(); }
+std::vector<Uid> pick_members_of_sale(const DirectoryState& state, std::uint32_t replicas) {
+  return picked_for(state, Served::sales, replicas != 0 ? replicas : state.placement.replicas);
+}
+
+Seats seats_due(const DirectoryState& state, Uid gone) { return plan_for(state, gone, Served::auctions); }
 
 std::vector<std::string> seats_nobody_takes(const DirectoryState& state, Uid leaving) {
   std::vector<std::string> kept;
   for (const Served served : {Served::auctions, Served::sales}) {
-    Seats after = Plan(state, leaving, served).make();
+    Seats after = plan_for(state, leaving, served);
     after.merge(seats_in(state, served));
     for (const auto& [id, members] : after)
       if (contains(members, leaving)) kept.push_back(id);
@@ -181,15 +230,25 @@ std::vector<std::string> seats_nobody_takes(const DirectoryState& state, Uid lea
 }
 
 std::vector<std::string> staff(DirectoryState& state) {
-  for (auto& [id, members] : Plan(state, {}, Served::sales).make()) state.sales.at(id).members = std::move(members);
-  std::vector<std::string> changed;
-  for (auto& [id, members] : seats_due(state)) {
-    auto& auction = state.auctions.at(id);
-    change_used(state, auction.members, members);
-    auction.members = members;
-    changed.push_back(id);
-  }
-  return changed;
+  state.placement.voters = has_domains(state) ? spread_voters(state) : std::vector<Uid>();
+  const auto assign_sales = [&](const Seats& seats) {
+    for (const auto& [id, members] : seats) state.sales.at(id).members = members;
+  };
+  assign_sales(trimmed(state, Served::sales));
+  assign_sales(plan_for(state, {}, Served::sales));
+
+  std::set<std::string> changed;
+  const auto assign_auctions = [&](const Seats& seats) {
+    for (const auto& [id, members] : seats) {
+      auto& auction = state.auctions.at(id);
+      change_used(state, auction.members, members);
+      auction.members = members;
+      changed.insert(id);
+    }
+  };
+  assign_auctions(trimmed(state, Served::auctions));
+  assign_auctions(seats_due(state));
+  return {changed.begin(), changed.end()};
 }
 
 std::vector<std::string> shrink(DirectoryState& state, Uid gone) {

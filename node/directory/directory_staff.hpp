@@ -2,7 +2,8 @@
 // nothing is ever under way that the manager's death could lose (PROTOCOL.md §6 is for the groups, which follow). A
 // seat moves when its node is lost, gone or draining and another is fit and free; without such a node it stays where it
 // is, so that no auction shrinks by itself. A node's `used` always equals its seats in running auctions. Sales are
-// seated by the same rules, but counted apart and without slots.
+// seated by the same rules, but counted apart and without slots. Where nodes have failure domains, domain_plan.hpp
+// assigns the replicas instead.
 #pragma once
 
 #include <map>
@@ -13,11 +14,11 @@
 
 namespace gavel {
 
-/// Who is to serve a new auction: up to kMaxMembers fit nodes with a free slot, those with the fewest auctions first,
-/// then those with the higher uid. Ascending by uid; empty when no node has a free slot.
+/// Who is to serve a new auction: up to kMaxMembers (or the chosen number of) fit nodes with a free slot, those with
+/// the fewest auctions first, then those with the higher uid. Ascending by uid; empty when no node has a free slot.
 std::vector<Uid> pick_members(const DirectoryState& state);
-/// The same by the number of sales that each serves.
-std::vector<Uid> pick_members_of_sale(const DirectoryState& state);
+/// The same by the number of sales that each serves. `replicas` is the sale's own choice, or 0.
+std::vector<Uid> pick_members_of_sale(const DirectoryState& state, std::uint32_t replicas = 0);
 
 /// The members of an auction by its id, ascending.
 using Seats = std::map<std::string, std::vector<Uid>>;

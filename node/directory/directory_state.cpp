@@ -29,8 +29,9 @@ struct StateHeader {
   std::uint32_t seats = 0;
   directory::HouseRules rules;
   std::uint64_t sales = 0;
-  GAVEL_FIELDS(nodes, items, auctions, standing, joined, lots, groups, rises, cluster, seats, rules, sales);
-  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 7 : 12; }
+  directory::Placement placement = {};
+  GAVEL_FIELDS(nodes, items, auctions, standing, joined, lots, groups, rises, cluster, seats, rules, sales, placement);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 7 : level < 3 ? 12 : 13; }
 };
 
 template <class Key, class T>
@@ -61,7 +62,7 @@ bool is_ordered(const std::vector<Uid>& uids) {
 template <class AuctionOrSale>
 bool has_sound_seats(const AuctionOrSale& served) {
   for (const auto* seats : {&served.genesis, &served.members})
-    if (seats->empty() || seats->size() > directory::kMaxMembers || !is_ordered(*seats)) return false;
+    if (seats->empty() || seats->size() > directory::kMaxVoters || !is_ordered(*seats)) return false;
   return true;
 }
 
@@ -111,6 +112,22 @@ bool is_sound(const DirectoryState& state, const directory::Sale& one) {
          (one.archived || sale::read_terms(one.terms));
 }
 
+/// The lists are in order, and name only nodes and sales that exist.
+bool is_sound(const DirectoryState& state, const directory::Placement& placement) {
+  Uid previous_node;
+  for (const auto& [uid, domain] : placement.domains)
+    if (uid <= std::exchange(previous_node, uid) || !state.nodes.contains(uid) || !directory::is_domain_name(domain))
+      return false;
+  std::string previous_sale;
+  for (const auto& [sale, replicas] : placement.sales)
+    if (sale <= std::exchange(previous_sale, sale) || !state.sales.contains(sale) || replicas == 0 ||
+        !directory::is_replica_choice(replicas))
+      return false;
+  return directory::is_replica_choice(placement.replicas) && placement.voters.size() <= directory::kMaxVoters &&
+         is_ordered(placement.voters) &&
+         std::ranges::all_of(placement.voters, [&](Uid uid) { return state.nodes.contains(uid); });
+}
+
 /// What the service relies on, and a snapshot from outside may not keep to.
 bool is_consistent(const DirectoryState& state) {
   std::set<std::uint64_t> joined;
@@ -120,7 +137,7 @@ bool is_consistent(const DirectoryState& state) {
       return false;
   for (const auto& [id, one] : state.sales)
     if (!is_sound(state, one)) return false;
-  return are_sound(state) && are_sound(state, state.standing);
+  return are_sound(state) && are_sound(state, state.standing) && is_sound(state, state.placement);
 }
 
 /// The founders without a seat. Only snapshots name them: releases that ask for it take no founder who is neither a
@@ -148,8 +165,9 @@ void append_auctions(Bytes& snapshot, const std::map<std::string, directory::Auc
 }  // namespace
 
 void DirectoryState::append_to(Bytes& snapshot) const {
-  append_record(snapshot, wire::encode(StateHeader{nodes.size(), items.size(), auctions.size(), standing.size(), joined,
-                                                   lots, groups, rises, cluster, seats, rules, sales.size()}));
+  append_record(snapshot,
+                wire::encode(StateHeader{nodes.size(), items.size(), auctions.size(), standing.size(), joined, lots,
+                                         groups, rises, cluster, seats, rules, sales.size(), placement}));
   append_all(snapshot, nodes);
   append_all(snapshot, items);
   append_auctions(snapshot, auctions);
@@ -172,6 +190,7 @@ Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {
   state->cluster = header->cluster;
   state->seats = header->seats;
   state->rules = header->rules;
+  state->placement = header->placement;
   auto read = read_all(reader, header->nodes, &directory::NodeRecord::uid, state->nodes);
   if (read) read = read_all(reader, header->items, &directory::Item::id, state->items);
   if (read) read = read_all(reader, header->auctions, &directory::Auction::id, state->auctions);
@@ -196,6 +215,19 @@ Level DirectoryState::level_of_new(GroupId group) const {
   for (const auto& rise : rises)
     if (group.value > rise.groups) level = rise.level;
   return level;
+}
+
+void DirectoryState::set_domain(Uid node, const std::string& domain) {
+  auto& all = placement.domains;
+  std::erase_if(all, [&](const auto& one) { return one.uid == node; });
+  if (!domain.empty()) all.insert(std::ranges::lower_bound(all, node, {}, &directory::NodeDomain::uid), {node, domain});
+}
+
+void DirectoryState::set_replicas(const std::string& sale, std::uint32_t replicas) {
+  auto& all = placement.sales;
+  std::erase_if(all, [&](const auto& one) { return one.sale == sale; });
+  if (replicas != 0)
+    all.insert(std::ranges::lower_bound(all, sale, {}, &directory::SaleReplicas::sale), {sale, replicas});
 }
 
 void DirectoryState::open(const directory::Auction& auction) {
@@ -272,6 +304,7 @@ void DirectoryState::count_seats() {
 }
 
 std::vector<Uid> voters_wanted(const DirectoryState& state) {
+  if (!state.placement.voters.empty()) return state.placement.voters;
   enum Reliance : std::uint8_t { reliable, leaving, lost };
   const auto reliance = [&](const directory::NodeRecord& node) {
     if (node.life == directory::Life::lost) return state.seats == 0 ? leaving : lost;

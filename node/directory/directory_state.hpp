@@ -43,6 +43,7 @@ struct DirectoryState {
   /// theirs.
   std::uint32_t seats = 0;
   directory::HouseRules rules;
+  directory::Placement placement;
 
   // Kept in step with `auctions`, so that nobody scans those that ended long ago: the ids of the running ones, and the
   // id of each group's.
@@ -57,6 +58,11 @@ struct DirectoryState {
 
   /// To be called when what the nodes can do has changed.
   void count_seats();
+
+  /// Records a node's failure domain. An empty one removes the label.
+  void set_domain(Uid node, const std::string& domain);
+  /// Records a sale's own number of replicas. 0 removes it.
+  void set_replicas(const std::string& sale, std::uint32_t replicas);
 
   /// A new auction, running.
   void open(const directory::Auction& auction);
@@ -84,7 +90,7 @@ struct DirectoryState {
 
 /// Who should be a voter of the directory's group, ascending by uid: seven nodes at most; those that may be relied upon
 /// (neither lost nor draining) before others, then those that joined earlier. Of the others only as many as it takes to
-/// survive as many failures as `seats` would.
+/// survive as many failures as `seats` would. Where nodes have failure domains, spread_voters() decides instead.
 std::vector<Uid> voters_wanted(const DirectoryState& state);
 
 /// Running auctions that the node is a member of.

@@ -46,6 +46,7 @@ bool Faults::hears(Now now, Uid from, BytesView frame, bool datagram) {
   if (!allowed_) return true;
   if (std::find(faults_.blocked.begin(), faults_.blocked.end(), from) != faults_.blocked.end()) return false;
   if (faults_.drop_percent > 0 && random_.chance(faults_.drop_percent / 100.0)) return false;
+  if (std::find(faults_.undelayed.begin(), faults_.undelayed.end(), from) != faults_.undelayed.end()) return true;
   if (faults_.delay <= Duration{} && held_.empty()) return true;
   if (held_.size() >= kMostFrames || held_bytes_ + frame.size() > kMostBytes) return false;
   // What comes later goes out later, whatever became of the delay meanwhile.

@@ -7,7 +7,10 @@ namespace gavel::host {
 void Registration::run(Now now, const DirectoryService& directory, NodeEffects& effects) {
   was_registered_ = was_registered_ || registered(directory);
   // (Who was removed since comes back in another life, if at all.)
-  if (!was_registered_) register_with(now, setup_.slots, effects);
+  // A node with a label first waits for the feature level, so that it never gets replicas as a node without a label.
+  const bool waits = !setup_.failure_domain.empty() && replicas_.find(kDirectoryGroup)->replica->blank();
+  if (!was_registered_ && !waits) register_with(now, setup_.slots, effects);
+  update_domain(now, directory, effects);
   set_rank(now, directory, effects);
   if (replicas_.storage_failed()) give_up_seats(now, directory, effects);
   retire_former_selves(now, directory, effects);
@@ -38,10 +41,23 @@ bool Registration::draining(const DirectoryService& directory) const {
 }
 
 void Registration::register_with(Now now, std::uint32_t slots, NodeEffects& effects) {
-  proposals_.tell_directory(now, Proposals::About::self, 0,
-                            directory::RegisterNode{setup_.self.uid, setup_.self.incarnation, setup_.name,
-                                                    setup_.endpoints, slots, setup_.version, setup_.room},
-                            effects);
+  proposals_.tell_directory(
+      now, Proposals::About::self, 0,
+      directory::RegisterNode{setup_.self.uid, setup_.self.incarnation, setup_.name, setup_.endpoints, slots,
+                              setup_.version, setup_.room, std::string(domain_to_register())},
+      effects);
+}
+
+std::string_view Registration::domain_to_register() const {
+  const bool can = replicas_.find(kDirectoryGroup)->replica->level() >= directory::kPlacementSince;
+  return can ? std::string_view(setup_.failure_domain) : std::string_view();
+}
+
+/// During an upgrade, the node registers before the metadata group can record its label.
+void Registration::update_domain(Now now, const DirectoryService& directory, NodeEffects& effects) {
+  if (!registered(directory) || replicas_.storage_failed()) return;
+  if (directory.state().placement.domain_of(setup_.self.uid) != domain_to_register())
+    register_with(now, own_record(directory)->slots, effects);
 }
 
 void Registration::retire_former_selves(Now now, const DirectoryService& directory, NodeEffects& effects) {

@@ -27,6 +27,9 @@ class Registration {
  private:
   const directory::NodeRecord* own_record(const DirectoryService& directory) const;
   void register_with(Now now, std::uint32_t slots, NodeEffects& effects);
+  /// The node's label, or nothing while the metadata group's feature level is too low to record it.
+  std::string_view domain_to_register() const;
+  void update_domain(Now now, const DirectoryService& directory, NodeEffects& effects);
   void give_up_seats(Now now, const DirectoryService& directory, NodeEffects& effects);
   void retire_former_selves(Now now, const DirectoryService& directory, NodeEffects& effects);
   void set_rank(Now now, const DirectoryService& directory, NodeEffects& effects);

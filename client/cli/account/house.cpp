@@ -3,13 +3,14 @@
 #include "client/cli/terminal/password.hpp"
 #include "client/print/times.hpp"
 #include "client/print/zones.hpp"
+#include "client/remote/placement.hpp"
 #include "client/remote/shop_rows.hpp"
 
 namespace gavel::cli {
 namespace {
 
 struct HouseOptions {
-  std::string name, role, limit, accounts, bidders, zone;
+  std::string name, role, limit, accounts, bidders, zone, replicas;
 };
 
 /// Nothing if none was typed; 0 for the word that takes a limit away.
@@ -28,6 +29,19 @@ std::optional<shop::AccountRole> typed_role(const std::string& text) {
   return {};
 }
 
+/// Adds the chosen numbers of replicas to the settings. The text mentions them only if there is a choice.
+void describe_replicas(const directory::Placement& placement, bool changed, Row& all, std::string& text) {
+  all["replicas"] = placement.replicas == 0 ? Row() : Row(placement.replicas);
+  all["sale_replicas"] = Row::object();
+  if (!changed && placement.replicas == 0 && placement.sales.empty()) return;
+  text += "\nreplicas  " + (placement.replicas == 0 ? "the default number" : std::to_string(placement.replicas)) +
+          " for each auction and sale";
+  for (const auto& [sale, replicas] : placement.sales) {
+    all["sale_replicas"][sale] = replicas;
+    text += "\n          " + std::to_string(replicas) + " for sale " + harmless(sale);
+  }
+}
+
 void house_rules(Context& context, const HouseOptions& options) {
   directory::SetHouseRules change{.limit = typed_limit(options.limit, "none")};
   if (!options.accounts.empty()) change.accounts_required = options.accounts == "required";
@@ -38,6 +52,7 @@ void house_rules(Context& context, const HouseOptions& options) {
   }
   const bool changes = change.accounts_required || change.bidders_approved || change.limit || change.zone;
   const auto rules = need(changes ? context.cluster().set(change) : context.cluster().house_rules());
+  if (!options.replicas.empty()) need(set_replicas(context.cluster(), {}, parse_replicas(options.replicas).value()));
   Row all{{"accounts", rules.accounts_required ? "required" : "free"},
           {"bidders", rules.bidders_approved ? "approved" : "everybody"}};
   all.update(limit_row(rules.limit));
@@ -53,6 +68,7 @@ void house_rules(Context& context, const HouseOptions& options) {
           ", unless an account has its own";
   all["zone"] = rules.zone.empty() ? Row() : Row(rules.zone);
   if (!rules.zone.empty()) text += "\nzone      " + harmless(rules.zone);
+  describe_replicas(need(placement_now(context.cluster())), !options.replicas.empty(), all, text);
   context.output().record(all, text);
 }
 
@@ -128,16 +144,22 @@ struct HouseCommand {
 
 void add_house_command(args::Command& app, Context& context) {
   const HouseCommand house(app, context, house_rules, "house",
-                           "Show or change who may bid, and how much\n\n"
+                           "Show or change who may bid, how much, and the number of replicas\n\n"
                            "Examples:\n"
                            "  gavel cluster settings\n"
-                           "  gavel cluster settings --accounts required --bidders approved");
+                           "  gavel cluster settings --accounts required --bidders approved\n"
+                           "  gavel cluster settings --replicas 5");
   house.app->add_option("--accounts", house.options->accounts, "Set whether users must log in to bid, chat and like")
       ->check(args::IsMember({"required", "free"}));
   house.app->add_option("--bidders", house.options->bidders, "Set which accounts may bid")
       ->check(args::IsMember({"everybody", "approved"}));
   house.app->add_option("--zone", house.options->zone, "Set the time zone of new sales, such as Europe/Berlin")
       ->check(given);
+  house.app
+      ->add_option("--replicas", house.options->replicas,
+                   "Set the number of replicas of each auction and sale, including running ones. The default is 4, or "
+                   "5 or 3 if the failure domains require it")
+      ->check(args::IsMember({"3", "5", "7", "default"}));
   house.takes_limit("Set the default bidding limit, or 'none'");
 }
 

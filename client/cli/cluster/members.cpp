@@ -1,13 +1,14 @@
 // members: who belongs to a group, as its leader sees them, and who still holds a replica of it without belonging.
 #include "client/cli/commands.hpp"
 #include "client/remote/group_view.hpp"
+#include "client/remote/placement.hpp"
 #include "common/base/print.hpp"
 
 namespace gavel::cli {
 namespace {
 
 void add_rows(Section& section, const std::string& title, GroupId group, const std::vector<NodeAnswer>& nodes,
-              const Names& names) {
+              const Names& names, const directory::Placement& placement) {
   Uid leader;
   const auto* word = leaders_word(nodes, group, &leader);
   const wire::GroupStatus* any = word;
@@ -15,6 +16,7 @@ void add_rows(Section& section, const std::string& title, GroupId group, const s
     if (any == nullptr) any = serving(one, group);
   if (any == nullptr) return;
   const auto add = [&](Uid uid, const std::string& role, bool heard, Slot durable, Slot applied) {
+    const std::string domain(placement.domain_of(uid));
     section.rows.push_back({{"group", title},
                             {"node", names.of(uid)},
                             {"uid", gavel::print(uid)},
@@ -22,7 +24,8 @@ void add_rows(Section& section, const std::string& title, GroupId group, const s
                             {"heard", heard},
                             {"durable", durable.value},
                             {"applied", applied.value},
-                            {"behind", any->last > durable ? Row(any->last.value - durable.value) : Row(0)}});
+                            {"behind", any->last > durable ? Row(any->last.value - durable.value) : Row(0)},
+                            {"failure_domain", domain.empty() ? Row() : Row(domain)}});
   };
   for (const auto& member : any->members)
     add(member.uid,
@@ -64,8 +67,10 @@ void members(Context& context, const std::string& title) {
                    {"behind", "BEHIND"}},
                   {},
                   "no reachable node has a replica; run `gavel health` to see why"};
+  const auto placement = need(placement_near(cluster));
+  if (!placement.domains.empty()) section.columns.push_back({"failure_domain", "DOMAIN"});
   for (const auto& [id, name] : groups) {
-    add_rows(section, name, id, nodes, names);
+    add_rows(section, name, id, nodes, names, placement);
     if (leaders_word(nodes, id) == nullptr) std::cerr << "gavel: " << name << " has no reachable leader\n";
   }
   context.output().list(section);

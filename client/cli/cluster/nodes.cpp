@@ -5,6 +5,7 @@
 #include "client/cli/commands.hpp"
 #include "client/print/rows.hpp"
 #include "client/remote/node_answers.hpp"
+#include "client/remote/placement.hpp"
 #include "client/remote/shop_calls.hpp"
 #include "client/remote/shop_rows.hpp"
 #include "common/base/print.hpp"
@@ -121,7 +122,10 @@ void servers(Context& context) {
                    {"client_endpoint", "ENDPOINT"}},
                   {},
                   "no nodes have joined yet"};
+  const auto placement = need(placement_near(cluster));
+  if (!placement.domains.empty()) section.columns.push_back({"failure_domain", "DOMAIN"});
   for (const auto& node : nodes) {
+    const std::string domain(placement.domain_of(node.uid));
     Row clients;
     if (directory != nullptr)
       for (const auto& member : directory->members)
@@ -137,7 +141,8 @@ void servers(Context& context) {
                             {"manager", directory != nullptr && directory->leader == node.uid},
                             {"draining", node.draining},
                             {"version", node.version},
-                            {"client_endpoint", node.endpoints.client}});
+                            {"client_endpoint", node.endpoints.client},
+                            {"failure_domain", domain.empty() ? Row() : Row(domain)}});
   }
   context.output().list(section);
 }
@@ -263,7 +268,8 @@ void add_node_commands(args::Command& app, Context& context) {
                      "  gavel cluster nodes\n"
                      "  gavel cluster nodes -o jsonl\n\n"
                      "USED and SLOTS are the number of auctions that a node hosts and can host.\n"
-                     "ROOM is its client limit. MANAGER marks the leader of the metadata group.")
+                     "ROOM is its client limit. MANAGER marks the leader of the metadata group.\n"
+                     "DOMAIN is the node's failure domain, and appears if any node has one.")
       ->callback(context.deferred([&context] { servers(context); }));
   auto* who = app.add_subcommand("clients",
                                  "List the connected clients\n\n"
