@@ -172,7 +172,9 @@ void Leadership::hand_over_if_due(Reign& reign) {
 }
 
 void Leadership::hand_over_to(Uid chosen, bool appointed) {
-  const auto limit = core_.now.at + 2 * core_.options.heartbeat;  // for the last of the log to reach its disk
+  // The successor has this long to write the rest of the log and to acknowledge it, which takes a round trip.
+  const auto limit =
+      core_.now.at + core_.options.heartbeat + std::max(core_.options.heartbeat, core_.options.hop_timeout);
   core_.reign()->hand_over.emplace(core_.alarms, chosen, appointed, limit);
   auto& peer = core_.peers.at(chosen);  // assume the worst; a success makes it irrelevant
   peer.hand_over_backoff =

@@ -79,11 +79,11 @@ TEST_CASE("seeds that once broke an invariant keep them all") {
 }
 
 TEST_CASE("every mode has its place among the seeds, two of thirteen are of a cluster") {
-  std::vector<int> seeds(kModes);
+  std::vector<int> seeds(static_cast<std::size_t>(Mode::domains));  // domains_test.cpp runs that mode.
   int clusters = 0;
   for (std::uint64_t seed = 1; seed <= 208; ++seed) {
     const auto mode = mode_of(seed);
-    ++seeds[static_cast<std::size_t>(mode)];
+    ++seeds.at(static_cast<std::size_t>(mode));
     clusters += is_cluster(mode) ? 1 : 0;
   }
   CHECK(clusters == 32);

@@ -45,6 +45,8 @@ namespace gavel::sim {
   X(aimed, "faults at the moment of a promise, a vote, a view, a configuration, an adoption, a commit") \
   X(half_open, "subscriptions that the publisher has dropped: one hears nothing of it for seconds")     \
   X(outage, "a cut of tens of seconds")                                                                 \
+  X(domain_loss, "all nodes of a failure domain killed or cut off at once")                             \
+  X(replicas, "another number of replicas chosen by the operator")                                      \
   X(old_copy, "a node put back on an older copy of its disk")
 
 enum class Fault : std::uint8_t {

@@ -58,6 +58,8 @@ inline MutantMode mutant_mode(const std::string& mistake) {
 inline MutantMode cluster_mutant_mode(const std::string& mistake) {
   static const std::map<std::string, MutantMode> kModesOf = {
       {"acts_on_the_past", {Mode::house, 1, 400}},
+      {"crowds_a_domain", {Mode::domains, 1, 20}},
+      {"never_moves_back", {Mode::domains, 1, 50}},
       {"keeps_forerunner", {Mode::heal, 1, 200}},
       {"late_founder_stays_away", {Mode::heal, 301, 100}},
       {"founds_with_members", {Mode::manager, 1, 400}},

@@ -97,7 +97,8 @@ Result<wire::Policy> parse_policy(const std::string& name) {
 
 Mode mode_of(std::uint64_t seed) {
   constexpr auto kGroupModes = static_cast<std::uint64_t>(Mode::house);
-  constexpr auto kClusterModes = kModes - kGroupModes;
+  // Later modes stay out of the rotation, so that each seed keeps its mode.
+  constexpr auto kClusterModes = static_cast<std::uint64_t>(Mode::domains) - kGroupModes;
   constexpr std::uint64_t kClusters = 2;  // in a round of seeds
   const auto place = seed % (kGroupModes + kClusters);
   if (place < kGroupModes) return static_cast<Mode>(place);
@@ -166,7 +167,7 @@ Plan plan_of(const RunOptions& run, Random& random) {
     plan.aim = {0.1, 0.4, random.chance(0.5) ? 0.1 : 0.3, false};
   }
   if (is_cluster(plan.mode)) {
-    plan.founders = number(random, 3, 5);
+    plan.founders = plan.mode == Mode::domains ? number(random, 4, 8) : number(random, 3, 5);
     plan.aim = Aim{};
     plan.weather.path_loss.fill(0);
     plan.gap = random.between(Duration(50ms), Duration(300ms));

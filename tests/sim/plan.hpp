@@ -37,7 +37,8 @@ class Onlooker;
   X(rolling, "a cluster that is restarted node by node: nobody may be refused")                      \
   X(meet, "two clusters of one name that come to share a network")                                   \
   X(shop, "a cluster that sells at fixed prices: somebody dies between any two steps of a purchase") \
-  X(sale, "a whole sale under all faults: lots of every kind, corrections, invoices and payments")
+  X(sale, "a whole sale under all faults: lots of every kind, corrections, invoices and payments")   \
+  X(domains, "a cluster in failure domains, which fail as a whole; runs only with --mode")
 
 enum class Mode : std::uint8_t {
 #define X(name, text) name,

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "node/directory/directory_service.hpp"
+#include "tests/sim/cluster/domain_drill.hpp"
 
 namespace gavel::sim {
 
@@ -89,6 +90,10 @@ void ClusterFaults::inject(Fault fault) {
       return operator_.drain_somebody();
     case Fault::remove:
       return operator_.remove_somebody();
+    case Fault::domain_loss:
+      return lose_domain(node);
+    case Fault::replicas:
+      return operator_.choose_replicas();
     case Fault::transfer:
       return operator_.transfer_something();
     default:
@@ -149,6 +154,24 @@ void ClusterFaults::lose_disk(ClusterNode& node) {
   if (!may_be_lost(node)) return;
   world_.lose_disk(node, chance(0.5));
   restart_later(node, 300ms);
+}
+
+/// The domain returns before or after its nodes count as lost.
+void ClusterFaults::lose_domain(const ClusterNode& one) {
+  const std::string& domain = world_.cluster.domains[one.index];
+  if (domain.empty()) return;
+  world_.statistics.count(Fault::domain_loss);
+  const Duration longest = 3 * world_.cluster.replace_after;
+  if (chance(0.5)) {
+    cut_off_domain(world_, domain);
+    return later(50ms, longest, [this] { world_.network.clear_links(); });
+  }
+  world_.narrator.say("failure domain " + domain + " loses power");
+  for (const auto i : world_.running()) {
+    if (world_.cluster.domains[i] != domain) continue;
+    world_.crash(world_.nodes[i]);
+    restart_later(world_.nodes[i], longest);
+  }
 }
 
 void ClusterFaults::split() {

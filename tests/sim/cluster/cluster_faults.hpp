@@ -22,6 +22,7 @@ class ClusterFaults {
   void kill(ClusterNode& node);
   void kill_all();
   void kill_for_good(ClusterNode& node);
+  void lose_domain(const ClusterNode& one);
   void split();
   void cut();
   void change_weather();

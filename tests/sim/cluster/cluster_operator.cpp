@@ -73,6 +73,18 @@ void ClusterOperator::transfer_something() {
   world_.transfer(group, one_of(members));
 }
 
+void ClusterOperator::choose_replicas() {
+  const auto step = static_cast<std::uint32_t>(random_.between(0, 3));
+  const std::uint32_t replicas = step == 0 ? 0 : 2 * step + 1;
+  const auto& sales = world_.checks.directory.newest().sales;
+  const bool for_sale = !sales.empty() && random_.chance(0.5);
+  world_.statistics.count(Fault::replicas);
+  world_.narrator.say("the operator chooses " + std::to_string(replicas) + " replicas for the " +
+                      (for_sale ? "sale" : "cluster"));
+  if (for_sale) return ask(directory::SetSaleReplicas{sales.begin()->first, replicas}, {});
+  ask(directory::SetReplicas{replicas}, {});
+}
+
 void ClusterOperator::heal() {
   const auto& nodes = world_.checks.directory.newest().nodes;  // who came back in spite of it, and was lost then
   std::erase_if(removed_, [&](Uid uid) { return nodes.contains(uid); });
@@ -107,6 +119,7 @@ void ClusterOperator::on_reply(const Wish& wish, const directory::Reply& reply) 
     if (refused->refusal == directory::Refusal::unknown_node) drained_.erase(wish.uid);
     return;
   }
+  if (!wish.uid) return;
   if (!wish.draining) {
     removed_.insert(wish.uid);
     drained_.erase(wish.uid);

@@ -19,6 +19,8 @@ class ClusterOperator {
   void drain_somebody();
   void remove_somebody();
   void transfer_something();
+  /// Chooses a number of replicas, or the default, for the cluster or for a sale.
+  void choose_replicas();
   /// Takes back into the pool all that it drained, or all but one.
   void heal();
   /// What it asked for is not decided yet.
@@ -30,7 +32,7 @@ class ClusterOperator {
 
  private:
   struct Wish {
-    Uid uid;
+    Uid uid;                       ///< 0: the request is not about a node
     std::optional<bool> draining;  ///< nothing: it is to be removed
   };
   bool busy_with(Uid uid) const;

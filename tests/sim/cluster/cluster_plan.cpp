@@ -21,6 +21,10 @@ Shares shares_of(Mode mode) {
               {Fault::slow_disk, 4}, {Fault::transfer, 6}, {Fault::drain, 6}, {Fault::loss, 4}};
     case Mode::rolling:
       return {{Fault::rolling, 20}, {Fault::slow_disk, 4}, {Fault::join, 2}};
+    case Mode::domains:
+      return {{Fault::domain_loss, 16}, {Fault::replicas, 8}, {Fault::crash, 8}, {Fault::join, 6},
+              {Fault::drain, 5},        {Fault::pause, 4},    {Fault::loss, 3},  {Fault::death, 3},
+              {Fault::lost_disk, 2},    {Fault::remove, 5}};
     case Mode::meet:  // nobody who is new, and might go to either cluster
       return {{Fault::crash, 24}, {Fault::power, 4},     {Fault::partition, 12}, {Fault::cut, 6},     {Fault::pause, 8},
               {Fault::loss, 6},   {Fault::slow_disk, 4}, {Fault::shutdown, 6},   {Fault::transfer, 3}};
@@ -31,6 +35,22 @@ Shares shares_of(Mode mode) {
               {Fault::join, 6},   {Fault::death, 2},    {Fault::remove, 3},     {Fault::transfer, 3},
               {Fault::rolling, 1}};
   }
+}
+
+/// Most clusters have three even domains. Some have two or four, uneven ones, or nodes without a label.
+void draw_domains(ClusterPlan& out, Random& random) {
+  const std::int64_t count = random.chance(0.6) ? 3 : random.between(2, 4);
+  const bool even = random.chance(0.7);
+  const double unlabelled = random.chance(0.8) ? 0 : random.chance(0.5) ? 0.3 : 1;
+  std::int64_t next = 0;
+  for (std::string& label : out.domains) {
+    const std::int64_t domain = even ? next++ % count : random.between(0, count - 1);
+    if (!random.chance(unlabelled)) label = "zone-" + std::to_string(domain + 1);
+  }
+  out.has_sale = random.chance(0.5);
+  out.endless = 0.5;
+  out.bids = 20;
+  out.orphaning = 0;
 }
 
 }  // namespace
@@ -58,6 +78,8 @@ ClusterPlan cluster_plan_of(const Plan& plan, Random& random) {
   }
   if (random.chance(0.25)) out.words = 0;
   if (random.chance(0.35)) out.likes = 0;
+  out.has_sale = mode == Mode::sale;
+  if (mode == Mode::domains) draw_domains(out, random);
   if (mode == Mode::shop) out.purchases = 12;
   if (mode == Mode::shop || mode == Mode::sale) {
     out.sales = 5;

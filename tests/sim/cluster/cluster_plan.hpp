@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -27,6 +28,9 @@ struct ClusterPlan {
   std::uint64_t number = 0;
   std::vector<std::uint32_t> slots = std::vector<std::uint32_t>(kClusterNodes, 4);  ///< auctions that each node serves
   std::uint32_t room = 64;                                                          ///< clients that each node serves
+  /// The failure domain of each node. Empty if the node has no label.
+  std::vector<std::string> domains = std::vector<std::string>(kClusterNodes);
+  bool has_sale = false;
   int items = 3;
   int sales = 12;  ///< what a seller asks for while faults last; what a bidder asks for
   int bids = 60;

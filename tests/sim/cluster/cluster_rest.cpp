@@ -140,7 +140,11 @@ std::string ClusterWorld::missing_in_sale(const directory::Sale& sale) const {
     fit += node.is_fit() ? 1 : 0;
     seated += node.is_fit() && is_among(sale.members, uid) ? 1 : 0;
   }
-  if (seated < std::min(fit, directory::kMaxMembers)) return "the sale lacks a member that it could have";
+  const auto& placement = checks.directory.newest().placement;
+  const std::size_t chosen = placement.replicas_of(sale.id);
+  // With labels, check_domains() judges the number of members.
+  if (placement.domains.empty() && seated < std::min(fit, chosen == 0 ? directory::kMaxMembers : chosen))
+    return "the sale lacks a member that it could have";
   for (const auto i : running()) {
     const auto* replica = nodes[i].node->replica(sale.group);
     if (replica != nullptr && replica->leads() && !has_reached(replica->config(), sale.members))

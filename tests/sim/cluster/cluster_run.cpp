@@ -10,6 +10,7 @@
 #include "tests/sim/cluster/cluster_faults.hpp"
 #include "tests/sim/cluster/cluster_sale.hpp"
 #include "tests/sim/cluster/cluster_users.hpp"
+#include "tests/sim/cluster/domain_drill.hpp"
 #include "tests/sim/cluster/meeting.hpp"
 #include "tests/sim/cluster/purchase_aims.hpp"
 #include "tests/sim/outage.hpp"
@@ -32,6 +33,9 @@ void found(ClusterWorld& world, std::size_t founders) {
     return std::all_of(world.nodes.begin(), world.nodes.begin() + static_cast<std::ptrdiff_t>(founders),
                        [&](const ClusterNode& n) {
                          const auto* replica = n.node->replica(kDirectoryGroup);
+                         if (world.plan.mode == Mode::domains)  // Its domains may allow fewer voters.
+                           return replica != nullptr && n.node->directory()->nodes().size() == founders &&
+                                  replica->config().voters == n.node->directory()->voters_wanted();
                          return replica != nullptr && replica->config().voters.size() == founders;
                        });
   };
@@ -74,7 +78,7 @@ class ClusterWithUsers {
         faults_(world, wishes_, faults),
         aims_(world, faults) {
     if (world.cluster.purchases > 0) shop_.emplace(world, faults);
-    if (world.plan.mode == Mode::sale) sale_.emplace(world, users_.calls());
+    if (world.cluster.has_sale) sale_.emplace(world, users_.calls());
     found(world, world.plan.founders);
     users_.begin();
     if (shop_) users_.open_market(shop_->checks);
@@ -154,6 +158,12 @@ void play(ClusterWorld& world, ClusterWorld* other, const RunOptions& options, S
     return what.empty() && namesake ? namesake->missing() : what;
   };
   come_to_rest(world, liveness, missing);
+  if (world.plan.mode == Mode::domains && options.faults.test(static_cast<std::size_t>(Fault::domain_loss))) {
+    drill_domain_loss(world);
+    Liveness after_drill(kLivenessBound, 500ms);
+    after_drill.healed(world.timeline.now());
+    come_to_rest(world, after_drill, missing);
+  }
   // Those who have said nothing for long are to be gone then, and all who watch are to know.
   world.skip(kSilence);
   if (other != nullptr) other->skip(kSilence);

@@ -103,6 +103,7 @@ void ClusterWorld::start(ClusterNode& node, bool bootstrap) {
   setup.options = plan.options;
   setup.cluster = "sim";
   setup.name = "node " + std::to_string(node.index + 1);
+  setup.failure_domain = cluster.domains[node.index];
   setup.version = "sim";
   setup.self = {node.uid, node.life()};
   setup.lives = node.took_part;

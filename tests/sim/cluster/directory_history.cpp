@@ -4,6 +4,7 @@
 #include <map>
 
 #include "tests/sim/checkers/violation.hpp"
+#include "tests/sim/cluster/domain_checks.hpp"
 #include "tests/sim/print.hpp"
 
 namespace gavel::sim {
@@ -16,10 +17,18 @@ bool ascends(const std::vector<Uid>& uids) {
 
 [[noreturn]] void misplaced(const std::string& what) { throw Violation(Invariant::placement, what); }
 
+/// The number of members that a running auction should have in a cluster without labels.
+std::size_t auction_size(const DirectoryState& state) {
+  return state.placement.replicas == 0 ? directory::kMaxMembers : state.placement.replicas;
+}
+
 void check_seats(const DirectoryState& state) {
   std::map<Uid, std::uint32_t> seats;
   for (const auto& [id, auction] : state.auctions) {
-    if (auction.members.empty() || auction.members.size() > directory::kMaxMembers || !ascends(auction.members))
+    // An auction that has ended keeps the members that it had. With labels, check_domains() judges the number.
+    const bool any_size = auction.outcome || !state.placement.domains.empty();
+    const std::size_t most = any_size ? directory::kMaxVoters : auction_size(state);
+    if (auction.members.empty() || auction.members.size() > most || !ascends(auction.members))
       misplaced("the members of " + id + " are " + show(auction.members));
     if (auction.outcome) continue;
     for (const auto uid : auction.members) ++seats[uid];
@@ -41,11 +50,12 @@ Uid candidate(const DirectoryState& state, const directory::Auction& auction) {
 }
 
 void check_staff(const DirectoryState& state) {
+  if (!state.placement.domains.empty()) return check_domains(state);
   for (const auto& [id, auction] : state.auctions) {
     if (auction.outcome) continue;
     const auto free = candidate(state, auction);
     if (!free) continue;
-    if (auction.members.size() < directory::kMaxMembers)
+    if (auction.members.size() < auction_size(state))
       misplaced(id + " has only " + show(auction.members) + ", and " + show(free) + " has a slot free");
     for (const auto uid : auction.members) {
       const auto node = state.nodes.find(uid);
@@ -97,6 +107,7 @@ void DirectoryHistory::check(const DirectoryState& state) {
 void DirectoryHistory::follow(Slot slot, const DirectoryState& state) {
   check(state);
   check_step(state);
+  check_no_flapping(newest_, state);
   newest_ = state;
   slot_ = slot;
 }
@@ -139,7 +150,9 @@ void DirectoryHistory::check_members(const directory::Auction& before, const dir
   }
   const bool allowed = std::any_of(before.members.begin(), before.members.end(),
                                    [&](Uid uid) { return !contains(after.members, uid) && shrinkable_.contains(uid); });
-  if (after.members.size() < before.members.size() && !allowed)
+  const bool by_placement = !next.placement.domains.empty() ||
+                            (before.members.size() > auction_size(next) && after.members.size() == auction_size(next));
+  if (after.members.size() < before.members.size() && !allowed && !by_placement)
     misplaced(before.id + " shrinks from " + show(before.members) + " to " + show(after.members));
 }
 

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <csignal>
 #include <fstream>
 #include <functional>
 #include <nlohmann/json.hpp>
@@ -175,6 +176,8 @@ void OwnCluster::launch(Node& node, bool founds) {
                                    "--durability",
                                    options_.durability};
   if (!options_.key.empty()) command.push_back("--key=" + options_.key);
+  if (const auto domain = domain_of(static_cast<std::size_t>(&node - nodes_.data())); !domain.empty())
+    command.push_back("--failure-domain=" + domain);
   if (founds) command.emplace_back("--bootstrap");
   if (const auto share = share_of_processors(node); !share.empty())
     command.insert(command.end(), {"--cpus", bus::print(share)});
@@ -242,6 +245,8 @@ std::vector<pid_t> OwnCluster::pids() const {
 }
 
 void OwnCluster::kill(std::size_t node) { nodes_.at(node).process->kill(); }
+
+void OwnCluster::freeze(std::size_t node) { ::kill(nodes_.at(node).process->pid(), SIGSTOP); }
 
 void OwnCluster::restart(std::size_t node) {
   launch(nodes_.at(node), false);

@@ -35,6 +35,8 @@ struct OwnClusterOptions {
   /// Further options of gavel-node.
   std::vector<std::string> extra;
   bool keep = false;
+  /// The failure domain of each node. Empty if the nodes have no labels.
+  std::vector<std::string> domains = {};
 };
 
 class OwnCluster {
@@ -54,6 +56,10 @@ class OwnCluster {
   std::string endpoint(std::size_t node) const { return "tcp://" + nodes_.at(node).address; }
   /// SIGKILL; returns when it is dead.
   void kill(std::size_t node);
+  /// Sends SIGSTOP. The node falls silent without closing its connections, as if its site had lost power.
+  void freeze(std::size_t node);
+  /// Empty if the nodes have no labels.
+  std::string domain_of(std::size_t node) const { return options_.domains.empty() ? "" : options_.domains.at(node); }
   /// Starts a killed node again, on the data that it has, and waits until it serves.
   void restart(std::size_t node);
   /// The node's index by what people call it ("n3"); nothing if there is none.

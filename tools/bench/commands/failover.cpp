@@ -6,6 +6,7 @@
 #include "client/print/options.hpp"
 #include "tools/bench/commands/commands.hpp"
 #include "tools/bench/report/figures.hpp"
+#include "tools/bench/runs/domains.hpp"
 
 namespace gavel::bench {
 namespace {
@@ -14,18 +15,21 @@ constexpr const char* kFailoverAbout =
     "Kill an auction's leader repeatedly, and measure the time until a new bid is acknowledged\n\n"
     "Examples:\n"
     "  gavel-bench failover                           50 failovers at half of peak throughput\n"
-    "  gavel-bench failover --runs 10 --rate 1000 -o json";
+    "  gavel-bench failover --runs 10 --rate 1000 -o json\n"
+    "  gavel-bench failover --domains 3 --lots 20     lose a whole site, with 70 ms between sites";
 
 double milliseconds(Duration duration) { return rounded(static_cast<double>(duration.count()) / 1e3); }
 
-cli::Section runs_section(const FailoverFigures& figures) {
+cli::Section runs_section(const FailoverFigures& figures, bool with_domains) {
   cli::Section section{
       "runs", {{"run", "RUN"}, {"killed", "KILLED"}, {"gap_ms", "GAP ms"}, {"silence_ms", "SILENCE ms"}}, {}, ""};
+  if (with_domains) section.columns.push_back({"slowest_ms", "SLOWEST ms"});
   for (std::size_t i = 0; i < figures.runs.size(); ++i)
     section.rows.push_back({{"run", i + 1},
                             {"killed", figures.runs[i].killed},
                             {"gap_ms", milliseconds(figures.runs[i].gap)},
-                            {"silence_ms", milliseconds(figures.runs[i].silence)}});
+                            {"silence_ms", milliseconds(figures.runs[i].silence)},
+                            {"slowest_ms", milliseconds(figures.runs[i].slowest)}});
   return section;
 }
 
@@ -54,9 +58,10 @@ cli::Exit failover(Context& context, const FailoverOptions& options) {
         cli::Exit::usage,
         "failover kills nodes, so it requires a temporary cluster; omit --node, --cluster and the beacon options");
   prepare_for_failover(context.target.own);
+  if (options.domains != 0) prepare_domains(context.target.own, options.domains);
   Target target(context.target);
   const auto figures = measure_failover(target, options, [&](const std::string& text) { context.say(text); });
-  context.show({runs_section(figures), summary_section(figures)});
+  context.show({runs_section(figures, options.domains != 0), summary_section(figures)});
   return figures.lost + figures.doubled == 0 ? cli::Exit::ok : cli::Exit::internal;
 }
 
@@ -75,9 +80,25 @@ void add_failover_command(args::Command& app, Context& context) {
   command->add_option("--lots", options->lots, "Bid in a sale of N lots (1 to 5000) instead of an auction")
       ->check(args::Range(1, 5000).description(""))
       ->type_name("N");
+  auto* domains =
+      command
+          ->add_option("--domains", options->domains,
+                       "Start two nodes in each of N failure domains (3 to 7), and freeze the leader's whole domain")
+          ->check(args::Range(3, 7).description(""))
+          ->type_name("N");
+  auto* delay = app.keep<std::string>();
+  command->add_option("--delay", *delay, "Delay each message between two domains by this long (default: 70ms)")
+      ->needs(domains)
+      ->type_name("TIME");
   add_cluster_options(*command, context, 5);
-  command->callback(
-      [&context, options] { context.action = [&context, options] { return failover(context, *options); }; });
+  for (args::Option* option : command->get_options())
+    if (option->check_lname("nodes")) domains->excludes(option);
+  command->callback([&context, options, delay] {
+    context.action = [&context, options, delay] {
+      if (!delay->empty()) options->delay = cli::duration_option("--delay", *delay);
+      return failover(context, *options);
+    };
+  });
 }
 
 }  // namespace gavel::bench

@@ -6,6 +6,7 @@
 
 #include "common/bus/clock.hpp"
 #include "tools/bench/figures/median.hpp"
+#include "tools/bench/runs/domains.hpp"
 
 namespace gavel::bench {
 namespace {
@@ -23,7 +24,8 @@ struct Acknowledged {
 
 class Failovers {
  public:
-  Failovers(Target& target, BidsRun& bids) : target_(target), bids_(bids), random_(1) {
+  Failovers(Target& target, BidsRun& bids, const FailoverOptions& options)
+      : target_(target), bids_(bids), options_(options), random_(1) {
     bids_.on_answer = [this](const Load::Answered& answered) { on_answer(answered); };
     bids_.on_beat = [this](TimePoint now) {
       if (now >= kill_at_) kill();
@@ -38,16 +40,16 @@ class Failovers {
 
   FailoverRun run(double rate) {
     present_ = {};
-    present_.killed = bids_.leader().name;
+    choose_victims();
     LoadOptions load;
     load.rate = rate;
     load.share = kShare;
-    load.warm_up = 300ms;
-    load.length = 1500ms;
+    load.warm_up = options_.domains == 0 ? 300ms : 2s;  // Opening a session takes several round trips.
+    load.length = options_.domains == 0 ? 1500ms : 4s;
     signalled_ = dead_ = first_ = kNever;
     last_ = kLongAgo;
     // At random, so that kills do not fall in step with the beats.
-    kill_at_ = bus::steady_now() + 600ms + random_.between(Duration(0), Duration(100'000));
+    kill_at_ = bus::steady_now() + load.warm_up + 300ms + random_.between(Duration(0), Duration(100'000));
     static_cast<void>(bids_.measure(load, kBidders));
     if (first_ == kNever)
       cli::fail_with(cli::Exit::no_quorum, "no bid was acknowledged after " + present_.killed + " died");
@@ -80,12 +82,24 @@ class Failovers {
   }
 
  private:
+  /// Chooses the leader, or all nodes of its failure domain.
+  void choose_victims() {
+    const OwnCluster& own = *target_.own();
+    present_.killed = bids_.leader().name;
+    const auto leader = own.find(present_.killed);
+    if (!leader) cli::fail_with(cli::Exit::internal, present_.killed + " is not a node of this cluster");
+    victims_ = {*leader};
+    if (options_.domains == 0) return;
+    present_.killed = own.domain_of(*leader);
+    for (std::size_t node = 0; node < own.size(); ++node)
+      if (node != *leader && own.domain_of(node) == present_.killed) victims_.push_back(node);
+  }
+
   void kill() {
     kill_at_ = kNever;
-    const auto node = target_.own()->find(present_.killed);
-    if (!node) cli::fail_with(cli::Exit::internal, present_.killed + " is not a node of this cluster");
     signalled_ = bus::steady_now();
-    target_.own()->kill(*node);
+    for (const std::size_t node : victims_)
+      options_.domains == 0 ? target_.own()->kill(node) : target_.own()->freeze(node);
     dead_ = bus::steady_now();
   }
 
@@ -94,6 +108,7 @@ class Failovers {
     if (signalled_ != kNever && last_ != kLongAgo)
       present_.silence = std::max(present_.silence, answered.answered - last_);
     last_ = answered.answered;
+    if (signalled_ != kNever) present_.slowest = std::max(present_.slowest, answered.answered - answered.intended);
     if (dead_ != kNever && answered.begun >= dead_) first_ = std::min(first_, answered.answered);
     remember(answered);
   }
@@ -107,12 +122,18 @@ class Failovers {
     acknowledged_.push_back({ordinal, outcome.session, outcome.number});
   }
 
-  /// Starts the dead one again, and waits until it has what the others have.
+  /// Restarts the victims, and waits until they have what the others have.
   void bring_back() {
+    if (options_.domains != 0)
+      for (const std::size_t node : victims_) target_.own()->kill(node);
     last_slot_ = cli::need(target_.cluster().mark({bids_.group(), {}, {}}));
-    const auto node = target_.own()->find(present_.killed);
-    target_.own()->restart(*node);
-    cli::Connection connection(target_.settings(), target_.own()->endpoint(*node));
+    for (const std::size_t node : victims_) target_.own()->restart(node);
+    for (const std::size_t node : victims_) wait_until_caught_up(node);
+    if (options_.domains != 0) delay_between_domains(target_, options_.delay);
+  }
+
+  void wait_until_caught_up(std::size_t node) {
+    cli::Connection connection(target_.settings(), target_.own()->endpoint(node));
     const TimePoint give_up = bus::steady_now() + kToCatchUp;
     while (!caught_up(connection)) {
       if (cli::interrupted()) cli::fail_with(cli::Exit::interrupted, "interrupted");
@@ -129,12 +150,16 @@ class Failovers {
     if (!report) return false;
     for (const auto& group : report->groups)
       if (group.group == bids_.group()) return group.leader && group.applied >= last_slot_;
-    return false;
+    // A node that shares the leader's domain need not have a replica.
+    const auto& members = bids_.sales().empty() ? bids_.auctions().front().members : bids_.sales().back().members;
+    return options_.domains != 0 && !std::ranges::binary_search(members, report->node);
   }
 
   Target& target_;
   BidsRun& bids_;
+  const FailoverOptions options_;
   Random random_;
+  std::vector<std::size_t> victims_;
   FailoverRun present_;
   std::vector<Acknowledged> acknowledged_;
   TimePoint kill_at_ = kNever, signalled_ = kNever, dead_ = kNever, first_ = kNever, last_ = kLongAgo;
@@ -177,9 +202,10 @@ FailoverFigures measure_failover(Target& target, const FailoverOptions& options,
   how.clients = kBidders;
   how.lots = options.lots;
   BidsRun bids(target, how);
+  if (options.domains != 0) delay_between_domains(target, options.delay);
   FailoverFigures figures;
   figures.rate = options.rate > 0 ? options.rate : highest_rate(bids) / 2;
-  Failovers failovers(target, bids);
+  Failovers failovers(target, bids, options);
   for (std::size_t i = 0; i < options.runs; ++i) {
     figures.runs.push_back(failovers.run(figures.rate));
     const FailoverRun& last = figures.runs.back();

@@ -15,6 +15,9 @@ struct FailoverOptions {
   /// Bids a second; 0: half of what there is at most.
   double rate = 0;
   std::size_t lots = 0;  ///< of a sale; 0: it is an auction
+  /// If not 0, the cluster has this many failure domains, and the leader's whole domain falls silent.
+  std::size_t domains = 0;
+  Duration delay = 70ms;  ///< Of each message between two domains, in one direction.
 };
 
 struct FailoverRun {
@@ -23,6 +26,8 @@ struct FailoverRun {
   Duration gap{};
   /// The longest time without any answer around it.
   Duration silence{};
+  /// The longest that any bid took, including those whose clients had to find another gateway.
+  Duration slowest{};
 };
 
 struct FailoverFigures {
