@@ -379,8 +379,10 @@ struct SetFaults {
   // Once, a moment after the answer:
   Duration freeze{};  ///< the node stands still for so long
   bool kill = false;  ///< it dies of SIGKILL
-  GAVEL_FIELDS(id, blocked, drop_percent, delay, sync_delay, freeze, kill);
-  static constexpr std::size_t fields_at(Level at) { return at < 2 ? 5 : 7; }
+  /// The nodes to which `delay` does not apply, such as those at the same site.
+  std::vector<Uid> undelayed = {};
+  GAVEL_FIELDS(id, blocked, drop_percent, delay, sync_delay, freeze, kill, undelayed);
+  static constexpr std::size_t fields_at(Level at) { return at < 2 ? 5 : at < 3 ? 7 : 8; }
 };
 /// What became of an operation: begun (its effect shows in the status), or refused for the reason given.
 struct Operated {

@@ -61,7 +61,9 @@ constexpr PermissionTable all_permissions() {
               sale::AskBidders, sale::AskCatalogue, sale::AskBook>("running a sale");
   table.allow<nodes, directory::SaleArchived, sale::Tick, sale::Charged, sale::Query>("an internal message");
 
-  table.allow<managers, directory::SetHouseRules>("changing the cluster settings");
+  table.allow<everybody, directory::AskPlacement>("reading");
+  table.allow<house, directory::SetSaleReplicas>("running a sale");
+  table.allow<managers, directory::SetHouseRules, directory::SetReplicas>("changing the cluster settings");
   table.allow<managers, desk::AddAccount, customers::SetRights, customers::AskAccounts>("managing accounts");
   table.allow<owners, desk::ResetPassword>("resetting a password");
 

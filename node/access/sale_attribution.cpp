@@ -88,11 +88,13 @@ void complete_for_level_3(Bytes& body, Level client, const directory::HouseRules
 void give_secret(Bytes& body, const Bytes& secret, const std::function<Bytes(BytesView)>& sign) {
   const auto command = wire::decode_any<directory::Command>(body);
   if (!command) return;
-  auto terms = sale::read_terms(std::get<directory::AddSale>(*command).terms);
+  auto add = std::get<directory::AddSale>(*command);
+  auto terms = sale::read_terms(add.terms);
   if (!terms) return;  // the directory says why
   terms->secret = secret;
   terms->endorsement = sign ? sign(sale::endorsed_words(terms->sale, sale::signer_for(secret))) : Bytes();
-  body = wire::encode_any(directory::Command{directory::AddSale{wire::encode(*terms)}});
+  add.terms = wire::encode(*terms);
+  body = wire::encode_any(directory::Command{std::move(add)});
 }
 
 }  // namespace gavel::access

@@ -25,6 +25,7 @@ struct NodeSetup {
   std::string data_directory;  ///< in which services may have files of their own; empty: they keep none
   std::string cluster = "gavel";
   std::string name;
+  std::string failure_domain;  ///< Empty if the node has no label.
   std::string version;
   Level level = kLevel;            ///< what its program can do
   ClusterId belongs_to;            ///< as the node learned in an earlier life; 0: of none

@@ -13,6 +13,7 @@
 #include "common/wire/key_messages.hpp"
 #include "common/wire/limits.hpp"
 #include "node/core/services.hpp"
+#include "node/host/round_trip.hpp"
 #include "node/process/descriptors.hpp"
 #include "node/process/disk/backup_file.hpp"
 #include "node/process/disk/card.hpp"
@@ -147,9 +148,12 @@ host::NodeSetup Runtime::setup() const {
   out.options.beat_slack = settings_.heartbeat / 20;
   out.options.suspicion = settings_.suspicion;
   out.options.hold_down = settings_.hold_down;
+  const Duration usual_round_trip = settings_.failure_domain.empty() ? Duration{} : host::kRoundTripBetweenDomains;
+  out.options = host::allowing_round_trip(out.options, settings_.round_trip.value_or(usual_round_trip));
   out.log_level = log_level_of(settings_.log_level).value_or(LogLevel::info);
   out.cluster = settings_.cluster;
   out.name = name_;
+  out.failure_domain = settings_.failure_domain;
   out.version = kVersion;
   out.self = {directory_.identity.uid(), directory_.identity.incarnation()};
   out.lives = directory_.life.took_part;

@@ -9,6 +9,8 @@ namespace gavel::cluster {
   X(seats_twice, "a node without a free slot is given a seat")                                               \
   X(staffs_draining, "a draining node is given seats")                                                       \
   X(shrinks_quietly, "a lost member is dropped although nobody can take its seat")                           \
+  X(crowds_a_domain, "one failure domain gets half of a group's replicas")                                   \
+  X(never_moves_back, "replicas do not move to a failure domain that has returned")                          \
   X(keeps_forerunner, "a node stays listed as up when a new one has come to its address")                    \
   X(forgets_sold, "a sold item counts as unsold, and is offered again")                                      \
   X(keeps_slots, "an auction that ends gives its slots back to nobody")                                      \

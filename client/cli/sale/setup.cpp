@@ -3,6 +3,7 @@
 #include "client/cli/sale/rows.hpp"
 #include "client/office/import/cell_values.hpp"
 #include "client/print/zones.hpp"
+#include "client/remote/placement.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/sale/terms.hpp"
 
@@ -59,7 +60,24 @@ void takes_terms(SaleCommand& command) {
       .takes("--disclosure MODE",
              "With full, anyone can read a lot's bids and reserve once it has ended, as public tenders require "
              "(default: private)")
-      .one_of({"private", "full"});
+      .one_of({"private", "full"})
+      .takes("--replicas N", "Number of replicas of this sale (default: as in gavel cluster settings)")
+      .one_of({"3", "5", "7", "default"});
+}
+
+std::uint32_t typed_replicas(const TypedWords& typed) {
+  return typed.has("--replicas") ? typed_right("--replicas", parse_replicas(typed["--replicas"])) : 0;
+}
+
+/// Changes only the metadata group, so the sale's terms and their revision stay as they are.
+void set_sale_replicas(Context& context, const TypedWords& typed) {
+  const std::string& id = typed["SALE"];
+  const std::uint32_t replicas = typed_replicas(typed);
+  need(set_replicas(context.cluster(), id, replicas));
+  const Row served_by = need(context.cluster().names()).of(need(context.cluster().sales(id)).at(0).members);
+  context.output().record({{"sale", id}, {"replicas", replicas == 0 ? Row() : Row(replicas)}, {"served_by", served_by}},
+                          "assigned the replicas of " + id + " to " + cell(served_by) +
+                              "\nfollow the change with: gavel cluster members " + id);
 }
 
 void add_sale(Context& context, const TypedWords& typed) {
@@ -72,7 +90,7 @@ void add_sale(Context& context, const TypedWords& typed) {
   terms.patience = 30s;
   terms = with_typed_terms(terms, typed);
   if (terms.zone.empty()) terms.zone = need(context.cluster().house_rules()).zone;
-  auto calls = need(SaleCalls::add(context.cluster(), terms));
+  auto calls = need(SaleCalls::add(context.cluster(), terms, typed_replicas(typed)));
   Row all = sale_row(need(calls.view())).row;
   all["served_by"] = need(context.cluster().names()).of(calls.listed().members);
   context.output().record(all, "added sale " + terms.sale + ", with replicas on " + cell(all["served_by"]) +
@@ -81,14 +99,16 @@ void add_sale(Context& context, const TypedWords& typed) {
 
 void set_sale(Context& context, const TypedWords& typed) {
   const auto changes = [](const auto& word) {
-    return !word.second.empty() && word.first != "SALE" && word.first != "--reason";
+    return !word.second.empty() && word.first != "SALE" && word.first != "--reason" && word.first != "--replicas";
   };
+  if (std::ranges::none_of(typed.words, changes) && typed.has("--replicas")) return set_sale_replicas(context, typed);
   if (std::ranges::none_of(typed.words, changes))
     fail_with(Exit::usage, "nothing to change. Pass at least one option; see gavel sale set --help");
   auto opened = open_sale(context, typed["SALE"]);
   if (typed.has("--title")) opened.view.terms.title = typed["--title"];
   need(opened.calls.tell(
       sale::SetTerms{with_typed_terms(opened.view.terms, typed), opened.view.revision, typed["--reason"]}));
+  if (typed.has("--replicas")) need(set_replicas(context.cluster(), opened.id(), typed_replicas(typed)));
   const Row all = sale_row(need(opened.calls.view())).row;
   context.output().record(
       all, as_lines(all, "title zone steps soft_close cap limit factor patience premium commission tax disclosure"));

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "common/wire/services/directory_records.hpp"
+#include "common/wire/services/placement.hpp"
 
 namespace gavel::directory {
 
@@ -26,7 +27,9 @@ struct RegisterNode {
   std::uint32_t slots = 1;
   std::string version;
   std::uint32_t room = 0;
-  GAVEL_FIELDS(uid, incarnation, name, endpoints, slots, version, room);
+  std::string domain = {};  ///< The node's failure domain. Empty if it has no label.
+  GAVEL_FIELDS(uid, incarnation, name, endpoints, slots, version, room, domain);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 7 : 8; }
 };
 /// What the directory's leader sees of a node's life; counts for the known incarnation only.
 struct NodeState {
@@ -136,8 +139,10 @@ struct SetHouseRules {
 struct AddSale {
   static constexpr std::uint64_t kKind = 144;
   static constexpr Level kSince = 2;
-  Bytes terms;  ///< an encoded sale::Terms
-  GAVEL_FIELDS(terms);
+  Bytes terms;                 ///< an encoded sale::Terms
+  std::uint32_t replicas = 0;  ///< As in SetSaleReplicas.
+  GAVEL_FIELDS(terms, replicas);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 1 : 2; }
 };
 /// Said by the host of the sale's leader until it is answered; said again, it changes nothing.
 struct SaleArchived {
@@ -146,16 +151,17 @@ struct SaleArchived {
   GroupId group;
   GAVEL_FIELDS(group);
 };
-using Command =
-    std::variant<RegisterNode, NodeState, LeaveNode, AddItem, StartAuction, AuctionClosed, AuctionLed, DrainNode,
-                 RemoveNode, RestoreAuction, OpenStanding, IdentifyCluster, SetHouseRules, AddSale, SaleArchived>;
+using Command = std::variant<RegisterNode, NodeState, LeaveNode, AddItem, StartAuction, AuctionClosed, AuctionLed,
+                             DrainNode, RemoveNode, RestoreAuction, OpenStanding, IdentifyCluster, SetHouseRules,
+                             AddSale, SaleArchived, SetReplicas, SetSaleReplicas>;
 
 /// What a client may ask for; everything else is for the nodes of the cluster to say.
 inline bool clients_may(const Command& command) {
   return std::holds_alternative<AddItem>(command) || std::holds_alternative<StartAuction>(command) ||
          std::holds_alternative<DrainNode>(command) || std::holds_alternative<RemoveNode>(command) ||
          std::holds_alternative<OpenStanding>(command) || std::holds_alternative<SetHouseRules>(command) ||
-         std::holds_alternative<AddSale>(command);
+         std::holds_alternative<AddSale>(command) || std::holds_alternative<SetReplicas>(command) ||
+         std::holds_alternative<SetSaleReplicas>(command);
 }
 
 // Replies to commands.
@@ -283,7 +289,8 @@ struct AskSales {
   std::string sale;  ///< empty: all
   GAVEL_FIELDS(sale);
 };
-using Question = std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding, AskHouseRules, AskSales>;
+using Question =
+    std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding, AskHouseRules, AskSales, AskPlacement>;
 
 /// Items or auctions in one answer.
 inline constexpr std::size_t kPage = 256;
@@ -321,7 +328,8 @@ struct Standing {
   std::vector<StandingGroup> groups;
   GAVEL_FIELDS(groups);
 };
-using Answer = std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing, HouseRulesNow, Sales>;
+using Answer =
+    std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing, HouseRulesNow, Sales, PlacementNow>;
 
 // Events, pushed to those who watch, in the order in which they came about.
 

@@ -68,6 +68,7 @@ Result<Settings> settled(const Typed& typed, const Sources& sources) {
   settings.suspicion = std::chrono::milliseconds(typed.suspicion_ms);
   settings.hold_down = std::chrono::milliseconds(typed.hold_down_ms);
   settings.replace_after = std::chrono::duration_cast<Duration>(std::chrono::duration<double>(typed.replace_after_s));
+  if (sources.contains("round-trip")) settings.round_trip = std::chrono::milliseconds(typed.round_trip_ms);
   settings.sync_delay = std::chrono::milliseconds(typed.sync_delay_ms);
   settings.retain_closed = std::chrono::seconds(typed.retain_closed_s);
   settings.durable = typed.durability == "fsync";

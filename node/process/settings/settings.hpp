@@ -28,6 +28,7 @@ struct Settings {
   std::string name;                  ///< empty: as before, or made from the uid
   std::string listen = "127.0.0.1";  ///< an address, a name or an interface, with a port or without
   std::string advertise;             ///< the same, told to others instead; empty: `listen`
+  std::string failure_domain;        ///< Empty if the node has no label.
   std::optional<std::uint16_t> priority;
   std::uint32_t slots = 16;
   std::string processors;     ///< to run on, as bus::parse_processors() takes them; empty: any
@@ -38,6 +39,7 @@ struct Settings {
   Duration suspicion = 300ms;
   Duration hold_down = 3s;
   Duration replace_after = 5s;
+  std::optional<Duration> round_trip;  ///< The longest between two nodes, if it was given.
   bool durable = true;
   std::vector<std::string> seeds;  ///< "host:port" as typed
   bool beacon = true;

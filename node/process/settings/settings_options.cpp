@@ -10,6 +10,7 @@
 #include "common/bus/processors.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/log_levels.hpp"
+#include "common/wire/services/placement.hpp"
 #include "node/process/node_name.hpp"
 
 namespace gavel::node {
@@ -22,6 +23,12 @@ std::string check_cluster(const std::string& name) {
 
 std::string check_name(const std::string& name) {
   return is_node_name(name) ? std::string() : "a node name must be 1 to 64 visible ASCII characters";
+}
+
+std::string check_domain(const std::string& name) {
+  if (directory::is_domain_name(name)) return {};
+  return "a failure domain must be 1 to " + std::to_string(directory::kMaxDomainName) +
+         " letters, digits, dots, dashes or underscores, such as eu-west-1a";
 }
 
 std::string check_address(const std::string& text) {
@@ -185,6 +192,13 @@ void declare_node(Declaration& on, Typed& typed) {
       ->check(check_told)
       ->type_name("ADDRESS");
   on.unset("same as --listen");
+  on.option("--failure-domain", s.failure_domain,
+            "Label the node with the site, zone or rack that it runs in. With three or more domains, every group "
+            "survives the loss of any one",
+            text, "GAVEL_FAILURE_DOMAIN")
+      ->check(check_domain)
+      ->type_name("NAME");
+  on.unset("none");
   on.option("--priority", s.priority,
             "Set the leader election priority; the highest wins. It is fixed at the first start", number,
             "GAVEL_PRIORITY")
@@ -239,6 +253,13 @@ void declare_timing(Declaration& on, Typed& typed) {
               "GAVEL_REPLACE_AFTER")
       ->check(args::Range(0.0, 86'400.0))
       ->check(is_a_number);
+  on.duration("--round-trip", typed.round_trip_ms,
+              "Let elections allow for this round-trip time between nodes (default: 150ms with --failure-domain, "
+              "otherwise 0; bare number: milliseconds)",
+              1ms, "GAVEL_ROUND_TRIP")
+      ->check(args::Range(0, 10'000))
+      ->default_str("");
+  on.unset("150 with failure-domain, otherwise 0");
 }
 
 void declare_disk(Declaration& on, Typed& typed) {

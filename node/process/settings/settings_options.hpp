@@ -20,6 +20,7 @@ struct Typed {
   std::int64_t heartbeat_ms = 60;
   std::int64_t suspicion_ms = 300;
   std::int64_t hold_down_ms = 3000;
+  std::int64_t round_trip_ms = 0;
   std::int64_t sync_delay_ms = 0;
   double replace_after_s = 5;
   std::int64_t retain_closed_s = 3600;
