@@ -30,16 +30,17 @@ struct Close {
 };
 using Connection = std::unique_ptr<sqlite3, Close>;
 
-Connection open(const std::string& path, int flags) {
+Connection open(const std::string& path, int flags, const char* vfs = nullptr) {
   sqlite3* connection = nullptr;
-  const bool opened = sqlite3_open_v2(path.c_str(), &connection, flags, nullptr) == SQLITE_OK;
+  const bool opened = sqlite3_open_v2(path.c_str(), &connection, flags, vfs) == SQLITE_OK;
   Connection owned(connection);
   return opened ? std::move(owned) : nullptr;
 }
 
 class Outgoing final : public order::StateCopy {
  public:
-  Outgoing(Connection from, std::string to) : from_(std::move(from)), path_(std::move(to)) {}
+  Outgoing(std::shared_ptr<PageChecksums> checksums, Connection from, std::string to)
+      : checksums_(std::move(checksums)), from_(std::move(from)), path_(std::move(to)) {}
   Outgoing(const Outgoing&) = delete;
   Outgoing& operator=(const Outgoing&) = delete;
   ~Outgoing() override {
@@ -55,16 +56,23 @@ class Outgoing final : public order::StateCopy {
   }
 
   // The transaction that `from_` has open shows it the same pages all the time, whatever is written meanwhile.
-  void make(const std::stop_token& stop) {
+  void make(const RowCheck& rows_match, const std::stop_token& stop) {
     const bool made = fill(stop);
     from_.reset();
-    if (made && measure(stop))
+    if (made && measure(stop) && passes(rows_match, stop))
       ready_ = true;
     else
       failed_ = true;
   }
 
  private:
+  // This runs after measure(), so the digest protects the copy from the moment of its verification.
+  bool passes(const RowCheck& rows_match, const std::stop_token& stop) {
+    const auto verified = verify_file(path_, rows_match, stop);
+    if (!verified && verified.error().code == ErrorCode::corrupt)
+      checksums_->report("its copy was rejected because " + verified.error().message);
+    return verified.has_value();
+  }
   bool measure(const std::stop_token& stop) {
     auto file = store::File::open_to_read(path_);
     if (!file) return false;
@@ -87,6 +95,7 @@ class Outgoing final : public order::StateCopy {
     return sqlite3_backup_finish(backup) == SQLITE_OK && result == SQLITE_DONE;
   }
 
+  std::shared_ptr<PageChecksums> checksums_;  ///< Of the source. Outlives its connection.
   Connection from_;
   std::string path_;
   store::File file_;
@@ -103,13 +112,15 @@ bool make_private(const std::string& path) {
   return store::File::open(path, true, nullptr).has_value();
 }
 
-std::shared_ptr<const order::StateCopy> copy_out(const std::string& from, std::string to, Worker& worker) {
-  auto connection = open(from, SQLITE_OPEN_READONLY);
+std::shared_ptr<const order::StateCopy> copy_out(const std::string& from, std::shared_ptr<PageChecksums> checksums,
+                                                 RowCheck rows_match, std::string to, Worker& worker) {
+  auto connection = open(from, SQLITE_OPEN_READONLY, checksums->vfs().c_str());
   const auto* const begin = "BEGIN; SELECT count(*) FROM sqlite_schema";
   if (!connection || sqlite3_exec(connection.get(), begin, nullptr, nullptr, nullptr) != SQLITE_OK) return nullptr;
   if (!make_private(to)) return nullptr;
-  auto copy = std::make_shared<Outgoing>(std::move(connection), std::move(to));
-  worker.give([copy](const std::stop_token& stop) { copy->make(stop); });
+  auto copy = std::make_shared<Outgoing>(std::move(checksums), std::move(connection), std::move(to));
+  worker.give(
+      [copy, rows_match = std::move(rows_match)](const std::stop_token& stop) { copy->make(rows_match, stop); });
   return copy;
 }
 
@@ -126,17 +137,24 @@ Result<Incoming> Incoming::create(std::string path) {
 
 bool Incoming::take(std::uint64_t offset, BytesView piece) {
   if (offset + piece.size() <= size_) return true;
-  if (offset != size_ || !shared_->file.write(offset, piece)) return false;
+  if (asked_ || offset != size_ || !shared_->file.write(offset, piece)) return false;
   size_ += piece.size();
   return true;
 }
 
-std::optional<Digest> Incoming::digest(Worker& worker) {
+std::optional<Digest> Incoming::digest(Worker& worker, const RowCheck& rows_match) {
   if (!std::exchange(asked_, true))
-    worker.give([shared = shared_, size = size_](const std::stop_token& stop) {
-      const auto digest = digest_of_file(shared->file, size, stop);
-      const auto directory = std::filesystem::path(shared->file.path()).parent_path().string();
-      if (digest && shared->file.sync() && store::sync_directory(directory)) shared->digest = digest->value;
+    worker.give([shared = shared_, size = size_, rows_match](const std::stop_token& stop) {
+      // The digest is taken last, so it also shows that the recorded pages are the ones that were sent.
+      auto checksums = std::make_shared<PageChecksums>();
+      const bool verified = verify_file(shared->file.path(), rows_match, stop, checksums.get()).has_value();
+      const auto digest = verified ? digest_of_file(shared->file, size, stop) : std::nullopt;
+      if (digest) shared->checksums = std::move(checksums);
+      // Closing this descriptor later would release the POSIX locks of the connection that opens the file.
+      auto file = std::move(shared->file);
+      const auto directory = std::filesystem::path(file.path()).parent_path().string();
+      if (digest && file.sync() && store::sync_directory(directory)) shared->digest = digest->value;
+      file = {};
       shared->done = true;
     });
   return shared_->done ? std::optional(Digest{shared_->digest}) : std::nullopt;

@@ -9,6 +9,8 @@
 #include <string>
 
 #include "common/base/result.hpp"
+#include "common/database/page_checksums.hpp"
+#include "common/database/verification.hpp"
 #include "common/database/worker.hpp"
 #include "common/order/state_file.hpp"
 #include "common/store/file.hpp"
@@ -19,8 +21,9 @@ namespace gavel::database {
 bool make_private(const std::string& path);
 
 /// Begins a copy of the last state of the database at `from` that was committed, into a file at `to`, which goes with
-/// the copy. Null if it cannot.
-std::shared_ptr<const order::StateCopy> copy_out(const std::string& from, std::string to, Worker& worker);
+/// the copy. Null if it cannot. A copy that fails verification is never offered, and is reported to `checksums`.
+std::shared_ptr<const order::StateCopy> copy_out(const std::string& from, std::shared_ptr<PageChecksums> checksums,
+                                                 RowCheck rows_match, std::string to, Worker& worker);
 
 /// A file that arrives in pieces.
 class Incoming {
@@ -30,11 +33,15 @@ class Incoming {
   /// False: the disk fails, or there is a gap before the piece. One that is there already is no harm.
   bool take(std::uint64_t offset, BytesView piece);
   /// Of all that came, once a power cut would not take it; 0: that cannot be. The first question sets `worker` on it.
-  std::optional<Digest> digest(Worker& worker);
+  /// A file that fails verification cannot be kept either.
+  std::optional<Digest> digest(Worker& worker, const RowCheck& rows_match);
+  /// The page checksums of the file. Null unless it has passed verification.
+  std::shared_ptr<PageChecksums> checksums() const { return shared_->done ? shared_->checksums : nullptr; }
 
  private:
   struct Shared {
     store::File file;
+    std::shared_ptr<PageChecksums> checksums;
     std::atomic<std::uint64_t> digest{0};  ///< 0 at the end: it cannot be kept
     std::atomic<bool> done = false;
   };

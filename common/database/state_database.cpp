@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "common/base/check.hpp"
-#include "common/wire/codec.hpp"
+#include "common/store/pacer.hpp"
 
 namespace gavel::database {
 namespace {
@@ -22,6 +22,11 @@ constexpr int kPagesBeforeCheckpoint = 8192;  // of 4 KiB
 constexpr int kMostPages = 262'144;           // 1 GiB: then it is better to wait for the disk than to fill it
 constexpr auto kQuick = std::chrono::milliseconds(10);
 constexpr auto kSoon = std::chrono::milliseconds(100);  // until the next transaction ends; little is written
+constexpr auto kIdle = std::chrono::seconds(1);
+constexpr std::uint64_t kLogHeader = 32;
+constexpr std::uint64_t kFrameHeader = 24;
+constexpr std::uint64_t kUsualLogBytes = std::uint64_t{40} << 20U;
+constexpr std::uint64_t kShrinkStep = std::uint64_t{16} << 20U;
 constexpr int kCacheKib = 64 << 10;
 constexpr int kWaitForOthers = 100;  // ms: for a program of the operator's that writes, which it should not
 constexpr const char* kPart = ".part";
@@ -38,38 +43,8 @@ constexpr const char* kTables = R"(
                               PRIMARY KEY (slot, number)) WITHOUT ROWID;
 )";
 
-struct KeptEvent {
-  Bytes body;
-  Bytes topic;
-  bool replaces = false;
-  GAVEL_FIELDS(body, topic, replaces);
-};
-struct KeptEvents {
-  std::vector<KeptEvent> events;
-  GAVEL_FIELDS(events);
-};
-
-Bytes packed(const Events& events) {
-  if (events.empty()) return {};
-  KeptEvents kept;
-  for (const auto& event : events) kept.events.push_back({event.body, event.topic, event.replaces});
-  return wire::encode(kept);
-}
-
-Events unpacked(BytesView bytes) {
-  Events events;
-  if (bytes.empty()) return events;
-  if (auto kept = wire::decode<KeptEvents>(bytes))
-    for (auto& event : kept->events) events.push_back({std::move(event.body), std::move(event.topic), event.replaces});
-  return events;
-}
-
 std::int64_t number_of(Digest digest) { return static_cast<std::int64_t>(digest.value); }
 std::int64_t number_of(Slot slot) { return static_cast<std::int64_t>(slot.value); }
-Place place_of(SQLite::Statement& row, int column) {
-  return {Slot{static_cast<std::uint64_t>(row.getColumn(column).getInt64())},
-          Digest{static_cast<std::uint64_t>(row.getColumn(column + 1).getInt64())}};
-}
 
 // Invariant: no commit resets the write-ahead log (WAL) while a checkpoint is running.
 //
@@ -81,34 +56,63 @@ Place place_of(SQLite::Statement& row, int column) {
 //    lock 0, without which a checkpoint cannot copy or mark any frame. The writer waits in neither case.
 // Automatic checkpoints are off, copies only read, and SQLite checkpoints on close only under an exclusive file lock.
 
+/// The frames in the WAL, and how many of them are in the database.
+struct Moved {
+  int frames = 0;
+  int moved = 0;
+};
+
 /// Checkpoints as much of the WAL as readers allow. The caller upholds the invariant above.
-bool move_into_database(sqlite3* database) {
-  const int result = sqlite3_wal_checkpoint_v2(database, nullptr, SQLITE_CHECKPOINT_PASSIVE, nullptr, nullptr);
-  return result == SQLITE_OK || result == SQLITE_BUSY || result == SQLITE_LOCKED;
+std::optional<Moved> move_into_database(sqlite3* database) {
+  Moved done;
+  const int result = sqlite3_wal_checkpoint_v2(database, nullptr, SQLITE_CHECKPOINT_PASSIVE, &done.frames, &done.moved);
+  if (result == SQLITE_OK || result == SQLITE_BUSY || result == SQLITE_LOCKED) return done;
+  return std::nullopt;
 }
 
 /// Checkpoints what was committed before this call, while the writer continues on another thread.
-bool move_beside_writer(SQLite::Database& checkpointer, SQLite::Database& reader) {
+std::optional<Moved> move_beside_writer(SQLite::Database& checkpointer, SQLite::Database& reader) {
   reader.exec("BEGIN; SELECT count(*) FROM sqlite_schema");
-  const bool moved = move_into_database(checkpointer.getHandle());
+  const auto moved = move_into_database(checkpointer.getHandle());
   reader.exec("COMMIT");
   return moved;
 }
 
-/// Checkpoints twice: the second pass copies the little that was written during the first. Returns the duration of the
-/// second pass, or nothing on failure.
-std::optional<std::chrono::nanoseconds> move_into_database(const std::string& path) {
+struct Checkpointed {
+  std::chrono::nanoseconds second_pass;
+  int moved = 0;
+  bool blocked = false;
+};
+
+/// Checkpoints twice: the second pass copies the little that was written during the first. Returns nothing on failure.
+std::optional<Checkpointed> move_into_database(const std::string& path, const PageChecksums& checksums) {
   try {
-    SQLite::Database checkpointer(path, SQLite::OPEN_READWRITE, kWaitForOthers);
-    SQLite::Database reader(path, SQLite::OPEN_READONLY, kWaitForOthers);
+    SQLite::Database checkpointer(path, SQLite::OPEN_READWRITE, kWaitForOthers, checksums.vfs());
+    SQLite::Database reader(path, SQLite::OPEN_READONLY, kWaitForOthers, checksums.vfs());
     // A connection that has read nothing yet knows of no write-ahead log, and would move nothing.
     checkpointer.exec("SELECT count(*) FROM sqlite_schema");
-    if (!move_beside_writer(checkpointer, reader)) return std::nullopt;
+    const auto first = move_beside_writer(checkpointer, reader);
     const auto begun = std::chrono::steady_clock::now();
-    if (!move_beside_writer(checkpointer, reader)) return std::nullopt;
-    return std::chrono::steady_clock::now() - begun;
+    const auto second = first ? move_beside_writer(checkpointer, reader) : std::nullopt;
+    if (!first || !second) return std::nullopt;
+    return Checkpointed{std::chrono::steady_clock::now() - begun, second->moved, second->moved < first->frames};
   } catch (const SQLite::Exception&) {
     return std::nullopt;
+  }
+}
+
+/// One pass over the database file and the WAL. It holds no transaction, so it does not block checkpoints.
+void scrub(const std::string& path, PageChecksums& checksums, store::Pacer& pacer, std::atomic<std::uint64_t>& total) {
+  try {
+    SQLite::Database connection(path, SQLite::OPEN_READONLY, kWaitForOthers, checksums.vfs());
+    connection.tryExec("SELECT count(*) FROM sqlite_schema");  // This opens the WAL.
+    for (std::uint64_t number = 0; !checksums.corrupt(); ++number) {
+      const auto bytes = checksums.scrub(connection.getHandle(), number);
+      total += bytes;
+      if (bytes == 0 || !pacer.spend(bytes)) return;
+    }
+  } catch (const SQLite::Exception&) {
+    return;  // The process may be out of descriptors. The next pass tries again.
   }
 }
 
@@ -125,8 +129,11 @@ std::optional<Place> place_in(const std::string& path) {
   return std::nullopt;
 }
 
-StateDatabase::StateDatabase(std::string directory, std::string name)
-    : temporary_(directory.empty()), directory_(std::move(directory)), name_(std::move(name)) {
+StateDatabase::StateDatabase(std::string directory, std::string name, DatabaseOptions options)
+    : temporary_(directory.empty()),
+      directory_(std::move(directory)),
+      name_(std::move(name)),
+      options_(std::move(options)) {
   if (temporary_) {
     directory_ = (fs::temp_directory_path() / "gavel-XXXXXX").string();
     if (::mkdtemp(directory_.data()) == nullptr) fail();
@@ -179,15 +186,19 @@ Result<void> StateDatabase::open(const Place& place) {
   checkpoints_ = std::make_shared<Checkpoints>();
   asked_ = 0;
   std::error_code ignored;
-  if (std::exchange(incoming_, std::nullopt))
+  rejected_.clear();
+  if (const auto incoming = std::exchange(incoming_, std::nullopt)) {
     fs::rename(path(incoming_number_, kPart), path(incoming_number_), ignored);
-  if (!find(place)) {
+    if (ignored || !open(incoming_number_, place, incoming->checksums())) close();
+  }
+  if (!database_ && !find(place)) {
     // A log that begins with a copy was written after the copy; only its name may have been lost.
     const auto next = newest() + 1;
     fs::rename(path(next, kPart), path(next), ignored);
     if (ignored && place != Place{}) fs::rename(backup_path(directory_, name_), path(next), ignored);
     if (!ignored && !open(next, place)) close();
   }
+  if (!database_ && place != Place{} && !rejected_.empty()) return gavel::fail(ErrorCode::corrupt, rejected_);
   if (!database_ && place != Place{})
     return gavel::fail("database " + path(std::max<std::uint64_t>(newest(), 1)) +
                        " is missing, corrupt or does not contain the state at log index " +
@@ -196,12 +207,13 @@ Result<void> StateDatabase::open(const Place& place) {
   fs::remove(backup_path(directory_, name_), ignored);
   for (auto number = newest(); number > number_; --number) remove(number);
   find_ = std::make_unique<SQLite::Statement>(
-      *database_, "SELECT digest, reply, events FROM gavel_answers WHERE slot = ? AND number = ?");
+      *database_, "SELECT slot, digest, number, reply, events FROM gavel_answers WHERE slot = ? AND number = ?");
   insert_ = std::make_unique<SQLite::Statement>(*database_, "INSERT INTO gavel_answers VALUES (?, ?, ?, ?, ?)");
   reach_ = std::make_unique<SQLite::Statement>(*database_, "UPDATE gavel_place SET slot = ?, digest = ? WHERE id = 1");
   place_ = place;
   opened_ = place.slot;
   in_slot_ = 0;
+  start_scrubbing();
   return {};
 }
 
@@ -223,29 +235,61 @@ void StateDatabase::create(std::uint64_t number) {
   if (!open(number, {})) throw SQLite::Exception("cannot open " + path(number));
 }
 
-bool StateDatabase::open(std::uint64_t number, const Place& place) {
+bool StateDatabase::open(std::uint64_t number, const Place& place, std::shared_ptr<PageChecksums> verified) {
+  const auto reject = [&](const Error& error) {
+    if (error.code == ErrorCode::corrupt && rejected_.empty())
+      rejected_ = "database " + path(number) + " is corrupt: " + error.message;
+    return false;
+  };
+  const bool needs_verification = verified == nullptr;
+  checksums_ = needs_verification ? std::make_shared<PageChecksums>() : std::move(verified);
   try {
-    database_ = std::make_unique<SQLite::Database>(path(number), SQLite::OPEN_READWRITE | SQLite::OPEN_NOMUTEX);
-    database_->setBusyTimeout(kWaitForOthers);
+    database_ = std::make_unique<SQLite::Database>(path(number), SQLite::OPEN_READWRITE | SQLite::OPEN_NOMUTEX,
+                                                   kWaitForOthers, checksums_->vfs());
     database_->exec("PRAGMA journal_mode=WAL");
     database_->exec("PRAGMA synchronous=NORMAL");
     database_->exec("PRAGMA wal_autocheckpoint=0");
     database_->exec("PRAGMA cache_size=-" + std::to_string(kCacheKib));
     number_ = number;
+    frame_bytes_ = kFrameHeader + static_cast<std::uint64_t>(database_->execAndGet("PRAGMA page_size").getInt64());
+    if (needs_verification) {
+      note_frames(checksums_->record(database_->getHandle()));
+      if (const auto reached = verify(*database_, options_.rows_match); !reached) return reject(reached.error());
+    }
     if (!holds(place)) return false;
-  } catch (const SQLite::Exception&) {
-    return false;  // a copy that had not arrived as a whole
+  } catch (const SQLite::Exception& error) {
+    return reject(error_of(error));
   }
+  std::error_code missing;
+  if (const auto size = fs::file_size(path(number, ".db-wal"), missing); !missing) log_bytes_ = size;
   // The last connection would do it when it ends, while everybody waits.
   sqlite3_db_config(database_->getHandle(), SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, nullptr);
   sqlite3_wal_hook(
       database_->getHandle(),
       [](void* self, sqlite3* /*connection*/, const char* /*name*/, int pages) {
         static_cast<StateDatabase*>(self)->pages_ = pages;
+        static_cast<StateDatabase*>(self)->note_frames(pages);
         return SQLITE_OK;
       },
       this);
   return true;
+}
+
+void StateDatabase::start_scrubbing() {
+  if (options_.scrub_interval <= Duration{}) return;
+  scrubber_ = std::jthread([this, file = path(number_), checksums = checksums_](const std::stop_token& stop) {
+    store::Pacer pacer(stop);
+    while (pacer.sleep(options_.scrub_interval)) scrub(file, *checksums, pacer, scrubbed_bytes_);
+  });
+}
+
+std::string StateDatabase::corruption() const {
+  return checksums_ && checksums_->corrupt() ? path(number_) + ": " + checksums_->corruption() : std::string();
+}
+
+Condition StateDatabase::condition() const {
+  const bool blocked = blocked_since_ && std::chrono::steady_clock::now() - *blocked_since_ >= options_.reader_patience;
+  return {path(number_), log_bytes_, blocked && !failed(), scrubbed_bytes_, database_ ? rejected_ : std::string()};
 }
 
 bool StateDatabase::holds(const Place& place) {
@@ -261,13 +305,17 @@ bool StateDatabase::holds(const Place& place) {
 }
 
 void StateDatabase::close() {
+  scrubber_ = {};
   find_.reset();
   insert_.reset();
   reach_.reset();
   database_.reset();
+  checksums_.reset();
   writing_ = false;
   forget_.reset();
-  pages_ = 0;
+  pages_ = frames_ = 0;
+  log_bytes_ = 0;
+  blocked_since_.reset();
 }
 
 std::optional<Outcome> StateDatabase::repeat(Slot slot) {
@@ -277,14 +325,10 @@ std::optional<Outcome> StateDatabase::repeat(Slot slot) {
   find_->reset();
   find_->bind(1, number_of(slot));
   find_->bind(2, static_cast<std::int64_t>(in_slot_));
-  if (!find_->executeStep())
+  auto known = find_->executeStep() ? outcome_of(*find_) : std::nullopt;
+  if (!known)
     throw SQLite::Exception(path(number_) + " has no stored response for log index " + std::to_string(slot.value));
-  const auto bytes = [&](int column) {
-    const auto value = find_->getColumn(column);
-    return Bytes(static_cast<const char*>(value.getBlob()), static_cast<std::size_t>(value.getBytes()));
-  };
-  place_.digest = Digest{static_cast<std::uint64_t>(find_->getColumn(0).getInt64())};
-  Outcome known{bytes(1), unpacked(bytes(2)), place_.digest};
+  place_.digest = known->digest;
   find_->reset();  // or it reads on, and keeps the write-ahead log from beginning anew
   return known;
 }
@@ -293,7 +337,7 @@ void StateDatabase::begin() {
   if (!std::exchange(writing_, true)) database_->exec("BEGIN IMMEDIATE");
 }
 
-void StateDatabase::note(Slot slot, const Outcome& outcome) {
+void StateDatabase::note(Slot slot, const Outcome& outcome, Level level) {
   GAVEL_CHECK(writing_ && slot == place_.slot, "a command's result is recorded in the transaction that applied it");
   place_.digest = outcome.digest;
   insert_->reset();
@@ -301,16 +345,17 @@ void StateDatabase::note(Slot slot, const Outcome& outcome) {
   insert_->bind(2, static_cast<std::int64_t>(in_slot_));
   insert_->bind(3, number_of(outcome.digest));
   insert_->bindNoCopy(4, outcome.reply.data(), static_cast<int>(outcome.reply.size()));
-  const auto events = packed(outcome.events);
+  const auto events = events_column(slot, in_slot_, outcome, level);
   insert_->bindNoCopy(5, events.data(), static_cast<int>(events.size()));
   insert_->exec();
 }
 
 void StateDatabase::settle() {
   if (checkpoints_->failed) fail();
-  if (!writing_ || failed_) return;
+  if (!database_ || failed()) return;
   try {
-    commit();
+    if (writing_) commit();
+    shrink_log();
   } catch (const SQLite::Exception&) {
     fail();
   }
@@ -350,17 +395,56 @@ void StateDatabase::cut_log() {
 // What was committed before lasts when the write-ahead log is synced. Readers may keep a checkpoint from moving it into
 // the database; the next one does.
 void StateDatabase::checkpoint() {
-  keeper_.give([path = path(number_), checkpoints = checkpoints_, mark = ++asked_](const std::stop_token& /*stop*/) {
+  keeper_.give([path = path(number_), checksums = checksums_, checkpoints = checkpoints_,
+                mark = ++asked_](const std::stop_token& /*stop*/) {
     auto log = store::File::open(path + "-wal", false, nullptr);
-    const auto took = log && log->sync() ? move_into_database(path) : std::nullopt;
-    if (!took) {
+    const auto result = log && log->sync() ? move_into_database(path, *checksums) : std::nullopt;
+    if (!result) {
       checkpoints->failed = true;
       return;
     }
-    checkpoints->quick = *took < kQuick;
+    checkpoints->quick = result->second_pass < kQuick;
+    checkpoints->moved = result->moved;
+    checkpoints->blocked = result->blocked;
     checkpoints->ended = std::chrono::steady_clock::now();
     checkpoints->done = mark;
   });
+}
+
+void StateDatabase::note_frames(int frames) {
+  if (frames < frames_) checkpoints_->moved = 0;
+  frames_ = frames;
+  log_bytes_ = std::max(log_bytes_, kLogHeader + static_cast<std::uint64_t>(frames) * frame_bytes_);
+}
+
+// A reader can make the write-ahead log grow without limit. This returns it to its usual size afterwards, even if no
+// more commands arrive. It runs between transactions.
+void StateDatabase::shrink_log() {
+  const auto now = std::chrono::steady_clock::now();
+  if (frames_ >= kPagesBeforeCheckpoint) {
+    log_large_at_ = now;
+    const auto copy = last_copy_.lock();
+    const bool own_reader = copy && !copy->extent() && !copy->failed();
+    if (!checkpoints_->blocked || own_reader)
+      blocked_since_.reset();
+    else if (!blocked_since_)
+      blocked_since_ = now;
+    if (!kept() || now - checkpoints_->ended.load() < kIdle) return;
+    if (checkpoints_->moved != frames_) return checkpoint();
+    database_->exec("PRAGMA user_version=0");  // The first commit after a complete checkpoint resets the log.
+    return;
+  }
+  blocked_since_.reset();
+  if (log_bytes_ <= kUsualLogBytes || now - log_large_at_ < kIdle) return;
+  // SQLite ignores the file beyond its last frame. Freeing gigabytes takes long, so each call frees only a part.
+  const auto used = kLogHeader + static_cast<std::uint64_t>(frames_) * frame_bytes_;
+  log_bytes_ = std::max({used, kUsualLogBytes, log_bytes_ - kShrinkStep});
+  sqlite3_file* log = nullptr;
+  sqlite3_file_control(database_->getHandle(), "main", SQLITE_FCNTL_JOURNAL_POINTER, static_cast<void*>(&log));
+  sqlite3_int64 size = 0;
+  if (log == nullptr || log->pMethods == nullptr || log->pMethods->xFileSize(log, &size) != SQLITE_OK) return;
+  log_bytes_ = std::min(log_bytes_, static_cast<std::uint64_t>(size));
+  log->pMethods->xTruncate(log, static_cast<sqlite3_int64>(log_bytes_));
 }
 
 void StateDatabase::keep() {
@@ -368,7 +452,7 @@ void StateDatabase::keep() {
   checkpoint();
 }
 
-bool StateDatabase::kept() const { return !failed_ && checkpoints_->done >= asked_; }
+bool StateDatabase::kept() const { return !failed() && checkpoints_->done >= asked_; }
 
 void StateDatabase::forget(Slot slot) {
   if (slot < opened_) return;  // the log begins with an older file still
@@ -378,9 +462,11 @@ void StateDatabase::forget(Slot slot) {
 
 std::shared_ptr<const order::StateCopy> StateDatabase::copy() {
   settle();
-  if (failed_ || place_.slot < held_) return nullptr;  // the file is ahead of the log
-  return copy_out(path(number_), (fs::path(directory_) / (name_ + kCopy + "." + std::to_string(++copies_))).string(),
-                  copier_);
+  if (!database_ || failed() || place_.slot < held_) return nullptr;  // the file is ahead of the log
+  const auto to = fs::path(directory_) / (name_ + kCopy + "." + std::to_string(++copies_));
+  auto copy = copy_out(path(number_), checksums_, options_.rows_match, to.string(), copier_);
+  last_copy_ = copy;
+  return copy;
 }
 
 void StateDatabase::receive(std::uint64_t offset, BytesView piece) {
@@ -394,7 +480,7 @@ void StateDatabase::receive(std::uint64_t offset, BytesView piece) {
 
 std::optional<Digest> StateDatabase::received() {
   if (!incoming_) return Digest{};
-  return incoming_->digest(copier_);
+  return incoming_->digest(copier_, options_.rows_match);
 }
 
 }  // namespace gavel::database

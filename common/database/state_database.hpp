@@ -12,31 +12,32 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <thread>
 
-#include "common/base/service_event.hpp"
+#include "common/base/time.hpp"
+#include "common/database/answers.hpp"
 #include "common/database/copies.hpp"
 #include "common/database/worker.hpp"
 #include "common/order/state_file.hpp"
-#include "common/wire/fields.hpp"
 
 namespace gavel::database {
-
-/// A state of the file, as a snapshot names it: after the last command of a slot. {0, 0}: nothing was applied yet.
-struct Place {
-  Slot slot;
-  Digest digest;
-  GAVEL_FIELDS(slot, digest);
-  bool operator==(const Place&) const = default;
-};
 
 /// Of the database in a file that nobody writes. Nothing: there is none in it.
 std::optional<Place> place_in(const std::string& path);
 
-/// What came of a command.
-struct Outcome {
-  Bytes reply;
-  Events events;
-  Digest digest;  ///< of the state after it
+struct DatabaseOptions {
+  RowCheck rows_match = {};
+  Duration scrub_interval{};       ///< The pause before each pass of the scrubber. 0 turns scrubbing off.
+  Duration reader_patience = 10s;  ///< A reader that blocks checkpoints for longer is reported.
+};
+
+/// What operators are told about a database.
+struct Condition {
+  std::string path;
+  std::uint64_t wal_bytes = 0;
+  bool wal_blocked = false;  ///< Another program's read transaction makes the write-ahead log grow.
+  std::uint64_t scrubbed_bytes = 0;
+  std::string rebuilt_because;  ///< The corruption that open() found and worked around, or an empty string.
 };
 
 /// What throws (SQLite::Exception) where it is read or written has failed; whoever catches that says so with fail().
@@ -45,7 +46,7 @@ class StateDatabase final : public order::StateFile {
   /// Its files are `<directory>/<name>.<number>.db`: one, and another for each copy that came from another replica,
   /// until the log begins with it for good.
   /// With an empty directory they stand in a temporary one, and go when this does.
-  StateDatabase(std::string directory, std::string name);
+  StateDatabase(std::string directory, std::string name, DatabaseOptions options = {});
   ~StateDatabase() override;
   /// Whatever there is of that name.
   static void remove_all(const std::string& directory, const std::string& name);
@@ -53,22 +54,28 @@ class StateDatabase final : public order::StateFile {
   static std::string backup_path(const std::string& directory, const std::string& name);
 
   /// Goes to that state, in the copy that was received or in a file that is there. Error: none holds it.
+  /// Verifies the whole file first, unless that was done when it was received.
   Result<void> open(const Place& place);
   /// Null until it is open.
   SQLite::Database* connection() { return database_.get(); }
   Place place() const { return place_; }
+  /// For further connections to the open file. Null until it is open.
+  const std::shared_ptr<PageChecksums>& checksums() const { return checksums_; }
+  Condition condition() const;
 
   /// The next command, in slot `slot`, is applied: what came of it before, if the file holds that.
   std::optional<Outcome> repeat(Slot slot);
   /// ... and otherwise this is what came of it.
-  void note(Slot slot, const Outcome& outcome);
+  void note(Slot slot, const Outcome& outcome, Level level = kLevel);
   /// Whoever writes does so between this and settle().
   void begin();
   /// Commits what was written. From here on nothing throws: the file has failed then.
   void settle();
   void fail() { failed_ = true; }
 
-  bool failed() const override { return failed_; }
+  bool failed() const override { return failed_ || (checksums_ && checksums_->corrupt()); }
+  std::string corruption() const override;
+  void discard() override { fail(); }
   void keep() override;
   bool kept() const override;
   void forget(Slot slot) override;
@@ -82,7 +89,9 @@ class StateDatabase final : public order::StateFile {
   std::uint64_t newest() const;
   /// The newest file that holds that state. False: there is none.
   bool find(const Place& place);
-  bool open(std::uint64_t number, const Place& place);
+  /// `verified` holds the checksums of a file that has passed verification already, and may be null.
+  bool open(std::uint64_t number, const Place& place, std::shared_ptr<PageChecksums> verified = nullptr);
+  void start_scrubbing();
   void create(std::uint64_t number);
   void close();
   bool holds(const Place& place);
@@ -90,11 +99,16 @@ class StateDatabase final : public order::StateFile {
   void commit();
   void checkpoint();
   void cut_log();
+  void shrink_log();
+  void note_frames(int frames);
 
   bool temporary_;
   std::string directory_;
   std::string name_;
-  std::uint64_t number_ = 0;  ///< of the file that is open
+  const DatabaseOptions options_;
+  std::uint64_t number_ = 0;                  ///< of the file that is open
+  std::shared_ptr<PageChecksums> checksums_;  ///< Outlives the connection.
+  std::string rejected_;                      ///< Why the last open() rejected a corrupt file, or an empty string.
   std::unique_ptr<SQLite::Database> database_;
   std::unique_ptr<SQLite::Statement> find_;
   std::unique_ptr<SQLite::Statement> insert_;
@@ -115,10 +129,20 @@ class StateDatabase final : public order::StateFile {
     // How the last one went.
     std::atomic<bool> quick = false;
     std::atomic<std::chrono::steady_clock::time_point> ended{};
+    std::atomic<int> moved = 0;         ///< The frames of the write-ahead log that are in the database.
+    std::atomic<bool> blocked = false;  ///< A reader kept it from moving the rest.
   };
   std::uint64_t asked_ = 0;  ///< checkpoints
   std::shared_ptr<Checkpoints> checkpoints_ = std::make_shared<Checkpoints>();
-  int pages_ = 0;  ///< that wait in the write-ahead log
+  int pages_ = 0;   ///< that wait in the write-ahead log
+  int frames_ = 0;  ///< The length of the write-ahead log after the last commit.
+  std::uint64_t frame_bytes_ = 0;
+  std::uint64_t log_bytes_ = 0;  ///< The size of its file, which SQLite never reduces.
+  std::chrono::steady_clock::time_point log_large_at_;
+  std::optional<std::chrono::steady_clock::time_point> blocked_since_;
+  std::weak_ptr<const order::StateCopy> last_copy_;
+  std::atomic<std::uint64_t> scrubbed_bytes_ = 0;
+  std::jthread scrubber_;
   Worker copier_;  ///< apart, for a copy may take minutes, and the log waits for checkpoints
   Worker keeper_;
 };

@@ -58,6 +58,8 @@ class Applier {
   Digest digest() const;
   /// The digests at the last few multiples of the digest interval.
   const std::map<Slot, Digest>& marks() const { return marks_; }
+  /// Adds the current digest to marks(). `slot` is the last one that was applied.
+  void mark(Slot slot) { keep(marks_, slot); }
   /// The digests after the last few slots that hold a mark request.
   const std::map<Slot, Digest>& asked_marks() const { return asked_marks_; }
 

@@ -1,6 +1,7 @@
 #include "common/order/commitment.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "common/order/mistakes.hpp"
 
@@ -76,6 +77,11 @@ void Commitment::apply(Slot slot) {
   auto own = core_.applier.apply(slot, entry, core_.setup.self, view ? &*view : nullptr, core_.out->events);
   if (lost_file()) return;
   core_.commit = slot;
+  // Every replica sees the same timestamps, so all of them choose the same entries.
+  const auto period_of = [this](Slot at) {
+    return core_.log.stamp_at(at).micros / core_.options.digest_period.count();
+  };
+  if (compares_by_time() && period_of(slot) != period_of(slot.prev())) core_.applier.mark(slot);
   if (core_.narrates_slots) core_.say(NoteKind::committed, "commits log index " + print(slot));
   for (auto& batch : own) core_.publisher.applied(std::move(batch), core_.now.at, core_.out->answers);
 }
@@ -85,36 +91,67 @@ bool Commitment::lost_file() {
   if (file == nullptr || !file->failed()) return false;
   core_.diverged = true;
   const bool alone = core_.config().voters == std::vector{core_.self()};
-  core_.say(NoteKind::diverged, "cannot read or write its database file after log index " + print(core_.commit) +
-                                    " and has stopped serving" +
+  const auto corruption = file->corruption();
+  const auto problem =
+      corruption.empty() ? "cannot read or write its database file" : "has found corruption (" + corruption + ")";
+  core_.say(NoteKind::diverged, problem + " after log index " + print(core_.commit) + " and has stopped serving" +
                                     (alone ? ". It is the only voter: repair the disk, then restart the node"
                                            : " until it has fetched the state from another replica"));
   return true;
 }
 
-void Commitment::compare(const wire::Ack& ack) {
-  if (!ack.digest_slot) return;
+bool Commitment::compares_by_time() const {
+  return core_.options.digest_period > Duration{} && core_.applier.level() >= 3;
+}
+
+void Commitment::mark_if_idle() {
+  if (!compares_by_time() || core_.log.blank() || core_.diverged || broken(Mistake::idle_uncompared)) return;
+  if (std::exchange(idle_at_, core_.commit) != core_.commit) idle_since_ = core_.now.at;
+  if (core_.now.at - idle_since_ < core_.options.digest_period) return;
+  if (core_.commit && !core_.applier.marks().contains(core_.commit)) core_.applier.mark(core_.commit);
+}
+
+bool Commitment::compare(const wire::Ack& ack) {
+  if (!ack.digest_slot) return false;
   const auto mine = core_.applier.marks().find(ack.digest_slot);
-  if (mine == core_.applier.marks().end() || core_.diverged) return;
-  if (mine->second == ack.digest) return;
-  // They disagree. A digest that a majority of the voters shares is right, if it is not mine.
-  std::size_t against = 0;
+  if (mine == core_.applier.marks().end() || core_.diverged) return false;
+  const bool same = mine->second == ack.digest;
+  if (same && !core_.disputed) return false;
+
+  std::size_t agreeing = core_.is_voter() ? 1 : 0;
+  std::size_t against = 0;  // The voters that share the peer's digest.
+  std::size_t awaited = 0;  // The live voters that have not sent a digest of this index.
   for (const auto voter : core_.config().voters) {
     const auto* peer = core_.peers.find(voter);
-    if (voter != core_.self() && peer != nullptr && peer->ack.digest_slot == ack.digest_slot &&
-        peer->ack.digest == ack.digest)
+    if (voter == core_.self() || peer == nullptr) continue;
+    if (peer->ack.digest_slot != ack.digest_slot)
+      awaited += core_.peers.hears(voter, core_.now.at) ? 1U : 0U;
+    else if (peer->ack.digest == mine->second)
+      ++agreeing;
+    else if (peer->ack.digest == ack.digest)
       ++against;
   }
-  if (!is_majority(against, core_.config())) {
-    if (against == 0 || core_.config().voters.size() != 2 || disputed_ == ack.digest_slot) return;
-    disputed_ = ack.digest_slot;  // of two, nobody can say who is wrong
-    core_.say(NoteKind::diverged, "its state differs from the only other voter's at log index " +
-                                      print(ack.digest_slot) + ": one of the two replicas is corrupt");
-    return;
+  if (is_majority(agreeing, core_.config())) core_.disputed = false;
+  if (same) return false;
+  // While voters are down, two that agree outvote one that stands alone: two replicas do not fail in the same way.
+  const bool alone = awaited == 0 && agreeing <= 1 && against >= 2;
+  if (!is_majority(against, core_.config()) && !alone) {
+    if (against == 0 || against < agreeing || awaited > 0 || std::exchange(core_.disputed, true)) return false;
+    core_.say(NoteKind::diverged,
+              core_.config().voters.size() == 2
+                  ? "its state differs from the only other voter's at log index " + print(ack.digest_slot) +
+                        ": one of the two replicas is corrupt"
+                  : "its state differs from another voter's at log index " + print(ack.digest_slot) +
+                        ", and too few replicas agree to tell which is corrupt; start the replicas that are down");
+    return false;
   }
+  if (broken(Mistake::serves_diverged)) return false;
   core_.diverged = true;
+  core_.disputed = false;
+  if (auto* const file = core_.applier.file()) file->discard();
   core_.say(NoteKind::diverged, "its state differs from the majority's at log index " + print(ack.digest_slot) +
                                     "; it has stopped serving until it has fetched the state from another replica");
+  return true;
 }
 
 }  // namespace gavel::order

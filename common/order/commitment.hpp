@@ -17,8 +17,10 @@ class Commitment {
   bool advance(Slot hinted);
   /// Makes a snapshot if one is due.
   void compact();
-  /// A peer's digest came: is this replica in the minority of a disagreement?
-  void compare(const wire::Ack& ack);
+  /// Compares a peer's digest with this replica's. Returns true if that shows this replica to have diverged.
+  bool compare(const wire::Ack& ack);
+  /// Records a digest once the group has been idle for Options::digest_period. Idle replicas are at the same index.
+  void mark_if_idle();
 
  private:
   Slot counted();
@@ -26,10 +28,12 @@ class Commitment {
   bool lost_file();
   bool snapshot_due() const;
   void apply(Slot slot);
+  bool compares_by_time() const;
 
   Core& core_;
   std::vector<Slot> acked_;  // scratch
-  Slot disputed_;            // the last digest slot at which this member and its only companion disagree
+  Slot idle_at_;
+  TimePoint idle_since_ = kLongAgo;
 };
 
 }  // namespace gavel::order

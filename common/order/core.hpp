@@ -85,6 +85,7 @@ struct Core {
 
   std::string unsaid;     ///< what was wrong when it started, until it can be said
   bool diverged = false;  ///< the applied state differs from the majority's; it is not served
+  bool disputed = false;  ///< Replicas have different digests, and too few agree to tell which of them is right.
   Alarm beat{alarms};     ///< the next one is due
   Rest rest{options};
   TimePoint fetch_not_before = kLongAgo;

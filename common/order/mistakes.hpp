@@ -55,7 +55,9 @@ namespace gavel::order {
   X(heeds_nobody, "a node that starts again takes part whatever the others know of its past")            \
   X(heeds_copies, "the word of a node on an old copy lets another one in")                               \
   X(last_life_only, "only the last life counts: a copy passes once it has started often enough")         \
-  X(ends_for_anybody, "a node that serves ends on the word of one who hears no leader")
+  X(ends_for_anybody, "a node that serves ends on the word of one who hears no leader")                  \
+  X(serves_diverged, "a replica whose digest differs from the majority's keeps serving")                 \
+  X(idle_uncompared, "the replicas of an idle group do not compare their digests")
 
 enum class Mistake {
 #define X(name, text) name,

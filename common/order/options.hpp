@@ -71,6 +71,9 @@ struct Options {
 
   // -- under a heavy load (§3.3)
   std::size_t bytes_worth_a_round = 24U << 10U;  ///< so many gather no longer, if only one more entry is under way then
+
+  // -- digests of slow and idle groups (§8)
+  Duration digest_period{};  ///< From level 3 on, replicas also compare digests this often. 0 turns that off.
 };
 
 }  // namespace gavel::order

@@ -162,7 +162,8 @@ struct Replica::Parts {
   void on_ack(Uid from, const wire::Ack& ack) {
     core.highest_round = std::max(core.highest_round, ack.term.round);
     core.peers.ack(from, ack);
-    commitment.compare(ack);  // repeated ones too: this member may have applied that slot meanwhile
+    // Repeated acks count too: this member may have applied that slot meanwhile.
+    if (commitment.compare(ack)) transfer.stop_serving();
     leadership.on_ack();
   }
 
@@ -204,6 +205,7 @@ struct Replica::Parts {
   void on_time() {
     transfer.on_time();
     follower.watch_for_stall();
+    commitment.mark_if_idle();
     announcer.on_time();
     election->on_time();
     leadership.on_time();
@@ -366,7 +368,20 @@ Uid Replica::leader(TimePoint at) const {
 }
 
 bool Replica::retakes_state() const { return parts_->core.diverged; }
+bool Replica::disputed() const { return parts_->core.disputed; }
 bool Replica::accepts_requests() const { return !parts_->core.diverged && !parts_->core.publisher.full(); }
+
+std::vector<Persist> Replica::durable_state() const {
+  const auto& core = parts_->core;
+  std::vector<Persist> writes;
+  Journal journal(!core.observer());
+  if (core.promised) journal.promise(core.promised, writes);
+  if (core.log.blank()) return writes;
+  journal.snapshot(core.log.base(), core.log.snapshot(), false, false, writes);
+  for (auto slot = core.log.base().next(); slot <= core.log.last(); ++slot)
+    journal.append(slot, core.log.at(slot), writes);
+  return writes;
+}
 
 const char* Replica::overfull() const {
   const auto& core = parts_->core;

@@ -118,6 +118,11 @@ class Replica {
   bool accepts_requests() const;
   /// Its state differed from the others', or its file failed: it serves nothing until it has the state again.
   bool retakes_state() const;
+  /// Its digest differs from another voter's, and too few replicas agree to tell which is right.
+  bool disputed() const;
+  /// The writes that replace everything that the disk holds of this replica: its promise, snapshot and entries. Their
+  /// tickets mean nothing, and they must become durable together.
+  std::vector<Persist> durable_state() const;
   /// Every bounded queue within its bound (invariant 10); empty, or the name of one that is not.
   const char* overfull() const;
 

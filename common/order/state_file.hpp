@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <string>
 
 #include "common/base/bytes.hpp"
 #include "common/base/digest.hpp"
@@ -37,6 +38,10 @@ class StateFile {
 
   /// It can be read or written no more: nothing that was applied since counts, and the state is taken from others.
   virtual bool failed() const = 0;
+  /// Describes the corruption that made the file fail. Empty if it has not failed, or failed for another reason.
+  virtual std::string corruption() const { return {}; }
+  /// Makes the file fail, because the state in it differs from that of the other replicas.
+  virtual void discard() {}
   /// Begins to make everything that was applied so far outlive a power cut, and returns at once.
   virtual void keep() = 0;
   /// Whether what keep() began is done.

@@ -18,6 +18,8 @@ class Transfer {
   /// Sends the first piece of the present snapshot; nothing while the file that belongs to it is being copied.
   void offer(Uid to, bool recovery);
   void on_fetch(Uid from, const wire::SnapshotFetch& fetch);
+  /// Drops the snapshot and the copy that are being sent.
+  void stop_serving();
 
   // ---- receiver
   struct Whole {
@@ -36,7 +38,6 @@ class Transfer {
   /// Sees that what is served is the log's present snapshot, or a state from which the log goes on. False: not yet.
   bool prepare();
   bool prepare_copy(StateFile& file);
-  void stop_serving();
   void send_piece(Uid to, std::uint64_t offset, bool recovery);
   void ask_next();
   /// Nothing while the file is not safe yet: then the last piece is asked for once more.

@@ -5,10 +5,12 @@
 #include <algorithm>
 #include <filesystem>
 #include <system_error>
+#include <tuple>
 #include <utility>
 
 #include "common/base/check.hpp"
 #include "common/store/archives.hpp"
+#include "common/store/scrubber.hpp"
 
 namespace gavel::store {
 namespace {
@@ -98,6 +100,7 @@ Result<void> DurableStore::write(std::span<const Operation> operations) {
   if (failure_) return tl::unexpected(*failure_);
   GAVEL_CHECK(mark_, "store: a store is recovered before it is written to");
   GAVEL_CHECK(!round_, "store: a round ends before the next is written");
+  if (scrubber_) corrupt_segment_ = scrubber_->corrupt_segment();
   written_.insert(written_.end(), operations.begin(), operations.end());
   return {};
 }
@@ -215,6 +218,7 @@ Result<void> DurableStore::end_round() {
   written_bytes_ += bytes + (round.opens_segment ? kBlock : 0);
   ++log_.round;
   if (auto marked = mark_->write(log_.head(), log_.end, log_.round); !marked) return marked;
+  if (scrubber_) scrubber_->advance({round.floor, log_.head(), log_.end});
   recycle(round.floor);
   if (spares_are_made()) collect_spares();
   if (log_.spare.empty() && round.opens_segment && log_.live.begin()->first == floor())
@@ -225,6 +229,7 @@ Result<void> DurableStore::end_round() {
 /// Whether something older than the head is to be carried to it: the log is over its bound, or a trifle makes it grow.
 bool DurableStore::carries(std::uint64_t floor) const {
   if (floor >= log_.head()) return false;
+  if (floor <= corrupt_segment_) return true;
   const bool outgrows = options_.ready_bytes != 0 && log_bytes() + options_.segment_bytes >= options_.ready_bytes;
   if (outgrows && index_.live_bytes(floor) <= options_.carry_bytes / 2) return true;
   return log_bytes() > std::max(options_.log_bytes, 3 * index_.live_bytes());
@@ -257,11 +262,17 @@ Result<void> DurableStore::read_live(const Segment& segment, std::span<const Ext
                                      std::vector<Carried>& out) {
   const auto begin = extents.front().offset;
   const auto bytes = segment.file.read_once(begin, extents.back().offset + extents.back().size - begin);
-  if (!bytes) return tl::unexpected(bytes.error());
+  if (!bytes && !scrubber_) return tl::unexpected(bytes.error());
+  const BytesView read = bytes ? BytesView(*bytes) : BytesView();
   for (const auto& extent : extents) {
     if (extent.size == 0) continue;
-    auto record = parse_record(BytesView(*bytes).substr(std::min<std::size_t>(extent.offset - begin, bytes->size())));
-    if (!record || record->header.checksum != extent.checksum)
+    auto record = parse_record(read.substr(std::min<std::size_t>(extent.offset - begin, read.size())));
+    const bool intact = record && record->header.checksum == extent.checksum;
+    if (!intact && scrubber_) {  // The record stays live until the node has written it again.
+      scrubber_->report(segment.header.segment, segment.file.path(), extent.offset);
+      continue;
+    }
+    if (!intact)
       return damaged(segment.file.path() + ": corrupt at offset " + std::to_string(extent.offset) +
                      ": records that are still needed cannot be read");
     record->header.carried = true;
@@ -273,7 +284,7 @@ Result<void> DurableStore::read_live(const Segment& segment, std::span<const Ext
 
 bool DurableStore::head_has_room(std::uint64_t body) const {
   const auto head = log_.head();
-  return head != 0 && log_.end + round_up_to_block(kHeaderBytes + body) <= log_.live.at(head).capacity;
+  return head > corrupt_segment_ && log_.end + round_up_to_block(kHeaderBytes + body) <= log_.live.at(head).capacity;
 }
 
 /// Bytes of a segment that is to begin with a frame of `body` bytes.
@@ -367,12 +378,35 @@ void DurableStore::recycle(std::uint64_t floor) {
 Result<void> DurableStore::idle() {
   if (failure_) return tl::unexpected(*failure_);
   GAVEL_CHECK(mark_, "store: a store is recovered before it is idle");
+  if (auto left = leave_corrupt_segments(); !left) return failure_ ? left : stop(left.error(), Condition::failed);
   if (auto synced = mark_->sync(); !synced) return stop(synced.error(), Condition::failed);
   if (auto dropped = drop_surplus(); !dropped) return stop(dropped.error(), Condition::failed);
   if (log_.spare.empty()) make_spares(1);
   if (log_.spare.empty() || spares_are_made()) collect_spares();
   if (log_.head() != 0) make_spares(spares_missing());
   return {};
+}
+
+/// Only a later round moves the floor past the segments that a round has freed. An idle store writes empty rounds for
+/// that, which also carry forward the intact records that are left there.
+Result<void> DurableStore::leave_corrupt_segments() {
+  constexpr int kMostRounds = 64;
+  for (int i = 0; scrubber_ && written_.empty() && i < kMostRounds; ++i) {
+    corrupt_segment_ = scrubber_->corrupt_segment();
+    if (corrupt_segment_ == 0) break;
+    const auto before = std::tuple(log_.head(), floor(), index_.live_bytes(floor()));
+    if (auto begun = begin_round(); !begun) return begun;
+    if (auto written = write_round(); !written) return written;
+    if (before == std::tuple(log_.head(), floor(), index_.live_bytes(floor()))) break;
+  }
+  return {};
+}
+
+std::shared_ptr<const LogScrubber> DurableStore::start_scrubbing(std::chrono::microseconds interval) {
+  GAVEL_CHECK(mark_ && !scrubber_, "store: scrubbing starts once, after recovery");
+  const auto first = log_.live.empty() ? 0 : log_.live.begin()->first;
+  scrubber_ = std::make_shared<LogScrubber>(directory_, LogScrubber::Range{first, log_.head(), log_.end}, interval);
+  return scrubber_;
 }
 
 /// Files that are not of the common size, and more of them than the log may need again.

@@ -50,6 +50,7 @@ class DurableStore final : public LogStore {
   Condition condition() const override { return condition_; }
   std::uint64_t written_bytes() const override { return written_bytes_; }
   std::vector<std::string> take_notes() override;
+  std::shared_ptr<const LogScrubber> start_scrubbing(std::chrono::microseconds interval) override;
 
   /// Bytes of the segments in use, and of those that are ready to be recycled.
   std::uint64_t log_bytes() const;
@@ -96,6 +97,7 @@ class DurableStore final : public LogStore {
   void add(const RecordHeader& record, const Rope& bytes);
   void recycle(std::uint64_t floor);
   Result<void> drop_surplus();
+  Result<void> leave_corrupt_segments();
   tl::unexpected<Error> damaged(std::string message);
   Result<void> stop(Error error, Condition condition);
 
@@ -113,7 +115,9 @@ class DurableStore final : public LogStore {
   FrameBuilder frame_;
   std::optional<Round> round_;  // begun, and not durable yet
   DirectBuffer direct_;
-  std::stop_source awaited_;                          // one of them will do
+  std::shared_ptr<LogScrubber> scrubber_;
+  std::uint64_t corrupt_segment_ = 0;  // The floor must move past this segment. It is fixed during a round.
+  std::stop_source awaited_;           // one of them will do
   std::future<std::vector<Result<Segment>>> making_;  // the next spares, while others are written
 };
 

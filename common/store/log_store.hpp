@@ -5,8 +5,10 @@
 // but only from its end.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -71,6 +73,8 @@ struct DirectWrite {
   std::uint64_t offset = 0;
 };
 
+class LogScrubber;
+
 class LogStore {
  public:
   virtual ~LogStore() = default;
@@ -100,6 +104,9 @@ class LogStore {
   virtual std::uint64_t written_bytes() const { return 0; }
   /// What the operator should know (a torn write that was cut, for one), in order; each is returned once.
   virtual std::vector<std::string> take_notes() { return {}; }
+  /// Starts to scrub the log in the background. Call it at most once, after recover(). When the scrubber reports
+  /// corruption, the caller must write the state of every group again, in one write(). Null if there is no disk.
+  virtual std::shared_ptr<const LogScrubber> start_scrubbing(std::chrono::microseconds /*interval*/) { return {}; }
 };
 
 }  // namespace gavel::store

@@ -18,6 +18,7 @@ struct MachineSetup {
   /// The node's data directory, shared with everything else there: a file's name has the group's number in it. Empty:
   /// nothing is to be kept on the disk, as by who observes a group, only reads a state, or is simulated.
   std::string directory;
+  Duration scrub_interval{};  ///< The pause between two passes that verify such a file. 0 turns them off.
 };
 
 class Catalogue {

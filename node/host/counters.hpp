@@ -21,6 +21,23 @@ namespace gavel::host {
 inline constexpr std::size_t kNoteKinds = static_cast<std::size_t>(order::NoteKind::storage_failed) + 1;
 inline constexpr std::size_t kAnswerStatuses = static_cast<std::size_t>(wire::AnswerStatus::needs_log_in) + 1;
 
+/// What the metrics report about corruption and databases. IntegrityWatch keeps it current.
+struct IntegrityCounts {
+  struct Database {
+    std::string path;
+    std::uint64_t wal_bytes = 0;
+    bool wal_blocked = false;
+    std::uint64_t scrubbed_bytes = 0;
+  };
+  std::map<GroupId, Database> databases;
+  std::uint64_t replica_corruptions = 0;
+  std::uint64_t replica_repairs = 0;
+  std::uint64_t log_corruptions = 0;
+  std::uint64_t log_repairs = 0;
+  std::uint64_t database_bytes_scrubbed = 0;
+  std::uint64_t log_bytes_scrubbed = 0;
+};
+
 /// What the metrics tell besides: what the core said (by kind), how commands were judged, how long commits and commands
 /// took. To count costs a few increments.
 struct MetricCounts {
@@ -36,6 +53,7 @@ struct MetricCounts {
   std::array<std::uint64_t, kAnswerStatuses> commands{};  ///< of clients that were submitted here, by status
   Histogram command;                                      ///< from the client's frame to the answer; status ok only
   Histogram commit;                                       ///< of slots that a leader appended here, until committed
+  IntegrityCounts integrity;
 
   void count(const order::Note& note) { ++notes[static_cast<std::size_t>(note.kind)]; }
   void count(const order::Unicast& unicast);

@@ -34,11 +34,23 @@ concept DatabaseService = std::constructible_from<S, SQLite::Database&> &&
 /// What the files of a group's database are called, in the data directory.
 inline std::string database_name(GroupId group) { return "group-" + std::to_string(group.value); }
 
+/// A database::RowCheck for the service's tables.
 template <DatabaseService S>
-class DatabaseMachineOf final : public ServiceMachine {
+bool rows_match(SQLite::Database& database) {
+  const S service(database);
+  return service.digest() == service.count_digest();
+}
+
+class DatabaseMachine : public ServiceMachine {
+ public:
+  virtual database::Condition condition() const = 0;
+};
+
+template <DatabaseService S>
+class DatabaseMachineOf final : public DatabaseMachine {
  public:
   DatabaseMachineOf(ServiceKind kind, const MachineSetup& setup)
-      : kind_(kind), state_(setup.directory, database_name(setup.group)) {}
+      : kind_(kind), state_(setup.directory, database_name(setup.group), {rows_match<S>, setup.scrub_interval}) {}
   ~DatabaseMachineOf() override { state_.settle(); }
 
   std::uint16_t kind() const override { return static_cast<std::uint16_t>(kind_); }
@@ -55,7 +67,7 @@ class DatabaseMachineOf final : public ServiceMachine {
       outcome.reply = service_->apply({c.slot, c.time, c.session, c.number, c.level}, command, events);
       outcome.events = events;
       outcome.digest = service_->digest();
-      state_.note(c.slot, outcome);
+      state_.note(c.slot, outcome, c.level);
       return std::move(outcome.reply);
     } catch (const SQLite::Exception&) {
       state_.fail();
@@ -86,6 +98,7 @@ class DatabaseMachineOf final : public ServiceMachine {
   void write_out() const override { state_.settle(); }
   order::StateFile* file() override { return &state_; }
   bool keeps_file() const override { return true; }
+  database::Condition condition() const override { return state_.condition(); }
 
   bool has_state() const override { return service_.has_value() && !state_.failed(); }
   std::optional<WallTime> next_deadline() const override {
@@ -116,7 +129,8 @@ class DatabaseMachineOf final : public ServiceMachine {
     };
     state_.settle();
     const auto& file = state_.connection()->getFilename();
-    return wire::encode_any(rows::Answer(row_count_.ask(std::get<rows::AskRows>(*ask), file, read)));
+    return wire::encode_any(
+        rows::Answer(row_count_.ask(std::get<rows::AskRows>(*ask), file, state_.checksums(), read)));
   }
 
   ServiceKind kind_;

@@ -284,10 +284,11 @@ void Replicas::narrate(Hosted& hosted, NodeEffects& effects) {
   for (auto& note : scratch_.notes) {
     counters_.metrics.count(note);
     if (note.kind == order::NoteKind::snapshot_installed) hosted.history.restart(hosted.replica->base());
-    if (note.kind == order::NoteKind::diverged)
-      effects.alarms.push_back(
-          {wire::finding::kReplicaDiverged,
-           "group " + print(hosted.group) + ": this node's replica is corrupt or cannot be stored: " + note.text});
+    if (note.kind == order::NoteKind::diverged) {
+      hosted.fault = note.text;
+      if (hosted.replica->retakes_state()) ++counters_.metrics.integrity.replica_corruptions;
+    }
+    hosted.repaired = hosted.repaired || note.kind == order::NoteKind::repaired;
     effects.notes.push_back({hosted.group, note.kind, std::move(note.text), hosted.replica->promised()});
   }
 }
@@ -312,6 +313,13 @@ void Replicas::on_storage_failed(Now now, NodeEffects& effects) {
   awaited_.clear();
   for (auto& [group, hosted] : hosted_)
     if (!hosted.observer) step(now, hosted, order::StorageFailed{}, effects);
+}
+
+// These writes follow all earlier ones in the same queue, and the store makes them durable in one round.
+void Replicas::rewrite_log(NodeEffects& effects) {
+  if (storage_failed_) return;
+  for (const auto& [group, hosted] : hosted_)
+    for (const auto& persist : hosted.replica->durable_state()) write(hosting::operation_for(group, persist), effects);
 }
 
 void Replicas::set_draining(Now now, bool draining, NodeEffects& effects) {

@@ -39,8 +39,12 @@ struct Hosted {
   CommitTimes times = {};
   TimePoint deadline = kNever;  ///< as of its last step
   bool rests = false;           ///< the same
+  std::string fault = {};       ///< What the replica last reported about corruption, until that is resolved.
+  bool repaired = false;        ///< It has replaced its state since then.
 
   const ServiceMachine& machine() const { return static_cast<const ServiceMachine&>(replica->machine()); }
+  /// Whether its state may be read or copied: it has one, and that state is not known to be corrupt.
+  bool serves() const { return !replica->blank() && !replica->retakes_state() && machine().has_state(); }
 };
 
 /// It leads, and has applied everything that was committed before it did.
@@ -93,6 +97,8 @@ class Replicas {
   void beat_along(Now now, NodeEffects& effects);
   void on_durable(Now now, DiskTicket upto, NodeEffects& effects);
   void on_storage_failed(Now now, NodeEffects& effects);
+  /// Writes the promise, snapshot and entries of every replica again, to replace a corrupt part of the log.
+  void rewrite_log(NodeEffects& effects);
   bool storage_failed() const { return storage_failed_; }
   /// They hand over what they lead, and lead no more; those that start later neither.
   void set_draining(Now now, bool draining, NodeEffects& effects);

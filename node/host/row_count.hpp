@@ -9,6 +9,7 @@
 #include <string>
 #include <utility>
 
+#include "common/database/page_checksums.hpp"
 #include "common/database/worker.hpp"
 #include "common/wire/shop/rows.hpp"
 
@@ -24,7 +25,9 @@ class RowCount {
   using Read = std::function<rows::RowsNow(SQLite::Database& database)>;
 
   /// What is known of the count with that number; begins it if nobody has asked for it yet.
-  rows::RowsNow ask(const rows::AskRows& ask, const std::string& file, Read read);
+  /// Rows that do not match their digest are reported to `checksums`, which makes the replica repair itself.
+  rows::RowsNow ask(const rows::AskRows& ask, const std::string& file,
+                    std::shared_ptr<database::PageChecksums> checksums, Read read);
 
  private:
   struct Running;

@@ -71,6 +71,7 @@ Result<Settings> settled(const Typed& typed, const Sources& sources) {
   if (sources.contains("round-trip")) settings.round_trip = std::chrono::milliseconds(typed.round_trip_ms);
   settings.sync_delay = std::chrono::milliseconds(typed.sync_delay_ms);
   settings.retain_closed = std::chrono::seconds(typed.retain_closed_s);
+  settings.scrub_interval = std::chrono::seconds(typed.scrub_interval_s);
   settings.durable = typed.durability == "fsync";
   settings.rejoin_if_damaged = typed.if_damaged == "rejoin";
   const char* identity = typed.leave_cluster.data();

@@ -54,6 +54,7 @@ struct Settings {
   bool allow_restore = false;
   Duration sync_delay{};  ///< a fault to inject: a slow disk
   Duration retain_closed = 1h;
+  Duration scrub_interval = 60s;
 };
 
 /// The settings, or the code to end with at once: 0 after --help, --version or --check-config, 2 for usage (the reason

@@ -275,6 +275,11 @@ void declare_disk(Declaration& on, Typed& typed) {
             "GAVEL_IF_DAMAGED")
       ->check(args::IsMember({"rejoin", "stop"}))
       ->capture_default_str();
+  on.duration("--scrub-interval", typed.scrub_interval_s,
+              "Pause this long between background checks of the log and the databases; 0 turns them off (bare number: "
+              "seconds)",
+              1s, "GAVEL_SCRUB_INTERVAL")
+      ->check(args::Range(0, 366 * 86'400));
   on.duration("--retain-closed", typed.retain_closed_s,
               "Keep the logs of the 32 most recently closed auctions for this long (bare number: seconds)", 1s,
               "GAVEL_RETAIN_CLOSED")

@@ -24,6 +24,7 @@ struct Typed {
   std::int64_t sync_delay_ms = 0;
   double replace_after_s = 5;
   std::int64_t retain_closed_s = 3600;
+  std::int64_t scrub_interval_s = 60;
   std::string durability = "fsync";
   std::string if_damaged = "rejoin";
   std::string leave_cluster;

@@ -1,0 +1,106 @@
+#include "node/host/integrity_watch.hpp"
+
+#include "common/base/print.hpp"
+#include "common/store/scrubber.hpp"
+#include "common/wire/finding_codes.hpp"
+#include "node/host/database_machine.hpp"
+#include "node/host/node_setup.hpp"
+
+namespace gavel::host {
+namespace {
+
+constexpr Duration kRepairReportedFor = 1h;
+
+NodeNote warning(const std::string& text, const char* code) { return {{}, {}, wire::with_code(text, code), {}, true}; }
+
+std::string blocked_wal_text(const IntegrityCounts::Database& database) {
+  return "the write-ahead log of " + database.path + " has grown to " + std::to_string(database.wal_bytes >> 20U) +
+         " MiB because another program, such as sqlite3, keeps a read transaction open. Find it with `fuser " +
+         database.path + "` and close it. The file then shrinks by itself";
+}
+
+}  // namespace
+
+void IntegrityWatch::run(Now now, NodeEffects& effects) {
+  for (const auto& [group, hosted] : replicas_.in_upkeep()) {
+    watch_replica(now, hosted, effects);
+    watch_database(now, hosted, effects);
+  }
+  watch_log(now, effects);
+  std::erase_if(counts_.databases, [this](const auto& entry) { return replicas_.find(entry.first) == nullptr; });
+  std::erase_if(repairs_, [&](const auto& entry) { return now.at - entry.second.at > kRepairReportedFor; });
+}
+
+void IntegrityWatch::watch_replica(Now now, const Hosted& hosted, NodeEffects& effects) {
+  if (hosted.fault.empty() || hosted.replica->retakes_state() || hosted.replica->disputed()) return;
+  auto& changed = *replicas_.find(hosted.group);
+  changed.fault.clear();
+  if (std::exchange(changed.repaired, false))
+    note_repair(now, hosted.group,
+                "the replica of " + label_of(hosted.group) + " was corrupt and has been replaced with a verified copy",
+                effects);
+}
+
+void IntegrityWatch::watch_database(Now now, const Hosted& hosted, NodeEffects& effects) {
+  if (!hosted.machine().keeps_file()) return;
+  const auto* machine = dynamic_cast<const DatabaseMachine*>(hosted.machine().inner());
+  if (machine == nullptr) return;
+  const auto condition = machine->condition();
+  auto& known = counts_.databases[hosted.group];
+  const bool was_blocked = known.wal_blocked;
+  if (condition.scrubbed_bytes > known.scrubbed_bytes)
+    counts_.database_bytes_scrubbed += condition.scrubbed_bytes - known.scrubbed_bytes;
+  known = {condition.path, condition.wal_bytes, condition.wal_blocked, condition.scrubbed_bytes};
+  if (known.wal_blocked && !was_blocked)
+    effects.notes.push_back(warning(blocked_wal_text(known), wire::finding::kWalLarge));
+  if (!known.wal_blocked && was_blocked)
+    effects.notes.push_back({{}, {}, "no reader blocks the write-ahead log of " + known.path + " any more"});
+  if (condition.rebuilt_because.empty() || !rebuilt_.insert(hosted.life).second) return;
+  ++counts_.replica_corruptions;
+  note_repair(now, hosted.group, condition.rebuilt_because + ". The node has rebuilt the database from its log",
+              effects);
+}
+
+void IntegrityWatch::watch_log(Now now, NodeEffects& effects) {
+  if (!setup_.log_scrubber) return;
+  const auto status = setup_.log_scrubber->status();
+  counts_.log_bytes_scrubbed = status.scrubbed_bytes;
+  if (std::exchange(counts_.log_corruptions, status.corruptions) != status.corruptions) {
+    log_corruption_ = status.corruption;
+    effects.notes.push_back(
+        warning(log_corruption_ + "; rewriting the log from memory", wire::finding::kReplicaCorrupt));
+    replicas_.rewrite_log(effects);
+  } else if (status.corrupt_segment == 0 && !log_corruption_.empty()) {
+    note_repair(now, {}, "the log has been rewritten because " + std::exchange(log_corruption_, {}), effects);
+  }
+}
+
+void IntegrityWatch::note_repair(Now now, GroupId group, const std::string& text, NodeEffects& effects) {
+  ++(group ? counts_.replica_repairs : counts_.log_repairs);
+  repairs_[group] = {now.at, text + ". No data was lost. Check this node's disk and memory"};
+  effects.notes.push_back(warning(repairs_[group].text, wire::finding::kCorruptionRepaired));
+}
+
+std::string IntegrityWatch::label_of(GroupId group) const {
+  const auto name = name_of_(group);
+  return name.empty() ? "group " + print(group) : name;
+}
+
+void IntegrityWatch::add_alarms(std::vector<wire::Alarm>& alarms) const {
+  for (const auto& [group, hosted] : replicas_.all()) {
+    const bool stopped = hosted.replica->retakes_state();
+    if (hosted.fault.empty() || !(stopped || hosted.replica->disputed())) continue;
+    alarms.push_back({stopped ? wire::finding::kReplicaCorrupt : wire::finding::kReplicaDiverged,
+                      "the replica of " + label_of(group) + " is corrupt or cannot be stored: " + hosted.fault,
+                      name_of_(group)});
+  }
+  if (!log_corruption_.empty())
+    alarms.push_back({wire::finding::kReplicaCorrupt,
+                      log_corruption_ + ". The node is rewriting its log from memory; do not restart it meanwhile"});
+  for (const auto& [group, database] : counts_.databases)
+    if (database.wal_blocked) alarms.push_back({wire::finding::kWalLarge, blocked_wal_text(database), name_of_(group)});
+  for (const auto& [group, repair] : repairs_)
+    alarms.push_back({wire::finding::kCorruptionRepaired, repair.text, group ? name_of_(group) : std::string(), true});
+}
+
+}  // namespace gavel::host
