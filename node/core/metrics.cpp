@@ -10,6 +10,7 @@
 #include "common/base/print.hpp"
 #include "common/wire/describe.hpp"
 #include "common/wire/sale/messages.hpp"
+#include "node/core/integrity_metrics.hpp"
 #include "node/core/services.hpp"
 #include "node/host/exposition.hpp"
 
@@ -288,6 +289,7 @@ std::string metrics(const Node& node, Now now, const Surroundings& around) {
   for (const auto& [code, count] : alarms) out.sample(count, {{"code", code}});
   write_groups(out, node, now);
   write_order(out, node.counters().metrics);
+  write_integrity(out, node);
   write_clients(out, node, overview, around);
   write_queues(out, node.queues(), around);
   write_traffic(out, node.counters(), around);

@@ -247,6 +247,7 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
     replicas.step_all(now, order::SetLoad{load_told}, effects);
   }
   replicas.share_memory(now, effects);
+  integrity_watch.run(now, effects);
   for (const auto& [group, hosted] : replicas.in_upkeep()) {
     hosted.machine().write_out();
     if (hosted.replica->outlived())

@@ -17,6 +17,7 @@
 #include "node/host/faults.hpp"
 #include "node/host/group_restore.hpp"
 #include "node/host/group_standstills.hpp"
+#include "node/host/integrity_watch.hpp"
 #include "node/host/leader_tasks.hpp"
 #include "node/host/node_deaths.hpp"
 #include "node/host/outboxes.hpp"
@@ -91,6 +92,7 @@ struct Node::Parts {
   Counters counters;
   Replicas replicas;
   RestWatch rest_watch{setup, replicas};
+  IntegrityWatch integrity_watch{setup, replicas, counters, [this](GroupId group) { return name_of(group); }};
   Mesh mesh;
   ClusterClock clock;
   RestartCheck restart_check;

@@ -492,7 +492,7 @@ void Gateway::answer_locally(Now now, BytesView routing_id, const Client& client
   const auto without_state = [&] {
     decline(now, routing_id, client, call.group, declined(call, wire::AnswerStatus::busy, kNoStateYet, kJoining));
   };
-  if (hosted.replica->blank() || !hosted.machine().has_state()) return without_state();
+  if (!hosted.serves()) return without_state();
   if (call.group == kDirectoryGroup && is_only_learning(now))
     return answer(routing_id, declined(call, wire::AnswerStatus::busy, not_joined(now), kJoining));
   wire::Answer message;

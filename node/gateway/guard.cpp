@@ -251,7 +251,7 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   if (depends_on_sale(kind, call.body) && sale_of(state, call.group) &&
       placement_.reach(now, call.group, effects) == host::Placement::Reach::here) {
     const auto& hosted = *replicas_.find(call.group);
-    if (hosted.replica->blank() || !hosted.machine().has_state())
+    if (!hosted.serves())
       return wait(call, "this node has not received the sale's state yet. Check the sale's quorum with gavel health");
     if (hosted.replica->level() >= 3) access::complete_for_level_3(call.body, client.level, state.rules);
     author.name_in_room = [&machine = hosted.machine(), log_in = sender.log_in](const chat::Speaker& who) {

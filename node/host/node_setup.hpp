@@ -11,6 +11,7 @@
 #include "common/base/time.hpp"
 #include "common/order/options.hpp"
 #include "common/order/replica.hpp"
+#include "common/store/log_store.hpp"
 #include "common/wire/archive.hpp"
 #include "common/wire/client_messages.hpp"
 #include "common/wire/log_levels.hpp"
@@ -78,8 +79,12 @@ struct NodeSetup {
   bool key_required = false;       ///< otherwise everybody operates
   std::uint32_t client_rate = 0;   ///< calls a second of a client that is no operator; 0: any number
 
+  Duration scrub_interval{};  ///< The pause between two passes that verify a database. 0 turns them off.
+  /// Null if the log is not scrubbed.
+  std::shared_ptr<const store::LogScrubber> log_scrubber;
+
   /// For the machine of a group that this node keeps.
-  MachineSetup machine_of(GroupId group) const { return {group, data_directory}; }
+  MachineSetup machine_of(GroupId group) const { return {group, data_directory, scrub_interval}; }
 };
 
 }  // namespace gavel::host

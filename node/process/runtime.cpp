@@ -150,6 +150,9 @@ host::NodeSetup Runtime::setup() const {
   out.options.hold_down = settings_.hold_down;
   const Duration usual_round_trip = settings_.failure_domain.empty() ? Duration{} : host::kRoundTripBetweenDomains;
   out.options = host::allowing_round_trip(out.options, settings_.round_trip.value_or(usual_round_trip));
+  out.options.digest_period = 1s;
+  out.scrub_interval = settings_.scrub_interval;
+  if (out.scrub_interval > Duration{}) out.log_scrubber = directory_.store->start_scrubbing(out.scrub_interval);
   out.log_level = log_level_of(settings_.log_level).value_or(LogLevel::info);
   out.cluster = settings_.cluster;
   out.name = name_;
