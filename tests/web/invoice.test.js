@@ -1,6 +1,6 @@
 // An invoice keeps its name through restores.
 import assert from 'node:assert/strict';
-import { nameOf } from '../../client/web/pages/results/invoice.js';
+import { nameOf } from '../../client/web/pages/account/invoice.js';
 
 const terms = { sale: 'winter' };
 const names = (restores, numbers) => numbers.map(number => nameOf({ terms, restores }, number));

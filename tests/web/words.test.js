@@ -1,14 +1,50 @@
-// Each sentence of the pages is there in German, and an amount is read as its writer means it, or not at all.
+// Each sentence of the pages is in every language file, and an amount is read as its writer means it, or not at all.
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import german from '../../client/web/pages/all/german.js';
 import { root } from './house.js';
 
 const pages = `${root}client/web/pages`;
-const used = readdirSync(pages).filter(page => page !== 'house').flatMap(page => readdirSync(`${pages}/${page}`).flatMap(file =>
-  [...String(readFileSync(`${pages}/${page}/${file}`)).matchAll(file.endsWith('.html') ? /(?:>|aria-label="|placeholder=")([^<>"]+)/g : /\bt\('([^']+)'/g)]));
-assert.deepEqual(Object.keys(german).sort(), [...new Set(used.map(([, words]) => words.trim()).filter(words => words.length > 1))].sort());
-for (const pair of Object.entries(german)) assert.deepEqual(...pair.map(words => words.match(/\{\d\}/g)?.sort()));
+const read = file => String(readFileSync(file));
+const inHtml = html => [...html.replace(/\{\{\w+\}\}/g, '').matchAll(/(?:>|aria-label="|placeholder=")([^<>"]+)/g)];
+const inPages = readdirSync(pages).filter(page => !['house', 'languages'].includes(page)).flatMap(page => readdirSync(`${pages}/${page}`).flatMap(file =>
+  file.endsWith('.html') ? inHtml(read(`${pages}/${page}/${file}`)) : [...read(`${pages}/${page}/${file}`).matchAll(/\bt\('([^']+)'/g)]));
+// The server names the details of a lot. The page has its own places for the maker and the condition.
+const lotFields = ['Category', 'Fair market value'];
+for (const label of lotFields) assert.ok(read(`${root}client/office/lot_fields.cpp`).includes(`"${label}"`), label);
+const used = new Set([...inPages.map(([, words]) => words.trim()).filter(words => words.length > 1), ...lotFields]);
+const languages = readdirSync(`${pages}/languages`).map(file => file.replace('.js', ''));
+assert.ok(languages.includes('de'));
+for (const language of languages) {
+  const { default: translations } = await import(`${pages}/languages/${language}.js`);
+  const [missing, unused] = [[...used].filter(words => !(words in translations)), Object.keys(translations).filter(words => !used.has(words))];
+  assert.deepEqual({ missing, unused }, { missing: [], unused: [] }, `languages/${language}.js`);
+  for (const pair of Object.entries(translations)) assert.deepEqual(...pair.map(words => words.match(/\{\d\}/g)?.sort()));
+}
+
+globalThis.document = { getElementById: () => ({ textContent: JSON.stringify({ base: '', house: {}, languages }) }) };
+function wordsIn(...preferred) {
+  Object.defineProperty(globalThis, 'navigator', { value: { languages: preferred }, configurable: true });
+  return import(`${pages}/all/words.js?${preferred}`);
+}
+
+// Formats follow the first locale, and words follow the first language that the site has.
+const spaced = text => text.replace(/\s/g, ' ');
+for (const [preferred, words, amount, range] of [
+  [['fr-FR'], 'Log in', '1 234,50 €', '800–1 200 €'],
+  [['fr-FR', 'de'], 'Anmelden', '1 234,50 €', '800–1 200 €'],
+  [['en-US', 'de'], 'Log in', '€1,234.50', '€800–1,200'],
+]) {
+  const { money, moneyRange, t } = await wordsIn(...preferred);
+  assert.deepEqual([t('Log in'), money({ minor: 123450, currency: 'EUR' }), moneyRange(80000, { minor: 120000, currency: 'EUR' })].map(spaced), [words, amount, range]);
+}
+const { countdown } = await wordsIn('en-GB');
+assert.deepEqual([-5, 59000, 60000, 8040000, 180000000].map(countdown), ['0 s', '59 s', '1 min 0 s', '2 h 14 min', '2 d 2 h']);
+
+// The bid field suggests an amount in the visitor's format, so every locale must read its own format back.
+for (const locale of ['ar-EG', 'fa-IR', 'bn-BD', 'mr-IN', 'he-IL', 'de-CH', 'fr-FR', 'es-ES', 'pt-BR', 'sv-SE', 'ja-JP']) {
+  const { bareAmount, readAmount } = await wordsIn(locale);
+  for (const minor of [100, 130000, 123456789]) assert.equal(readAmount(bareAmount({ minor, currency: 'EUR' }), 'EUR'), minor, locale);
+}
 
 // Where the pages know a refusal by the cluster's words.
 const sources = ['node/access/permissions.cpp', 'node/gateway/guard.cpp', 'node/sale/billing.cpp', 'node/sale/sale_service.cpp'].map(file => readFileSync(root + file)).join();
@@ -23,8 +59,7 @@ const amounts = {
   'de-DE': { '1.200': 120000, '1,200': NaN, '1 200,50 €': 120050, '12.50': 1250, '25,-': 2500, '12€50': NaN, '0.500': NaN, '99999999999999999': NaN },
 };
 for (const [language, cases] of Object.entries(amounts)) {
-  Object.defineProperty(globalThis, 'navigator', { value: { languages: ['fr', language] }, configurable: true });
-  const { money, readAmount } = await import(`${pages}/all/words.js?${language}`);
+  const { money, readAmount } = await wordsIn(language);
   for (const [typed, minor] of Object.entries(cases)) assert.equal(readAmount(typed, 'EUR'), minor, `${typed} in ${language}`);
   for (const [typed, code] of [['$5', 'USD'], ['5 kr', 'SEK'], ['Fr. 5', 'CHF'], ['HK$5', 'HKD'], ['$5', 'NZD'], ['₹5', 'INR']]) assert.equal(readAmount(typed, code), 500, typed);
   const currencies = String(readFileSync(`${root}common/base/money.cpp`)).match(/kCodesByExponent\{([^}]+)\}/)[1].split(',')

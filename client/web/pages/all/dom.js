@@ -45,6 +45,18 @@ export const svg = (tag, attributes, ...children) => fill(set(document.createEle
 /** @param {string} name @param {Child} label @param {() => unknown} onclick */
 export const button = (name, label, onclick) => set(el(name, label), { type: 'button', onclick });
 
+export const link = (/** @type {string} */ name, /** @type {Child} */ label, /** @type {string} */ href) => set(el(name, label), { href });
+
+/**
+ * Makes `wanted` the children of the list, and moves as few as possible, so that the focused one keeps its focus.
+ * @param {Element} list @param {Element[]} wanted
+ */
+export function arrange(list, wanted) {
+  const stays = new Set(wanted);
+  for (const child of [...list.children]) if (!stays.has(child)) child.remove();
+  wanted.forEach((child, i) => list.children[i] === child || list.insertBefore(child, list.children[i]));
+}
+
 /** @param {string} label @param {Record<string, unknown>} attributes */
 export const field = (label, attributes) => el('label', el('span.small', label), set(el('input'), { required: '', ...attributes }));
 

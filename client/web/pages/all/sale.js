@@ -1,17 +1,18 @@
 // The sale that the address names, for all of its pages.
-import { $, el, set } from './dom.js';
+import { url } from './config.js';
+import { $, link } from './dom.js';
+import { currentPrice, estimate, timeOrState } from './lots.js';
 import { complain, gavel, notice, tellConnection } from './site.js';
-import { countdown, money, t, translatePage } from './words.js';
+import { money, t } from './words.js';
 
 /** @import { Api } from './words.js' */
 
-export const id = location.pathname.split('/')[2];
+export const id = location.pathname.slice(url('/sales/').length).split('/')[0];
 export const api = `/api/sales/${id}`;
 
-translatePage();
 export const watch = await gavel.watch(api).catch(error => {
   complain(error);
-  $('notice').append(' ', set(el('a', t('All sales')), { href: '/' }));
+  $('notice').append(' ', link('a', t('All sales'), url('/')));
   throw error;
 });
 export const { board } = watch;
@@ -34,27 +35,6 @@ export function follow(draw) {
   tick();
 }
 
-/** All pages of an answer. @param {string} path @param {string[]} lists the fields that go on @param {number} [from] */
-export async function whole(path, lists, from) {
-  const all = await gavel.get(api + path, { from });
-  for (let page = all; page.next;) {
-    page = await gavel.get(api + path, { from: page.next });
-    for (const list of lists) all[list]?.push(...page[list] ?? []);
-  }
-  return all;
-}
-
-/**
- * The bids that are not void, the latest first. With `atPrices`, each amount is the price that the bid produced, or 0 if that is private.
- * @param {string} path @param {number} [from]
- */
-export async function bidsAt(path, from) {
-  /** @type {Api['Bids']} */
-  const { bids, voided, outbid, at_prices: atPrices } = await whole(path, ['bids', 'voided', 'outbid'], from);
-  const valid = bids.filter(bid => !voided.includes(bid.ordinal));
-  return { atPrices, bids: valid.map(bid => ({ ...bid, outbid: outbid?.includes(bid.ordinal) })).reverse() };
-}
-
 export const currency = board.sale.terms.limit.currency;
 /** @param {number} minor @param {boolean} [exactly] */
 export const amount = (minor, exactly) => money({ minor, currency }, exactly);
@@ -62,36 +42,11 @@ export const views = () => board.order.map(lot => board.views[lot]);
 
 /** It stands still while the sale is paused. */
 export const now = () => board.sale.paused || watch.now();
-export const hasEnded = (/** @type {Api['LotView']} */ view) => ['sold', 'passed', 'withdrawn'].includes(view.state);
-export const isPaused = (/** @type {Api['LotView']} */ view) => view.state === 'paused' || (view.state === 'open' && board.sale.paused > 0);
-export const isSealed = (/** @type {string} */ lot) => ['sealed', 'vickrey'].includes(board.lots[lot].kind);
-
-/** A Dutch price falls without an event. @param {Api['LotView']} view @param {number} [at] */
-export function priceOf(view, at = now()) {
-  const { kind, start_price, fall, every, floor } = board.lots[view.number];
-  if (kind !== 'dutch' || view.state !== 'open') return view.price.minor;
-  return Math.max(floor, start_price.minor - fall * Math.max(0, Math.floor((at - view.start) / every)));
-}
-
-/** The time left, or why there is none. @param {Api['LotView']} view */
-export function timeLeft(view) {
-  if (view.offered_to) return t('Offered');
-  if (isPaused(view)) return t('Paused');
-  if (view.state === 'open') return view.end ? countdown(view.end - now()) : [t('Live'), t('Going once'), t('Going twice')][view.calls];
-  return { planned: t('Not yet open'), paused: '', sold: t('Sold'), passed: t('Not sold'), withdrawn: t('Withdrawn') }[view.state];
-}
-
-/** @param {string} lot */
-export function pictureOf(lot) {
-  const { picture, picture_hash } = board.lots[lot];
-  return picture_hash ? `${api}/pictures/${picture_hash}` : picture.startsWith('https://') ? picture : '/pages/all/icon.svg';
-}
-
-/** @param {string} lot */
-export function estimateOf(lot) {
-  const { estimate_low: low, estimate_high: high } = board.lots[lot];
-  return low && high > low ? t('Estimate {0} to {1}', amount(low), amount(high)) : low || high ? t('Estimate {0}', amount(low || high)) : '';
-}
+/** @param {string} number @returns {import('./lots.js').Lot} */
+export const lotOf = number => ({ sale: id, terms: board.lots[number], view: board.views[number], now: now(), paused: board.sale.paused > 0 });
+export const priceOf = (/** @type {Api['LotView']} */ view) => currentPrice(board.lots[view.number], view, now());
+export const timeLeft = (/** @type {Api['LotView']} */ view) => timeOrState(lotOf(view.number));
+export const estimateOf = (/** @type {string} */ number) => estimate(board.lots[number]);
 
 export const reserveOf = (/** @type {Api['LotView']} */ view) =>
   ({ none: '', met: t('Reserve met'), not_met: t('Reserve not met'), untold: t('Has a reserve') })[view.reserve];

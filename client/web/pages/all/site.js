@@ -1,12 +1,13 @@
 // What every page has: the house, who is logged in, dialogs, and the line that tells of the connection.
 import { Gavel, Refusal } from '../../../../client/js/src/gavel.js';
+import { config } from './config.js';
 import { reactionTime } from './display.js';
 import { $, button, el, field, fill, set } from './dom.js';
 import { t, wordsFor } from './words.js';
 
 /** @import { Api } from './words.js' @import { Child } from './dom.js' */
 
-export const gavel = new Gavel(location.origin, { cookie: true });
+export const gavel = new Gavel(location.origin + config.base, { cookie: true });
 export const verdictOf = (/** @type {unknown} */ error) => error instanceof Refusal ? error.verdict : '';
 
 export const account = {
@@ -15,6 +16,8 @@ export const account = {
   /** @type {() => unknown} */
   onchange: () => undefined,
 };
+
+export const isStaff = () => account.me?.profile.role === 'house';
 
 /** @param {Api['SessionNow'] | null} me */
 async function become(me) {
@@ -100,6 +103,27 @@ export function confirmed(title, content, action) {
   no.focus();
   setTimeout(() => yes.disabled = false, reactionTime);
   return answer;
+}
+
+/** Shows a text that needs no answer. @param {string} title @param {Child[]} content */
+export function inform(title, content) {
+  const dialog = set(document.createElement('dialog'), { 'aria-label': title, onclose: () => dialog.remove() });
+  const heading = set(el('h2', title), { tabindex: -1, autofocus: '' });
+  document.body.append(fill(dialog, set(el('form', heading, ...content, el('button', t('Close'))), { method: 'dialog' })));
+  dialog.showModal();
+}
+
+/**
+ * Reads a list page by page, and returns the first response with the entries of all pages.
+ * @param {string} path @param {string} list the field that continues on the next page
+ */
+export async function whole(path, list) {
+  const all = await gavel.get(path);
+  for (let page = all; page.next;) {
+    page = await gavel.get(path, { from: page.next });
+    all[list].push(...page[list]);
+  }
+  return all;
 }
 
 /** @param {boolean} [creates] an account first @returns {Promise<boolean>} whether somebody is logged in then */

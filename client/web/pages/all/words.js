@@ -1,19 +1,24 @@
 // Words, amounts and times in the visitor's language and zone. The English sentence is the key of its translations.
-import german from './german.js';
+import { config } from './config.js';
 
 /** @typedef {import('../../../../client/js/src/gavel.js').Api} Api */
 
-const locale = navigator.languages.map(tag => tag.split('@')[0]).find(tag => /^(en|de)(-|$)/.test(tag)) ?? 'en';
-export const language = locale.slice(0, 2);
-const translations = new Map(language === 'de' ? Object.entries(german) : []);
+const preferred = navigator.languages.map(tag => tag.split('@')[0].replace('_', '-')).filter(tag => /^[a-z]{2,3}(-|$)/i.test(tag));
+/** Dates, times and amounts follow the browser's first locale, even if the site has no words in its language. */
+const locale = preferred[0] ?? 'en';
+const available = ['en', ...config.languages];
+export const language = preferred.flatMap(tag => [tag, tag.split('-')[0]]).find(tag => available.includes(tag)) ?? 'en';
+/** @type {Map<string, string>} */
+const translations = new Map(language === 'en' ? []
+  : await import(`../languages/${language}.js`).then(file => Object.entries(file.default), () => []));
 
 /** @param {string} english with `{0}` and so on @param {unknown[]} values */
 export const t = (english, ...values) => (translations.get(english) ?? english).replace(/\{(\d)\}/g, (_, i) => String(values[i]));
 
 /** What stands in the HTML. To be called before anything is filled in. */
 export function translatePage() {
-  document.documentElement.lang = locale;
-  for (const element of document.querySelectorAll('title, body *')) {
+  document.documentElement.lang = translations.size ? language : 'en';
+  for (const element of document.querySelectorAll('body :not([translate=no], [translate=no] *)')) {
     for (const node of element.childNodes) if (node instanceof Text) node.data = node.data.replace(/\S(.*\S)?/, words => t(words));
     for (const name of ['aria-label', 'placeholder']) if (element.hasAttribute(name)) element.setAttribute(name, t(element.getAttribute(name) ?? ''));
   }
@@ -31,14 +36,42 @@ const exponents = {
 const exponentOf = new Map(Object.entries(exponents).flatMap(([exponent, codes]) => codes.split(' ').map(code => [code, Number(exponent)])));
 const decimalsOf = (/** @type {string} */ currency) => exponentOf.get(currency) ?? 2;
 
-/** @param {Api['Money']} amount @param {boolean} [exactly] with its decimals even if they are zeros */
-export function money({ minor, currency }, exactly = false) {
-  const major = minor / 10 ** decimalsOf(currency);
-  const digits = exactly || !Number.isInteger(major) ? decimalsOf(currency) : 0;
+/** @param {string} currency @param {number} digits */
+function formatOf(currency, digits) {
   const format = formats.get(currency + digits)
     ?? new Intl.NumberFormat(locale, { style: 'currency', currency, minimumFractionDigits: digits, maximumFractionDigits: digits });
   formats.set(currency + digits, format);
-  return format.format(major);
+  return format;
+}
+
+const majorOf = (/** @type {number} */ minor, /** @type {string} */ currency) => minor / 10 ** decimalsOf(currency);
+
+/** @param {Api['Money']} amount @param {boolean} [exactly] with its decimals even if they are zeros */
+export function money({ minor, currency }, exactly = false) {
+  const major = majorOf(minor, currency);
+  return formatOf(currency, exactly || !Number.isInteger(major) ? decimalsOf(currency) : 0).format(major);
+}
+
+/** Returns an amount without its currency, as a person would type it. @param {Api['Money']} amount */
+export function bareAmount({ minor, currency }) {
+  const major = majorOf(minor, currency);
+  const digits = Number.isInteger(major) ? 0 : decimalsOf(currency);
+  return major.toLocaleString(locale, { minimumFractionDigits: digits, maximumFractionDigits: digits });
+}
+
+/** Returns a range such as "€1,200–1,800", with the currency on the side where the locale puts it. @param {number} low @param {Api['Money']} high */
+export function moneyRange(low, high) {
+  const from = { ...high, minor: low };
+  return /^\p{Nd}/u.test(money(high)) ? `${bareAmount(from)}–${money(high)}` : `${money(from)}–${bareAmount(high)}`;
+}
+
+export const signOf = (/** @type {string} */ currency) => formatOf(currency, 0).formatToParts(1).find(part => part.type === 'currency')?.value ?? currency;
+
+/** Replaces the locale's own digits and separators, such as Arabic ones, and removes marks of text direction. @param {string} text */
+function inLatinDigits(text) {
+  const digits = Array.from({ length: 10 }, (_, digit) => number(digit));
+  return text.replace(/\p{Nd}/gu, digit => digits.includes(digit) ? String(digits.indexOf(digit)) : digit)
+    .replaceAll('\u066b', '.').replaceAll('\u066c', ',').replace(/\p{Cf}/gu, '');
 }
 
 /** As the terminal takes them (common/base/money.cpp). @type {Record<string, string>} */
@@ -59,7 +92,7 @@ export function readAmount(typed, currency) {
   const separator = `[${group}\\s'’]`;
   // Indian English writes 1,00,000.
   const lakhs = number(100000).length > '100,000'.length ? `(?:${separator}\\d{2})*` : '';
-  const text = typed.trim().replace(RegExp(`^${unit}|${unit}$`, 'i'), '').trim().replace(/[.,]-$/, '');
+  const text = inLatinDigits(typed).trim().replace(RegExp(`^${unit}|${unit}$`, 'i'), '').trim().replace(/[.,]-$/, '');
   const parts = text.match(`^([1-9]\\d{0,2}${lakhs}(?:${separator}\\d{3})+|\\d+)(?:[${point}](\\d+))?$`) ?? text.match(/^(\d+)[.,](\d\d?)$/);
   if (!parts || (parts[2] ?? '').length > decimals) return NaN;
   const minor = Number(parts[1].replace(/\D/g, '') + (parts[2] ?? '').padEnd(decimals, '0'));
@@ -80,19 +113,32 @@ export function duration(milliseconds) {
   return new Intl.NumberFormat(locale, { style: 'unit', unit, unitDisplay: 'long' }).format(milliseconds / length);
 }
 export const time = new Intl.DateTimeFormat(locale, { timeStyle: 'medium' }).format;
+export const day = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' }).format;
 export const date = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format;
 
-export const rate = (/** @type {number} */ thousandths) => `${number(thousandths / 1000)}\u00a0%`;
+export const rate = (/** @type {number} */ thousandths) => (thousandths / 100000).toLocaleString(locale, { style: 'percent', maximumFractionDigits: 3 });
+
+const isSameDay = (/** @type {number} */ one, /** @type {number} */ other) => new Date(one).toDateString() === new Date(other).toDateString();
 
 /** The time of day, if it is on the day of `now`. @param {number} when @param {number} now */
-export const moment = (when, now) => (new Date(when).toDateString() === new Date(now).toDateString() ? time : date)(when);
+export const moment = (when, now) => (isSameDay(when, now) ? time : date)(when);
 
-/** @param {number} ms */
+/** @type {Intl.DateTimeFormatOptions} */
+const zoned = { hour: 'numeric', minute: '2-digit', timeZoneName: 'short' };
+export const zonedTime = new Intl.DateTimeFormat(locale, zoned).format;
+const zonedDate = new Intl.DateTimeFormat(locale, { weekday: 'short', day: 'numeric', month: 'short', ...zoned }).format;
+export const weekday = new Intl.DateTimeFormat(locale, { weekday: 'short', day: 'numeric', month: 'short' }).format;
+
+/** Returns an opening or closing time with the visitor's time zone. @param {number} when @param {number} now */
+export const deadline = (when, now) => isSameDay(when, now) ? t('Today, {0}', zonedTime(when)) : zonedDate(when);
+
+/** Returns the time left in its two largest units, such as "2 h 14 min". @param {number} ms */
 export function countdown(ms) {
   const seconds = Math.max(0, Math.ceil(ms / 1000));
-  if (seconds >= 2 * 86400) return t('{0} days', Math.floor(seconds / 86400));
-  const parts = [seconds / 3600, seconds / 60 % 60, seconds % 60].slice(seconds < 3600 ? 1 : 0);
-  return parts.map((part, i) => String(Math.floor(part)).padStart(i && 2, '0')).join(':');
+  const [days, hours, minutes] = [seconds / 86400, seconds / 3600 % 24, seconds / 60 % 60].map(Math.floor);
+  if (days) return t('{0} d {1} h', number(days), number(hours));
+  if (hours) return t('{0} h {1} min', number(hours), number(minutes));
+  return minutes ? t('{0} min {1} s', number(minutes), number(seconds % 60)) : t('{0} s', number(seconds));
 }
 
 /** What went wrong. Where there is no sentence here, the cluster's own stands, in English. @param {any} error */

@@ -1,9 +1,13 @@
 // The clerk's desk of a live sale. Each call names the bid that the clerk saw, so that a later one holds the hammer back.
+import { saleUrl } from '../all/config.js';
 import { Display } from '../all/display.js';
 import { $, el, field, fill, set } from '../all/dom.js';
-import { amount, api, atTheDesk, bidderOf, bidsAt, board, currency, estimateOf, follow, hasEnded, id, pictureOf, reserveOf, timeLeft, watch } from '../all/sale.js';
+import { homeLink, setTitle } from '../all/frame.js';
+import { hasEnded } from '../all/lots.js';
+import { picturesOf, show } from '../all/photos.js';
+import { amount, api, atTheDesk, bidderOf, board, currency, estimateOf, follow, id, reserveOf, timeLeft, watch } from '../all/sale.js';
 import { account, accountButton, ask, complain, explain, gavel, loggedIn, notice, recognise, verdictOf } from '../all/site.js';
-import { priceIn, t, time } from '../all/words.js';
+import { priceIn, t, time, translatePage } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
 
@@ -19,13 +23,26 @@ const guarded = ['floor', 'telephone', 'hammer', 'pass'];
 const summaryOf = (/** @type {Api['LotView']} */ view) => [view.number, view.state, view.bids, view.leader, view.price.minor, view.enough].join();
 const tellChanged = () => notice('out', t('Not recorded'), t('The lot has just changed. Check the amounts and press the key again.'));
 
+/** Returns the lot's latest bids that are not void, newest first. @param {Api['LotView']} view */
+async function latestBids(view) {
+  /** @type {Api['Offer'][]} */
+  const valid = [];
+  for (let from = Math.max(1, view.bids - 10); from;) {
+    /** @type {Api['Bids']} */
+    const page = await gavel.get(`${api}/lots/${view.number}/book`, { from });
+    valid.push(...page.bids.filter(bid => !page.voided.includes(bid.ordinal)));
+    from = page.next;
+  }
+  return valid.reverse();
+}
+
 /** @param {Api['LotView']} view */
 function bookOf(view) {
   const as = `${view.state} ${view.bids} ${view.price.minor} ${board.sale.live}`;
   if (isClerk() && books.get(view.number)?.as !== as) {
     const book = { as, bids: books.get(view.number)?.bids ?? [] };
     books.set(view.number, book);
-    bidsAt(`/lots/${view.number}/book`, Math.max(1, view.bids - 10)).then(({ bids }) => book.bids = bids, complain).then(draw);
+    latestBids(view).then(bids => book.bids = bids, complain).then(draw);
   }
   return isClerk() && books.get(view.number)?.bids || [];
 }
@@ -81,7 +98,7 @@ function drawLot(view) {
   fill($('no'), view.number);
   fill($('title'), board.lots[view.number].title);
   fill($('estimate'), estimateOf(view.number), '\u2002', reserveOf(view) && el(view.reserve === 'met' ? 'span.st.lead' : 'span.st.watch', reserveOf(view)));
-  set($('picture'), { src: pictureOf(view.number) });
+  show($('picture'), picturesOf(id, board.lots[view.number])[0]);
   fill($('what'), hasEnded(view) ? timeLeft(view) : t('Asking price'));
   set(fill($('asking'), figure), { '--n': figure.length });
   fill($('have'), view.bids > 0 && amount(view.price.minor));
@@ -137,7 +154,10 @@ addEventListener('keydown', event => {
   event.preventDefault();
   if (!event.repeat) press(key.id, event);
 });
-set($('hall'), { href: `/sales/${id}/hall` });
+translatePage();
+setTitle(t('Clerk’s desk'));
+$('sale').before(homeLink());
+set($('hall'), { href: `${saleUrl(id)}/hall` });
 
 account.onchange = () => {
   if (isClerk()) fill($('notice'));

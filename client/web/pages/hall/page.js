@@ -1,8 +1,12 @@
 // The big screen: the lot on the clerk's desk, or in a timed sale the one that ends next.
 import { $, el, fill, set } from '../all/dom.js';
-import { amount, atTheDesk, bidderOf, board, estimateOf, follow, pictureOf, priceOf, timeLeft, views } from '../all/sale.js';
-import { t } from '../all/words.js';
+import { setTitle } from '../all/frame.js';
+import { picturesOf, show } from '../all/photos.js';
+import { amount, atTheDesk, bidderOf, board, estimateOf, follow, id, priceOf, timeLeft, views } from '../all/sale.js';
+import { t, translatePage } from '../all/words.js';
 
+translatePage();
+setTitle(t('Saleroom screen'));
 follow(() => {
   const { live, last, next } = atTheDesk();
   const timed = views().filter(view => view.state === 'open' && view.end).sort((a, b) => a.end - b.end);
@@ -12,7 +16,7 @@ follow(() => {
   fill($('next'), ...after ? [`${t('Up next')}: `, el('span.fig', after.number), ' ', el('span.serif', board.lots[after.number].title)] : []);
   if (!view) return;
   const price = view.offered_to ? '' : amount(priceOf(view));
-  set($('picture'), { src: pictureOf(view.number) });
+  show($('picture'), picturesOf(id, board.lots[view.number])[0], '60vw');
   fill($('title'), el('span.fig', view.number), ' ', board.lots[view.number].title);
   set(fill($('price'), price), { '--n': price.length || 1 });
   fill($('call'), timeLeft(view));

@@ -1,32 +1,108 @@
-// The sales of the house, the open ones first.
-import { $, el, fill, set } from '../all/dom.js';
-import { account, accountButton, complain, gavel, recognise } from '../all/site.js';
-import { date, number, t, translatePage } from '../all/words.js';
+// The home page: the current sale, the sales to come and the past ones.
+import { config, saleUrl } from '../all/config.js';
+import { $, el, fill, link, set } from '../all/dom.js';
+import { offerClusterPage, startPage } from '../all/frame.js';
+import { photoAt, show } from '../all/photos.js';
+import { complain, gavel } from '../all/site.js';
+import { countdown, day, deadline, money, number, t, weekday, zonedTime } from '../all/words.js';
 
-/** @param {import('../all/words.js').Api['SaleBrief']} sale */
-function entry({ sale, available, title, start, lots, planned, open }) {
-  if (!available) return el('li.entry', el('span.serif', sale), el('span.st.out', t('Temporarily unavailable')));
-  const over = lots > 0 && !open && !planned;
-  const runs = open > 0 || (planned > 0 && planned < lots);
-  return el('li', set(el('a.entry',
-    el('span.serif', title), runs ? el('span.st.lead', t('Open')) : el('span.st.watch', over ? t('Ended') : t('Not yet open')),
-    el('span.small.quiet', start > 0 && date(start)), el('span.small.quiet', t('Lots: {0}', number(lots))),
-  ), { href: `/sales/${sale}${over ? '/results' : ''}` }));
+/** @typedef {import('../all/words.js').Api['SaleBrief']} Sale */
+
+/** @type {Sale | undefined} */
+let featured;
+/** The cluster's time minus this page's clock. */
+let clockOffset = 0;
+let readings = 0;
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let nextRead;
+
+const now = () => performance.now() + clockOffset;
+const isOver = (/** @type {Sale} */ sale) => sale.available && !sale.draft && sale.lots > 0 && !sale.open && !sale.planned;
+const isRunning = (/** @type {Sale} */ sale) => !isOver(sale) && (sale.open > 0 || (sale.start > 0 && sale.start <= now()));
+const lotCount = (/** @type {Sale} */ sale) => sale.lots === 1 ? t('1 lot') : t('{0} lots', number(sale.lots));
+
+/** @param {string} name @param {Sale} sale @param {string} [sizes] */
+const coverOf = (name, sale, sizes) => show(set(el(name), { alt: '' }), sale.cover ? photoAt(`/api/sales/${sale.sale}`, sale.cover) : undefined, sizes);
+
+/** @param {Sale} sale */
+function statusOf(sale) {
+  if (!sale.available) return el('span.st.out', t('Temporarily unavailable'));
+  if (sale.draft) return el('span.st.watch', t('Draft'));
+  if (isRunning(sale)) return el('span.st.move', sale.live ? t('Live now') : t('Open for bidding'));
+  return el('span.st.watch', !sale.start ? t('Not yet open') : sale.live ? t('Live sale') : t('Timed sale'));
 }
+
+/** @param {Sale} sale */
+function scheduleOf(sale) {
+  if (isRunning(sale)) return sale.closes > 0 && t('Lots close from: {0}', deadline(sale.closes, now()));
+  return sale.start > 0 && t('Opens: {0}', deadline(sale.start, now()));
+}
+
+function drawCountdown() {
+  if (!featured) return;
+  const [label, when] = isRunning(featured) ? [t('Next lot closes in'), featured.closes] : [t('Opens in'), featured.start];
+  const figure = (/** @type {string} */ caption, /** @type {string} */ value) => el('div', el('dt.cap', caption), el('dd.fig', value));
+  fill($('when'), ...when ? [figure(label, countdown(when - now())), figure(weekday(when), zonedTime(when))] : []).hidden = !when;
+}
+
+/** @param {Sale} sale */
+function drawHero(sale) {
+  const key = JSON.stringify([sale.sale, sale.title, sale.description, sale.cover, sale.lots, isRunning(sale)]);
+  if ($('featured').dataset.key === key) return;
+  $('featured').dataset.key = key;
+  fill($('featured'), sale.cover && coverOf('img', sale, '(min-width: 900px) 58vw, 100vw'), el('div.words',
+    el('p', statusOf(sale)), set(el('h2.display', sale.title), { id: 'current' }), sale.description && el('p.lede.lines', sale.description),
+    set(el('dl.when'), { id: 'when' }),
+    el('p.line', link('a.button.main', t('Browse {0}', lotCount(sale)), saleUrl(sale.sale)), link('a.button', t('Register to bid'), `${saleUrl(sale.sale)}#register`))));
+}
+
+/** @param {Sale} sale */
+const upcomingEntry = sale => el('li', set(el('a', coverOf('img', sale, '(min-width: 640px) 33vw, 100vw'), el('p.small', statusOf(sale)), el('h3', sale.title),
+  sale.available && el('p', el('b', scheduleOf(sale))), sale.available && el('p.small.quiet', lotCount(sale))), { href: saleUrl(sale.sale) }));
+
+/** @param {Sale} sale */
+const pastEntry = sale => el('li', set(el('a', coverOf('img.thumb', sale),
+  el('div', el('h3', sale.title), el('p.small.quiet', sale.last_end > 0 && t('Closed {0}', day(sale.last_end)), sale.last_end > 0 && el('br'),
+    t('{0} of {1} lots sold.', number(sale.sold), number(sale.lots)))),
+  el('p.num', el('span.cap', t('Hammer total')), el('span.fig', money(sale.hammer)))), { href: `${saleUrl(sale.sale)}/results` }));
 
 async function drawSales() {
-  /** @type {{sales: Parameters<typeof entry>[0][]}} */
-  const { sales } = await gavel.get('/api/sales');
-  sales.sort((a, b) => Math.sign(b.open) - Math.sign(a.open) || Math.sign(b.planned) - Math.sign(a.planned) || b.start - a.start);
-  fill($('sales'), ...sales.map(entry), !sales.length && el('li.quiet', t('There are no sales at the moment.')));
-  if (sales.some(sale => !sale.available)) setTimeout(() => drawSales().catch(complain), 3000);
+  const reading = ++readings;
+  /** @type {{sales: Sale[], now: number}} */
+  const { sales, now: clusterTime } = await gavel.get('/api/sales');
+  if (reading !== readings) return;
+  clockOffset = clusterTime - performance.now();
+  const nextDate = (/** @type {Sale} */ sale) => (isRunning(sale) ? sale.closes || 1 : sale.start) || Number.MAX_SAFE_INTEGER;
+  const current = sales.filter(sale => !isOver(sale)).sort((a, b) => Number(isRunning(b)) - Number(isRunning(a)) || nextDate(a) - nextDate(b));
+  const ended = sales.filter(isOver).sort((a, b) => b.last_end - a.last_end);
+  featured = current.find(sale => sale.available && !sale.draft && sale.lots > 0);
+  const others = current.filter(sale => sale !== featured);
+  if (featured) drawHero(featured);
+  drawCountdown();
+  fill($('h-sales'), others.some(isRunning) ? t('More sales') : t('Upcoming sales'));
+  fill($('sales'), ...others.map(upcomingEntry));
+  fill($('ended'), ...ended.map(pastEntry));
+  $('hero').hidden = !featured;
+  $('upcoming').hidden = !others.length;
+  $('past').hidden = !ended.length;
+  $('none').hidden = current.length > 0;
+  set($('estimate'), { href: `mailto:${config.house.email}` });
+  $('sell').hidden = !config.house.email;
+  clearTimeout(nextRead);
+  nextRead = setTimeout(refresh, sales.every(sale => sale.available) ? 30000 : 3000);
 }
 
-translatePage();
-account.onchange = async () => {
-  fill($('me'), accountButton());
-  const { house } = await gavel.get('/api/health');
-  $('house').hidden = house !== 'everybody' && !(house === 'staff' && account.me?.profile.role === 'house');
-};
-recognise().catch(complain);
-drawSales().catch(complain);
+function refresh() {
+  if (!document.hidden) drawSales().catch(complain);
+}
+
+// The first request already carries the login cookie, so the sales are read again only when the account changes.
+let isFirstAccount = true;
+startPage(() => {
+  if (!isFirstAccount) refresh();
+  isFirstAccount = false;
+  offerClusterPage().catch(complain);
+}, '/');
+drawSales().then(() => location.hash === '#past' && $('past').scrollIntoView(), complain);
+setInterval(drawCountdown, 1000);
+document.addEventListener('visibilitychange', refresh);

@@ -12,16 +12,18 @@ const outcomes = {
 
 /** @param {string} name */
 export function chooseNode(name) {
-  input(`pick-${name}`).checked = true;
+  input('pick').value = name;
 }
 
 /** @param {{name: string}[]} nodes */
 export function drawFaults(nodes) {
-  fill($('pick'), ...nodes.map(({ name }) => el('label.fig', set(el('input'), { type: 'radio', name: 'node', value: name, id: `pick-${name}` }), name)));
+  const chosen = input('pick').value;
+  fill($('pick'), set(el('option', 'Select a node'), { value: '' }), ...nodes.map(({ name }) => el('option', name)));
+  if (input('pick').value !== chosen && nodes.some(({ name }) => name === chosen)) chooseNode(chosen);
 }
 
 fill($('do'), ...Object.entries(outcomes).map(([fault, outcome]) => button('button', fault, async () => {
-  const node = $('pick').querySelector(':checked')?.getAttribute('value');
+  const node = input('pick').value;
   fill($('hurt'), node ? await gavel.post('/api/house/faults', { node, fault: fault.toLowerCase() }).then(() => `${node} ${outcome}.`, explain)
     : 'Select a node first.');
 })));

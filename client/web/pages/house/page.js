@@ -1,5 +1,6 @@
 // The cluster: as it is now, as it was at a moment, or an election in slow motion.
 import { $, el, fill, input, set } from '../all/dom.js';
+import { homeLink, setTitle } from '../all/frame.js';
 import { complain, gavel, logIn, recognise, tellConnection, verdictOf } from '../all/site.js';
 import { date, number, time } from '../all/words.js';
 import { chooseNode, drawFaults } from './faults.js';
@@ -20,6 +21,8 @@ async function open() {
   }
 }
 
+setTitle('Cluster status');
+document.querySelector('header')?.prepend(homeLink());
 const watch = await open();
 const { board } = watch;
 const { since, recorded } = board.about;

@@ -1,195 +1,316 @@
-// Bidding: one tap for the amount that the button shows, an own amount or maximum, and a question where it is dear.
-import { Display, reactionTime } from '../all/display.js';
-import { $, el, fill, input, set } from '../all/dom.js';
-import { amount, api, board, currency, isPaused, isSealed, now, priceOf } from '../all/sale.js';
+// The bid form: one field and one button, then a confirmation with the total. On the lot that the auctioneer is selling, one tap
+// bids the asking price.
+import { Display } from '../all/display.js';
+import { $, button, el, fill, input, set } from '../all/dom.js';
+import { isPaused, isSealed, priceLabel } from '../all/lots.js';
+import { amount, api, board, currency, lotOf, priceOf } from '../all/sale.js';
 import { explain, gavel, logIn, verdictOf } from '../all/site.js';
-import { number, readAmount, t } from '../all/words.js';
-import { fateAt, mine, offeredPrice, readMine, registered } from './mine.js';
+import { bareAmount, number, rate, readAmount, signOf, t } from '../all/words.js';
+import { costsOf } from './costs.js';
+import { fateAt, mine, offeredPrice, premiumRates, readMine, register, showTerms } from './mine.js';
 
-/** So many times what would be enough are asked about, if the house does not ask sooner. */
-const dear = 3;
-const wide = matchMedia('(min-width: 900px)');
-const own = /** @type {HTMLDetailsElement} */ ($('own'));
+/** The confirmation warns about a bid of this many times the minimum, unless the sale has a lower factor. */
+const highFactor = 3;
+/** When a lot closes while the visitor is bidding, the page stays on it for this many milliseconds to say so. */
+const readingTime = 5000;
+const field = input('amount');
+/** The one-tap button, or the confirmation that replaces it. */
+const display = new Display();
+/** The lots for which a request is in flight. @type {Set<string>} */
+const sending = new Set();
 
 let lot = '';
-/** Lots for which something is on its way. */
-const sending = new Set();
-/** The main button, or the question that takes its place. */
-const display = new Display();
-/** The bid that waits for confirmation, and the minimum bid at that time. @type {{minor: number, maximum: boolean, least: number} | undefined} */
-let doubted;
+/** Until the visitor types, the field follows the minimum bid. From then on, only the visitor changes it. */
+let typed = false;
+/** Whether the visitor has tried to submit the amount that is in the field. */
+let submitted = false;
+/** The amount that waits for confirmation, or 0. */
+let reviewed = 0;
+let staysUntil = 0;
 
-const enough = () => board.lots[lot].kind === 'dutch' ? priceOf(board.views[lot]) : board.views[lot].enough;
-const buysNow = (/** @type {number} */ minor) => board.lots[lot].buy_now > 0 && minor >= board.lots[lot].buy_now;
 const say = (/** @type {string} */ words) => void fill($('wrong'), words);
+const totalOf = (/** @type {number} */ minor) => costsOf(minor, board.lots[lot].taxed, board.sale.terms).total;
 
-function reset() {
-  doubted = undefined;
-  input('amount').value = '';
-  own.open = wide.matches;
-  say('');
+/** Returns what the lot accepts from this visitor now. */
+function situation() {
+  const [terms, shared, own] = [board.lots[lot], board.views[lot], mine.lots.get(lot)];
+  // The response to the visitor's own bid can arrive before the board has that bid.
+  const view = own && own.view.state === shared.state && own.view.bids > shared.bids ? own.view : shared;
+  const fate = fateAt(view);
+  const isEnglish = terms.kind === 'english';
+  const holds = fate === 'leads' || fate === 'waits';
+  const highest = holds ? own?.highest ?? 0 : 0;
+  const asking = Math.max(1, terms.kind === 'dutch' ? priceOf(view) : view.enough);
+  return {
+    terms, view, holds, highest, isEnglish, asking,
+    minimum: isEnglish && holds ? Math.max(highest + 1, fate === 'leads' ? view.price.minor + 1 : asking) : asking,
+    takesBids: !board.draft && (view.state === 'open' ? !isPaused(lotOf(lot)) : view.state === 'planned' && isEnglish),
+    isOneTap: view.state === 'open' && !view.end && !typed && !holds,
+    offered: offeredPrice(shared),
+  };
+}
+
+/** @typedef {ReturnType<typeof situation>} Situation */
+
+/** Returns the price at which this amount would buy the lot immediately, or 0. @param {number} minor @param {Situation} now */
+const buyNowPrice = (minor, { terms }) => terms.buy_now > 0 && minor >= terms.buy_now ? terms.buy_now : 0;
+
+/** Explains why the amount cannot be bid, or returns nothing. @param {number} minor @param {Situation} now */
+function problemWith(minor, now) {
+  if (!(minor > 0)) return t('Enter an amount such as {0}.', amount(Math.max(now.asking, now.highest)));
+  if (minor >= now.minimum) return '';
+  if (now.minimum !== now.asking) return t('Enter more than your maximum bid of {0}.', amount(now.minimum - 1));
+  return t('{0} is below the minimum bid of {1}.', amount(minor), amount(now.minimum));
 }
 
 /** @param {any} error */
 function whyNot(error) {
+  const verdict = verdictOf(error);
   if (error.message === 'a maximum can only be raised') return t('You can raise your maximum bid, but you cannot lower it.');
-  if (verdictOf(error) === 'unavailable') return t('Your bid was not placed because the service is unavailable. Try again in a moment.');
-  if (['too_low', 'below_increment'].includes(verdictOf(error))) return t('Your bid is too low. The minimum bid is {0}.', amount(error.body.lot.enough));
-  return verdictOf(error) === 'limit_exceeded' && mine.limit ? t('This bid would exceed your bidding limit of {0}. Ask the auction house to raise it.', amount(mine.limit)) : explain(error);
+  if (verdict === 'unavailable') return t('Your bid was not placed because the service is unavailable. Try again in a moment.');
+  if (['too_low', 'below_increment'].includes(verdict)) return t('Your bid is too low. The minimum bid is {0}.', amount(error.body.lot.enough));
+  if (verdict === 'limit_exceeded' && mine.limit)
+    return t('This bid would exceed your bidding limit of {0}. Ask the auction house to raise it.', amount(mine.limit));
+  return explain(error);
 }
 
-/** The visitor may have gone on to another lot when the answer comes. @param {string} what @param {object} fields @returns the verdict */
+function reset() {
+  [typed, submitted, reviewed, staysUntil] = [false, false, 0, 0];
+  say('');
+}
+
+/** The visitor may be on another lot when the response comes. @param {string} what @param {object} fields */
 async function send(what, fields) {
-  if (sending.has(lot)) return '';
   const at = lot;
+  if (sending.has(at)) return;
   const tell = (/** @type {string} */ words) => say(at === lot ? words : `${t('Lot {0}', at)}: ${words}`);
+  const wasConfirmed = !$('confirm').hidden;
   sending.add(at);
   say('');
-  drawBid(lot);
+  mine.onchange();
   try {
     const { verdict } = await gavel.command(`${api}/lots/${at}/${what}`, fields);
-    if (at === lot) reset();
-    if (verdict === 'outbid') tell(t('Your bid was placed, but an earlier maximum bid has outbid you.'));
     await readMine();
-    return verdict;
+    if (at === lot) reset();
+    if (at === lot && wasConfirmed) $('standing').focus({ preventScroll: true });
+    if (verdict === 'outbid') tell(t('Your bid was placed, but an earlier maximum bid has outbid you.'));
   } catch (error) {
     if (verdictOf(error) === 'limit_exceeded') await readMine();
+    if (at === lot) reviewed = 0;
     tell(whyNot(error));
     if (verdictOf(error) === 'unknown') void readMine();
     if (verdictOf(error) === 'no_session') void logIn().then(done => done && say(''));
-    return at === lot ? verdictOf(error) : '';
   } finally {
     sending.delete(at);
-    drawBid(lot);
+    mine.onchange();
   }
 }
 
-/** @param {number} minor @param {boolean} maximum @param {boolean} [meant] */
-async function bid(minor, maximum, meant = false) {
-  if (!await registered()) return;
-  doubted = undefined;
-  const { kind, estimate_high: estimate } = board.lots[lot];
-  const looksDear = kind === 'english' && minor >= dear * enough() && minor > estimate;
-  const asksFirst = !meant && (looksDear || buysNow(minor));
-  if (!asksFirst && await send('bids', { amount: { minor, currency }, maximum, meant }) !== 'far_above') return;
-  doubted = { minor, maximum, least: enough() };
-  say('');
-  drawBid(lot);
-  $('no').focus();
-}
+/** The confirmation has its own warning about a high amount, so the cluster need not ask again. @param {number} minor @param {boolean} maximum */
+const place = (minor, maximum) => send('bids', { amount: { minor, currency }, maximum, meant: true });
 
-/** @param {boolean} maximum */
-function bidTyped(maximum) {
-  const minor = readAmount(input('amount').value, currency);
-  if (minor > 0) return bid(minor, maximum && !isSealed(lot));
-  say(t('Enter an amount such as {0}.', amount(enough())));
-  input('amount').focus();
-}
-
-function typeAmount() {
-  doubted = undefined;
-  own.open = true;
-  drawBid(lot);
-  input('amount').focus();
-}
-
-/** Returns a click handler that acts only if the visitor had time to read the button. @param {() => unknown} act */
-const ifSeen = act => (/** @type {MouseEvent} */ event) => !mine.paddle || display.wasSeenBefore(event) ? act()
+/** Runs the action only if the visitor had time to read the button. @param {UIEvent} event @param {() => unknown} act */
+const ifSeen = (event, act) => display.wasSeenBefore(event) ? act()
   : say(t('This button has just changed, so nothing was sent. Check the amount and try again.'));
 
-/** A Dutch lot sells at its current price, which is at most the one that the visitor read. */
-const buyDutch = () => bid(priceOf(board.views[lot], now() - reactionTime), false);
+/** @param {UIEvent} event */
+async function submit(event) {
+  const [at, now] = [lot, situation()];
+  const minor = readAmount(field.value, currency);
+  if (sending.has(lot)) return;
+  submitted = true;
+  say('');
+  if (problemWith(minor, now)) {
+    drawBid(lot);
+    return field.focus();
+  }
+  // The asking price moves on while a visitor registers, so the first tap only registers.
+  if (now.isOneTap && !buyNowPrice(minor, now)) return mine.paddle ? ifSeen(event, () => place(minor, false)) : register();
+  if (!await register() || at !== lot) return;
+  reviewed = minor;
+  mine.onchange();
+  $('question').focus({ preventScroll: true });
+}
 
-/** @param {string} question @param {string} yes @param {() => unknown} onYes @param {string} no @param {(event: MouseEvent) => unknown} onNo */
-function drawQuestion(question, yes, onYes, no, onNo) {
-  display.show(lot, location.hash, question);
-  fill($('question'), question);
-  fill($('yes'), yes).onclick = ifSeen(onYes);
-  fill($('no'), no).onclick = onNo;
+function changeAmount() {
+  reviewed = 0;
+  say('');
+  mine.onchange();
+  ($('field').hidden ? $('review') : field).focus();
+}
+
+/** @param {number} minor */
+function useAmount(minor) {
+  field.value = bareAmount({ minor, currency });
+  [typed, submitted] = [true, false];
+  mine.onchange();
+  $('review').focus();
+}
+
+/** Returns the field's label, and the sentence that explains this kind of bid. @param {Situation} now */
+function wordsFor({ terms, view, isOneTap }) {
+  if (isOneTap) return [t('Asking price'), t('One tap bids the asking price. To leave a maximum bid, enter a higher amount.')];
+  if (terms.kind === 'dutch') return [t('Current price'), t('The price falls until a bidder buys the lot.')];
+  if (isSealed(terms)) return [t('Your sealed bid'), t('Other bidders cannot see your bid while the lot is open. A new bid replaces your previous one.')];
+  return [t('Your maximum bid'), view.state === 'planned' ? t('When the lot opens, we bid for you up to your maximum. Other bidders cannot see it.')
+    : t('We bid for you, one increment at a time, up to your maximum. Other bidders cannot see it.')];
+}
+
+/** @param {number} minor @param {Situation} now */
+function hintFor(minor, now) {
+  const payable = buyNowPrice(minor, now) || minor;
+  return [totalOf(payable) > payable && t('{0} with premium and tax.', amount(totalOf(payable), true)),
+    !now.isOneTap && now.terms.kind !== 'dutch' && now.minimum === now.asking && t('Minimum {0}.', amount(now.minimum))].filter(Boolean).join(' ');
+}
+
+/** @param {Situation} now */
+function drawEntry(now) {
+  const { terms, view, holds, isEnglish, isOneTap, minimum } = now;
+  // A bidder who leads is never offered a bid against themselves.
+  const suggestion = holds ? '' : bareAmount({ minor: minimum, currency });
+  if (!typed && field.value !== suggestion) {
+    field.value = suggestion;
+    if (document.activeElement === field) field.select();
+  }
+  const minor = readAmount(field.value, currency);
+  const problem = problemWith(minor, now);
+  const [label, help] = wordsFor(now);
+  const steps = terms.steps?.length ? terms.steps : board.sale.terms.steps;
+  const step = steps.findLast(row => row.from <= view.price.minor)?.step;
+  $('field').hidden = terms.kind === 'dutch';
+  set($('field'), { '--n': signOf(currency).length });
+  fill($('sign'), signOf(currency));
+  fill($('label'), label);
+  fill($('help'), help);
+  fill($('current'), ...terms.kind === 'dutch' ? [] : [`${priceLabel(lotOf(lot))} `, el('b', amount(priceOf(view)))]);
+  fill($('increment'), isEnglish && step && t('Bid increment {0}', amount(step)));
+  const isWrong = Boolean(problem) && submitted;
+  const asksForMore = holds && !field.value && now.highest > 0 && (isEnglish ? problemWith(1, now) : t('Your bid is {0}.', amount(now.highest)));
+  fill($('hint'), asksForMore || problem || hintFor(minor, now)).classList.toggle('error', isWrong);
+  set(field, { 'aria-invalid': String(isWrong) });
+  $('choices').hidden = !isWrong || holds;
+  fill($('choices'), isWrong && button('button', t('Use {0}', amount(minimum)), () => useAmount(minimum)));
+  const action = isOneTap ? t('Bid') : terms.kind === 'dutch' ? t('Review purchase') : holds && isEnglish ? t('Raise maximum') : t('Review bid');
+  if (sending.has(lot)) fill($('review'), t('Sending…'));
+  else fill($('review'), action, ...problem ? [] : [' ', el('span.fig', amount(minor))]);
+  set($('review'), { class: holds && problem ? 'big' : 'main big' });
+  display.show(lot, mine.paddle, $('review').textContent);
+}
+
+/** @param {string} label @param {number} hammer @param {boolean} isExact whether the visitor cannot pay less */
+function drawCosts(label, hammer, isExact) {
+  const { taxed } = board.lots[lot];
+  const { premium, tax, total } = costsOf(hammer, taxed, board.sale.terms);
+  const taxRate = rate(board.sale.terms.tax);
+  const row = (/** @type {string} */ name, /** @type {string} */ words, /** @type {number} */ minor) => el(name, el('dt', words), el('dd', amount(minor, true)));
+  fill($('costs'), row('div', label, hammer),
+    premium > 0 && row('div', t('Buyer’s premium, {0}', premiumRates()), premium),
+    tax > 0 && row('div', taxed === 'both' ? t('Tax, {0} of both', taxRate) : t('Tax, {0} of the premium', taxRate), tax),
+    row('div.total', isExact ? t('Total') : t('The most you will pay'), total));
+}
+
+/** @param {string} note @param {string} yes @param {number} minor @param {() => unknown} onYes */
+function drawDecision(note, yes, minor, onYes) {
+  fill($('binding'), note, ' ', t('Bids are binding.'), ' ', button('button.link', t('Sale terms'), showTerms));
+  if (sending.has(lot)) fill($('yes'), t('Sending…'));
+  else fill($('yes'), yes, ' ', el('span.fig', amount(minor)));
+  $('yes').onclick = event => ifSeen(event, onYes);
+  display.show(lot, yes, $('costs').textContent);
 }
 
 /** @param {number} price */
 function drawOffer(price) {
-  drawQuestion(t('The auction house offers you this lot for {0}.', amount(price)),
-    t('Accept'), () => send('respond', { takes: true }), t('Decline'), ifSeen(() => send('respond', { takes: false })));
+  fill($('question'), t('The auction house offers you this lot for {0}.', amount(price)));
+  fill($('warning'));
+  drawCosts(t('Hammer price'), price, true);
+  drawDecision('', t('Accept'), price, () => send('respond', { takes: true }));
+  input('yes').disabled = false;
+  fill($('no'), t('Decline')).onclick = event => ifSeen(event, () => send('respond', { takes: false }));
 }
 
-/** @param {NonNullable<typeof doubted>} doubt */
-function drawDoubt({ minor, maximum, least }) {
-  const price = amount(board.lots[lot].buy_now);
-  const [question, yes] = !buysNow(minor)
-    ? [t('{0} is {1} times the minimum bid. Place this bid?', amount(minor), number(Math.floor(minor / Math.max(1, least)))),
-      maximum ? t('Bid up to {0}', amount(minor)) : t('Bid {0}', amount(minor))]
-    : [board.views[lot].state === 'planned'
-      ? t('{0} reaches the buy-now price. If your bid is the first to do so, you buy this lot for {1} when it opens.', amount(minor), price)
-      : t('{0} reaches the buy-now price. You buy this lot immediately for {1}.', amount(minor), price), t('Buy for {0}', price)];
-  drawQuestion(question, yes, () => bid(minor, maximum, true), t('Change amount'), typeAmount);
+/** @param {Situation} now */
+function warningFor(now) {
+  const { terms, view, isEnglish, asking } = now;
+  const price = buyNowPrice(reviewed, now);
+  const { factor } = board.sale.terms;
+  if (price && view.state === 'planned')
+    return t('{0} reaches the buy-now price. If your bid is the first to do so, you buy this lot for {1} when it opens.', amount(reviewed), amount(price));
+  if (price) return t('{0} reaches the buy-now price. You buy this lot immediately for {1}.', amount(reviewed), amount(price));
+  const isHigh = (isEnglish && reviewed >= highFactor * asking && reviewed > terms.estimate_high) || (factor > 0 && reviewed > factor * asking);
+  return isHigh && t('Check the amount: {0} is {1} times the minimum bid.', amount(reviewed), number(Math.floor(reviewed / asking)));
 }
 
-/**
- * The main button's label and action. A typed amount takes precedence over the minimum bid.
- * @param {boolean} holds the visitor has a bid that still stands @param {boolean} byTyping the button offers no amount of its own
- * @returns {{words: string, minor?: number, onclick: (event: MouseEvent) => unknown}}
- */
-function mainButton(holds, byTyping) {
-  const typed = input('amount').value.trim();
-  if (sending.has(lot)) return { words: t('Sending…'), onclick: () => {} };
-  if (board.lots[lot].kind === 'dutch' && !byTyping) return { words: t('Buy for'), minor: enough(), onclick: ifSeen(buyDutch) };
-  if (typed) {
-    const minor = readAmount(typed, currency) || undefined;
-    return { words: !minor ? t('Check your amount') : isSealed(lot) ? t('Bid') : t('Bid up to'), minor, onclick: () => bidTyped(true) };
-  }
-  if (byTyping) return { words: isSealed(lot) ? t('Place a sealed bid') : holds ? t('Raise your maximum bid') : t('Leave a maximum bid'), onclick: typeAmount };
-  const minor = Math.max(1, enough());
-  return { words: t('Bid'), minor, onclick: ifSeen(() => bid(minor, false)) };
+/** @param {Situation} now */
+function drawConfirmation(now) {
+  const { terms, view, isEnglish } = now;
+  const price = buyNowPrice(reviewed, now);
+  const buys = terms.kind === 'dutch' || (price > 0 && view.state === 'open');
+  // While the bid is in flight, its own effect on the price is no problem.
+  const problem = sending.has(lot) ? '' : problemWith(reviewed, now);
+  const label = price || buys ? t('Price') : isEnglish ? t('Your maximum bid') : t('Your sealed bid');
+  fill($('question'), t('Confirm your bid on lot {0}', lot));
+  fill($('warning'), problem || warningFor(now));
+  drawCosts(label, price || reviewed, price > 0 || terms.kind === 'sealed');
+  drawDecision(`${priceLabel(lotOf(lot))}: ${amount(priceOf(view))}.`, buys ? t('Buy for') : t('Place bid'), price || reviewed, () => place(reviewed, isEnglish));
+  input('yes').disabled = Boolean(problem);
+  fill($('no'), terms.kind === 'dutch' ? t('Cancel') : t('Change')).onclick = changeAmount;
+}
+
+const isEditing = () => reviewed > 0 || (typed && field.value.trim() !== '');
+
+/** Whether the visitor is typing, confirming or sending a bid, or is in a dialog. The page must not change the lot then. */
+export function isBidding() {
+  if (!lot) return false;
+  return isEditing() || sending.has(lot) || performance.now() < staysUntil || Boolean(document.querySelector('dialog[open]'));
+}
+
+/** Forgets the typed amount, so that it cannot be bid on another lot. */
+export function leaveBid() {
+  if (lot) reset();
+  lot = '';
+  display.show();
 }
 
 /** @param {string} shown */
 export function drawBid(shown) {
   if (shown !== lot) reset();
   lot = shown;
-  const view = board.views[lot];
-  const { kind } = board.lots[lot];
-  // The board may not have the own bid yet.
-  const known = mine.lots.get(lot)?.view;
-  const fate = fateAt(known && known.bids > view.bids ? known : view);
-  const takesBids = view.state === 'open' ? !isPaused(view) : view.state === 'planned' && kind === 'english';
-  // What was said of an open lot is over once it is offered or opens again.
-  const phase = `${takesBids} ${fate === 'offered'}`;
-  if (phase !== $('bid').dataset.phase && (takesBids || fate === 'offered')) say('');
+  const now = situation();
+  const isOffered = now.offered !== undefined;
+  const isOver = !now.takesBids && !isPaused(lotOf(lot));
+  if (isOver && isEditing() && !sending.has(lot)) {
+    reset();
+    say(t('Bidding on this lot has closed. Your bid was not placed.'));
+    staysUntil = performance.now() + readingTime;
+  }
+  // A message about an earlier phase is stale once the lot reopens or is offered to the visitor.
+  const phase = `${now.takesBids} ${isOffered}`;
+  if (phase !== $('bid').dataset.phase && (now.takesBids || isOffered)) say('');
   $('bid').dataset.phase = phase;
-  const offered = offeredPrice(view);
-  const asks = offered !== undefined || (takesBids && Boolean(doubted));
-  $('bid').hidden = !takesBids && !asks && !$('wrong').textContent;
-  $('dear').hidden = !asks;
-  $('next').hidden = asks || !takesBids;
-  own.hidden = !takesBids || kind === 'dutch';
-
-  // Who leads is never offered a bid against herself.
-  const holds = fate === 'leads' || fate === 'waits';
-  const byTyping = holds || view.state === 'planned' || isSealed(lot);
-  const minor = enough();
-  const main = mainButton(holds, byTyping);
-  fill($('next'), main.words, ...main.minor ? [' ', el('span.fig', amount(main.minor))] : []);
-  set($('next'), { class: holds && !main.minor ? 'big' : 'main', onclick: main.onclick });
-  if (offered !== undefined) drawOffer(offered);
-  else if (asks && doubted) drawDoubt(doubted);
-  // The falling price of a Dutch lot does not count as a change, but a new start does.
-  else display.show(lot, location.hash, mine.paddle, takesBids, main.words, kind === 'dutch' ? view.start : main.minor);
-  $('bid').classList.toggle('leads', byTyping);
-  $('exact').hidden = byTyping;
-  const highest = mine.lots.get(lot)?.highest ?? 0;
-  fill($('least'), holds && !isSealed(lot) && highest >= minor ? t('Your bid (more than {0})', amount(highest)) : t('Your bid ({0} or more)', amount(minor)));
-  fill($('max'), isSealed(lot) ? t('Bid this amount') : t('Set maximum bid'));
-  fill($('hint'), isSealed(lot) ? t('Other bidders cannot see your bid while the lot is open. A new bid replaces your previous one.') : t('With a maximum bid, we bid for you, only as much as you need to stay ahead.'));
+  const confirms = isOffered || (now.takesBids && reviewed > 0);
+  $('confirm').hidden = !confirms;
+  $('entry').hidden = confirms || !now.takesBids;
+  $('bid').hidden = !confirms && !now.takesBids && !$('wrong').textContent;
+  if (now.offered !== undefined) drawOffer(now.offered);
+  else if (confirms) drawConfirmation(now);
+  else if (now.takesBids) drawEntry(now);
+  else display.show();
 }
 
-$('bid').onkeydown = key => !(key.repeat && key.key === 'Enter');
-$('amount').oninput = () => drawBid(lot);
-$('exact').onclick = () => bidTyped(false);
-$('max').onclick = () => bidTyped(true);
-$('bid').onsubmit = event => {
-  event.preventDefault();
-  void bidTyped(true);
+field.oninput = () => {
+  [typed, submitted] = [true, false];
+  say('');
+  drawBid(lot);
 };
-wide.onchange = () => own.open = wide.matches;
+field.onfocus = () => field.select();
+field.onblur = () => {
+  if (field.value.trim() === '') typed = false;
+};
+field.onkeydown = event => {
+  if (event.key !== 'Enter') return;
+  event.preventDefault();
+  if (!event.repeat) void submit(event);
+};
+$('review').onclick = submit;
+$('bid').onsubmit = event => event.preventDefault();
+$('bid').onkeydown = (/** @type {KeyboardEvent} */ event) => !(event.repeat && event.key === 'Enter');

@@ -1,132 +1,162 @@
-// One lot: picture, price, time, standing, scale, description and bids.
+// One lot: its pictures, price, time, description and terms. The bid form, the history and the chat have their own files.
+import { config, lotUrl, saleUrl } from '../all/config.js';
 import { $, el, fill, percent, roundStep, set, svg } from '../all/dom.js';
-import { amount, api, bidderOf, bidsAt, board, estimateOf, hasEnded, isPaused, now, pictureOf, priceOf, reserveOf, timeLeft } from '../all/sale.js';
+import { endsSoon, estimate, estimateRange, hasEnded, isCountingDown, isPaused, nameOf, priceLabel, priceText, timeOrState } from '../all/lots.js';
+import { picturesOf } from '../all/photos.js';
+import { amount, api, atTheDesk, board, currency, id, lotOf, priceOf, reserveOf } from '../all/sale.js';
 import { complain, gavel } from '../all/site.js';
-import { language, moment, t } from '../all/words.js';
-import { bidsOn, endsSoon } from './list.js';
-import { charges, fateAt, favourites, isVoided, mine, shownPrice, standingAt } from './mine.js';
+import { isWatched, toggleWatched } from '../all/watchlist.js';
+import { bareAmount, deadline, moment, number, t } from '../all/words.js';
+import { drawBid, leaveBid } from './bid.js';
+import { drawGallery } from './gallery.js';
+import { drawHistory } from './history.js';
+import { charges, fateAt, mine, offeredPrice, softClose, standingAt } from './mine.js';
+import { drawRoom } from './room.js';
+import { route } from './route.js';
 
-/** @import { Api } from '../all/words.js' */
+export { isBidding } from './bid.js';
 
-const fewBids = 5;
-/** What the board does not have of the lot. */
-let read = {
-  lot: '',
-  as: '',
-  /** @type {Api['Story'] | undefined} */
-  story: undefined,
-  /** @type {(Pick<Api['Offer'], 'amount' | 'paddle' | 'time'> & {outbid?: boolean})[]} */
-  bids: [],
-  atPrices: false,
-  all: false,
-};
-/** A price that is new in these was seen to come, so that its time is known. */
-let drawn = read.bids;
-/** The server's table of lot fields defines the details. @type {{key: keyof Api['LotTerms'], money: boolean, label: Record<string, string>}[]} */
+/** @import { Api } from '../all/words.js' @import { Lot } from '../all/lots.js' */
+
+/** The story has what the board leaves out: the description, the condition report, the notes and all photographs. */
+let read = { lot: '', state: '', revision: 0, story: /** @type {Api['Story'] | undefined} */ (undefined) };
+/** The server's table of lot fields defines the details. @type {{key: keyof Api['LotTerms'], money: boolean, label: {en: string}}[]} */
 let fields = [];
 
-/** @param {string} lot @param {string} as it stands, but for its bids @param {boolean} all of its bids */
-async function readLot(lot, as, all) {
+/** @param {string} lot @param {string} state describes the lot, apart from its bids */
+async function readStory(lot, state) {
   const again = read.lot === lot;
-  const reading = read = again ? { ...read, as, all } : { lot, as, all, story: undefined, bids: [], atPrices: false };
-  // After a change all who look at the lot ask, and the server's answer may be a moment old.
-  if (again && !all) await new Promise(resolve => setTimeout(resolve, 300 + 700 * Math.random()));
-  [reading.story, { bids: reading.bids, atPrices: reading.atPrices }, { fields }] = await Promise.all([gavel.get(`${api}/lots/${lot}`),
-    bidsAt(`/lots/${lot}/bids`, all ? 1 : Math.max(1, board.views[lot].bids - 2 * fewBids)), fields.length ? { fields } : gavel.get('/api/lot-fields')]);
+  const reading = read = again ? { ...read, state } : { lot, state, revision: 0, story: undefined };
+  // After a change, everyone who looks at the lot asks at once, and the server's cached response may predate the change.
+  if (again) await new Promise(resolve => setTimeout(resolve, 300 + 700 * Math.random()));
+  [reading.story, { fields }] = await Promise.all([gavel.get(`${api}/lots/${lot}`), fields.length ? { fields } : gavel.get('/api/lot-fields')]);
+  if (again) ++reading.revision;
   mine.onchange();
 }
 
-/** The price as it stands comes first: it may be a maximum's, which is no bid that anybody sees. @param {Api['LotView']} view */
-function drawBids(view) {
-  const latest = read.bids.at(0);
-  const lacksLeader = hasEnded(view) ? view.state === 'sold' && latest?.outbid : latest?.amount !== view.price.minor || latest.paddle !== view.leader;
-  if (read.story && view.bids > 0 && lacksLeader)
-    read.bids.unshift({ amount: view.price.minor, paddle: view.leader, time: read.bids === drawn && !hasEnded(view) ? now() : 0 });
-  drawn = read.bids;
-  fill($('h-bids'), t('Bids on lot {0}', view.number));
-  fill($('bids'), ...read.bids.slice(0, read.all ? Infinity : fewBids).map(bid => el('li', el('span.fig', bid.amount > 0 && amount(bid.amount)),
-    bid.paddle && bid.paddle === mine.paddle ? el('b', t('You')) : el('span', bidderOf(bid.paddle)),
-    el('time.small.quiet', bid.time > 0 && moment(bid.time, now())), bid.outbid && el('span.note.small.quiet', t('Outbid by an earlier maximum bid')))));
-  $('at-prices').hidden = !read.atPrices || !read.bids.length;
-  $('all-bids').hidden = read.all || view.bids <= fewBids;
-}
-
-/** @param {Api['LotView']} view */
-function drawScale(view) {
-  const { estimate_low: low, estimate_high: high, start_price } = board.lots[view.number];
-  $('scale').hidden = !low || view.offered_to > 0;
-  const values = [low, high || low, start_price.minor, priceOf(view)];
+/** @param {Lot} lot */
+function drawScale({ terms, view }) {
+  const { estimate_low: low, estimate_high: high, start_price: start } = terms;
+  $('scale').hidden = !low || (hasEnded(view) && view.state !== 'sold');
+  if ($('scale').hidden) return;
+  const values = [low, high || low, start.minor, priceOf(view)];
   const step = Math.ceil(roundStep(Math.max(Math.max(...values) - Math.min(...values), low / 2) / 3));
   const first = Math.floor(Math.min(...values) / step) * step;
   const steps = Math.floor((Math.max(...values) - first) / step) + 1;
-  const at = (/** @type {number} */ value) => percent((value - first) / (steps * step));
+  const shareOf = (/** @type {number} */ value) => (value - first) / (steps * step);
+  const at = (/** @type {number} */ value) => percent(shareOf(value));
+  const label = (/** @type {number} */ i) => bareAmount({ minor: first + i * step, currency });
   const ticks = Array.from({ length: 5 * steps + 1 }, (_, i) => at(first + i * step / 5));
-  set($('scale'), { 'aria-label': estimateOf(view.number) });
+  const middle = shareOf((low + (high || low)) / 2);
+  const [side, position] = middle < 0.35 ? ['.start', 0] : middle > 0.65 ? ['.end', 1] : ['', middle];
+  set($('scale'), { 'aria-label': estimate(terms) });
   fill($('scale'), svg('svg', { class: 'ticks' }, ...ticks.map((x, i) => svg('line', { x1: x, x2: x, y2: i % 5 ? 5 : 9 }))),
     set(el('span.span'), { '--at': at(low), '--to': at(high || low) }),
-    set(el('span.lbl.up.start', estimateOf(view.number)), { '--at': '0%' }),
+    set(el(`span.lbl.up${side}`, estimate(terms)), { '--at': percent(position) }),
     set(el('span.needle'), { '--at': at(priceOf(view)) }),
-    ...Array.from({ length: steps + 1 }, (_, i) => (i % steps === 0 || amount(first + steps * step).length < 8) &&
-      set(el(`span.lbl${i === 0 ? '.start' : i === steps ? '.end' : ''}`, amount(first + i * step)), { '--at': at(first + i * step) })));
+    ...Array.from({ length: steps + 1 }, (_, i) => (i % steps === 0 || label(steps).length < 8) &&
+      set(el(`span.lbl${i === 0 ? '.start' : i === steps ? '.end' : ''}`, label(i)), { '--at': at(first + i * step) })));
 }
 
-/** @param {Api['LotView']} view */
-function afterStanding(view) {
+/** Returns the caption, the figure and the exact time that say when the lot opens or closes. @param {Lot} lot */
+function timing(lot) {
+  const { view, now } = lot;
+  if (view.state === 'planned' && board.sale.start && !view.end) {
+    const before = atTheDesk().next.findIndex(other => other.number === view.number);
+    if (board.sale.start > now) return [t('Live sale'), timeOrState(lot), deadline(board.sale.start, now)];
+    if (before >= 0) return [t('Comes up'), before ? t('In {0} lots', number(before + 1)) : t('Next'), ''];
+  }
+  if (view.state === 'planned') return ['', timeOrState(lot), view.start > 0 && t('Opens: {0}', deadline(view.start, now))];
+  return [isCountingDown(lot) && t('Closes in'), timeOrState(lot), view.end > 0 && !isPaused(lot) && deadline(view.end, now)];
+}
+
+/** @param {Lot} lot */
+function afterStanding({ terms, view }) {
   const fate = fateAt(view);
-  const highest = mine.lots.get(view.number)?.highest ?? 0;
-  if (fate === 'outbid' && !isVoided(view)) return view.leader ? t('by paddle {0}', view.leader) : t('from the floor');
-  return (fate === 'waits' || (fate === 'leads' && highest > view.price.minor)) && t('up to {0}', amount(highest));
+  const highest = mine.lots.get(view.number)?.highest;
+  if (!highest || !fate || hasEnded(view)) return '';
+  if (fate === 'outbid') return t('Your highest bid was {0}.', amount(highest));
+  if (terms.kind !== 'english') return t('Your bid is {0}.', amount(highest));
+  return highest >= view.price.minor && t('Your maximum bid is {0}.', amount(highest));
 }
 
-/** @param {Api['LotView']} view */
-function when(view) {
-  if (view.state === 'planned') return view.start > 0 && t('opens {0}', moment(view.start, now()));
-  if (!view.end || isPaused(view)) return '';
-  return hasEnded(view) && !view.offered_to ? moment(view.end, now()) : t('ends {0}', moment(view.end, now()));
+/** @param {Lot} lot */
+function drawPrice(lot) {
+  const offered = offeredPrice(lot.view);
+  const price = offered === undefined ? priceText(lot) : amount(offered);
+  const [phase, left, ends] = timing(lot);
+  fill($('priced'), [priceLabel(lot), !hasEnded(lot.view) && reserveOf(lot.view)].filter(Boolean).join('. '));
+  set(fill($('price'), price), { '--n': price.length || 1 });
+  fill($('phase'), phase);
+  fill($('left'), left).classList.toggle('soon', endsSoon(lot));
+  fill($('ends'), ends);
+  fill($('standing'), standingAt(lot.view), ' ', afterStanding(lot));
 }
 
-/** @param {string} lot */
-function facts(lot) {
-  const { quantity, buy_now, kind, taxed } = board.lots[lot];
-  const notes = [...read.story?.notes ?? [], ...board.sale.notes].filter(note => note.reason && note.what !== 'scheduled')
-    .sort((a, b) => a.time - b.time);
-  return [quantity > 1 && t('{0} items, sold as one lot.', quantity), buy_now > 0 && t('Buy-now price: {0}. A bid or maximum bid of this amount buys the lot immediately.', amount(buy_now)),
-    kind === 'dutch' && t('The price falls until a bidder buys the lot.'), kind === 'vickrey' && t('The winner pays the second-highest bid.'),
-    charges(), taxed === 'both' && t('Tax also applies to the hammer price.'),
-    ...new Set(notes.map(note => `${moment(note.time, now())}, ${note.what}: ${note.reason}`))];
+/** @param {Lot} lot */
+function drawTerms({ terms, view, now }) {
+  const notes = [...read.story?.notes ?? [], ...board.sale.notes].filter(note => note.reason && note.what !== 'scheduled').sort((a, b) => a.time - b.time);
+  const facts = [
+    terms.quantity > 1 && t('{0} items, sold as one lot.', terms.quantity),
+    terms.buy_now > 0 && t('Buy-now price: {0}. A bid or maximum bid of this amount buys the lot immediately.', amount(terms.buy_now)),
+    terms.kind === 'dutch' && t('The price falls until a bidder buys the lot.'),
+    terms.kind === 'vickrey' && t('The winner pays the second-highest bid.'),
+    terms.kind === 'english' && view.end > 0 && !hasEnded(view) && softClose(),
+    charges(), terms.taxed === 'both' && t('Tax also applies to the hammer price.'),
+    ...new Set(notes.map(note => `${moment(note.time, now)}, ${note.what}: ${note.reason}`)),
+  ].filter(Boolean);
+  fill($('facts'), ...facts.map(fact => el('li', fact)));
+  $('conditions').hidden = !facts.length;
 }
 
-/** The board omits the condition report, so that comes from the lot's story. @param {string} lot */
-function drawDetails(lot) {
-  const details = fields.flatMap(({ key, money, label }) => {
-    const value = board.lots[lot][key] || read.story?.lot.terms[key];
-    return value ? [[label[language], money ? amount(Number(value)) : String(value)]] : [];
+/** @param {Api['LotTerms']} terms */
+function drawDescription(terms) {
+  const { description = '', condition = '' } = read.story?.lot.terms ?? {};
+  const details = fields.filter(({ key }) => !['maker', 'condition'].includes(key)).map(({ key, money, label }) => {
+    const value = terms[key] || read.story?.lot.terms[key];
+    return [t(label.en), !value ? '' : money ? amount(Number(value)) : String(value)];
   });
-  fill($('details'), ...details.flatMap(([name, value]) => [el('dt.small.quiet', name), el('dd.lines', value)])).hidden = !details.length;
+  const rows = [[t('Estimate'), estimateRange(terms)], ...details].filter(([, value]) => value);
+  fill($('description'), description).hidden = !description;
+  fill($('details'), ...rows.map(([name, value]) => el('div', el('dt', name), el('dd.lines', value))));
+  $('described').hidden = !description && !rows.length;
+  fill($('condition'), condition);
+  $('examined').hidden = !condition;
 }
 
-/** @param {string} lot */
-export function drawLot(lot) {
-  const view = board.views[lot];
-  const as = `${view.state} ${board.sale.edition} ${board.notes[lot]?.slot}`;
-  if (read.lot !== lot || read.as !== as) readLot(lot, as, false).catch(complain);
-  const { title, marks } = board.lots[lot];
-  const place = board.order.indexOf(lot);
-  fill($('beside'), ...[board.order[place - 1], board.order[place + 1]].map(other => other && set(el('a', t('Lot {0}', other)), { href: `#lot-${other}` })));
-  set($('picture'), { src: pictureOf(lot) });
-  set($('watch'), { 'aria-pressed': String(favourites.has(lot)) });
-  fill($('name'), el('span.fig', lot, marks && el('span.marks', marks)), ' ', title);
-  set(fill($('price'), shownPrice(view)), { '--n': shownPrice(view).length || 1 });
-  fill($('left'), timeLeft(view)).classList.toggle('soon', endsSoon(view));
-  fill($('count'), [bidsOn(view), reserveOf(view)].filter(Boolean).join('. '));
-  fill($('ends'), when(view));
-  fill($('standing'), standingAt(view), ' ', afterStanding(view));
-  fill($('description'), read.story?.lot.terms.description);
-  fill($('facts'), ...facts(lot).map(fact => fact && el('li', fact)));
-  drawDetails(lot);
-  drawScale(view);
-  drawBids(view);
+/** @param {Lot} lot */
+function drawLinks({ terms }) {
+  const place = board.order.indexOf(terms.number);
+  const { title } = board.sale.terms;
+  set(fill($('back'), `‹ ${title}`), { href: saleUrl(id) + route.query });
+  for (const [name, other] of [['previous', board.order[place - 1]], ['following', board.order[place + 1]]])
+    set($(name), { href: other && lotUrl(id, other) }).hidden = !other;
+  set($('watch'), { 'aria-pressed': String(isWatched(id, terms.number)), onclick: () => toggleWatched(id, terms.number) });
+  const subject = encodeURIComponent(`${title}: ${t('Lot {0}', terms.number)}, ${terms.title}`);
+  set($('enquire'), { href: `mailto:${config.house.email}?subject=${subject}` }).hidden = !config.house.email;
 }
 
-$('watch').onclick = () => favourites.toggle(read.lot);
-$('all-bids').onclick = () => readLot(read.lot, read.as, true).catch(complain);
+/** @param {string} shown */
+export function drawLot(shown) {
+  const lot = lotOf(shown);
+  const { terms, view } = lot;
+  const state = [view.state, board.sale.edition, board.notes[shown]?.slot, picturesOf(id, terms)[0]?.small].join();
+  if (read.lot !== shown || read.state !== state) readStory(shown, state).catch(complain);
+  fill($('name'), ...nameOf(terms));
+  fill($('maker'), terms.maker);
+  drawGallery(shown, terms.title, picturesOf(id, terms, read.story?.lot.photos));
+  drawLinks(lot);
+  drawPrice(lot);
+  drawBid(shown);
+  drawScale(lot);
+  drawDescription(terms);
+  drawTerms(lot);
+  drawHistory(shown, read.revision);
+  drawRoom(shown);
+}
+
+/** The next visit to the lot reads its story again. */
+export function leaveLot() {
+  read.lot = '';
+  leaveBid();
+}

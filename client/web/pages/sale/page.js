@@ -1,69 +1,89 @@
-// The sale, for bidders. The address names the lot: /sales/winter#lot-12A.
-import { $, button, el, fill, set } from '../all/dom.js';
-import { atTheDesk, board, follow, hasEnded, id, views, watch } from '../all/sale.js';
-import { account, accountButton, recognise } from '../all/site.js';
-import { number, t, time } from '../all/words.js';
-import { drawBid } from './bid.js';
-import { drawList } from './list.js';
-import { drawLot } from './lot.js';
-import { fateAt, mine, noticeChanges, readMine, registered, softClose } from './mine.js';
-import { drawRoom } from './room.js';
+// A sale for bidders: the catalogue at /sales/winter, and a lot at /sales/winter/lots/12A.
+import { lotUrl, saleUrl } from '../all/config.js';
+import { $, el, fill, link, set } from '../all/dom.js';
+import { setTitle, showPaddle, startPage } from '../all/frame.js';
+import { board, follow, id } from '../all/sale.js';
+import { account, complain } from '../all/site.js';
+import { adoptLocalWatchlist, readWatchlist, watchlist } from '../all/watchlist.js';
+import { t } from '../all/words.js';
+import { drawCatalogue, readChoices } from './catalogue.js';
+import { focusCard } from './grid.js';
+import { drawLive, followAuctioneer, stopFollowing } from './live.js';
+import { fateAt, mine, noticeChanges, readMine, register } from './mine.js';
+import { currentLot, noteAddress, route } from './route.js';
 
-const named = () => location.hash.slice('#lot-'.length);
-/** It changes only by the visitor's hand: a tap is never to hit another lot than was meant. */
-let lot = '';
-
-const link = (/** @type {string} */ words, /** @type {string} */ href) => set(el('a', words), { href });
-/** Where the visitor was outbid, and has not looked since. @type {Set<string>} */
+/** The lot's code loads after the catalogue is on the screen, unless the address names a lot. @type {typeof import('./lot.js') | undefined} */
+let lotPage;
+/** The lots on which the visitor was outbid and has not looked since. @type {Set<string>} */
 const unseen = new Set();
+let catalogueScroll = 0;
+let lastLot = '';
 
 function drawOutbid() {
-  for (const one of unseen) if (one === named() || fateAt(board.views[one]) !== 'outbid') unseen.delete(one);
-  fill($('outbid'), ...unseen.size ? [el('span.st.out', t('Outbid')), ...[...unseen].flatMap(one => [' ', link(t('Lot {0}', one), `#lot-${one}`)])] : []);
+  for (const lot of unseen) if (lot === currentLot() || fateAt(board.views[lot]) !== 'outbid') unseen.delete(lot);
+  const links = [...unseen].flatMap(lot => [' ', link('a', t('Lot {0}', lot), lotUrl(id, lot))]);
+  fill($('outbid'), ...unseen.size ? [el('span.st.out', t('Outbid')), ...links] : []);
 }
 
-function drawHead() {
-  const { title } = board.sale.terms;
-  const { live } = atTheDesk();
-  document.title = lot && named() === lot ? `${t('Lot {0}', lot)}, ${title}` : title;
-  fill($('title'), title);
-  fill($('clock'), time(watch.now()));
-  fill($('about'), `${t('Lots: {0}', number(board.order.length))}. `,
-    live ? link(t('Now: lot {0}', live.number), `#lot-${live.number}`) : softClose(),
-    ' ', views().some(hasEnded) && link(t('Results'), `/sales/${id}/results`));
-  fill($('me'), account.me?.profile.role === 'house' && link(t('Clerk’s desk'), `/sales/${id}/desk`),
-    !account.me ? accountButton() : mine.paddle ? link(t('Paddle {0}', mine.paddle), `/sales/${id}/results`)
-      : button('button.link', t('Register'), registered));
-}
-
-function draw() {
-  const chosen = board.order.includes(named());
-  lot = chosen ? named() : lot || (views().find(view => !hasEnded(view))?.number ?? board.order[0] ?? '');
-  document.body.classList.toggle('at-lot', chosen);
-  $('lot').hidden = $('history').hidden = $('like').hidden = !lot;
-  drawHead();
+/** @param {boolean} [changed] false if only the time has passed */
+function draw(changed = true) {
+  const busy = Boolean(lotPage?.isBidding());
+  if (followAuctioneer(busy)) return;
+  const lot = currentLot();
+  const exists = board.order.includes(lot);
+  $('catalogue').hidden = Boolean(lot);
+  $('lot').hidden = !exists || !lotPage;
+  $('missing').hidden = !lot || exists;
+  $('draft').hidden = !board.draft;
+  setTitle(exists ? `${t('Lot {0}', lot)}, ${board.lots[lot].title}` : lot ? t('Lot not found') : board.sale.terms.title);
+  showPaddle(mine.paddle);
   drawOutbid();
-  drawList(lot);
-  drawRoom(lot);
-  if (!lot) return;
-  drawLot(lot);
-  drawBid(lot);
+  drawLive(busy);
+  if (!lot) drawCatalogue(changed);
+  if (exists) lotPage?.drawLot(lot);
+  else lotPage?.leaveLot();
 }
 
-addEventListener('hashchange', () => {
+route.onchange = cause => {
+  const lot = currentLot();
+  if (!noteAddress()) return;
+  if (!$('catalogue').hidden) catalogueScroll = scrollY;
+  if (cause !== 'auctioneer') stopFollowing();
+  if (!lot) readChoices();
   draw();
-  if (named()) scrollTo(0, 0);
-  (named() ? $('name') : $(`row-${lot}`))?.focus({ preventScroll: Boolean(named()) });
-});
-mine.onchange = draw;
+  if (cause !== 'auctioneer') scrollTo(0, lot ? 0 : catalogueScroll);
+  if (!lot) {
+    draw(false);
+    focusCard(lastLot);
+  } else if (cause !== 'auctioneer') {
+    $('name').focus({ preventScroll: true });
+  }
+  lastLot = lot;
+};
+
+mine.onchange = watchlist.onchange = draw;
 mine.onoutbid = lots => {
-  for (const one of lots) unseen.add(one);
+  for (const lot of lots) unseen.add(lot);
   drawOutbid();
 };
-account.onchange = readMine;
+// Another device may have changed the watchlist or raised a maximum bid, and no event announces either.
+document.addEventListener('visibilitychange', () => !document.hidden && account.me && Promise.all([readMine(), readWatchlist()]).catch(complain));
+
+startPage(async () => {
+  await Promise.all([readMine(), adoptLocalWatchlist(id).finally(readWatchlist).catch(complain)]);
+  if (location.hash !== '#register') return;
+  history.replaceState(null, '', location.pathname);
+  void register();
+}, '/');
+set($('onward'), { href: saleUrl(id) });
+noteAddress();
+if (!currentLot()) readChoices();
 follow(changes => {
-  if (changes?.available && account.me) void readMine();  // after a break
+  if (changes?.available && account.me) void readMine();  // The connection is back after a break.
   noticeChanges(changes?.views ?? {});
-  draw();
+  draw(Boolean(changes) || !$('count').textContent);
 });
-void recognise();
+import('./lot.js').then(loaded => {
+  lotPage = loaded;
+  draw();
+}, complain);

@@ -1,11 +1,13 @@
 // The sale's room, and a lot's likes. Everybody listens; a visitor enters the room only to speak.
 import { $, button, el, fill, input, set } from '../all/dom.js';
 import { api, board, id } from '../all/sale.js';
-import { account, explain, gavel, loggedIn, verdictOf } from '../all/site.js';
+import { account, complain, explain, gavel, loggedIn, verdictOf } from '../all/site.js';
 import { number, t } from '../all/words.js';
-import { mine, remembered } from './mine.js';
+import { mine } from './mine.js';
 
-const liked = remembered('likes');
+/** Likes are anonymous counts, so only this browser knows which lots its visitor has liked. */
+const storage = navigator.cookieEnabled ? localStorage : undefined;
+const liked = new Set(storage?.getItem(`likes ${id}`)?.split(' '));
 let lastLine = 0;
 let moderates = false;
 /** The node chooses each speaker's name. The visitor's name is the one on the line that the visitor sent last. */
@@ -14,12 +16,12 @@ let own = { account: '', line: 0, name: '' };
 let spared = '';
 let busy = false;
 
-/** @param {() => Promise<unknown>} deed */
-async function attempt(deed) {
+/** @param {() => Promise<unknown>} deed @param {(error: unknown) => unknown} [onerror] */
+async function attempt(deed, onerror = error => fill($('unsaid'), explain(error))) {
   if (busy) return;
   busy = true;
   fill($('unsaid'));
-  if (await loggedIn()) await deed().catch(error => fill($('unsaid'), explain(error)));
+  if (await loggedIn()) await deed().catch(onerror);
   busy = false;
 }
 
@@ -51,14 +53,15 @@ function lineOf({ kind, who, text }) {
 /** @param {string} lot */
 async function like(lot) {
   board.likes[lot] = (await gavel.command(`/api/likes/${id}/${lot}`)).total;
-  liked.toggle(lot);
+  storage?.setItem(`likes ${id}`, [...liked.add(lot)].join(' '));
+  mine.onchange();
 }
 
 /** @param {string} lot */
 export function drawRoom(lot) {
   fill($('h-talk'), t('Chat ({0} online)', number(board.visitors || 1)));
   fill($('likes'), number(board.likes[lot] ?? 0));
-  set($('like'), { 'aria-pressed': String(liked.has(lot)), onclick: () => liked.has(lot) || attempt(() => like(lot)) });
+  set($('like'), { 'aria-pressed': String(liked.has(lot)), onclick: () => liked.has(lot) || attempt(() => like(lot), complain) });
   const talk = $('talk');
   const isStaff = account.me?.profile.role === 'house';
   own.name = own.account === account.me?.account ? board.lines[own.line]?.who ?? own.name : '';
@@ -75,6 +78,7 @@ export function drawRoom(lot) {
   if (atEnd) talk.scrollTop = talk.scrollHeight;
 }
 
+$('chat').addEventListener('toggle', () => $('talk').scrollTop = $('talk').scrollHeight);
 $('say').onsubmit = event => {
   event.preventDefault();
   const text = input('text').value.trim();

@@ -1,7 +1,11 @@
 // Items of the shop, as buyers and sellers see them.
 import { el, set } from '../all/dom.js';
+import { photosAt, show } from '../all/photos.js';
 import { gavel, verdictOf } from '../all/site.js';
 import { money, number, t } from '../all/words.js';
+import { zoom } from '../all/zoom.js';
+
+/** @import { Api } from '../all/words.js' */
 
 /** The first ten pages; none in a house without a shop. @param {string} path @param {string} list @param {string} cursor @returns {Promise<any[]>} */
 export async function listed(path, list, cursor) {
@@ -15,10 +19,31 @@ export async function listed(path, list, cursor) {
   return all;
 }
 
-/** @param {import('../all/words.js').Api['ShopItem']} item @param {HTMLElement} action */
-export function entryOf(item, action) {
+/** @param {Api['ShopItem']} item */
+function factsOf(item) {
   const facts = [item.seller, item.condition === 'used' ? t('used') : t('new'), t('{0} in stock', number(item.units))];
   if (item.thumbs_up + item.thumbs_down) facts.push(t('{0} of {1} ratings positive', item.thumbs_up, item.thumbs_up + item.thumbs_down));
-  return set(el('li.entry', el('span.serif', item.name), el('span.fig', money(item.price)), el('span.small.quiet', facts.join(', ')), action),
+  return facts.join(', ');
+}
+
+/** @param {Api['ShopItem']} item @param {HTMLElement} action */
+export const rowOf = (item, action) =>
+  set(el('li.row', el('span.serif', item.name), el('span.fig', money(item.price)), el('span.small.quiet', factsOf(item)), action), { 'data-item': item.id });
+
+/** Returns the photographs of each item. A cluster that is not upgraded has none. @param {Api['ShopItem'][]} items */
+export async function photosOf(items) {
+  /** @type {{items?: {item: number, photos: {hash: string}[]}[]}} */
+  const found = items.length ? await gavel.get('/api/shop/photos', { items: items.map(item => item.id) }).catch(() => ({})) : {};
+  return new Map(found.items?.map(({ item, photos }) => [item, photos]));
+}
+
+/** @param {Api['ShopItem']} item @param {{hash: string}[] | undefined} photos @param {HTMLElement} action */
+export function cardOf(item, photos, action) {
+  const pictures = photosAt(`/api/shop/items/${item.id}`, photos);
+  const image = show(set(el('img'), { alt: '', loading: 'lazy' }), pictures[0], '(min-width: 900px) 300px, 45vw');
+  const stage = pictures.length ? set(el('button.stage', image), {
+    type: 'button', 'aria-label': t('Pictures of {0}', item.name), 'aria-haspopup': 'dialog', onclick: () => zoom(item.name, pictures, 0),
+  }) : image;
+  return set(el('li.card.item', stage, el('h3', item.name), el('p.cap', factsOf(item)), el('div.state', el('span.price.fig', money(item.price)), action)),
     { 'data-item': item.id });
 }

@@ -1,8 +1,9 @@
 // The shop: search, cart and purchases.
 import { $, button, el, fill, input, set } from '../all/dom.js';
-import { account, accountButton, complain, confirmed, gavel, loggedIn, notice, recognise } from '../all/site.js';
-import { date, money, t, translatePage } from '../all/words.js';
-import { entryOf, listed } from './items.js';
+import { setTitle, startPage } from '../all/frame.js';
+import { account, complain, confirmed, gavel, loggedIn, notice } from '../all/site.js';
+import { date, money, t } from '../all/words.js';
+import { cardOf, listed, photosOf, rowOf } from './items.js';
 import { drawOwnItems } from './selling.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -15,13 +16,14 @@ const followed = new Set();
 
 const attempt = (/** @type {() => Promise<unknown>} */ deed) => () => deed().catch(complain);
 
-/** @param {Api['Rank'] | null} [after] @param {Api['ShopItem'][]} [before] */
+/** @param {Api['Rank'] | null} [after] @param {HTMLElement[]} [before] the cards of earlier pages */
 async function search(after = null, before = []) {
   const category = input('category').value;
   /** @type {Api['Found']} */
   const found = category ? await gavel.get('/api/shop/search', { category, keywords: input('q').value.split(/[\s,]+/), after }) : { items: [] };
-  const items = [...before, ...found.items];
-  fill($('items'), ...items.map(item => entryOf(item, button('button', t('Add to cart'), attempt(() => changeCart('add', item))))));
+  const photos = await photosOf(found.items);
+  const items = [...before, ...found.items.map(item => cardOf(item, photos.get(item.id), button('button', t('Add to cart'), attempt(() => changeCart('add', item)))))];
+  $('items').replaceChildren(...items);
   $('further').replaceChildren(found.next ? button('button', t('Show more'), attempt(() => search(found.next, items))) : items.length ? '' : t('No items found. Try other keywords or another category.'));
 }
 
@@ -51,7 +53,7 @@ async function drawCart({ lines }) {
     money({ currency, minor: wanted.reduce((sum, { price, units }) => sum + (price.currency === currency ? price.minor * units : 0), 0) }, true));
   $('in-cart').hidden = !items.length;
   fill($('cart'), ...items.map((item, i) =>
-    entryOf({ ...item, name: `${wanted[i].units} × ${item.name}` }, button('button', t('Remove one'), attempt(() => changeCart('remove', item))))));
+    rowOf({ ...item, name: `${wanted[i].units} × ${item.name}` }, button('button', t('Remove one'), attempt(() => changeCart('remove', item))))));
   fill($('total'), totals.join(' + '));
   $('buy').onclick = attempt(async () => await confirmOrder(items, wanted, totals.join(' + ')) && buy(wanted));
 }
@@ -59,8 +61,8 @@ async function drawCart({ lines }) {
 /** The purchase names these prices, so the shop refuses it if one has changed. @param {Api['ShopItem'][]} items @param {Api['Wanted'][]} wanted @param {string} total */
 function confirmOrder(items, wanted, total) {
   const rows = wanted.map(({ units, price }, i) =>
-    el('tr', el('td.serif', `${units} × ${items[i].name}`), el('td.fig', money({ ...price, minor: units * price.minor }, true))));
-  return confirmed(t('Confirm your order'), [el('table', el('tbody', ...rows), el('tfoot', el('tr', el('td', t('Total')), el('td.fig', total))))], t('Buy and pay'));
+    el('tr', el('td.serif', `${units} × ${items[i].name}`), el('td.fig.num', money({ ...price, minor: units * price.minor }, true))));
+  return confirmed(t('Confirm your order'), [el('table.data', el('tbody', ...rows), el('tfoot', el('tr', el('td', t('Total')), el('td.fig.num', total))))], t('Buy and pay'));
 }
 
 /** Its key is kept until the cart is empty: so it is bought once, also after a reload. @param {Api['Wanted'][]} wanted */
@@ -124,15 +126,14 @@ function purchaseOf(purchase, reason) {
   const pay = () => gavel.command(`/api/shop/purchases/${encodeURIComponent(purchase.key)}/pay`).then(settle);
   const rating = (/** @type {number} */ item, /** @type {boolean} */ up) => button('button', up ? t('Thumbs up') : t('Thumbs down'),
     attempt(() => gavel.command('/api/account/feedback', { item, up }).then(() => notice('lead', t('Thank you for your rating')))));
-  return el('li.entry', el('span.small', el(`span.st.${shape}`, word), ` ${date(purchase.made)}`), el('span.fig', money(purchase.total, true)),
-    ...purchase.lines.flatMap(({ item, units, name }) => [el('span.serif', `${units} × ${name}`), el('span.acts',
+  return el('li.row', el('span.small', el(`span.st.${shape}`, word), ` ${date(purchase.made)}`), el('span.fig', money(purchase.total, true)),
+    ...purchase.lines.flatMap(({ item, units, name }) => [el('span.serif', `${units} × ${name}`), el('span.line',
       purchase.state === 'due' && button('button', t('Pay {0}', money(purchase.total)), attempt(pay)),
       ...shape === 'lead' && item ? [rating(item, true), rating(item, false)] : [])]),
     reason && el('span.wrong.small', `${t('Payment declined')}. ${t('Reason: {0}', reason)}`));
 }
 
 async function drawOwn() {
-  fill($('me'), accountButton());
   await drawCart(account.me ? await gavel.get('/api/account/cart') : { lines: [] });
   const purchases = account.me ? await listed('/api/shop/purchases', 'purchases', 'before') : [];
   const reasons = await declinesOf(purchases);
@@ -145,12 +146,11 @@ async function drawOwn() {
   await drawOwnItems(drawShelves);
 }
 
-translatePage();
+setTitle(t('Shop'));
 $('category').onchange = attempt(search);
 $('find').onsubmit = event => {
   event.preventDefault();
   search().catch(complain);
 };
-account.onchange = attempt(drawOwn);
-void recognise();
+startPage(attempt(drawOwn), '/shop');
 drawShelves().catch(complain);

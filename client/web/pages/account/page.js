@@ -1,0 +1,137 @@
+// The visitor's account: bids, watchlist and invoices across all sales.
+import { Card } from '../all/card.js';
+import { lotUrl, saleUrl } from '../all/config.js';
+import { $, arrange, el, fill, link, set } from '../all/dom.js';
+import { setTitle, startPage } from '../all/frame.js';
+import { hasEnded, isCountingDown, nameOf, priceLabel, priceText, standingOf, timeOrState } from '../all/lots.js';
+import { picturesOf, show } from '../all/photos.js';
+import { account, accountButton, complain, gavel, logIn } from '../all/site.js';
+import { readWatchlist, watchlist } from '../all/watchlist.js';
+import { money, t } from '../all/words.js';
+import { openOf } from './invoice.js';
+import { amountIn, drawInvoices, invoices, isBilled, readInvoices } from './invoices.js';
+
+/** @import { Api } from '../all/words.js' */
+/** @typedef {Api['AccountBids']['sales'][number]} Sale @typedef {Sale['lots'][number]} OwnLot */
+
+/** No event announces changes across sales, so the page reads them at this interval in milliseconds. */
+const refreshInterval = 10000;
+/** What needs the visitor's attention comes first. */
+const urgency = ['offered', 'outbid', 'leads', 'waits', 'won', 'lost'];
+
+/** @type {Sale[]} */
+let sales = [];
+/** The cluster's time minus this page's clock. */
+let clockOffset = 0;
+let readings = 0;
+/** Sections, rows and cards are updated in place, so that the focus survives the countdown. @type {Map<string, HTMLElement>} */
+const parts = new Map();
+/** @type {Map<string, Card>} */
+const cards = new Map();
+
+const now = () => performance.now() + clockOffset;
+
+/** @param {string} key @param {() => HTMLElement} build */
+function partOf(key, build) {
+  const part = parts.get(key) ?? build();
+  parts.set(key, part);
+  return part;
+}
+
+/** @param {Sale} sale @param {OwnLot} own @returns {[string, string]} the label and the address of the row's link */
+function actionFor(sale, { fate, view }) {
+  if (fate === 'won' && isBilled(sale.sale, view.number)) return [t('View invoice'), '#invoices'];
+  const label = { offered: t('View offer'), outbid: t('Bid again'), leads: t('Raise bid'), waits: t('Edit bid'), won: t('View lot'), lost: t('View lot') }[fate];
+  return [label, lotUrl(sale.sale, view.number)];
+}
+
+/** @param {Sale} sale @param {OwnLot} own */
+function rowOf(sale, own) {
+  const { terms, view, fate, highest } = own;
+  const lot = { sale: sale.sale, terms, view, now: now() };
+  const row = partOf(`${sale.sale}/${view.number}`,
+    () => el('li', set(el('img.thumb'), { alt: '', loading: 'lazy' }), el('div.what', el('a'), el('p')), el('p.price'), el('a.button.act')));
+  const [image, name, state, price, action] = /** @type {NodeListOf<HTMLElement>} */ (row.querySelectorAll('img, .what > *, .price, .act'));
+  const [label, href] = actionFor(sale, own);
+  const ownBid = money({ ...view.price, minor: highest });
+  show(image, picturesOf(sale.sale, terms)[0]);
+  set(fill(name, ...nameOf(terms)), { href: lotUrl(sale.sale, view.number) });
+  fill(state, standingOf(fate, highest), ' ', !['won', 'offered'].includes(fate) && el('span.quiet', isCountingDown(lot) && `${t('Closes in')} `, timeOrState(lot)));
+  fill(price, el('span.cap', priceLabel(lot)), el('span.fig', fate === 'offered' ? money(view.price) : priceText(lot)),
+    highest > 0 && !hasEnded(view) && el('span.cap', terms.kind === 'english' ? t('Your maximum {0}', ownBid) : t('Your bid {0}', ownBid)));
+  set(fill(action, label, el('span.sr', `, ${t('Lot {0}', view.number)}`)), { href });
+  return row;
+}
+
+/** @param {Sale} sale */
+function sectionOf(sale) {
+  const section = partOf(sale.sale, () => el('div', el('h3.group'), el('p.cap'), el('ul.mine')));
+  const [heading, about, list] = section.children;
+  const amount = (/** @type {number} */ minor) => money({ minor, currency: sale.currency });
+  fill(heading, link('a', sale.title, saleUrl(sale.sale)));
+  if (!sale.available) fill(about, el('span.st.out', t('Temporarily unavailable')));
+  else fill(about, `${t('Paddle {0}', sale.paddle)}. `, sale.limit > 0 && t('Your bids use {0} of your {1} bidding limit.', amount(sale.committed), amount(sale.limit)));
+  arrange(list, sale.lots.toSorted((a, b) => urgency.indexOf(a.fate) - urgency.indexOf(b.fate)).map(own => rowOf(sale, own)));
+  return section;
+}
+
+function drawWatchlist() {
+  arrange($('watched'), watchlist.lots.map(({ sale, lot, terms, view }) => {
+    const card = cards.get(`${sale}/${lot}`) ?? new Card();
+    const own = sales.find(one => one.sale === sale)?.lots.find(one => one.view.number === lot);
+    cards.set(`${sale}/${lot}`, card);
+    return card.draw({ sale, terms, view, now: now() }, own && standingOf(own.fate, own.highest));
+  }));
+  $('no-watched').hidden = watchlist.lots.length > 0;
+}
+
+function draw() {
+  const isOver = (/** @type {Sale} */ sale) => Number(sale.lots.every(own => hasEnded(own.view)));
+  const shown = sales.filter(sale => sale.lots.length > 0 || !sale.available).sort((a, b) => isOver(a) - isOver(b));
+  const due = invoices.all().find(({ invoice }) => openOf(invoice) > 0);
+  arrange($('sales'), shown.map(sectionOf));
+  $('no-bids').hidden = shown.length > 0;
+  drawWatchlist();
+  drawInvoices(sales.some(sale => sale.lots.some(own => own.fate === 'won' && !isBilled(sale.sale, own.view.number))));
+  $('due').hidden = !due;
+  if (due) fill($('due'), el('span', el('span.st.out', t('Payment due')), ' ', amountIn(due.sale, openOf(due.invoice))), link('a.tap', t('View and pay'), '#invoices'));
+}
+
+/** Returns the parts of a sale's view that its invoices need. @param {Sale} sale */
+const viewOf = ({ sale, title, currency, restores }) => /** @type {Api['SaleView']} */ ({ terms: { sale, title, limit: { minor: 0, currency } }, restores });
+
+/** Invoices are read once for every sale, and then only where one is expected or unpaid. @param {boolean} all */
+async function read(all) {
+  const reading = ++readings;
+  const [bids] = await Promise.all([gavel.get('/api/account/bids'), readWatchlist()]);
+  if (reading !== readings) return;
+  sales = bids.sales;
+  clockOffset = bids.now - performance.now();
+  const mayChange = (/** @type {Sale} */ sale) => sale.lots.some(own => own.fate === 'won' && !isBilled(sale.sale, own.view.number))
+    || invoices.all().some(one => one.sale.terms.sale === sale.sale && openOf(one.invoice) !== 0);
+  await Promise.all(sales.filter(sale => sale.available && (all || mayChange(sale))).map(sale => readInvoices(viewOf(sale)))).catch(complain);
+  draw();
+  $('own').hidden = !account.me;
+}
+
+const refresh = () => account.me && !document.hidden && read($('own').hidden).catch(complain);
+
+watchlist.onchange = invoices.onchange = draw;
+startPage(async () => {
+  ++readings;
+  sales = [];
+  invoices.forget();
+  $('own').hidden = true;
+  $('anonymous').hidden = Boolean(account.me);
+  fill($('who'), account.me?.account);
+  fill($('leave'), account.me && accountButton());
+  if (!account.me) return;
+  await read(true).catch(complain);
+  document.getElementById(location.hash.slice(1))?.scrollIntoView();
+});
+setTitle(t('Your account'));
+$('enter').onclick = () => logIn();
+$('create').onclick = () => logIn(true);
+setInterval(() => $('own').hidden || document.hidden || draw(), 1000);
+setInterval(refresh, refreshInterval);
+document.addEventListener('visibilitychange', refresh);

@@ -1,0 +1,73 @@
+// How a lot's price, time and state are worded, on every page that shows lots.
+import { el } from './dom.js';
+import { countdown, money, moneyRange, number, t } from './words.js';
+
+/** @import { Api } from './words.js' */
+/**
+ * @typedef {object} Lot
+ * @property {string} sale
+ * @property {Api['LotTerms']} terms
+ * @property {Api['LotView']} view
+ * @property {number} now the cluster's time, which stands still while the sale is paused
+ * @property {boolean} [paused] whether the whole sale is paused
+ */
+
+export const hasEnded = (/** @type {Api['LotView']} */ view) => ['sold', 'passed', 'withdrawn'].includes(view.state);
+export const isPaused = (/** @type {Lot} */ { view, paused }) => view.state === 'paused' || (view.state === 'open' && Boolean(paused));
+export const isSealed = (/** @type {Api['LotTerms']} */ terms) => ['sealed', 'vickrey'].includes(terms.kind);
+export const isCountingDown = (/** @type {Lot} */ lot) => lot.view.state === 'open' && lot.view.end > 0 && !isPaused(lot);
+export const endsSoon = (/** @type {Lot} */ { view, now }) => view.state === 'open' && (view.end ? view.end - now < 60000 : view.calls > 0);
+
+/** A Dutch price falls without an event, so it is computed from the time. @param {Api['LotTerms']} terms @param {Api['LotView']} view @param {number} now */
+export function currentPrice({ kind, start_price: start, fall, every, floor }, view, now) {
+  if (kind !== 'dutch' || view.state !== 'open') return view.price.minor;
+  return Math.max(floor, start.minor - fall * Math.max(0, Math.floor((now - view.start) / every)));
+}
+
+/** Returns the public price. A lot that ended unsold has none. @param {Lot} lot */
+export const priceText = ({ terms, view, now }) =>
+  ['passed', 'withdrawn'].includes(view.state) ? '' : money({ ...view.price, minor: currentPrice(terms, view, now) });
+
+/** Says what kind of price the lot shows. @param {Pick<Lot, 'terms' | 'view'>} lot */
+export function priceLabel({ terms, view }) {
+  if (hasEnded(view)) return view.state === 'sold' ? t('Hammer price') : '';
+  if (terms.kind === 'dutch' && view.state !== 'planned') return t('Current price');
+  return view.bids ? t('Current bid') : t('Starting bid');
+}
+
+/** @param {Lot} lot */
+export function bidCount({ terms, view }) {
+  if (isSealed(terms) && !hasEnded(view)) return t('Sealed bids');
+  if (!view.bids) return priceLabel({ terms, view });
+  return view.bids === 1 ? t('1 bid') : t('{0} bids', number(view.bids));
+}
+
+/** Returns the time left, or the reason why there is none. @param {Lot} lot */
+export function timeOrState(lot) {
+  const { view, now } = lot;
+  if (view.offered_to) return t('Offered');
+  if (isPaused(lot)) return t('Paused');
+  if (view.state === 'open') return view.end ? countdown(view.end - now) : [t('Live'), t('Going once'), t('Going twice')][view.calls];
+  return { planned: t('Not yet open'), paused: '', sold: t('Sold'), passed: t('Not sold'), withdrawn: t('Withdrawn') }[view.state];
+}
+
+/** Returns the estimate's amounts, or nothing. @param {Api['LotTerms']} terms */
+export function estimateRange({ estimate_low: low, estimate_high: high, start_price: { currency } }) {
+  if (low && high > low) return moneyRange(low, { minor: high, currency });
+  return low || high ? money({ minor: low || high, currency }) : '';
+}
+
+export const estimate = (/** @type {Api['LotTerms']} */ terms) => estimateRange(terms) && t('Estimate {0}', estimateRange(terms));
+
+/** Returns the lot number and the title, for a heading or a link. @param {Api['LotTerms']} terms */
+export const nameOf = terms => [el('span.fig', el('span.sr', `${t('Lot')} `), terms.number, terms.marks && el('span.marks', terms.marks)), ' ', terms.title];
+
+/** Returns a bidder's standing as a shape and a word. @param {Api['MyLot']['fate']} fate @param {number} [highest] the bidder's highest valid bid */
+export function standingOf(fate, highest) {
+  if (fate === 'outbid' && highest === 0) return el('span.st.out', t('Bid voided'));
+  const [shape, word] = {
+    waits: ['watch', t('Bid placed')], leads: ['lead', t('Leading')], won: ['lead', t('Won')],
+    outbid: ['out', t('Outbid')], offered: ['out', t('Offered to you')], lost: ['done', t('Not won')],
+  }[fate];
+  return el(`span.st.${shape}`, word);
+}

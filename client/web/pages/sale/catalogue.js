@@ -1,0 +1,160 @@
+// The catalogue: the sale's heading, categories, search, filters and sorting. The address keeps the visitor's choices.
+import { saleUrl, url } from '../all/config.js';
+import { $, arrange, button, el, fill, input, link, set } from '../all/dom.js';
+import { hasEnded, isSealed } from '../all/lots.js';
+import { api, board, id, now, priceOf, views } from '../all/sale.js';
+import { complain, gavel, isStaff, loggedIn } from '../all/site.js';
+import { isWatched } from '../all/watchlist.js';
+import { deadline, number, t } from '../all/words.js';
+import { drawGrid } from './grid.js';
+import { fateAt, mine, premiumRates, register, showTerms, softClose } from './mine.js';
+import { route } from './route.js';
+
+/** @import { Api } from '../all/words.js' */
+
+const chosen = { q: '', category: '', show: '', sort: '' };
+/** The lots that match the search, best first. Without a search, it is undefined. @type {string[] | undefined} */
+let matches;
+/** Bids do not reorder the grid, so that a card never moves away from under a finger. */
+let sorted = { source: /** @type {string[] | undefined} */ (undefined), sort: '', lots: /** @type {string[]} */ ([]) };
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let typing;
+
+/** @type {Record<string, (view: Api['LotView']) => unknown>} */
+const filters = {
+  open: view => !hasEnded(view),
+  unbid: view => !hasEnded(view) && !view.bids && !isSealed(board.lots[view.number]),
+  sold: view => view.state === 'sold',
+  mine: fateAt,
+  watched: view => isWatched(id, view.number),
+};
+
+/** @type {Record<string, (one: Api['LotView'], other: Api['LotView']) => number>} */
+const orders = {
+  '': (one, other) => Number(hasEnded(one)) - Number(hasEnded(other)) || (hasEnded(one) ? 0 : (one.end || Infinity) - (other.end || Infinity) || 0),
+  number: () => 0,
+  lowest: (one, other) => priceOf(one) - priceOf(other),
+  highest: (one, other) => priceOf(other) - priceOf(one),
+};
+
+/** A search keeps its best matches first, unless the visitor has chosen an order. */
+function sortedLots() {
+  const source = matches ?? board.order;
+  if (sorted.source === source && sorted.sort === chosen.sort) return sorted.lots;
+  const found = new Set(source);
+  const lots = matches && !chosen.sort ? matches : views().filter(view => found.has(view.number)).sort(orders[chosen.sort]).map(view => view.number);
+  sorted = { source, sort: chosen.sort, lots };
+  return lots;
+}
+
+async function search() {
+  const { q } = chosen;
+  const found = q ? await gavel.get(`${api}/search`, { q }).catch(complain) : { lots: undefined };
+  if (!found || q !== chosen.q) return;
+  matches = found.lots;
+  mine.onchange();
+}
+
+/** @param {Partial<typeof chosen>} choices */
+function choose(choices) {
+  const previous = chosen.q;
+  Object.assign(chosen, choices);
+  const query = String(new URLSearchParams(Object.entries(chosen).filter(([, value]) => value)));
+  route.query = query && `?${query}`;
+  history.replaceState(null, '', saleUrl(id) + route.query);
+  if (chosen.q !== previous) {
+    clearTimeout(typing);
+    typing = setTimeout(search, chosen.q ? 150 : 0);
+  }
+  mine.onchange();
+}
+
+/** Takes the search and the filters from the address. */
+export function readChoices() {
+  const given = new URLSearchParams(location.search);
+  const previous = chosen.q;
+  chosen.category = given.get('category') ?? '';
+  for (const name of /** @type {const} */ (['q', 'show', 'sort'])) {
+    input(name).value = given.get(name) ?? '';
+    // A list has no value if the address names an option that does not exist.
+    chosen[name] = input(name).value ||= '';
+  }
+  route.query = location.search;
+  if (chosen.q === previous) return;
+  matches = [];
+  void search();
+}
+
+function clearChoices() {
+  input('q').value = input('show').value = '';
+  choose({ q: '', category: '', show: '' });
+  input('q').focus();
+}
+
+/** @param {Api['LotView'][]} all */
+function schedule(all) {
+  const remaining = all.filter(view => !hasEnded(view));
+  const { start } = board.sale;
+  const firstEnd = remaining.reduce((first, view) => Math.min(first, view.end || Infinity), Infinity);
+  if (!remaining.length) return all.length > 0 && t('This sale has ended.');
+  if (!start) return t('The date of this sale will be announced.');
+  if (firstEnd === Infinity) return start > now() ? t('Live sale. Starts: {0}.', deadline(start, now())) : t('Live sale.');
+  return `${start > now() ? `${t('Opens: {0}.', deadline(start, now()))} ` : ''}${t('Lots close from: {0}.', deadline(firstEnd, now()))}`;
+}
+
+/** @param {Api['LotView'][]} all */
+function drawHeading(all) {
+  const { title, tax } = board.sale.terms;
+  const premium = premiumRates() && (tax > 0 ? t('Buyer’s premium: {0}, plus tax.', premiumRates()) : t('Buyer’s premium: {0}.', premiumRates()));
+  fill($('title'), title);
+  fill($('about'), schedule(all), ' ', all.some(view => view.end && !hasEnded(view)) && el('span.wide', softClose(), ' '), premium, ' ',
+    button('button.link', t('Sale terms'), showTerms));
+  const fates = all.map(fateAt);
+  const count = (/** @type {string} */ fate) => fates.filter(one => one === fate).length;
+  fill($('tally'),
+    count('leads') > 0 && el('span.st.lead', t('Leading on {0}', number(count('leads')))),
+    count('outbid') > 0 && el('span.st.out', t('Outbid on {0}', number(count('outbid')))),
+    count('won') > 0 && el('span.st.lead', t('Won {0}', number(count('won')))),
+    mine.paddle ? link('a', t('My bids'), url('/account')) : !all.every(hasEnded) && button('button.link', t('Register to bid'), register),
+    all.some(hasEnded) && link('a', t('Results'), `${saleUrl(id)}/results`),
+    isStaff() && link('a', t('Clerk’s desk'), `${saleUrl(id)}/desk`));
+}
+
+/** @type {Map<string, HTMLElement>} */
+const tabs = new Map();
+
+/** @param {string[]} lots those that pass the search and the filter */
+function drawCategories(lots) {
+  const counts = new Map(board.order.map(lot => [board.lots[lot].category, 0]));
+  for (const lot of lots) counts.set(board.lots[lot].category, (counts.get(board.lots[lot].category) ?? 0) + 1);
+  const names = [...counts.keys()].filter(Boolean).sort((one, other) => one.localeCompare(other));
+  counts.set('', lots.length);
+  $('categories').hidden = !names.length;
+  arrange($('categories'), ['', ...names].map(category => {
+    const tab = tabs.get(category) ?? button('button', '', () => choose({ category }));
+    tabs.set(category, tab);
+    return set(fill(tab, category || t('All'), ' ', el('span.fig', number(counts.get(category) ?? 0))), { 'aria-pressed': String(category === chosen.category) });
+  }));
+}
+
+/** @param {boolean} changed false if only the time has passed */
+export function drawCatalogue(changed) {
+  if (!changed) return drawGrid();
+  const passes = filters[chosen.show] ?? (() => true);
+  const inSale = new Set(board.order);
+  const found = sortedLots().filter(lot => inSale.has(lot) && passes(board.views[lot]));
+  const lots = found.filter(lot => !chosen.category || board.lots[lot].category === chosen.category);
+  drawHeading(views());
+  drawCategories(found);
+  fill($('count'), lots.length === 1 ? t('1 lot') : t('{0} lots', number(lots.length)));
+  fill($('none'), ...board.order.length ? [t('No lots match.'), ' ', button('button.link', t('Clear filters'), clearChoices)] : [t('The catalogue is not online yet.')]);
+  $('none').hidden = lots.length > 0;
+  drawGrid(lots);
+}
+
+$('q').oninput = () => choose({ q: input('q').value.trim() });
+$('sort').onchange = () => choose({ sort: input('sort').value });
+$('show').onchange = () => {
+  choose({ show: input('show').value });
+  if (['mine', 'watched'].includes(chosen.show)) void loggedIn();
+};
