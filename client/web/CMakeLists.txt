@@ -16,8 +16,18 @@ target_link_libraries(gavel_http PRIVATE gavel_bus gavel_web OpenSSL::SSL ZLIB::
 gavel_library(gavel_web . api feed house)
 target_link_libraries(gavel_web PUBLIC gavel_http gavel_sniffer_core gavel_remote sodium PRIVATE gavel_office gavel_pages ZLIB::ZLIB)
 
+gavel_library(gavel_storefront storefront)
+target_link_libraries(gavel_storefront PRIVATE gavel_web gavel_office icuuc)
+
+gavel_library(gavel_web_photos photos)
+target_link_libraries(gavel_web_photos PRIVATE gavel_web gavel_storefront gavel_photo gavel_file_client)
+target_link_libraries(gavel_web PRIVATE gavel_storefront gavel_web_photos)
+set_target_properties(gavel_web PROPERTIES LINK_INTERFACE_MULTIPLICITY 3)
+
 add_executable(gavel-web main.cpp)
 target_link_libraries(gavel-web PRIVATE gavel_web)
 gavel_quick_to_build(gavel_http)
 gavel_quickest_to_build(gavel_web)
+gavel_quickest_to_build(gavel_storefront)
+gavel_quickest_to_build(gavel_web_photos)
 install(TARGETS gavel-web)

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <array>
 
+#include "client/web/http/headers.hpp"
+
 namespace gavel::web {
 namespace {
 
@@ -28,7 +30,9 @@ std::string counted_as(std::string_view given) {
 
 }  // namespace
 
-bool Door::is_proxy(const std::string& peer) const { return std::ranges::count(options_.proxies, unmapped(peer)) > 0; }
+bool Door::is_proxy(const std::string& peer) const {
+  return std::ranges::any_of(options_.proxies, [&](const AddressRange& range) { return range.contains(peer); });
+}
 
 Door::Place& Door::place_of(TimePoint now, const std::string& address) {
   if (now >= sweep_at_) {
@@ -112,14 +116,14 @@ std::optional<Response> Door::check_origin(Exchange& exchange) const {
                       {},
                       {{"Access-Control-Allow-Headers", "Authorization, Content-Type, Gavel-Request, Gavel-Token"},
                        {"Access-Control-Max-Age", "3600"}}};
-  } else if (const std::string own = (request.secure ? "https://" : "http://") + host;
-             !origin.empty() && origin != own) {
+  } else if (const std::string own = request.origin(); !origin.empty() && origin != own) {
     return refusal(403, "forbidden",
                    "cross-origin request refused: only " + own + " and sites listed with --origin are allowed");
   }
-  // No form of another site can send that.
-  if (request.method == "POST" && !request.header("content-type").starts_with(kJson))
-    return refusal(415, "malformed", "a POST request must have Content-Type: application/json");
+  // No form of another site can send JSON, or a request without a content type.
+  const std::string type = media_type(request.header("content-type"));
+  if (request.method == "POST" && !request.streams && type != kJson && !(type.empty() && request.body.empty()))
+    return refusal(415, "malformed", "a POST request with a body must have Content-Type: application/json");
   return {};
 }
 

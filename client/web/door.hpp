@@ -2,6 +2,8 @@
 // connection from this machine itself has no limit of its own.
 #pragma once
 
+#include <optional>
+
 #include "client/web/http/exchange.hpp"
 #include "client/web/options.hpp"
 #include "common/base/allowance.hpp"

@@ -1,49 +1,40 @@
 #include "client/web/files.hpp"
 
 #include <algorithm>
-#include <array>
+#include <filesystem>
+#include <fstream>
+#include <set>
+#include <sstream>
 
 #include "client/print/output.hpp"
-#include "client/web/api/operations.hpp"
 #include "common/base/digest.hpp"
 #include "common/base/print.hpp"
 
 namespace gavel::web {
 namespace {
 
-struct Served {
-  Content content;
-  std::string tag;
-};
+constexpr std::string_view kPagesFolder = "pages/";
 
-const std::map<std::string, Served>& served_files() {
-  static const auto kServed = [] {
-    constexpr std::pair<std::string_view, std::string_view> kTypes[]{{".html", "text/html; charset=utf-8"},
-                                                                     {".css", "text/css; charset=utf-8"},
-                                                                     {".js", "text/javascript; charset=utf-8"},
-                                                                     {".svg", "image/svg+xml"}};
-    std::map<std::string, Served> served;
-    for (const auto& [name, content] : embedded_files())
-      for (const auto& [extension, type] : kTypes)
-        if (name.ends_with(extension))
-          served[std::string(name)] = {compressed(type, share(Bytes(content))),
-                                       "W/\"" + hex(digest_of(content).value) + '"'};
-    return served;
-  }();
-  return kServed;
+std::string_view type_of_asset(std::string_view name) {
+  constexpr std::pair<std::string_view, std::string_view> kTypes[]{{".css", "text/css; charset=utf-8"},
+                                                                   {".js", "text/javascript; charset=utf-8"},
+                                                                   {".json", kJson},
+                                                                   {".svg", "image/svg+xml"}};
+  for (const auto& [extension, type] : kTypes)
+    if (name.ends_with(extension)) return type;
+  return {};
 }
 
-std::string file_at(const std::vector<std::string>& path) {
-  constexpr std::array<std::pair<const char*, const char*>, 7> kPages{{{"/", "home"},
-                                                                       {"/sales/{sale}", "sale"},
-                                                                       {"/sales/{sale}/results", "results"},
-                                                                       {"/sales/{sale}/desk", "desk"},
-                                                                       {"/sales/{sale}/hall", "hall"},
-                                                                       {"/shop", "shop"},
-                                                                       {"/house", "house"}}};
-  for (const auto& [pattern, page] : kPages)
-    if (match(pattern, path)) return std::string("pages/") + page + "/page.html";
-  return cli::joined(path, "/");
+/// Scripts import the client by its path in the source tree, which would lead out of a base path.
+std::string with_served_imports(std::string script) {
+  constexpr std::string_view kInSourceTree = "../../../../client/js/";
+  for (auto at = script.find(kInSourceTree); at != std::string::npos; at = script.find(kInSourceTree, at))
+    script.replace(at, kInSourceTree.size(), "../../client/js/");
+  return script;
+}
+
+bool is_file_name(const std::string& segment) {
+  return !segment.starts_with('.') && segment.find_first_of(std::string_view("/\0", 2)) == std::string::npos;
 }
 
 }  // namespace
@@ -54,12 +45,48 @@ std::string_view embedded_file(std::string_view name) {
   return file == files.end() ? std::string_view() : file->content;
 }
 
-std::optional<Response> page_for(const Request& request) {
-  const auto file = served_files().find(file_at(request.path));
-  if (file == served_files().end() || request.method != "GET") return {};
-  const Fields headers{{"ETag", file->second.tag}, {"Cache-Control", "no-cache"}};
-  if (request.header("if-none-match") == file->second.tag) return Response{304, {}, headers};
-  return Response{200, file->second.content, headers};
+Response revalidated(std::string_view type, std::string text) {
+  const std::string tag = "W/\"" + hex(digest_of(text).value) + '"';
+  return {200, compressed(type, share(std::move(text))), {{"ETag", tag}, {"Cache-Control", "no-cache"}}};
+}
+
+std::optional<std::string> PageFiles::from_directory(std::string_view name) const {
+  if (directory_.empty() || !name.starts_with(kPagesFolder)) return {};
+  const auto path = std::filesystem::path(directory_) / name.substr(kPagesFolder.size());
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(path, error)) return {};
+  std::ostringstream text;
+  text << std::ifstream(path).rdbuf();
+  return text.str();
+}
+
+std::optional<Response> PageFiles::asset(const std::vector<std::string>& path) {
+  if (path.empty() || path.front() == "api" || !std::ranges::all_of(path, is_file_name)) return {};
+  const std::string name = cli::joined(path, "/");
+  const std::string_view type = type_of_asset(name);
+  if (type.empty()) return {};
+  if (auto own = from_directory(name)) return revalidated(type, with_served_imports(*std::move(own)));
+  if (const auto known = built_in_.find(name); known != built_in_.end()) return known->second;
+  const std::string_view content = embedded_file(name);
+  if (content.data() == nullptr) return {};
+  return built_in_[name] = revalidated(type, with_served_imports(std::string(content)));
+}
+
+std::string PageFiles::page(std::string_view name) const {
+  const std::string file = std::string(kPagesFolder).append(name).append("/page.html");
+  return from_directory(file).value_or(std::string(embedded_file(file)));
+}
+
+std::vector<std::string> PageFiles::languages() const {
+  std::set<std::string> names;
+  for (const EmbeddedFile& file : embedded_files())
+    if (file.name.starts_with("pages/languages/")) names.insert(std::filesystem::path(file.name).stem());
+  std::error_code error;
+  if (!directory_.empty())
+    for (std::filesystem::directory_iterator file(directory_ + "/languages", error), end; !error && file != end;
+         file.increment(error))
+      if (!type_of_asset(file->path().native()).empty()) names.insert(file->path().stem());
+  return {names.begin(), names.end()};
 }
 
 }  // namespace gavel::web

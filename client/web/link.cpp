@@ -38,6 +38,15 @@ Response refusal_for(const client::Outcome& outcome) {
   }
 }
 
+bool is_outage(const client::Outcome& outcome) {
+  using enum client::OutcomeKind;
+  return outcome.kind == unknown || outcome.kind == busy || outcome.kind == no_answer || outcome.kind == unreachable;
+}
+
+Response needs_upgrade(const std::string& feature) {
+  return refusal(409, "refused", feature + " needs a newer cluster; upgrade all nodes");
+}
+
 Link::Link(Loop& loop, std::unique_ptr<cli::Connection> connection)
     : connection_(std::move(connection)),
       turn_(loop, [this] { turn(); }),
@@ -66,6 +75,11 @@ void Link::turn() {
 WallTime Link::now() const { return time_ + (bus::steady_now() - time_at_); }
 
 void Link::set_clock() {
+  look(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseRules{}), {},
+       [this](const client::Outcome& outcome) {
+         if (const auto settings = answer_in<directory::HouseRulesNow, directory::Answer>(outcome))
+           zone_ = settings->rules.zone;
+       });
   connection().begin_status(kTimeout, [this](const client::Outcome& outcome) {
     const auto report = wire::decode<wire::StatusReport>(outcome.body);
     const bool knows = report && report->time != WallTime{};

@@ -7,12 +7,18 @@
 #include "client/remote/connection.hpp"
 #include "client/web/http/exchange.hpp"
 #include "client/web/http/loop.hpp"
+#include "common/wire/family.hpp"
 #include "common/wire/services/directory.hpp"
 
 namespace gavel::web {
 
 /// Of an outcome that is not ok.
 Response refusal_for(const client::Outcome& outcome);
+
+/// Whether the cluster did not respond. Otherwise it has accepted or refused the request.
+bool is_outage(const client::Outcome& outcome);
+/// The response to a request that needs a feature that some nodes lack.
+Response needs_upgrade(const std::string& feature);
 
 /// Nothing if the call failed, or was answered otherwise.
 template <class Wanted, class Family>
@@ -32,6 +38,8 @@ class Link {
   /// To begin something with, at once.
   cli::Connection& connection();
   WallTime now() const;
+  /// A sale's time zone, which is the cluster's unless the sale has its own.
+  std::string zone_of(const std::string& own) const { return own.empty() ? zone_ : own; }
 
   /// With an answer that was asked for at most `age` ago, or is on its way.
   void look(GroupId group, const Bytes& question, Duration age, Done done);
@@ -65,6 +73,7 @@ class Link {
   Timer upkeep_;
   WallTime time_;
   TimePoint time_at_;
+  std::string zone_;
   std::string trouble_;  ///< that was last told
   std::map<std::pair<GroupId, Bytes>, Kept> kept_;
   std::size_t kept_bytes_ = 0;

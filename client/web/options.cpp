@@ -1,9 +1,12 @@
 #include "client/web/options.hpp"
 
+#include <filesystem>
 #include <iostream>
 
 #include "client/print/options.hpp"
 #include "client/web/api/openapi.hpp"
+#include "client/web/http/exchange.hpp"
+#include "client/web/http/headers.hpp"
 #include "common/args/args.hpp"
 #include "common/base/version.hpp"
 #include "common/wire/envelope.hpp"
@@ -18,6 +21,7 @@ constexpr const char* kAbout =
     "  gavel-web --house everybody --allow-faults     add the cluster page and fault injection\n"
     "  gavel-web --key web.key --listen 0.0.0.0:443 --certificate cert.pem --certificate-key key.pem\n"
     "  gavel-web --key web.key --proxy 127.0.0.1      run behind a local reverse proxy\n"
+    "  gavel-web --proxy 10.0.0.0/8 --base-path /bid  serve below /bid behind load balancers\n"
     "  gavel-web --recording bus.gsniff               replay a gavel-sniff recording";
 
 std::string is_address(const std::string& text) {
@@ -30,7 +34,26 @@ std::string is_origin(const std::string& text) {
   return good ? "" : "invalid origin '" + text + "': expected a URL without a path, such as https://shop.example";
 }
 
-void declare(args::Command& app, WebOptions& options, std::string& listen) {
+std::string is_range(const std::string& text) {
+  const auto range = AddressRange::parse(text);
+  return range ? "" : range.error().message;
+}
+
+std::string is_base_path(const std::string& text) {
+  const bool good = text.starts_with('/') && text.find("//") == std::string::npos &&
+                    text.find(' ') == std::string::npos &&
+                    std::ranges::all_of(split(text, '/'), [](std::string_view segment) {
+                      return !segment.starts_with('.') && url_segment(segment) == segment;
+                    });
+  return good ? "" : "invalid path '" + text + "': expected a path of letters, digits and hyphens, such as /auction";
+}
+
+std::string is_directory_of_pages(const std::string& text) {
+  std::error_code error;
+  return std::filesystem::is_directory(text, error) ? "" : "'" + text + "' is not a directory";
+}
+
+void declare(args::Command& app, WebOptions& options, std::string& listen, std::vector<std::string>& proxies) {
   const auto option = [&app](const char* group, const char* name, auto& value, const char* about, const char* type) {
     return app.add_option(name, value, about)->type_name(type)->group(group)->allow_extra_args(false);
   };
@@ -42,9 +65,11 @@ void declare(args::Command& app, WebOptions& options, std::string& listen) {
          "FILE");
   option(where, "--certificate-key", options.certificate_key,
          "Read the TLS private key from this file (default: the certificate file)", "FILE");
-  option(where, "--proxy", options.proxies, "Trust X-Forwarded-For and X-Forwarded-Proto from this proxy (repeatable)",
-         "ADDRESS")
-      ->check(is_address);
+  option(where, "--proxy", proxies,
+         "Trust X-Forwarded-For and X-Forwarded-Proto from this address or CIDR range (repeatable)", "ADDRESS")
+      ->check(is_range);
+  option(where, "--base-path", options.base_path, "Serve the site below this path, such as /auction", "PATH")
+      ->check(is_base_path);
   option(where, "--origin", options.origins, "Allow cross-origin requests from this site (repeatable)", "URL")
       ->check(is_origin);
   for (auto* limit :
@@ -52,6 +77,11 @@ void declare(args::Command& app, WebOptions& options, std::string& listen) {
         option("Limits", "--per-address", options.per_address, "Accept at most N connections per client address", "N"),
         option("Limits", "--rate", options.rate, "Accept at most N requests per second per client address", "N")})
     limit->check(args::Range(1, 1'000'000).description(""))->capture_default_str();
+  option("Limits", "--photo-cache", options.photo_cache, "Keep at most N MiB of photographs in memory", "N")
+      ->check(args::Range(0, 1'000'000).description(""))
+      ->capture_default_str();
+  option("Site", "--pages", options.pages, "Prefer the files in this directory to the built-in pages", "DIR")
+      ->check(is_directory_of_pages);
   const char* house = "Cluster page (/house)";
   option(house, "--house", options.house, "Choose who can view the page; staff means accounts with the role house",
          "WHO")
@@ -96,17 +126,19 @@ std::variant<WebOptions, int> parse_options(int argc, char** argv) {
   WebOptions options;
   std::string listen = bus::to_text(options.listen);
   args::Command app(kAbout, "gavel-web");
-  declare(app, options, listen);
+  std::vector<std::string> proxies;
+  declare(app, options, listen, proxies);
   if (const auto stop = app.parse(argc, argv))
     return stop->is_error() ? refuse_line(cli::what_is_wrong(app, *stop)) : 0;
+  if (options.base_path.ends_with('/')) options.base_path.pop_back();
   if (app.count("--openapi") > 0) {
-    std::cout << openapi_document() << '\n';
+    std::cout << openapi_document(options.base_path) << '\n';
     return 0;
   }
   if (const auto wrong = wrong_with(options); !wrong.empty()) return refuse_line(wrong);
   const auto given = *bus::parse_address(listen);
   options.listen = {given.host, given.port != 0 || listen.ends_with(":0") ? given.port : options.listen.port};
-  for (auto& proxy : options.proxies) proxy = bus::parse_address(proxy)->host;
+  for (const auto& proxy : proxies) options.proxies.push_back(*AddressRange::parse(proxy));
   if (options.certificate_key.empty()) options.certificate_key = options.certificate;
   if (!options.recording.empty()) options.house = "everybody";
   return options;

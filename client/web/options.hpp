@@ -4,6 +4,7 @@
 #include <variant>
 
 #include "client/print/settings.hpp"
+#include "client/web/http/address_range.hpp"
 #include "common/bus/endpoint.hpp"
 
 namespace gavel::web {
@@ -13,16 +14,26 @@ struct WebOptions {
   bus::Address listen{"127.0.0.1", 7480};
   std::string certificate;
   std::string certificate_key;
-  std::vector<std::string> proxies;
+  std::vector<AddressRange> proxies;
+  std::string base_path;  ///< Empty, or a path such as "/auction".
+  std::string pages;      ///< A directory that replaces the built-in pages.
   std::vector<std::string> origins;
   std::uint32_t connections = 20'000;
   std::uint32_t per_address = 2'000;
   std::uint32_t rate = 500;
+  std::uint32_t photo_cache = 256;  ///< In MiB.
   std::string house = "nobody";
   std::string operators_key;
   std::string recording;
   bool allows_faults = false;
 };
+
+/// The settings of a connection on which the server acts for its visitors.
+inline cli::Settings for_visitors(cli::Settings settings) {
+  settings.as = "gavel-web";
+  settings.for_visitors = settings.stays = true;
+  return settings;
+}
 
 /// Or the exit code, when all has been said.
 std::variant<WebOptions, int> parse_options(int argc, char** argv);

@@ -43,12 +43,6 @@ bool check_holder(const cli::Settings& settings, keys::Holder wanted, const std:
   return key.has_value();
 }
 
-std::unique_ptr<cli::Connection> connect(cli::Settings settings) {
-  settings.as = "gavel-web";
-  settings.for_visitors = settings.stays = true;
-  return cli::need(cli::Connection::to_any(settings));
-}
-
 void warn_of_free_names(Link& link) {
   link.look(
       kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseRules{}), {},
@@ -76,20 +70,23 @@ void run(WebOptions options) {
       !check_holder(operators, keys::Holder::operators, "--operator-key", "--operator"))
     cli::fail_with(cli::Exit::not_authorised,
                    "--house requires an operator key because the cluster is encrypted; add --operator-key ops.key");
-  const auto link = live ? std::make_unique<Link>(loop, connect(options.settings)) : nullptr;
+  const auto link =
+      live ? std::make_unique<Link>(loop, cli::need(cli::Connection::to_any(for_visitors(options.settings)))) : nullptr;
   const auto house =
       shows_house ? std::make_unique<House>(loop, operators, options.recording, options.allows_faults) : nullptr;
   Door door(options);
   Site site(options, loop, door, link.get(), house.get());
   const auto address = serve(loop, {options.listen, options.certificate, options.certificate_key,
                                     [&door](const std::string& peer) { return door.admit(bus::steady_now(), peer); },
-                                    [&site](const Visit& visit) { site.handle(visit); }});
+                                    [&site](const Visit& visit) { site.handle(visit); },
+                                    [&site](const Request& request) { return site.streams(request); }});
   if (!address) cli::fail_with(cli::Exit::internal, address.error().message);
   if (!bus::is_loopback(address->host) && options.certificate.empty() && options.proxies.empty())
     std::cerr << "gavel-web: warning: passwords are sent unencrypted; enable TLS with --certificate, or run behind a "
                  "TLS proxy and set --proxy\n";
   if (link && (!bus::is_loopback(address->host) || !options.proxies.empty())) warn_of_free_names(*link);
-  const std::string url = (options.certificate.empty() ? "http://" : "https://") + bus::to_text(*address);
+  const std::string url =
+      (options.certificate.empty() ? "http://" : "https://") + bus::to_text(*address) + options.base_path;
   std::cout << (options.settings.format == cli::Format::table ? "gavel-web serves " + url + (live ? "" : "/house")
                                                               : text_of({{"url", url}}))
             << std::endl;

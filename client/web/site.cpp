@@ -4,15 +4,15 @@
 #include "client/web/api/calls.hpp"
 #include "client/web/api/documents.hpp"
 #include "client/web/api/openapi.hpp"
-#include "client/web/files.hpp"
+#include "client/web/photos/photo_routes.hpp"
+#include "client/web/storefront/routes.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::web {
 namespace {
 
-/// A password takes a node long to hash, a board is large, and a session is kept for long.
+/// A password takes a node long to hash.
 constexpr std::size_t kWeightOfPassword = 100;
-constexpr std::size_t kWeightOfBoard = 5;
 
 /// The fields that a lot's page lists as its details.
 std::string lot_details_json() {
@@ -30,9 +30,14 @@ std::string lot_details_json() {
 
 }  // namespace
 
-Site::Site(const WebOptions& options, Loop& loop, Door& door, Link* link, House* house) : door_(door) {
+Site::Site(const WebOptions& options, Loop& loop, Door& door, Link* link, House* house)
+    : door_(door),
+      base_(options.base_path),
+      files_(options.pages),
+      profile_(loop, link),
+      pages_(loop, link, files_, profile_) {
   routes_.push_back({"GET", "/api/openapi.json",
-                     [document = compressed(kJson, share(openapi_document()))](const Fields&, const Visit& visit) {
+                     [document = compressed(kJson, share(openapi_document(base_)))](const Fields&, const Visit& visit) {
                        visit->answer({200, document});
                      }});
   routes_.push_back({"GET", "/api/health", [link, sees = options.house](const Fields&, const Visit& visit) {
@@ -40,14 +45,19 @@ Site::Site(const WebOptions& options, Loop& loop, Door& door, Link* link, House*
                        visit->answer(linked ? json_response(text_of({{"house", sees}}))
                                             : refusal(503, "unavailable", "this web server cannot reach any node"));
                      }});
-  if (link) add_cluster(loop, *link);
+  profile_.add_routes(routes_);
+  pages_.add_routes(routes_);
+  if (link) add_cluster(options, loop, *link);
   add_house(house, options.house == "staff" ? link : nullptr);
 }
 
-void Site::add_cluster(Loop& loop, Link& link) {
+void Site::add_cluster(const WebOptions& options, Loop& loop, Link& link) {
   Sales& sales = sales_.emplace(loop, link);
-  routes_.push_back(
-      {"GET", "/api/sales", [&](const Fields&, const Visit& visit) { sales.list(visit); }, kWeightOfBoard});
+  for (const auto add : {add_sale_list_route, add_lot_routes, add_search_route, add_account_routes, add_crawler_routes})
+    add(routes_, link);
+  const cli::Settings settings = for_visitors(options.settings);
+  add_download_routes(routes_, loop, link, profile_, settings, std::size_t{options.photo_cache} << 20U);
+  add_upload_routes(routes_, loop, link, settings);
   routes_.push_back({"GET", "/api/sales/{sale}",
                      [&](const Fields& named, const Visit& visit) { sales.board(named.at("sale"), visit); },
                      kWeightOfBoard});
@@ -66,8 +76,10 @@ void Site::add_cluster(Loop& loop, Link& link) {
   for (const Operation& operation : operations())
     routes_.push_back({operation.method(), operation.path,
                        [&](const Fields& named, const Visit& visit) {
-                         (operation.scope.path == kLikesScope.path ? like_lot : carry_out)(link, operation, named,
-                                                                                           visit);
+                         const auto serve = operation.scope.path == kLikesScope.path       ? like_lot
+                                            : operation.kind == customers::WatchLot::kKind ? watch_lot
+                                                                                           : carry_out;
+                         serve(link, operation, named, visit);
                        },
                        operation.manner == Manner::password ? kWeightOfPassword : 1});
 }
@@ -86,12 +98,29 @@ void Site::add_house(House* house, Link* of_staff) {
   routes_.push_back({"POST", "/api/house/faults", guarded(&House::fault)});
 }
 
+/// A proxy may have removed the base path already.
+std::vector<std::string> Site::without_base(std::vector<std::string> path) const {
+  const auto base = split(base_, '/');
+  if (path.size() >= base.size() && std::equal(base.begin(), base.end(), path.begin()))
+    path.erase(path.begin(), path.begin() + std::ssize(base));
+  return path;
+}
+
+bool Site::streams(const Request& request) const {
+  return std::ranges::any_of(routes_, [&](const Route& route) {
+    return route.streams && route.method == request.method && match(route.path, without_base(request.path));
+  });
+}
+
 void Site::handle(const Visit& visit) {
   const TimePoint now = bus::steady_now();
-  const Request& request = visit->request;
+  Request& request = visit->request;
+  request.base = base_;
+  request.path = without_base(std::move(request.path));
   if (auto refused = door_.check(now, *visit)) return visit->answer(*std::move(refused));
-  if (!sales_ && request.path.empty()) return visit->answer({302, {}, {{"Location", "/house"}}});
-  if (auto page = page_for(request)) return visit->answer(*std::move(page));
+  if (!sales_ && request.path.empty()) return visit->answer({302, {}, {{"Location", base_ + "/house"}}});
+  if (request.method == "GET")
+    if (auto file = files_.asset(request.path)) return visit->answer(*std::move(file));
   std::string allowed;
   for (const Route& route : routes_) {
     const auto named = match(route.path, request.path);
@@ -102,6 +131,7 @@ void Site::handle(const Visit& visit) {
       return visit->answer(*std::move(refused));
     return route.answer(*named, visit);
   }
+  if (allowed.empty() && request.method == "GET" && request.path.front() != "api") return pages_.not_found(visit);
   if (allowed.empty())
     return visit->answer(
         refusal(404, "not_found", "path not found; the web UI is at /, and /api/openapi.json lists the API endpoints"));

@@ -4,6 +4,7 @@
 #include "client/web/door.hpp"
 #include "client/web/feed/sales.hpp"
 #include "client/web/house/house.hpp"
+#include "client/web/storefront/pages.hpp"
 
 namespace gavel::web {
 
@@ -12,20 +13,21 @@ class Site {
   /// `link`: null with a recording. `house`: null if nobody sees it. All of them outlive this.
   Site(const WebOptions& options, Loop& loop, Door& door, Link* link, House* house);
   void handle(const Visit& visit);
+  /// Whether the request is for a route that reads its own body.
+  bool streams(const Request& request) const;
 
  private:
-  struct Route {
-    std::string_view method;
-    std::string path;
-    std::function<void(const Fields&, const Visit&)> answer;
-    std::size_t weight = 1;
-  };
-  void add_cluster(Loop& loop, Link& link);
+  std::vector<std::string> without_base(std::vector<std::string> path) const;
+  void add_cluster(const WebOptions& options, Loop& loop, Link& link);
   void add_house(House* house, Link* of_staff);
 
   Door& door_;
+  const std::string base_;
+  PageFiles files_;
+  ProfileCache profile_;
+  Pages pages_;
   std::optional<Sales> sales_;
-  std::vector<Route> routes_;
+  Routes routes_;
 };
 
 }  // namespace gavel::web

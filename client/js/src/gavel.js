@@ -18,6 +18,9 @@ export class Refusal extends Error {
 /** The addresses that share a session. */
 const scopeOf = (/** @type {string} */ path) => path.match(/^\/api\/(sales\/[^/]+|[^/]+)/)?.[0] ?? path;
 
+/** Keeps the server's base path. @param {string} server @param {string} path */
+const urlOf = (server, path) => new URL(path.replace(/^\/+/, ''), String(server).replace(/\/*$/, '/'));
+
 export class Gavel {
   #servers;
   #options;
@@ -25,7 +28,7 @@ export class Gavel {
   #sessions = new Map();
 
   /**
-   * @param {string | string[]} servers such as `https://bid.example`; when one fails, the next is tried
+   * @param {string | string[]} servers such as `https://bid.example` or `https://house.example/bid`; when one fails, the next is tried
    * @param {object} [options]
    * @param {string} [options.token] of an earlier log-in
    * @param {boolean} [options.cookie] for pages of the server itself: the log-in is a cookie, which no script sees
@@ -73,6 +76,25 @@ export class Gavel {
     return this.#attempt(path, fields);
   }
 
+  /**
+   * Uploads a photograph, once. Sending the same file again does not add it twice.
+   * @param {string} path such as `/api/sales/winter/lots/12A/photos`
+   * @param {Blob | ArrayBuffer | Uint8Array} file @param {string} [name] by default, the name of a `File`
+   * @returns {Promise<{photo: Api['Photo']}>}
+   */
+  upload(path, file, name = 'name' in file ? String(file.name) : '') {
+    return this.#send(name ? `${path}${path.includes('?') ? '&' : '?'}${new URLSearchParams({ name })}` : path, {
+      method: 'POST',
+      headers: { ...this.#authorization(), 'Content-Type': 'application/octet-stream' },
+      body: /** @type {any} */ (file),
+    });
+  }
+
+  /** The full address of a path, such as that of a photograph. @param {string} path */
+  url(path) {
+    return urlOf(this.#servers[0], path).href;
+  }
+
   /** @param {string} name @param {string} password @returns {Promise<Api['LoggedIn']>} */
   async logIn(name, password) {
     const me = await this.#call('/api/account/login', { name, password }, this.#options.cookie ? {} : { 'Gavel-Token': '1' });
@@ -95,7 +117,7 @@ export class Gavel {
   async watch(path) {
     const Socket = this.#options.WebSocket ?? WebSocket;
     return new Watch(/** @type {Board} */ (await this.get(path)), (place, failures) => {
-      const url = new URL(`${path}?from=${place}`, this.#servers[failures % this.#servers.length]);
+      const url = urlOf(this.#servers[failures % this.#servers.length], `${path}?from=${place}`);
       return new Socket(url.href.replace(/^http/, 'ws'), [], { headers: this.#authorization() });
     });
   }
@@ -129,14 +151,18 @@ export class Gavel {
   }
 
   /** @param {string} path @param {object} [fields] @param {Record<string, string>} [headers] */
-  async #attempt(path, fields, headers = {}) {
-    const url = new URL(path, this.#servers[0]);
-    const request = {
+  #attempt(path, fields, headers = {}) {
+    return this.#send(path, {
       method: fields ? 'POST' : 'GET',
       headers: { ...this.#authorization(), ...(fields && { 'Content-Type': 'application/json' }), ...headers },
       body: fields && JSON.stringify(fields),
       signal: AbortSignal.timeout(12000),
-    };
+    });
+  }
+
+  /** @param {string} path @param {RequestInit} request */
+  async #send(path, request) {
+    const url = urlOf(this.#servers[0], path);
     const response = await fetch(url, request).catch(() => null);
     const body = await response?.json().catch(() => null);
     if (body && response?.ok) return body;

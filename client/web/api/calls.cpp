@@ -4,17 +4,13 @@
 
 #include "client/print/output.hpp"
 #include "client/web/api/log_in.hpp"
-#include "common/wire/sale/messages.hpp"
+#include "client/web/reader.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "common/wire/shop/desk.hpp"
+#include "common/wire/shop/products.hpp"
 
 namespace gavel::web {
 namespace {
-
-/// Of an answer that is the same for everybody.
-constexpr Duration kFresh = 250ms;
-
-Response without_log_in() { return refusal(401, "no_session", "login required: log in with POST /api/account/login"); }
 
 /// What the visitor says, in the body or the query.
 Result<Json> fields_given(const Operation& operation, const Request& request) {
@@ -68,11 +64,11 @@ unsigned status_of(const std::string& verdict) {
 }
 
 /// A service's reply of another kind than the expected one.
-Response refusal_in(const Operation& operation, std::uint64_t kind, wire::Value body) {
+Response refusal_in(bool of_query, std::uint64_t kind, wire::Value body) {
   const auto fields = body.elements().value_or(0);
   if (fields == 1) {
     const auto message = body[0].bin().value_or("");
-    return operation.method() == "GET" ? refusal(404, "not_found", message) : refusal(409, "refused", message);
+    return of_query ? refusal(404, "not_found", message) : refusal(409, "refused", message);
   }
   const Json said = read_as(kind == sale::Done::kKind ? shape_of(sale::Done{}) : shape_of(customers::Refused{}), body);
   const auto verdict = said.front().get<std::string>();
@@ -83,7 +79,7 @@ Response response_to(const Operation& operation, const Request& request, LogIn l
   const auto document = wire::Document::parse(outcome.body);
   const auto kind = wire::claimed_kind(outcome.body);
   if (!document || !kind) return refusal_for(outcome);
-  if (kind != operation.reply_kind) return refusal_in(operation, *kind, document->root()[1]);
+  if (kind != operation.reply_kind) return refusal_in(operation.method() == "GET", *kind, document->root()[1]);
   Json reply = read_as(operation.reply, document->root()[1]);
   std::string verdict = reply.value("verdict", "done");
   const unsigned status = status_of(verdict);
@@ -103,30 +99,16 @@ Response response_to(const Operation& operation, const Request& request, LogIn l
 }
 
 void in_group(Link& link, const Scope& scope, const Fields& named, const Visit& visit,
-              std::function<void(GroupId)> go_on) {
-  const auto found = [visit, go_on = std::move(go_on)](const auto& group) {
-    group ? go_on(*group) : visit->answer(group.error());
-  };
-  if (scope.standing.empty()) return link.find_sale(named.at("sale"), found);
-  link.find_standing(std::string(scope.standing), visit->request.method == "POST", found);
+              const std::function<void(const Reader&)>& go_on) {
+  if (scope.standing.empty()) return find_sale(link, visit, named.at("sale"), or_refuse(visit, go_on));
+  link.find_standing(std::string(scope.standing), visit->request.method == "POST",
+                     or_refuse(visit, [&link, go_on](GroupId group) {
+                       go_on({&link, group});
+                     }));
 }
 
 void open_for(Link& link, const wire::Visitor& visitor, GroupId group, Link::Done done) {
   link.connection().begin_for({visitor, {0, group, wire::CallKind::open, {}, {}, {}}}, Link::kTimeout, std::move(done));
-}
-
-/// A command without a session gets one for itself alone.
-void call(Link& link, wire::VisitorCall visit, const Link::Done& done) {
-  if (visit.call.kind != wire::CallKind::command || visit.call.session) {
-    link.connection().begin_for(std::move(visit), Link::kTimeout, done);
-    return;
-  }
-  open_for(link, visit.who, visit.call.group, [&link, visit, done](const client::Outcome& opened) mutable {
-    if (!opened.session) return done(opened);
-    visit.call.session = opened.session;
-    visit.call.number = {1};
-    call(link, std::move(visit), done);
-  });
 }
 
 /// False: the header is there, and names none.
@@ -139,6 +121,28 @@ bool take_request_name(const Request& request, wire::Call& call) {
 }
 
 }  // namespace
+
+void call_for(Link& link, wire::VisitorCall visit, const Link::Done& done) {
+  if (visit.call.kind != wire::CallKind::command || visit.call.session) {
+    link.connection().begin_for(std::move(visit), Link::kTimeout, done);
+    return;
+  }
+  open_for(link, visit.who, visit.call.group, [&link, visit, done](const client::Outcome& opened) mutable {
+    if (!opened.session) return done(opened);
+    visit.call.session = opened.session;
+    visit.call.number = {1};
+    call_for(link, std::move(visit), done);
+  });
+}
+
+std::optional<Response> refusal_of_command(const client::Outcome& outcome) {
+  const auto document = wire::Document::parse(outcome.body);
+  const auto kind = wire::claimed_kind(outcome.body);
+  if (!document || !kind) return refusal_for(outcome);
+  const auto done = answer_in<sale::Done, sale::Reply>(outcome);
+  if (kind == products::Done::kKind || (done && done->verdict == sale::Verdict::accepted)) return {};
+  return refusal_in(false, *kind, document->root()[1]);
+}
 
 Result<Json> body_of(const Request& request) {
   // Copies of JSON recurse, and an object finds its keys one by one.
@@ -163,34 +167,46 @@ void carry_out(Link& link, const Operation& operation, const Fields& named, cons
   if (operation.manner == Manner::command && !take_request_name(request, made))
     return visit->answer(
         refusal(400, "malformed", "invalid Gavel-Request header: expected SESSION/NUMBER, both 1 or greater"));
-  in_group(link, operation.scope, named, visit, [&link, &operation, visit, log_in, made](GroupId group) mutable {
+  in_group(link, operation.scope, named, visit, [&link, &operation, visit, log_in, made](const Reader& reader) mutable {
     const auto done = [&operation, visit, log_in](const client::Outcome& outcome) {
       visit->answer(response_to(operation, visit->request, *log_in, outcome));
     };
-    if (operation.manner == Manner::look) return link.look(group, made.body, kFresh, done);
-    made.group = group;
-    call(link, {log_in->visitor(visit->request), std::move(made)}, done);
+    if (operation.manner == Manner::look) return reader.look(made.body, Reader::kFresh, done);
+    made.group = reader.group;
+    call_for(link, {log_in->visitor(visit->request), std::move(made)}, done);
   });
 }
 
 void like_lot(Link& link, const Operation& operation, const Fields& named, const Visit& visit) {
-  in_group(link, kSaleScope, named, visit, [&link, &operation, named, visit](GroupId group) {
-    link.look(group, wire::encode_as<sale::Question>(sale::AskStory{named.at("lot")}), kFresh,
-              [&link, &operation, named, visit](const client::Outcome& outcome) {
-                if (const auto story = answer_in<sale::Story, sale::Answer>(outcome))
-                  return carry_out(link, operation, {{"sale", named.at("sale")}, {"lot", story->number}}, visit);
-                visit->answer(outcome.kind == client::OutcomeKind::ok
-                                  ? refusal(404, "unknown_lot", "lot not found in this sale")
-                                  : refusal_for(outcome));
-              });
-  });
+  // Likes are public, so even staff cannot like a lot of a draft.
+  link.find_sale(named.at("sale"), or_refuse(visit, [&link, &operation, named, visit](GroupId group) {
+                   Reader{&link, group}.story(
+                       named.at("lot"), or_refuse(visit, [&link, &operation, named, visit](const StoryAt& story) {
+                         carry_out(link, operation, {{"sale", named.at("sale")}, {"lot", story.number}}, visit);
+                       }));
+                 }));
+}
+
+void watch_lot(Link& link, const Operation& operation, const Fields& named, const Visit& visit) {
+  const auto body = fields_given(operation, visit->request);
+  const auto has_text = [&](const char* field) { return body->contains(field) && body->at(field).is_string(); };
+  if (!LogIn::of(visit->request) || !body) return carry_out(link, operation, named, visit);
+  if (!has_text("sale") || !has_text("lot"))
+    return visit->answer(refusal(400, "malformed", "invalid body: expected the strings sale and lot"));
+  in_group(link, kSaleScope, {{"sale", body->at("sale").get<std::string>()}}, visit,
+           [&link, &operation, visit, lot = body->at("lot").get<std::string>()](const Reader& reader) {
+             reader.story(lot, or_refuse(visit, [&link, &operation, visit, id = reader.sale](const StoryAt& story) {
+                            visit->request.body = text_of({{"sale", id}, {"lot", story.number}});
+                            carry_out(link, operation, {}, visit);
+                          }));
+           });
 }
 
 void open_session(Link& link, const Scope& scope, const Fields& named, const Visit& visit) {
   const auto log_in = LogIn::of(visit->request);
   if (!log_in) return visit->answer(without_log_in());
-  in_group(link, scope, named, visit, [&link, visit, log_in](GroupId group) {
-    open_for(link, log_in->visitor(visit->request), group, [visit](const client::Outcome& opened) {
+  in_group(link, scope, named, visit, [&link, visit, log_in](const Reader& reader) {
+    open_for(link, log_in->visitor(visit->request), reader.group, [visit](const client::Outcome& opened) {
       visit->answer(opened.session ? json_response(text_of({{"session", std::to_string(opened.session.value)}}))
                                    : refusal_for(opened));
     });
@@ -198,20 +214,11 @@ void open_session(Link& link, const Scope& scope, const Fields& named, const Vis
 }
 
 void if_of_house(Link& link, const Visit& visit, const Task& go_on) {
-  const auto log_in = LogIn::of(visit->request);
-  if (!log_in) return visit->answer(without_log_in());
-  in_group(link, kAccountScope, {}, visit, [&link, visit, log_in, go_on](GroupId group) {
-    const Bytes who = wire::encode_as<customers::Question>(customers::AskSession{{log_in->account, {log_in->id}}});
-    // The gateway's own word, for the page is wanted most when there is no majority.
-    call(link, {log_in->visitor(visit->request), {0, group, wire::CallKind::local, {}, {}, who}},
-         [visit, go_on](const client::Outcome& outcome) {
-           const auto session = answer_in<customers::SessionNow, customers::Answer>(outcome);
-           if (!session)
-             return visit->answer(outcome.kind == client::OutcomeKind::ok ? without_log_in() : refusal_for(outcome));
-           if (session->profile.role == shop::AccountRole::house) return go_on();
-           visit->answer(refusal(403, "forbidden", "this request needs the role house; log in with a staff account"));
-         });
-  });
+  find_session(
+      link, visit->request, or_refuse(visit, [visit, go_on](const customers::SessionNow& session) {
+        if (session.profile.role == shop::AccountRole::house) return go_on();
+        visit->answer(refusal(403, "forbidden", "this request needs the role house; log in with a staff account"));
+      }));
 }
 
 }  // namespace gavel::web

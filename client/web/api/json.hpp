@@ -9,6 +9,7 @@
 
 #include "common/base/bytes.hpp"
 #include "common/base/print.hpp"
+#include "common/base/time.hpp"
 
 namespace gavel::web {
 
@@ -18,6 +19,8 @@ using Json = nlohmann::ordered_json;
 inline std::string text_of(const Json& json, int indent = -1) {
   return json.dump(indent, ' ', false, Json::error_handler_t::replace);
 }
+
+inline std::int64_t millis_of(WallTime time) { return time.micros / 1000; }
 
 inline std::optional<Bytes> from_hex(std::string_view text) {
   Bytes out(text.size() / 2, '\0');

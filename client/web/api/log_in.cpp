@@ -1,6 +1,7 @@
 #include "client/web/api/log_in.hpp"
 
 #include "client/web/api/json.hpp"
+#include "client/web/http/headers.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/shop/account.hpp"
 
@@ -8,12 +9,15 @@ namespace gavel::web {
 namespace {
 
 /// Browsers let no other host set one with that prefix, but want TLS for it.
-std::string cookie_name(const Request& request) { return request.secure ? "__Host-gavel=" : "gavel="; }
+/// They also require Path=/, which would send the login to other applications on the host of a site with a base path.
+std::string cookie_name(const Request& request) {
+  return !request.secure ? "gavel=" : request.base.empty() ? "__Host-gavel=" : "__Secure-gavel=";
+}
 
 std::string_view token_in(const Request& request) {
-  constexpr std::string_view kBearer = "Bearer ";
-  if (const auto given = request.header("authorization"); given.starts_with(kBearer))
-    return given.substr(kBearer.size());
+  if (const auto given = split(request.header("authorization"), ' ');
+      !given.empty() && lower_case(given[0]) == "bearer")
+    return given.size() == 2 ? given[1] : std::string_view();
   const std::string name = cookie_name(request);
   for (const auto cookie : split(request.header("cookie"), ';'))
     if (cookie.starts_with(name)) return cookie.substr(name.size());
@@ -35,8 +39,8 @@ LogIn LogIn::draw() { return {{}, bus::random_bytes(shop::kSessionKeyBytes)}; }
 std::string LogIn::token() const { return in_hex(id + account); }
 
 std::string cookie_with(const Request& request, const std::string& token) {
-  return cookie_name(request) + token + "; Path=/; HttpOnly; SameSite=Lax" + (request.secure ? "; Secure" : "") +
-         (token.empty() ? "; Max-Age=0" : "");
+  return cookie_name(request) + token + "; Path=" + (request.base.empty() ? "/" : request.base) +
+         "; HttpOnly; SameSite=Lax" + (request.secure ? "; Secure" : "") + (token.empty() ? "; Max-Age=0" : "");
 }
 
 }  // namespace gavel::web

@@ -22,6 +22,15 @@ struct LogIn {
   wire::Visitor visitor(const Request& request) const { return {{id, account, id}, request.address}; }
 };
 
+/// The visitor who sent a request. Without a login, the cluster treats the visitor as the public.
+inline wire::Visitor visitor_of(const Request& request) {
+  return LogIn::of(request).value_or(LogIn{}).visitor(request);
+}
+
+inline Response without_log_in() {
+  return refusal(401, "no_session", "login required: log in with POST /api/account/login");
+}
+
 /// For Set-Cookie; without a token it removes the cookie.
 std::string cookie_with(const Request& request, const std::string& token);
 

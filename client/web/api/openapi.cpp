@@ -14,10 +14,27 @@ namespace {
 Json reference(const std::string& to) { return {{"$ref", "#/components/" + to}}; }
 Json holding(const Json& schema) { return {{"application/json", {{"schema", schema}}}}; }
 
+std::string capitalized(std::string_view words) {
+  std::string name;
+  for (const auto word : split(words, '-'))
+    name.append(1, static_cast<char>(word.front() - 'a' + 'A')).append(word.substr(1));
+  return name;
+}
+
+/// Generators name their functions after it. GET /api/sales/{sale}/lots/{lot} is getSalesLotsByLot.
+std::string operation_id(std::string method, std::string_view path) {
+  const auto segments = split(path.substr(std::string_view("/api").size()), '/');
+  for (const auto segment : segments)
+    if (!segment.starts_with('{')) method += capitalized(segment);
+  const auto last = segments.back();
+  return last.starts_with('{') ? method + "By" + capitalized(last.substr(1, last.size() - 2)) : method;
+}
+
 class OpenApi {
  public:
-  OpenApi() : document_(Json::parse(embedded_file("api/openapi.base.json"))) {
+  explicit OpenApi(const std::string& base_path) : document_(Json::parse(embedded_file("api/openapi.base.json"))) {
     document_["info"]["version"] = kVersion;
+    document_["servers"][0]["url"] = base_path.empty() ? "/" : base_path;
   }
 
   Json schema_of(const Shape& shape) {
@@ -83,13 +100,21 @@ class OpenApi {
         begin(path, "Open a session to use in the Gavel-Request header", reference("schemas/Session"));
   }
 
-  std::string text() const { return text_of(document_, 1); }
+  /// Adds what all operations have in common, and returns the document.
+  std::string finish() {
+    Json& paths = document_["paths"];
+    for (auto path = paths.begin(); path != paths.end(); ++path)
+      for (auto operation = path->begin(); operation != path->end(); ++operation) {
+        if (!operation->contains("operationId"))
+          (*operation)["operationId"] = operation_id(operation.key(), path.key());
+        for (const char* status : {"4XX", "default"})
+          (*operation)["responses"][status] = reference("responses/Refused");
+      }
+    return text_of(document_, 1);
+  }
 
  private:
-  void enter(const Scope& scope) {
-    tag_ = split(scope.path, '/')[1];
-    tag_.front() = static_cast<char>(tag_.front() - 'a' + 'A');
-  }
+  void enter(const Scope& scope) { tag_ = capitalized(split(scope.path, '/')[1]); }
 
   Json begin(std::string_view path, std::string_view summary, const Json& reply) const {
     Json about{{"tags", Json::array({tag_})}, {"summary", summary}};
@@ -99,8 +124,7 @@ class OpenApi {
                                        {"in", "path"},
                                        {"required", true},
                                        {"schema", {{"type", "string"}}}});
-    about["responses"] = {{"200", {{"description", "Success"}, {"content", holding(reply)}}},
-                          {"default", reference("responses/Refused")}};
+    about["responses"]["200"] = {{"description", "Success"}, {"content", holding(reply)}};
     return about;
   }
 
@@ -116,12 +140,12 @@ class OpenApi {
 
 }  // namespace
 
-std::string openapi_document() {
-  OpenApi api;
+std::string openapi_document(const std::string& base_path) {
+  OpenApi api(base_path);
   for (const Shape& of_boards : {shape_of(sale::SaleView{}), shape_of(chat::Line{})}) api.schema_of(of_boards);
   for (const Operation& operation : operations()) api.add(operation);
   for (const Scope& scope : kScopes) api.add_sessions(scope);
-  return api.text();
+  return api.finish();
 }
 
 }  // namespace gavel::web

@@ -5,6 +5,6 @@
 
 namespace gavel::web {
 
-std::string openapi_document();
+std::string openapi_document(const std::string& base_path);
 
 }  // namespace gavel::web

@@ -74,6 +74,8 @@ void add_accounts(Table& table) {
   table.add<ClearCart, CartNow>(command, "/cart/clear", "Empty your cart");
   table.add<SaveCart, CartNow>(command, "/cart/save", "Save your cart for your next login");
   table.add<GiveFeedback, Done>(command, "/feedback", "Rate an item that you bought");
+  table.add<WatchLot, Done>(command, "/watchlist/add", "Add a lot to your watchlist");
+  table.add<UnwatchLot, Done>(command, "/watchlist/remove", "Remove a lot from your watchlist");
   table.add<AskRating, Rating>(look, "/ratings/{seller}", "Get a seller's rating");
 }
 
@@ -84,6 +86,7 @@ void add_shop(Table& table) {
   table.add<AskCategories, Categories>(look, "/categories", "List the categories that have items for sale");
   table.add<Search, Found>(look, "/search", "Search a category by keywords");
   table.add<AskItems, Items>(look, "/items", "Get items by ID");
+  table.add<AskItemPhotos, ItemPhotos>(look, "/photos", "Get the photographs of items");
   table.add<AskItemsOf, Items>(look, "/sellers/{seller}", "List a seller's items");
   table.add<RegisterItem, ItemNow>(command, "/items", "Add an item for sale");
   table.add<ChangePrice, ItemNow>(command, "/items/{item}/price", "Change an item's price");

@@ -3,13 +3,15 @@
 #include <algorithm>
 
 #include "client/web/api/shape.hpp"
+#include "client/web/feed/lot_json.hpp"
+#include "common/base/digest.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/services/likes.hpp"
 
 namespace gavel::web {
 
-SaleFeed::SaleFeed(Loop& loop, Link& link, std::string id, GroupId group)
-    : Feed(loop, [&link] { return link.now(); }), link_(link), id_(std::move(id)), group_(group) {}
+SaleFeed::SaleFeed(Loop& loop, Reader reader)
+    : Feed(loop, [link = reader.link] { return link->now(); }), link_(*reader.link), reader_(std::move(reader)) {}
 
 SaleFeed::~SaleFeed() {
   for (const auto& [topic, watch] : watches_) link_.connection().unwatch(watch);
@@ -24,7 +26,9 @@ void SaleFeed::serve_when_read(const Visit& visit) {
   check();
 }
 
-bool SaleFeed::is_wanted() const { return watchers() > 0 || bus::steady_now() < wanted_at_ + 1min; }
+bool SaleFeed::is_wanted() const {
+  return !denied_ && (watchers() > 0 || bus::steady_now() < wanted_at_ + (is_draft() ? 10s : 60s));
+}
 
 Link::Done SaleFeed::while_here(Link::Done done) {
   return [weak = weak_from_this(), done = std::move(done)](const client::Outcome& outcome) {
@@ -32,19 +36,24 @@ Link::Done SaleFeed::while_here(Link::Done done) {
   };
 }
 
-void SaleFeed::ask(const Bytes& question, Link::Done done) {
-  link_.connection().begin_query(group_, question, Link::kTimeout, while_here(std::move(done)));
-}
+void SaleFeed::ask(const Bytes& question, Link::Done done) { reader_.ask(question, while_here(std::move(done))); }
 
 void SaleFeed::watch(Slot after, const Bytes& topic) {
-  if (watches_.contains(topic)) return;
+  if (is_draft() || watches_.contains(topic)) return;
   // From the beginning of that slot: the question may have stood in its middle.
-  watches_[topic] = link_.connection().watch(group_, after, 0, topic,
+  watches_[topic] = link_.connection().watch(reader_.group, after, 0, topic,
                                              {[this](const client::Event& event) { on_event(event); },
                                               [this](const client::Resync& /*gap*/) { stale_ = true; }});
 }
 
 // ---- reading ----------------------------------------------------------------------------------------------------
+
+void SaleFeed::put_view(const sale::SaleView& view) {
+  put("sale", {}, json_of(view));
+  put("decimals", {}, std::to_string(view.terms.limit.currency.exponent()));
+  put("zone", {}, text_of(link_.zone_of(view.terms.zone)));
+  put("draft", {}, is_draft() ? "true" : "false");
+}
 
 void SaleFeed::read() {
   if (!stale_ || std::exchange(reading_, true)) return;
@@ -54,8 +63,7 @@ void SaleFeed::read() {
     const auto view = answer_in<sale::SaleView, sale::Answer>(outcome);
     if (!view) return end_reading(&outcome);
     edition_ = view->edition;
-    put("sale", {}, json_of(*view));
-    put("decimals", {}, std::to_string(view->terms.limit.currency.exponent()));
+    put_view(*view);
     watch(outcome.slot, {});
     read_lots(outcome.slot, {});
   });
@@ -64,18 +72,21 @@ void SaleFeed::read() {
 /// What has changed since the reading has `begun` comes as an event too, with its own slot.
 void SaleFeed::read_lots(Slot begun, std::vector<std::string> order) {
   const Bytes question = wire::encode_as<sale::Question>(sale::AskLots{order.empty() ? "" : order.back()});
-  ask(question, [this, begun, order = std::move(order)](const client::Outcome& outcome) mutable {
+  ask(question, [this, begun, question, order = std::move(order)](const client::Outcome& outcome) mutable {
     const auto page = answer_in<sale::Lots, sale::Answer>(outcome);
     if (!page) return end_reading(&outcome);
     if (order.empty()) heard_ = std::max(heard_, outcome.slot);
+    const Digest digest = is_draft() ? digest_of(outcome.body) : Digest{};
+    const bool unchanged = is_draft() && std::exchange(draft_pages_[question], digest) == digest;
     for (const auto& lot : page->lots) {
       order.push_back(lot.terms.number);
-      put("lots", lot.terms.number, json_of(lot.terms), begun);
+      if (unchanged) continue;
+      put("lots", lot.terms.number, listed_lot_json(lot), begun);
       if (slots_[lot.terms.number] < outcome.slot) take(lot.view, begun);
     }
     if (page->lots.size() == sale::kMaxList) return read_lots(begun, std::move(order));
     put("order", {}, text_of(order), begun);
-    read_room();
+    is_draft() ? end_reading(nullptr) : read_room();
   });
 }
 
@@ -98,6 +109,7 @@ void SaleFeed::end_reading(const client::Outcome* failure) {
 }
 
 void SaleFeed::check() {
+  stale_ = stale_ || (is_draft() && !reading_);
   read();
   if (reading_ || std::exchange(asking_, true)) return;
   ask(wire::encode_as<sale::Question>(sale::AskSale{}),
@@ -105,13 +117,14 @@ void SaleFeed::check() {
         asking_ = false;
         const auto view = answer_in<sale::SaleView, sale::Answer>(outcome);
         if (!view) return confirm(begun, &outcome);
-        put("sale", {}, json_of(*view));
+        put_view(*view);
         stale_ = stale_ || view->edition != edition_;
         stale_ || reading_ ? read() : confirm(begun, nullptr);
       });
 }
 
 void SaleFeed::confirm(TimePoint begun, const client::Outcome* failure) {
+  denied_ = is_draft() && failure && !is_outage(*failure);
   put("available", {}, failure ? "false" : "true");
   current_until_ = failure ? kNever : begun + kMostAge;
   expire_whole();
@@ -129,14 +142,15 @@ void SaleFeed::confirm(TimePoint begun, const client::Outcome* failure) {
 void SaleFeed::refresh() {
   put("visitors", {}, std::to_string(watchers()));
   check();
+  if (is_draft()) return;
   link_.find_standing("likes", false, [this, weak = weak_from_this()](const auto& group) {
-    if (group && !weak.expired()) read_likes(*group, id_ + '/');
+    if (group && !weak.expired()) read_likes(*group, reader_.sale + '/');
   });
 }
 
 void SaleFeed::read_likes(GroupId group, const std::string& from) {
   link_.connection().begin_local(group, wire::encode_as<likes::Question>(likes::AskCounts{from}), 1s,
-                                 while_here([this, group, prefix = id_ + '/'](const client::Outcome& outcome) {
+                                 while_here([this, group, prefix = reader_.sale + '/'](const client::Outcome& outcome) {
                                    const auto page = answer_in<likes::Counts, likes::Answer>(outcome);
                                    if (!page) return;
                                    for (const auto& [thing, total] : page->counts)
@@ -181,7 +195,7 @@ void SaleFeed::take(const chat::Line& line) {
 /// Of a thousand bids for a lot in one round only the last becomes JSON.
 Slot SaleFeed::settle() {
   for (const auto& [number, view] : std::exchange(unsettled_, {}))
-    settled("views", number, json_of(view), slots_[number]);
+    settled("views", number, lot_view_json(view), slots_[number]);
   if (!stale_ && !reading_) place_ = heard_;
   return place_;
 }

@@ -1,19 +1,19 @@
 // The board of one sale: its terms, lots, prices, talk and likes. It is read once and then follows the sale's events,
-// so the cluster has one watcher of it however many visitors there are.
+// so the cluster has one watcher of it however many visitors there are. A draft sends no events, so its board is read
+// again every second.
 #pragma once
 
 #include <set>
 
 #include "client/web/feed/feed.hpp"
-#include "client/web/link.hpp"
-#include "common/wire/sale/messages.hpp"
+#include "client/web/reader.hpp"
 #include "common/wire/services/chat.hpp"
 
 namespace gavel::web {
 
 class SaleFeed final : public Feed {
  public:
-  SaleFeed(Loop& loop, Link& link, std::string id, GroupId group);
+  SaleFeed(Loop& loop, Reader reader);
   ~SaleFeed() override;
 
   /// As serve(), once the sale has been read. Some changes have no event, and a lost connection has none either. So an
@@ -21,7 +21,8 @@ class SaleFeed final : public Feed {
   void serve_when_read(const Visit& visit);
   /// Once a second: asks for what no event tells.
   void refresh();
-  GroupId group() const { return group_; }
+  GroupId group() const { return reader_.group; }
+  bool is_draft() const { return reader_.visitor.has_value(); }
   bool is_wanted() const;
 
  private:
@@ -37,6 +38,7 @@ class SaleFeed final : public Feed {
   void check();
   /// Ends a check or a reading that began at `begun`, and responds to the requests that waited for it.
   void confirm(TimePoint begun, const client::Outcome* failure);
+  void put_view(const sale::SaleView& view);
   void read();
   void read_lots(Slot begun, std::vector<std::string> order);
   void read_room();
@@ -48,8 +50,7 @@ class SaleFeed final : public Feed {
   void take(const chat::Line& line);
 
   Link& link_;
-  const std::string id_;
-  const GroupId group_;
+  const Reader reader_;
   std::map<Bytes, std::uint64_t> watches_;
   std::vector<std::pair<TimePoint, Visit>> waiting_;  ///< with their times of arrival
   TimePoint wanted_at_;
@@ -58,6 +59,8 @@ class SaleFeed final : public Feed {
   bool stale_ = true;
   bool reading_ = false;
   bool asking_ = false;
+  bool denied_ = false;                  ///< The login with which a draft is read has ended, or has lost its role.
+  std::map<Bytes, Digest> draft_pages_;  ///< The last response to each query for lots.
   std::uint64_t edition_ = 0;
   Slot heard_;                         ///< all events before it have come
   Slot place_;                         ///< the same, but it waits while the lots are read anew

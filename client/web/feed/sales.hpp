@@ -1,4 +1,4 @@
-// The sales of the house as everybody sees them: the list, a feed for each that is looked at, and the pictures.
+// The sales of the house as everybody sees them: a feed for each that is looked at, and the pictures.
 #pragma once
 
 #include "client/web/feed/sale_feed.hpp"
@@ -9,17 +9,18 @@ class Sales {
  public:
   Sales(Loop& loop, Link& link) : loop_(loop), link_(link), upkeep_(loop, [this] { keep_up(); }) {}
 
-  void list(const Visit& visit);
   void board(const std::string& sale, const Visit& visit);
   void picture(const std::string& sale, const std::string& hash, const Visit& visit);
 
  private:
   void keep_up();
+  void send_picture(const Reader& reader, const Bytes& question, const client::Outcome& outcome, const Visit& visit);
 
   Loop& loop_;
   Link& link_;
   Timer upkeep_;
-  std::map<std::string, std::shared_ptr<SaleFeed>> feeds_;
+  /// By sale and login. The login is empty except for a draft, of which each staff member has a separate feed.
+  std::map<std::pair<std::string, Bytes>, std::shared_ptr<SaleFeed>> feeds_;
   std::map<Bytes, std::weak_ptr<const Bytes>> leaving_;  ///< pictures: one copy, however many are being sent it
 };
 

@@ -32,8 +32,8 @@ std::vector<std::string_view> split(std::string_view text, char at) {
   while (!text.empty()) {
     auto part = text.substr(0, text.find(at));
     text.remove_prefix(std::min(text.size(), part.size() + 1));
-    while (part.starts_with(' ')) part.remove_prefix(1);
-    while (part.ends_with(' ')) part.remove_suffix(1);
+    while (part.starts_with(' ') || part.starts_with('\t')) part.remove_prefix(1);
+    while (part.ends_with(' ') || part.ends_with('\t')) part.remove_suffix(1);
     if (!part.empty()) parts.push_back(part);
   }
   return parts;
@@ -75,6 +75,10 @@ Content compressed(std::string_view type, SharedBytes plain) {
   return {type, std::move(plain), share(gzip.substr(0, stream.total_out))};
 }
 
-Response json_response(std::string json, unsigned status) { return {status, {kJson, share(std::move(json))}}; }
+Response json_response(std::string json, unsigned status) {
+  constexpr std::size_t kWorthCompressing = 2048;
+  const SharedBytes plain = share(std::move(json));
+  return {status, plain->size() < kWorthCompressing ? Content{kJson, plain} : compressed(kJson, plain)};
+}
 
 }  // namespace gavel::web

@@ -28,9 +28,13 @@ struct Request {
   std::string address;  ///< of who sends it
   bool secure = false;
   bool upgrades = false;  ///< to a WebSocket
+  bool streams = false;   ///< The body has not been read. Call Exchange::receive() to read it.
+  std::string base;       ///< The path below which the site is served, such as "/auction". It is not part of `path`.
 
   /// Empty if it has none.
   std::string_view header(std::string_view name) const;
+  /// The scheme and host by which the visitor reached the site, such as "https://bid.example".
+  std::string origin() const { return std::string(secure ? "https://" : "http://").append(header("host")); }
   /// Takes path and query from "/a/b?c=d". False: it is no such thing.
   bool read_target(std::string_view target);
 };
@@ -73,6 +77,11 @@ class Exchange {
   virtual void answer(Response response) = 0;
   /// The channel lives as long as its connection. If the handshake fails, nobody is called.
   virtual void upgrade(std::function<void(const std::shared_ptr<Channel>&)> opened) = 0;
+  /// Reads the body of a request that `streams`, and passes it to `piece` in parts of at most 64 KiB. Then calls
+  /// `complete`. To stop early, `piece` calls answer(). The server itself refuses a body of more than `limit` bytes
+  /// with `too_large`. Both functions are destroyed when the body ends or the connection breaks.
+  virtual void receive(std::uint64_t limit, Response too_large, std::function<void(std::string_view)> piece,
+                       std::function<void()> complete) = 0;
 
   Request request;
   Fields headers;  ///< of the response, whichever it will be

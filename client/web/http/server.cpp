@@ -4,8 +4,10 @@
 #include <array>
 #include <csignal>
 #include <iostream>
+#include <limits>
 #include <optional>
 
+#include "client/web/http/headers.hpp"
 #include "client/web/http/websocket.hpp"
 
 namespace gavel::web {
@@ -14,6 +16,20 @@ namespace {
 /// For a request to arrive whole, and for each 64 KiB of a response to leave.
 constexpr Duration kHttpPatience = 30s;
 constexpr Duration kToTakeLeave = 2s;
+/// An upload may wait this long for its turn to be converted and stored.
+constexpr Duration kUploadPatience = 10min;
+constexpr std::size_t kUploadPiece = std::size_t{64} << 10U;
+
+/// Removes the scheme and the authority from a target in absolute form, and returns the authority.
+std::optional<std::string> take_authority(std::string& target) {
+  const std::string start = lower_case(std::string_view(target).substr(0, 8));
+  if (!start.starts_with("http://") && start != "https://") return {};
+  const std::size_t begin = target.find('/') + 2;
+  const std::size_t end = std::min(target.find_first_of("/?", begin), target.size());
+  std::string authority = target.substr(begin, end - begin);
+  target.replace(0, end, "/");
+  return authority;
+}
 
 class HttpConnection final : public Exchange, public std::enable_shared_from_this<HttpConnection> {
  public:
@@ -30,17 +46,26 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
     headers.clear();
     seats.clear();
     parser_.emplace().header_limit(kMaxHeader);
-    parser_->body_limit(kMaxBody);
+    parser_->body_limit(std::numeric_limits<std::uint64_t>::max());  // The limit depends on the header.
+    goes_on_ = reads_body_ = false;
     end_in(turned_away_ ? kToTakeLeave : kHttpPatience);
     read_on();
   }
 
   void answer(Response response) override {
+    reads_body_ = false;
+    goes_on_ = goes_on_ && parser_->is_done();
+    if (const auto tag = response.headers.find("ETag"); response.status == 200 && tag != response.headers.end() &&
+                                                        names_tag(request.header("if-none-match"), tag->second)) {
+      response.status = 304;
+      response.content = {};
+    }
     const Content& content = response.content;
-    const bool gzip = content.gzip && request.header("accept-encoding").find("gzip") != std::string_view::npos;
+    const bool gzip = content.gzip && accepts_gzip(request.header("accept-encoding"));
     body_ = gzip ? content.gzip : content.plain ? content.plain : share({});
     Fields& fields = response.headers;
     fields.merge(headers);
+    fields["Date"] = http_date(std::time(nullptr));
     if (!content.type.empty()) fields["Content-Type"] = content.type;
     if (gzip) fields["Content-Encoding"] = "gzip";
     if (response.status != 204 && response.status != 304) fields["Content-Length"] = std::to_string(body_->size());
@@ -60,45 +85,119 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
     std::make_shared<WebSocket>(std::move(transport_), std::move(seats))->accept(parser_->get(), std::move(opened));
   }
 
- private:
-  /// Piece by piece: Beast 1.74 forgets that a body is too long if it reads on after the header at once.
-  void read_on() {
-    http::async_read_some(transport_, buffer_, *parser_,
-                          [self = shared_from_this()](ErrorCode error, std::size_t /*size*/) {
-                            error || self->parser_->is_done() ? self->on_read(error) : self->read_on();
-                          });
+  void receive(std::uint64_t limit, Response too_large, std::function<void(std::string_view)> piece,
+               std::function<void()> complete) override {
+    buffer_.reserve(kUploadPiece);  // Beast reads only as much as the buffer has room for.
+    read_body(limit,
+              std::make_shared<BodyReader>(BodyReader{std::move(too_large), std::move(piece), std::move(complete)}));
   }
 
-  void on_read(ErrorCode error) {
-    goes_on_ = false;
+ private:
+  /// Only the pending read owns this, because its functions may own the connection.
+  struct BodyReader {
+    Response too_large;
+    std::function<void(std::string_view)> piece;
+    std::function<void()> complete;
+    std::size_t since_progress = 0;
+  };
+
+  /// Reads in steps, because the parser must stop after the header.
+  void read_some(std::function<void(ErrorCode)> done) {
+    http::async_read_some(
+        transport_, buffer_, *parser_,
+        [self = shared_from_this(), done = std::move(done)](ErrorCode error, std::size_t /*size*/) { done(error); });
+  }
+
+  void read_on() {
+    read_some([this](ErrorCode error) { error || parser_->is_header_done() ? on_header(error) : read_on(); });
+  }
+
+  void refuse_syntax(const std::string& why) { answer(refusal(400, "malformed", "invalid HTTP/1.1 request: " + why)); }
+
+  void on_header(ErrorCode error) {
     if (error == http::error::header_limit)
       return answer(
           refusal(431, "too_large", "request header too large: the limit is " + std::to_string(kMaxHeader) + " bytes"));
-    if (error == http::error::body_limit)
-      return answer(
-          refusal(413, "too_large", "request body too large: the limit is " + std::to_string(kMaxBody) + " bytes"));
     if (error == http::error::end_of_stream || (error && !parser_->got_some())) return;
-    if (error) return answer(refusal(400, "malformed", "invalid HTTP/1.1 request: " + error.message()));
+    if (error) return refuse_syntax(error.message());
     if (turned_away_) return answer(*turned_away_);
-    auto& message = parser_->get();
-    if (!request.read_target(std::string(message.target())))
-      return answer(
-          refusal(400, "malformed",
-                  "invalid URL: the path must start with /, and each % must be followed by two hexadecimal digits"));
-    goes_on_ = message.keep_alive() && message.version() > 10;
-    request.method = message.method() == http::verb::head ? "GET" : std::string(message.method_string());
+    if (auto refused = fill_request()) return answer(*std::move(refused));
+    goes_on_ = parser_->get().keep_alive() && parser_->get().version() > 10;
+    request.streams = serving_.streams(request);
+    if (request.streams) return serving_.handle(shared_from_this());
+    read_body(kMaxBody,
+              std::make_shared<BodyReader>(BodyReader{{},
+                                                      [this](std::string_view piece) { request.body += piece; },
+                                                      [this] { serving_.handle(shared_from_this()); }}));
+  }
+
+  /// Copies the header to `request`. Returns the response to an invalid header.
+  std::optional<Response> fill_request() {
+    const auto& message = parser_->get();
     for (const auto& field : message) {
-      std::string name(field.name_string());
-      for (char& c : name) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+      const std::string name = lower_case(std::string(field.name_string()));
       auto& value = request.headers[name];
       value.append(value.empty() ? "" : name == "cookie" ? ";" : ",").append(std::string(field.value()));
     }
-    request.body = std::move(message.body());
+    std::string target(message.target());
+    const std::size_t hosts = message.count(http::field::host);
+    if (auto authority = take_authority(target)) request.headers["host"] = *std::move(authority);
+    if (hosts > 1 || (hosts == 0 && message.version() > 10) || !is_authority(request.header("host")))
+      return refusal(400, "malformed", "invalid Host header: send exactly one, with the server's name and port");
+    if (!request.read_target(target))
+      return refusal(400, "malformed",
+                     "invalid URL: the path must start with /, and each % must be followed by two hexadecimal digits");
+    if (!request.header("expect").empty() && message.version() > 10 && !expects_continue())
+      return refusal(417, "malformed", "unsupported Expect header: only 100-continue is supported");
+    request.method = message.method() == http::verb::head ? "GET" : std::string(message.method_string());
     request.address = address_;
     request.secure = transport_.is_secure();
     request.upgrades = beast::websocket::is_upgrade(message);
-    end_in(kHttpPatience);
-    serving_.handle(shared_from_this());
+    return {};
+  }
+
+  bool expects_continue() const {
+    return parser_->get().version() > 10 && lower_case(request.header("expect")) == "100-continue";
+  }
+
+  void read_body(std::uint64_t limit, const std::shared_ptr<BodyReader>& reader) {
+    if (parser_->content_length().value_or(0) > limit) return refuse_size(*reader);
+    parser_->body_limit(limit);
+    reads_body_ = true;
+    if (!expects_continue() || parser_->is_done()) return on_body({}, reader);
+    send_continue("HTTP/1.1 100 Continue\r\n\r\n", reader);
+  }
+
+  void refuse_size(const BodyReader& reader) {
+    answer(request.streams ? reader.too_large
+                           : refusal(413, "too_large",
+                                     "request body too large: the limit is " + std::to_string(kMaxBody) + " bytes"));
+  }
+
+  void send_continue(std::string_view rest, const std::shared_ptr<BodyReader>& reader) {
+    if (rest.empty()) return on_body({}, reader);
+    transport_.async_write_some(std::array{asio::const_buffer(rest.data(), rest.size())},
+                                [self = shared_from_this(), rest, reader](ErrorCode error, std::size_t size) {
+                                  if (!error) self->send_continue(rest.substr(size), reader);
+                                });
+  }
+
+  void on_body(ErrorCode error, const std::shared_ptr<BodyReader>& reader) {
+    if (error == http::error::body_limit) return refuse_size(*reader);
+    if (error) return refuse_syntax(error.message());
+    const std::string piece = std::exchange(parser_->get().body(), {});
+    if (!piece.empty()) reader->piece(piece);
+    if (!reads_body_) return;
+    if (parser_->is_done()) {
+      end_in(request.streams ? kUploadPatience : kHttpPatience);
+      return reader->complete();
+    }
+    reader->since_progress += piece.size();
+    if (request.streams && reader->since_progress >= kUploadPiece) {
+      reader->since_progress = 0;
+      end_in(kHttpPatience);
+    }
+    read_some([this, reader](ErrorCode next) { on_body(next, reader); });
   }
 
   /// Beast's serializer would do the same, and take seconds to compile.
@@ -117,7 +216,8 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
     buffer_.shrink_to_fit();
     if (goes_on_) return read();
     transport_.shut_down();
-    end_in(kToTakeLeave);
+    // A browser reads the refusal of an upload only after it has sent the whole file.
+    end_in(request.streams ? kHttpPatience : kToTakeLeave);
     drain();
   }
 
@@ -148,6 +248,7 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
   std::string head_;
   SharedBytes body_;
   bool goes_on_ = false;
+  bool reads_body_ = false;
 };
 
 class Listener {

@@ -16,6 +16,8 @@ struct Serving {
   /// A seat for a connection from that address, or what it is told instead.
   std::function<tl::expected<Seat, Response>(const std::string&)> admit;
   std::function<void(const Visit&)> handle;
+  /// Decides from the header whether `handle` is called before the body is read.
+  std::function<bool(const Request&)> streams;
 };
 
 /// Connections at a time that are kept only to tell them that there is no seat.

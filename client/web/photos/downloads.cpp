@@ -1,0 +1,150 @@
+// Serves photographs from the file store. An address names the photograph's owner, and the cache is consulted only
+// after the owner has confirmed the photograph. So a hash alone never gives access to a file.
+#include "client/web/api/json.hpp"
+#include "client/web/api/operations.hpp"
+#include "client/web/photos/file_cache.hpp"
+#include "client/web/photos/photo_routes.hpp"
+#include "client/web/photos/store_access.hpp"
+#include "client/web/photos/workers.hpp"
+#include "client/web/reader.hpp"
+#include "client/web/storefront/profile.hpp"
+#include "common/wire/shop/products.hpp"
+
+namespace gavel::web {
+namespace {
+
+constexpr std::size_t kDownloadThreads = 4;
+constexpr std::size_t kMostDownloads = 1'024;
+/// A photograph that was removed from its owner may be served for this long.
+constexpr Duration kOwnershipAge = 1min;
+
+Response photo_not_found() {
+  return refusal(404, "not_found", "photograph not found; use the hash of a photograph, and small, medium or large");
+}
+
+class Downloads {
+ public:
+  Downloads(Loop& loop, Link& link, cli::Settings settings, std::size_t cache_bytes)
+      : link_(link), settings_(std::move(settings)), cache_(cache_bytes), workers_(loop, kDownloadThreads) {}
+
+  void of_sale(const Reader& reader, const Fields& named, const Visit& visit) {
+    const auto finder = [](const client::Outcome& outcome, const Bytes& /*hash*/) -> std::optional<Photo> {
+      auto found = answer_in<sale::PhotoFound, sale::Answer>(outcome);
+      return found ? std::optional(std::move(found->photo)) : std::nullopt;
+    };
+    confirm(reader, wire::encode_as<sale::Question>(sale::AskPhoto{hash_in(named)}), finder, {reader.group}, named,
+            visit);
+  }
+
+  void of_item(GroupId shop, const Fields& named, const Visit& visit) {
+    const auto finder = [](const client::Outcome& outcome, const Bytes& hash) -> std::optional<Photo> {
+      if (const auto found = answer_in<products::ItemPhotos, products::Answer>(outcome))
+        for (const products::ItemGallery& gallery : found->items)
+          for (const Photo& photo : gallery.photos)
+            if (photo.hash == hash) return photo;
+      return {};
+    };
+    const std::uint64_t item = number_in(named.at("item")).value_or(0);
+    confirm({&link_, shop}, wire::encode_as<products::Question>(products::AskItemPhotos{{item}}), finder,
+            {shop, std::to_string(item)}, named, visit);
+  }
+
+  void of_house(const std::optional<Photo>& logo, const Fields& named, const Visit& visit) {
+    if (!logo || logo->hash != hash_in(named)) return visit->answer(photo_not_found());
+    serve(*logo, named.at("size"), {kDirectoryGroup}, {}, visit);
+  }
+
+ private:
+  using Loaded = std::function<void(const SharedBytes&, const cli::ClusterError&)>;
+  struct Download {
+    SharedBytes content;
+    cli::ClusterError error;
+  };
+
+  static Bytes hash_in(const Fields& named) { return from_hex(named.at("hash")).value_or(""); }
+
+  void confirm(const Reader& reader, const Bytes& question,
+               std::optional<Photo> (*finder)(const client::Outcome&, const Bytes&), const files::Owner& owner,
+               const Fields& named, const Visit& visit) {
+    const Bytes hash = hash_in(named);
+    if (hash.size() != files::kHashBytes) return visit->answer(photo_not_found());
+    reader.look_current(
+        question, kOwnershipAge,
+        [finder, hash](const client::Outcome& outcome) { return finder(outcome, hash).has_value(); },
+        [this, finder, hash, owner, staff = reader.visitor, size = named.at("size"),
+         visit](const client::Outcome& outcome) {
+          if (const auto photo = finder(outcome, hash)) return serve(*photo, size, owner, staff, visit);
+          visit->answer(is_outage(outcome) ? refusal_for(outcome) : photo_not_found());
+        });
+  }
+
+  void serve(const Photo& photo, const std::string& size, const files::Owner& owner,
+             const std::optional<wire::Visitor>& staff, const Visit& visit) {
+    if (size != "small" && size != "medium" && size != "large") return visit->answer(photo_not_found());
+    const Bytes& hash = (size == "small" ? photo.small : size == "medium" ? photo.medium : photo.large).hash;
+    const Response found{200,
+                         {photo.type == "image/png" ? "image/png" : "image/jpeg", {}},
+                         {{"ETag", '"' + in_hex(hash) + '"'},
+                          {"Cache-Control", staff ? "private, no-cache" : "public, max-age=31536000, immutable"}}};
+    load(hash, owner, staff, [visit, found](const SharedBytes& content, const cli::ClusterError& error) {
+      if (!content) return visit->answer(store_refusal("cannot read the photograph", error));
+      visit->answer({200, {found.content.type, content}, found.headers});
+    });
+  }
+
+  void load(const Bytes& hash, const files::Owner& owner, const std::optional<wire::Visitor>& staff, Loaded loaded) {
+    if (const SharedBytes cached = cache_.find(hash)) return loaded(cached, {});
+    if (waiting_.size() >= kMostDownloads && !waiting_.contains(hash))
+      return loaded({}, {cli::ErrorKind::unavailable, "too many files are being read; retry in a moment"});
+    auto& waiting = waiting_[hash];
+    waiting.push_back(std::move(loaded));
+    if (waiting.size() > 1) return;
+    const auto download = std::make_shared<Download>();
+    workers_.run(
+        [this, download, hash, owner, staff] {
+          auto file = file_client(settings_, staff).get(owner, hash);
+          if (file)
+            download->content = share(*std::move(file));
+          else
+            download->error = file.error();
+        },
+        [this, download, hash] {
+          if (download->content) cache_.add(hash, download->content);
+          const auto all = waiting_.extract(hash);
+          for (const Loaded& one : all.mapped()) one(download->content, download->error);
+        });
+  }
+
+  Link& link_;
+  const cli::Settings settings_;
+  FileCache cache_;
+  std::map<Bytes, std::vector<Loaded>> waiting_;
+  Workers workers_;
+};
+
+}  // namespace
+
+void add_download_routes(Routes& routes, Loop& loop, Link& link, ProfileCache& profile, const cli::Settings& settings,
+                         std::size_t cache_bytes) {
+  const auto downloads = std::make_shared<Downloads>(loop, link, settings, cache_bytes);
+  routes.push_back(
+      {"GET", "/api/sales/{sale}/photos/{hash}/{size}", [&link, downloads](const Fields& named, const Visit& visit) {
+         find_sale(link, visit, named.at("sale"), or_refuse(visit, [downloads, named, visit](const Reader& reader) {
+                     downloads->of_sale(reader, named, visit);
+                   }));
+       }});
+  routes.push_back({"GET", "/api/shop/items/{item}/photos/{hash}/{size}",
+                    [&link, downloads](const Fields& named, const Visit& visit) {
+                      link.find_standing(std::string(kShopScope.standing), false,
+                                         or_refuse(visit, [downloads, named, visit](GroupId shop) {
+                                           downloads->of_item(shop, named, visit);
+                                         }));
+                    }});
+  routes.push_back(
+      {"GET", "/api/profile/logo/{hash}/{size}", [&profile, downloads](const Fields& named, const Visit& visit) {
+         profile.when_read(
+             [&profile, downloads, named, visit] { downloads->of_house(profile.profile().logo, named, visit); });
+       }});
+}
+
+}  // namespace gavel::web

@@ -1,0 +1,217 @@
+// Accepts photographs. The server checks the visitor's role before it reads the body, and writes the body to a
+// temporary file. A worker thread scales and stores it. Only then does a command add the photograph to its owner.
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <filesystem>
+#include <system_error>
+
+#include "client/photo/storing.hpp"
+#include "client/web/api/calls.hpp"
+#include "client/web/api/log_in.hpp"
+#include "client/web/http/headers.hpp"
+#include "client/web/photos/photo_routes.hpp"
+#include "client/web/photos/store_access.hpp"
+#include "client/web/photos/workers.hpp"
+#include "client/web/reader.hpp"
+#include "common/wire/shop/products.hpp"
+
+namespace gavel::web {
+namespace {
+
+/// This bounds the temporary files, and the queue of the workers.
+constexpr long kMostUploads = 16;
+constexpr std::size_t kWeightOfUpload = 20;
+
+class TemporaryFile {
+ public:
+  TemporaryFile() {
+    std::error_code ignored;
+    path_ = std::filesystem::temp_directory_path(ignored) / "gavel-upload-XXXXXX";
+    fd_ = ignored ? -1 : ::mkostemp(path_.data(), O_CLOEXEC);
+    if (fd_ < 0) error_ = ignored ? ignored.value() : errno;
+  }
+  TemporaryFile(const TemporaryFile&) = delete;
+  TemporaryFile& operator=(const TemporaryFile&) = delete;
+  ~TemporaryFile() {
+    if (fd_ < 0) return;
+    ::close(fd_);
+    ::unlink(path_.c_str());
+  }
+
+  void append(std::string_view bytes) {
+    while (error_ == 0 && !bytes.empty()) {
+      const ssize_t written = ::write(fd_, bytes.data(), bytes.size());
+      if (written >= 0) bytes.remove_prefix(static_cast<std::size_t>(written));
+      if (written < 0 && errno != EINTR) error_ = errno;
+    }
+  }
+  const std::string& path() const { return path_; }
+  /// The first errno, or 0.
+  int error() const { return error_; }
+
+ private:
+  std::string path_;
+  int fd_ = -1;
+  int error_ = 0;
+};
+
+struct Upload {
+  using Command = std::function<Bytes(const Photo&, const std::vector<files::Receipt>&)>;
+
+  Seat seat;
+  std::string name;
+  wire::Visitor visitor;
+  TemporaryFile file;
+  // The worker sets these.
+  Photo photo;
+  std::vector<files::Receipt> receipts;
+  std::optional<Response> refused;
+};
+
+/// Runs on a worker thread.
+void scale_and_store(Upload& upload, const cli::Settings& settings) {
+  if (!photo::can_scale()) {
+    upload.refused =
+        refusal(501, "refused", "this web server cannot accept photographs: " + std::string(photo::kNeedsVips));
+    return;
+  }
+  const auto scaled = photo::scale(upload.file.path(), upload.name);
+  if (!scaled) {
+    const bool too_large = scaled.error().code == ErrorCode::too_large;
+    upload.refused = refusal(too_large ? 413 : 422, too_large ? "too_large" : "bad_photo", scaled.error().message);
+    return;
+  }
+  auto stored = photo::store(file_client(settings, upload.visitor), *scaled, upload.name, upload.receipts);
+  if (stored)
+    upload.photo = *std::move(stored);
+  else
+    upload.refused = store_refusal("cannot store " + upload.name, stored.error());
+}
+
+class Uploads {
+ public:
+  Uploads(Loop& loop, Link& link, cli::Settings settings)
+      : link_(link),
+        settings_(std::move(settings)),
+        workers_(loop, std::clamp(std::thread::hardware_concurrency() / 2, 1U, 4U)) {}
+
+  void to_sale(const Fields& named, const Visit& visit) {
+    if_of_house(link_, visit, [this, named, visit] {
+      find_sale(link_, visit, named.at("sale"), or_refuse(visit, [this, named, visit](const Reader& reader) {
+                  named.contains("lot") ? to_lot(reader, named.at("lot"), visit) : to_cover(reader, visit);
+                }));
+    });
+  }
+
+  void to_item(const Fields& named, const Visit& visit) {
+    const std::uint64_t item = number_in(named.at("item")).value_or(0);
+    find_session(link_, visit->request, or_refuse(visit, [this, item, visit](const customers::SessionNow& session) {
+                   link_.find_standing(std::string(kShopScope.standing), false,
+                                       or_refuse(visit, [this, item, visit, session](GroupId shop) {
+                                         to_own_item(shop, item, session, visit);
+                                       }));
+                 }));
+  }
+
+ private:
+  void to_lot(const Reader& reader, const std::string& lot, const Visit& visit) {
+    reader.story(lot, or_refuse(visit, [this, group = reader.group, visit](const StoryAt& story) {
+                   receive(group, visit,
+                           [number = story.number](const Photo& photo, const std::vector<files::Receipt>& receipts) {
+                             sale::SetPhotos command{number, {photo}, true};
+                             command.receipts = receipts;
+                             return wire::encode_as<sale::Command>(command);
+                           });
+                 }));
+  }
+
+  void to_cover(const Reader& reader, const Visit& visit) {
+    receive(reader.group, visit, [](const Photo& photo, const std::vector<files::Receipt>& receipts) {
+      sale::SetPresentation command;
+      command.cover = photo;
+      command.receipts = receipts;
+      return wire::encode_as<sale::Command>(command);
+    });
+  }
+
+  void to_own_item(GroupId shop, std::uint64_t item, const customers::SessionNow& session, const Visit& visit) {
+    const LogIn log_in = LogIn::of(visit->request).value_or(LogIn{});
+    const auto add = [log_in, item](const Photo& photo, const std::vector<files::Receipt>& receipts) {
+      products::SetItemPhotos command{{log_in.account, {log_in.id}}, item, {photo}, true};
+      command.receipts = receipts;
+      return wire::encode_as<products::Command>(command);
+    };
+    Reader{&link_, shop}.ask(
+        wire::encode_as<products::Question>(products::AskItem{item}),
+        [this, shop, session, visit, add](const client::Outcome& outcome) {
+          const auto now = answer_in<products::ItemNow, products::Answer>(outcome);
+          if (!now)
+            return visit->answer(is_outage(outcome) ? refusal_for(outcome)
+                                                    : refusal(404, "unknown_item", "item not found in the shop"));
+          if (now->item.seller != session.account && session.profile.role != shop::AccountRole::house)
+            return visit->answer(refusal(403, "not_yours", "only the item's seller can add photographs to it"));
+          receive(shop, visit, add);
+        });
+  }
+
+  void receive(GroupId group, const Visit& visit, const Upload::Command& command) {
+    if (media_type(visit->request.header("content-type")).starts_with("multipart/"))
+      return visit->answer(
+          refusal(415, "malformed", "multipart uploads are not supported; send the file itself as the body"));
+    if (seats_.use_count() > kMostUploads)
+      return visit->answer(refusal(429, "busy", "too many uploads are in progress; retry in a moment"));
+    const auto upload = std::make_shared<Upload>();
+    upload->seat = seats_;
+    upload->name =
+        visit->request.query["name"].empty() ? "photograph" : visit->request.query["name"].substr(0, kMaxPhotoName);
+    upload->visitor = visitor_of(visit->request);
+    const auto write = [upload, visit](std::string_view piece) {
+      upload->file.append(piece);
+      if (const int error = upload->file.error())
+        visit->answer(refusal(507, "refused",
+                              "cannot write " + upload->name + " to a temporary file: " +
+                                  std::generic_category().message(error) + "; check TMPDIR on the web server"));
+    };
+    const auto process = [this, upload, group, visit, command] {
+      workers_.run([this, upload] { scale_and_store(*upload, settings_); },
+                   [this, upload, group, visit, command] { attach(*upload, group, visit, command); });
+    };
+    visit->receive(
+        photo::kMaxFileBytes,
+        refusal(413, "too_large",
+                upload->name + " is too large: the limit is " + std::to_string(photo::kMaxFileBytes >> 20U) + " MB"),
+        write, process);
+  }
+
+  void attach(const Upload& upload, GroupId group, const Visit& visit, const Upload::Command& command) {
+    if (upload.refused) return visit->answer(*upload.refused);
+    call_for(
+        link_, {upload.visitor, {0, group, wire::CallKind::command, {}, {}, command(upload.photo, upload.receipts)}},
+        [visit, photo = upload.photo](const client::Outcome& outcome) {
+          visit->answer(refusal_of_command(outcome).value_or(json_response(R"({"photo":)" + json_of(photo) + '}')));
+        });
+  }
+
+  Link& link_;
+  const cli::Settings settings_;
+  Seat seats_ = std::make_shared<int>();
+  Workers workers_;
+};
+
+}  // namespace
+
+void add_upload_routes(Routes& routes, Loop& loop, Link& link, const cli::Settings& settings) {
+  const auto uploads = std::make_shared<Uploads>(loop, link, settings);
+  for (const char* path : {"/api/sales/{sale}/lots/{lot}/photos", "/api/sales/{sale}/cover"})
+    routes.push_back({"POST", path,
+                      [uploads](const Fields& named, const Visit& visit) { uploads->to_sale(named, visit); },
+                      kWeightOfUpload, true});
+  routes.push_back({"POST", "/api/shop/items/{item}/photos",
+                    [uploads](const Fields& named, const Visit& visit) { uploads->to_item(named, visit); },
+                    kWeightOfUpload, true});
+}
+
+}  // namespace gavel::web

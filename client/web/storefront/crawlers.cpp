@@ -1,0 +1,80 @@
+// sitemap.xml and robots.txt. They list only what the public sees, whoever requests them.
+#include "client/web/files.hpp"
+#include "client/web/gather.hpp"
+#include "client/web/http/headers.hpp"
+#include "client/web/reader.hpp"
+#include "client/web/storefront/html.hpp"
+#include "client/web/storefront/routes.hpp"
+
+namespace gavel::web {
+namespace {
+
+constexpr std::size_t kWeightOfSitemap = 100;
+constexpr Duration kSitemapAge = 10s;
+/// A sitemap has at most 50,000 addresses. With more sales than this, sitemap.xml is an index of one for each sale.
+constexpr std::size_t kSalesInOneSitemap = 50'000 / (sale::kMaxLots + 2);
+
+std::string sitemap_entry(const std::string& element, const std::string& address) {
+  return '<' + element + "><loc>" + html_escaped(address) + "</loc></" + element + ">\n";
+}
+
+void send_sitemap(const Visit& visit, const std::string& root, const std::string& entries) {
+  visit->answer(
+      revalidated("application/xml; charset=utf-8", "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<" + root +
+                                                        " xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n" +
+                                                        entries + "</" + root + ">\n"));
+}
+
+/// Appends the addresses of the lots after the lot `after`. A sale that does not respond is listed without them.
+void list_lots(const Reader& reader, const std::string& address, const std::string& after, std::string entries,
+               const TextReady& ready) {
+  reader.look(wire::encode_as<sale::Question>(sale::AskLots{after}), kSitemapAge,
+              [reader, address, entries = std::move(entries), ready](const client::Outcome& outcome) mutable {
+                const auto lots = answer_in<sale::Lots, sale::Answer>(outcome).value_or(sale::Lots{}).lots;
+                for (const sale::LotEntry& lot : lots)
+                  entries += sitemap_entry("url", address + "/lots/" + url_segment(lot.terms.number));
+                if (lots.size() < sale::kMaxList) return ready(std::move(entries));
+                list_lots(reader, address, lots.back().terms.number, std::move(entries), ready);
+              });
+}
+
+void serve_sitemap(Link& link, const Visit& visit, std::vector<directory::Sale> sales) {
+  const std::string site = visit->request.origin() + visit->request.base;
+  if (const auto only = visit->request.query.find("sale"); only != visit->request.query.end())
+    std::erase_if(sales, [&](const directory::Sale& one) { return one.id != only->second; });
+  if (sales.size() > kSalesInOneSitemap) {
+    std::string entries;
+    for (const directory::Sale& one : sales)
+      entries += sitemap_entry("sitemap", site + "/sitemap.xml?sale=" + url_segment(one.id));
+    return send_sitemap(visit, "sitemapindex", entries);
+  }
+  gather(
+      sales.size(), "",
+      [&](std::size_t at, const TextReady& ready) {
+        const std::string address = site + "/sales/" + url_segment(sales[at].id);
+        list_lots({&link, sales[at].group}, address, {}, sitemap_entry("url", address), ready);
+      },
+      [visit, site](const std::string& entries) {
+        send_sitemap(visit, "urlset", sitemap_entry("url", site + '/') + entries);
+      });
+}
+
+}  // namespace
+
+void add_crawler_routes(Routes& routes, Link& link) {
+  routes.push_back({"GET", "/sitemap.xml",
+                    [&link](const Fields&, const Visit& visit) {
+                      link.sales(or_refuse(visit, [&link, visit](const std::vector<directory::Sale>& sales) {
+                        serve_sitemap(link, visit, sales);
+                      }));
+                    },
+                    kWeightOfSitemap});
+  routes.push_back({"GET", "/robots.txt", [](const Fields&, const Visit& visit) {
+                      const Request& request = visit->request;
+                      visit->answer(revalidated(
+                          "text/plain; charset=utf-8",
+                          "User-agent: *\nAllow: /\nSitemap: " + request.origin() + request.base + "/sitemap.xml\n"));
+                    }});
+}
+
+}  // namespace gavel::web

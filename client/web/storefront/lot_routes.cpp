@@ -1,0 +1,161 @@
+// A lot's bid history, and the total that a bid would cost.
+#include <algorithm>
+
+#include "client/web/api/json.hpp"
+#include "client/web/reader.hpp"
+#include "client/web/storefront/routes.hpp"
+#include "common/sale/charges.hpp"
+
+namespace gavel::web {
+namespace {
+
+constexpr std::uint64_t kUsualRows = 10;
+constexpr std::uint64_t kMostRows = 1'000;
+/// The history reads back at most this many bids to find whose maximum bid has beaten another bid.
+constexpr std::uint64_t kLongestWindow = 4'096;
+
+struct HistoryRow {
+  sale::Offer bid;
+  bool outbid = false;
+  bool automatic = false;
+};
+
+/// The state of one request, which reads the last `window` bids in pages.
+struct HistoryRequest {
+  Reader reader;
+  Visit visit;
+  std::string lot;
+  std::uint64_t bids = 0;
+  std::uint64_t limit = 0;
+  std::uint64_t window = 0;
+  std::vector<HistoryRow> rows = {};        ///< The oldest comes first.
+  std::optional<sale::Paddle> leader = {};  ///< After the last row, if the window shows it.
+  std::size_t rows_without_leader = 0;
+
+  std::uint64_t first_ordinal() const { return bids > window ? bids - window + 1 : 1; }
+
+  void add(const sale::Bids& page) {
+    for (const sale::Offer& bid : page.bids) {
+      if (std::ranges::binary_search(page.voided, bid.ordinal)) continue;
+      const bool outbid = std::ranges::binary_search(page.outbid, bid.ordinal);
+      rows.push_back({bid, outbid, false});
+      if (!outbid) {
+        leader = bid.paddle;
+      } else if (leader) {
+        rows.push_back({bid, false, true});
+        rows.back().bid.paddle = *leader;
+      } else {
+        rows_without_leader = rows.size();
+      }
+    }
+  }
+};
+using PendingHistory = std::shared_ptr<HistoryRequest>;
+
+void send_history(const HistoryRequest& request, bool at_prices) {
+  Json json;
+  json["bids"] = request.bids;
+  json["at_prices"] = at_prices;
+  json["more"] = request.rows.size() > request.limit;
+  Json& rows = json["rows"] = Json::array();
+  for (auto row = request.rows.rbegin(); row != request.rows.rend() && rows.size() < request.limit; ++row) {
+    Json& one = rows.emplace_back();
+    one["ordinal"] = row->bid.ordinal;
+    one["time"] = millis_of(row->bid.time);
+    one["paddle"] = row->bid.paddle;
+    one["amount"] = row->bid.amount;
+    one["via"] = words_for(row->automatic ? sale::Via::online : row->bid.via);
+    one["outbid"] = row->outbid;
+    one["automatic"] = row->automatic;
+  }
+  request.visit->answer(json_response(text_of(json)));
+}
+
+/// `counted` is the log index at which the lot had `request->bids` bids. An older page could lack the last one.
+void read_history(const PendingHistory& request, std::uint64_t from, Slot counted) {
+  request->reader.look_current(
+      wire::encode_as<sale::Question>(sale::AskBids{request->lot, from}), Reader::kFresh,
+      [counted](const client::Outcome& outcome) { return outcome.slot >= counted; },
+      [request, counted](const client::Outcome& outcome) {
+        const auto page = answer_in<sale::Bids, sale::Answer>(outcome);
+        if (!page) return request->visit->answer(refusal_for(outcome));
+        request->add(*page);
+        if (page->next != 0) return read_history(request, page->next, counted);
+        const bool complete =
+            request->rows_without_leader == 0 || request->rows.size() - request->rows_without_leader >= request->limit;
+        if (complete || request->first_ordinal() == 1 || request->window >= kLongestWindow)
+          return send_history(*request, page->at_prices);
+        request->window = std::min(4 * request->window, kLongestWindow);
+        request->rows.clear();
+        request->leader.reset();
+        request->rows_without_leader = 0;
+        read_history(request, request->first_ordinal(), counted);
+      });
+}
+
+void serve_history(Link& link, const Fields& named, const Visit& visit) {
+  std::optional<std::uint64_t> bids;
+  std::uint64_t limit = kUsualRows;
+  for (const auto& [name, value] : visit->request.query) {
+    const auto number = number_in(value);
+    if (name == "bids" && number)
+      bids = number;
+    else if (name == "limit" && number && *number >= 1 && *number <= kMostRows)
+      limit = *number;
+    else
+      return visit->answer(refusal(
+          400, "malformed", "invalid query: expected bids=N, or limit=N from 1 to " + std::to_string(kMostRows)));
+  }
+  find_sale(link, visit, named.at("sale"),
+            or_refuse(visit, [visit, lot = named.at("lot"), bids, limit](const Reader& reader) {
+              reader.story(lot,
+                           or_refuse(visit,
+                                     [reader, visit, limit](const StoryAt& story) {
+                                       const auto request = std::make_shared<HistoryRequest>(HistoryRequest{
+                                           reader, visit, story.number, story.lot.view.bids, limit, limit + 1});
+                                       read_history(request, request->first_ordinal(), story.slot);
+                                     }),
+                           bids);
+            }));
+}
+
+std::string total_json(sale::Amount hammer, sale::Taxed taxed, const sale::Terms& terms) {
+  const sale::Charges charges = sale::charges_for(hammer, taxed, terms);
+  Json json;
+  json["hammer"] = charges.hammer;
+  json["premium"] = charges.premium;
+  json["tax"] = charges.tax;
+  json["total"] = charges.total();
+  json["currency"] = terms.limit.currency.code();
+  json["tax_rate"] = terms.tax;
+  json["taxed"] = words_for(taxed);
+  return text_of(json);
+}
+
+void serve_total(Link& link, const Fields& named, const Visit& visit) {
+  const sale::Amount amount = number_in<sale::Amount>(visit->request.query["amount"]).value_or(-1);
+  if (amount < 0 || amount > sale::kMaxAmount || visit->request.query.size() > 1)
+    return visit->answer(
+        refusal(400, "malformed",
+                "invalid query: expected amount=N in minor units, from 0 to " + std::to_string(sale::kMaxAmount)));
+  find_sale(
+      link, visit, named.at("sale"), or_refuse(visit, [visit, lot = named.at("lot"), amount](const Reader& reader) {
+        reader.story(
+            lot, or_refuse(visit, [reader, visit, amount](const StoryAt& story) {
+              reader.view(or_refuse(visit, [visit, amount, taxed = story.lot.terms.taxed](const sale::SaleView& view) {
+                visit->answer(json_response(total_json(amount, taxed, view.terms)));
+              }));
+            }));
+      }));
+}
+
+}  // namespace
+
+void add_lot_routes(Routes& routes, Link& link) {
+  routes.push_back({"GET", "/api/sales/{sale}/lots/{lot}/history",
+                    [&link](const Fields& named, const Visit& visit) { serve_history(link, named, visit); }});
+  routes.push_back({"GET", "/api/sales/{sale}/lots/{lot}/total",
+                    [&link](const Fields& named, const Visit& visit) { serve_total(link, named, visit); }});
+}
+
+}  // namespace gavel::web

@@ -1,0 +1,210 @@
+#include "client/web/storefront/pages.hpp"
+
+#include "client/web/api/json.hpp"
+#include "client/web/http/headers.hpp"
+#include "client/web/reader.hpp"
+#include "client/web/storefront/html.hpp"
+
+namespace gavel::web {
+namespace {
+
+/// After this time a page is sent without the sale's details. Its script keeps trying to read the sale.
+constexpr Duration kPagePatience = 3s;
+/// The widest layout has this many lots in a row.
+constexpr std::uint32_t kFirstRow = 4;
+
+std::string api_of(const std::string& sale) { return "/api/sales/" + url_segment(sale); }
+
+/// An address without the base path, an https URL, or nothing.
+std::string picture_of(const std::string& sale, const sale::LotEntry& lot, const std::string& size) {
+  if (!lot.terms.picture_hash.empty()) return api_of(sale) + "/pictures/" + in_hex(lot.terms.picture_hash);
+  if (lot.terms.picture.starts_with("https://")) return lot.terms.picture;
+  return lot.photos.empty() ? "" : api_of(sale) + "/photos/" + in_hex(lot.photos.front().hash) + '/' + size;
+}
+
+std::string meta_tag(std::string_view name, std::string_view content) {
+  if (content.empty()) return {};
+  return std::string(name.starts_with("og:") ? "<meta property=\"" : "<meta name=\"").append(name) + "\" content=\"" +
+         html_escaped(content) + "\">\n";
+}
+
+std::string link_tag(std::string_view attributes, std::string_view address) {
+  return std::string("<link ").append(attributes) + " href=\"" + html_escaped(address) + "\">\n";
+}
+
+}  // namespace
+
+struct Pages::Page {
+  Page(Visit its_visit, std::string_view its_file) : visit(std::move(its_visit)), file(its_file) {}
+
+  void describe(const sale::SaleView& view) {
+    heading = view.terms.title.empty() ? sale : view.terms.title;
+    description = view.presentation.description;
+    if (const auto& cover = view.presentation.cover)
+      picture = api_of(sale) + "/photos/" + in_hex(cover->hash) + "/medium";
+  }
+
+  void describe(const sale::LotEntry& entry) {
+    lot = entry.terms.number;
+    path += "/lots/" + url_segment(lot);
+    heading = "Lot " + lot + ", " + entry.terms.title;
+    description = entry.terms.description.empty() ? entry.terms.maker : entry.terms.description;
+    picture = picture_of(sale, entry, "medium");
+  }
+
+  void show_first(const sale::Lots& row) {
+    for (const sale::LotEntry& entry : row.lots) {
+      if (picture.empty()) picture = picture_of(sale, entry, "medium");
+      if (const auto small = picture_of(sale, entry, "small"); small.starts_with('/')) first_pictures.push_back(small);
+    }
+  }
+
+  Visit visit;  ///< Null once the page has been sent.
+  std::string_view file;
+  std::string path;  ///< The canonical address. Search engines do not index a page without one.
+  std::string heading;
+  std::string description;
+  std::string picture;
+  std::vector<std::string> first_pictures;
+  std::string sale;
+  std::string lot;
+  std::string text_name;  ///< "legal" or "privacy"
+  std::string text;
+  std::string_view missing;  ///< What was not found: "sale", "lot" or "page".
+  bool draft = false;
+  std::optional<Timer> patience;
+};
+
+void Pages::add_routes(Routes& routes) {
+  constexpr std::pair<const char*, std::string_view> kPlain[]{
+      {"/", "home"}, {"/shop", "shop"}, {"/account", "account"}, {"/house", "house"}};
+  for (const auto& plain : kPlain)
+    routes.push_back({"GET", plain.first, [this, plain](const Fields&, const Visit& visit) {
+                        const auto page = std::make_shared<Page>(visit, plain.second);
+                        if (page->file == "home" || page->file == "shop") page->path = plain.first;
+                        if (page->file == "shop") page->heading = "Shop";
+                        if (page->file == "account") page->heading = "Your account";
+                        if (page->file == "house") page->heading = "Cluster";
+                        send(page);
+                      }});
+  for (const std::string name : {"legal", "privacy"})
+    routes.push_back({"GET", '/' + name, [this, name](const Fields&, const Visit& visit) {
+                        profile_.when_read([this, name, visit] { serve_text(name, visit); });
+                      }});
+  if (!link_) return;
+  constexpr std::pair<const char*, std::string_view> kOfSale[]{
+      {"", "sale"}, {"/lots/{lot}", "sale"}, {"/results", "results"}, {"/desk", "desk"}, {"/hall", "hall"}};
+  for (const auto& of_sale : kOfSale)
+    routes.push_back(
+        {"GET", std::string("/sales/{sale}") + of_sale.first,
+         [this, file = of_sale.second](const Fields& named, const Visit& visit) { serve_sale(file, named, visit); }});
+}
+
+void Pages::not_found(const Visit& visit) { fail(std::make_shared<Page>(visit, ""), {404}, "page"); }
+
+void Pages::serve_text(const std::string& name, const Visit& visit) {
+  const auto page = std::make_shared<Page>(visit, "text");
+  page->text_name = name;
+  page->path = '/' + name;
+  page->heading = name == "legal" ? "Legal notice" : "Privacy policy";
+  page->text = name == "legal" ? profile_.profile().legal : profile_.profile().privacy;
+  page->text.empty() ? not_found(visit) : send(page);
+}
+
+void Pages::serve_sale(std::string_view file, const Fields& named, const Visit& visit) {
+  const auto page = std::make_shared<Page>(visit, file);
+  page->sale = named.at("sale");
+  if (file == "sale" || file == "results")
+    page->path = "/sales/" + url_segment(page->sale) + (file == "results" ? "/results" : "");
+  if (named.contains("lot")) page->lot = named.at("lot");
+  page->patience.emplace(loop_, [this, weak = std::weak_ptr(page)] {
+    if (const auto late = weak.lock()) fail(late, {503}, {});
+  });
+  page->patience->within(kPagePatience);
+  find_sale(*link_, visit, page->sale, [this, page](const auto& reader) {
+    if (!reader) return fail(page, reader.error(), "sale");
+    page->draft = reader->visitor.has_value();
+    if (!page->lot.empty())
+      return reader->story(page->lot, [this, page](const auto& story) {
+        if (!story) return fail(page, story.error(), "lot");
+        page->describe(story->lot);
+        send(page);
+      });
+    reader->view([this, page, found = *reader](const auto& view) {
+      if (!view) return fail(page, view.error(), "sale");
+      page->describe(*view);
+      if (page->file != "sale") return send(page);
+      found.look(wire::encode_as<sale::Question>(sale::AskLots{"", kFirstRow}), 2s,
+                 [this, page](const client::Outcome& outcome) {
+                   if (const auto row = answer_in<sale::Lots, sale::Answer>(outcome)) page->show_first(*row);
+                   send(page);
+                 });
+    });
+  });
+}
+
+void Pages::fail(const PendingPage& page, const Response& refused, std::string_view what) {
+  page->path.clear();
+  if (refused.status == 404) {
+    page->file = "missing";
+    page->missing = what;
+    page->heading = "Not found";
+    if (what == "sale") page->sale.clear();
+  }
+  send(page);
+}
+
+void Pages::send(const PendingPage& page) {
+  if (const Visit visit = std::exchange(page->visit, {}))
+    profile_.when_read([this, page, visit] {
+      // The house may embed a video stream from any provider, and may set its address while the page is open.
+      if (page->file == "sale" || page->file == "hall")
+        visit->headers["Content-Security-Policy"] += "; frame-src https:; media-src 'self' https:";
+      visit->answer(render(*page, visit->request));
+    });
+}
+
+std::string Pages::head_of(const Page& page, const Request& request, const std::string& title) const {
+  const std::string site = request.origin() + request.base;
+  const std::string description = excerpt_of(page.description.empty() ? profile_.profile().tagline : page.description);
+  const std::string picture = page.picture.empty() ? profile_.logo_address("medium") : page.picture;
+  std::string head;
+  if (!page.sale.empty() && page.missing.empty())
+    head += link_tag(R"(rel="preload" as="fetch" crossorigin)", request.base + api_of(page.sale));
+  for (const std::string& first : page.first_pictures)
+    head += link_tag(R"(rel="preload" as="image")", request.base + first);
+  if (page.draft || !page.missing.empty() || (page.path.empty() && page.file != "sale"))
+    return head + meta_tag("robots", "noindex");
+  if (page.path.empty()) return head;
+  return head + link_tag(R"(rel="canonical")", site + page.path) + meta_tag("description", description) +
+         meta_tag("og:type", "website") + meta_tag("og:url", site + page.path) +
+         meta_tag("og:site_name", profile_.profile().name) + meta_tag("og:title", title) +
+         meta_tag("og:description", description) +
+         meta_tag("og:image", picture.starts_with('/') ? site + picture : picture) +
+         meta_tag("twitter:card", page.picture.empty() ? "summary" : "summary_large_image");
+}
+
+Response Pages::render(const Page& page, const Request& request) const {
+  const std::string house = profile_.profile().name.empty() ? "Gavel" : profile_.profile().name;
+  Json data;
+  data["base"] = request.base;
+  data["house"] = Json::parse(profile_.json());
+  data["languages"] = files_.languages();
+  if (!page.sale.empty()) data["sale"] = page.sale;
+  if (!page.lot.empty()) data["lot"] = page.lot;
+  if (!page.text_name.empty()) data["page"] = page.text_name;
+  if (!page.missing.empty()) data["missing"] = page.missing;
+  const Fields markup{{"base", request.base},
+                      {"title", html_escaped(page.heading.empty() ? house : page.heading + " – " + house)},
+                      {"head", head_of(page, request, page.heading.empty() ? house : page.heading)},
+                      {"house", html_escaped(house)},
+                      {"heading", html_escaped(page.heading)},
+                      {"text", html_paragraphs(page.text)},
+                      {"data", script_escaped(text_of(data))}};
+  Response response = revalidated("text/html; charset=utf-8", filled_in(files_.page(page.file), markup));
+  if (!page.missing.empty()) response.status = 404;
+  if (page.draft || !page.missing.empty()) response.headers.clear();
+  return response;
+}
+
+}  // namespace gavel::web

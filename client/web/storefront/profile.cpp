@@ -1,0 +1,66 @@
+#include "client/web/storefront/profile.hpp"
+
+#include "client/web/api/json.hpp"
+#include "client/web/files.hpp"
+#include "common/bus/clock.hpp"
+
+namespace gavel::web {
+
+ProfileCache::ProfileCache(Loop& loop, Link* link) : link_(link), patience_(loop, [this] { release(); }) {
+  when_read([] {});
+}
+
+void ProfileCache::when_read(Task task) {
+  const TimePoint now = bus::steady_now();
+  if (!link_ || now < fresh_until_) return task();
+  waiting_.push_back(std::move(task));
+  patience_.within(500ms);
+  if (std::exchange(reading_, true)) return;
+  link_->look(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseProfile{}), {},
+              [this, now](const client::Outcome& outcome) {
+                // A node of release 1.0.0 refuses the query, and the profile stays empty.
+                if (auto answer = answer_in<directory::HouseProfileNow, directory::Answer>(outcome))
+                  profile_ = std::move(answer->profile);
+                reading_ = false;
+                fresh_until_ = now + 1s;
+                release();
+              });
+}
+
+void ProfileCache::release() {
+  for (const Task& task : std::exchange(waiting_, {})) task();
+}
+
+std::string ProfileCache::logo_address(std::string_view size) const {
+  return profile_.logo ? ("/api/profile/logo/" + in_hex(profile_.logo->hash) + '/').append(size) : "";
+}
+
+std::string ProfileCache::json() const {
+  Json json;
+  json["name"] = profile_.name;
+  json["tagline"] = profile_.tagline;
+  json["colour"] = profile_.colour;
+  json["address"] = profile_.address;
+  json["email"] = profile_.email;
+  json["phone"] = profile_.phone;
+  json["logo"] = logo_address("small");
+  json["pages"] = Json::array();
+  if (!profile_.legal.empty()) json["pages"].push_back("legal");
+  if (!profile_.privacy.empty()) json["pages"].push_back("privacy");
+  return text_of(json);
+}
+
+void ProfileCache::add_routes(Routes& routes) {
+  routes.push_back({"GET", "/api/profile", [this](const Fields&, const Visit& visit) {
+                      when_read([this, visit] { visit->answer(json_response(json())); });
+                    }});
+  routes.push_back({"GET", "/house.css", [this](const Fields&, const Visit& visit) {
+                      when_read([this, visit] {
+                        const std::string& colour = profile_.colour;
+                        visit->answer(revalidated("text/css; charset=utf-8",
+                                                  colour.empty() ? "" : ":root{--house:" + colour + "}\n"));
+                      });
+                    }});
+}
+
+}  // namespace gavel::web

@@ -1,0 +1,37 @@
+// The house's name, logo, colour, contact details and legal pages.
+#pragma once
+
+#include "client/web/link.hpp"
+#include "client/web/route.hpp"
+
+namespace gavel::web {
+
+/// Every page shows the profile, and pages must load while the cluster does not respond. So this keeps the last
+/// profile that it has read.
+class ProfileCache {
+ public:
+  /// `link` is null for a recording, which has an empty profile.
+  ProfileCache(Loop& loop, Link* link);
+
+  /// Calls `task` when profile() is at most a second old, or after half a second without a response.
+  void when_read(Task task);
+  const directory::HouseProfile& profile() const { return profile_; }
+  /// The profile without the text of its pages.
+  std::string json() const;
+  /// The logo's address without the base path. It is empty if the house has no logo.
+  std::string logo_address(std::string_view size) const;
+
+  void add_routes(Routes& routes);
+
+ private:
+  void release();
+
+  Link* link_;
+  directory::HouseProfile profile_;
+  TimePoint fresh_until_ = kLongAgo;
+  bool reading_ = false;
+  std::vector<Task> waiting_;
+  Timer patience_;
+};
+
+}  // namespace gavel::web

@@ -1,0 +1,19 @@
+// The routes that combine several queries into what one page needs.
+#pragma once
+
+#include "client/web/link.hpp"
+#include "client/web/route.hpp"
+
+namespace gavel::web {
+
+/// The list of sales.
+void add_sale_list_route(Routes& routes, Link& link);
+/// A lot's bid history, and the total that a bid would cost.
+void add_lot_routes(Routes& routes, Link& link);
+void add_search_route(Routes& routes, Link& link);
+/// A bidder's bids and watchlist, across all sales.
+void add_account_routes(Routes& routes, Link& link);
+/// sitemap.xml and robots.txt.
+void add_crawler_routes(Routes& routes, Link& link);
+
+}  // namespace gavel::web

@@ -1,0 +1,31 @@
+// Keyword search in the lots of one sale.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace gavel::web {
+
+/// Splits text into words without case and accents. Each word is preceded by a space, and the result ends with one.
+std::string search_words(std::string_view text);
+
+class SearchIndex {
+ public:
+  /// `heading` is the title and the maker. Lots are added in catalogue order.
+  void add(const std::string& number, std::string_view heading, std::string_view description);
+  /// Returns the numbers of the lots that match every word: first the lot with that number, then matches in the
+  /// heading, then matches in the description. A word matches the beginning of a word, or its own singular.
+  std::vector<std::string> find(std::string_view query) const;
+
+ private:
+  struct Entry {
+    std::string number;
+    std::string number_words;
+    std::string heading;
+    std::string description;
+  };
+  std::vector<Entry> entries_;
+};
+
+}  // namespace gavel::web
