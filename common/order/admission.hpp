@@ -26,6 +26,8 @@ class Admission {
 
   /// This replica holds still, and starts from that.
   void hold(GroupId group, const Replica& replica);
+  /// A recovery has replaced the replica. If it still waits, it now waits for the voters of its new configuration.
+  void replace(GroupId group, const Replica& replica);
 
   const wire::Returning& question() const { return question_; }
   /// What those who have answered are to be asked now, if anything. Words of another life may reach one of them only

@@ -13,6 +13,11 @@
 //
 //   each group   [group, slot, digest of the state, size of its database], and the state
 //                the database, if there is one, in pieces of 1 MiB: before each its digest, 8 bytes, little end first
+//
+// Version 3 is version 2 with two more parts between the groups and the digest. It is written only if one is needed:
+//
+//   each file    [hash, size], then its bytes. An empty record ends the files.
+//   warnings     [[text, ...]]: what a partial backup lacks, or cannot vouch for
 #pragma once
 
 #include <cstdint>
@@ -39,6 +44,9 @@ struct Archive {
   std::string cluster;
   WallTime made;
   std::vector<ArchivedGroup> groups;  ///< ascending, unless there are databases; none twice
+  std::uint64_t files = 0;            ///< The number of files from the file store, such as photographs.
+  std::uint64_t file_bytes = 0;
+  std::vector<std::string> warnings = {};  ///< Empty unless the backup is partial.
 
   /// Null if it is not in the file.
   const ArchivedGroup* find(GroupId group) const;

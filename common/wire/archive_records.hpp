@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "common/base/bytes.hpp"
 #include "common/base/ids.hpp"
@@ -14,6 +15,7 @@ namespace gavel::wire::archive {
 inline constexpr BytesView kMagic = "GAVLARC1";
 inline constexpr std::uint32_t kVersion = 1;
 inline constexpr std::uint32_t kVersionWithDatabases = 2;
+inline constexpr std::uint32_t kVersionWithFiles = 3;
 inline constexpr std::size_t kLengthBytes = 4;
 inline constexpr std::size_t kDigestBytes = 8;
 
@@ -32,6 +34,17 @@ struct GroupHead {
   std::uint64_t database = 0;
   GAVEL_FIELDS(group, slot, digest, database);
   static constexpr std::size_t fields_at(Level level) { return level < 2 ? 3 : 4; }
+};
+
+struct FileHead {
+  Bytes hash;
+  std::uint64_t size = 0;
+  GAVEL_FIELDS(hash, size);
+};
+
+struct Warnings {
+  std::vector<std::string> texts;
+  GAVEL_FIELDS(texts);
 };
 
 /// Little end first.

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "common/base/check.hpp"
 #include "common/base/print.hpp"
 #include "common/wire/archive_records.hpp"
 #include "common/wire/codec.hpp"
@@ -20,8 +21,10 @@ Result<void> ArchiveWriter::write(BytesView bytes) {
   return write_(bytes);
 }
 
-Result<void> ArchiveWriter::begin(const std::string& cluster, WallTime made) {
-  return write(Bytes(kMagic) + record(encode(Head{kVersionWithDatabases, cluster, made, 0})));
+Result<void> ArchiveWriter::begin(const std::string& cluster, WallTime made, bool extended) {
+  extended_ = extended;
+  const Head head{extended ? kVersionWithFiles : kVersionWithDatabases, cluster, made, 0};
+  return write(Bytes(kMagic) + record(encode(head)));
 }
 
 Result<void> ArchiveWriter::add(const ArchivedGroup& group) {
@@ -35,8 +38,23 @@ Result<void> ArchiveWriter::add_piece(BytesView piece) {
   return write(piece);
 }
 
-Result<void> ArchiveWriter::end() {
-  if (auto written = write(record({})); !written) return written;
+Result<void> ArchiveWriter::end_groups() {
+  if (std::exchange(groups_ended_, true)) return {};
+  return write(record({}));
+}
+
+Result<void> ArchiveWriter::add_file(BytesView hash, BytesView contents) {
+  GAVEL_CHECK(extended_ && contents.size() <= kLargestArchivedFile, "an archive can hold the files that it is given");
+  if (auto written = end_groups(); !written) return written;
+  if (auto written = write(record(encode(FileHead{Bytes(hash), contents.size()}))); !written) return written;
+  return write(contents);
+}
+
+Result<void> ArchiveWriter::end(const std::vector<std::string>& warnings) {
+  GAVEL_CHECK(extended_ || warnings.empty(), "an archive can hold the warnings that it is given");
+  if (auto written = end_groups(); !written) return written;
+  if (extended_)
+    if (auto written = write(record({}) + record(encode(Warnings{warnings}))); !written) return written;
   return write(number(digest_.value().value, kDigestBytes));
 }
 
@@ -85,10 +103,11 @@ class Front {
     }
   }
 
-  Result<Bytes> next_record() {
+  Result<Bytes> next_record(std::uint64_t most = UINT32_MAX) {
     const auto length = take(kLengthBytes);
     if (!length) return length;
     if (length->size() < kLengthBytes) return damaged("it ends where a record should be");
+    if (number_in(*length) > most) return damaged("a record has an impossible length");
     auto record = take(number_in(*length));
     if (record && record->size() < number_in(*length)) return damaged("it ends within a record");
     return record;
@@ -134,7 +153,8 @@ std::string named(const std::vector<std::uint64_t>& pieces, std::uint64_t all) {
 
 class Reading {
  public:
-  Reading(const ReadArchive& read, const TakePiece& take) : from_(read), take_(take) {}
+  Reading(const ReadArchive& read, const TakePiece& take, const TakeFile& take_file)
+      : from_(read), take_(take), take_file_(take_file) {}
 
   Result<Archive> all() {
     if (const auto ours = from_.begins_with(kMagic); !ours)
@@ -147,7 +167,7 @@ class Reading {
       return damaged("the file is truncated");
     const auto head = from_.next_as<Head>();
     if (!head) return tl::unexpected<Error>(head.error());
-    if (head->version != kVersion && head->version != kVersionWithDatabases) return of_another_version(head->version);
+    if (head->version < kVersion || head->version > kVersionWithFiles) return of_another_version(head->version);
     archive_.cluster = head->cluster;
     archive_.made = head->made;
     counted_ = head->version == kVersion;
@@ -156,6 +176,8 @@ class Reading {
       if (!more) return tl::unexpected<Error>(more.error());
       if (!*more) break;
     }
+    if (head->version == kVersionWithFiles)
+      if (auto read = files_and_warnings(); !read) return tl::unexpected<Error>(read.error());
     const auto whole = from_.ends_whole();
     if (!whole) return tl::unexpected<Error>(whole.error());
     if (!changed_.empty()) return damaged(changed_);
@@ -170,7 +192,7 @@ class Reading {
     if (!whole) return tl::unexpected<Error>(whole.error());
     if (!*whole) return damaged("the file is truncated, or was changed");
     return fail("is of version " + std::to_string(version) + ", but this program reads only versions " +
-                std::to_string(kVersion) + " and " + std::to_string(kVersionWithDatabases) +
+                std::to_string(kVersion) + " to " + std::to_string(kVersionWithFiles) +
                 "; use a newer release of Gavel");
   }
 
@@ -213,8 +235,32 @@ class Reading {
     return {};
   }
 
+  Result<void> files_and_warnings() {
+    constexpr std::uint64_t kLongestHead = 256;
+    for (;;) {
+      const auto record = from_.next_record(kLongestHead);
+      if (!record) return tl::unexpected<Error>(record.error());
+      if (record->empty()) break;
+      const auto head = decode<FileHead>(*record);
+      if (!head) return damaged(head.error().message);
+      if (head->size > kLargestArchivedFile) return damaged("a file has an impossible size");
+      const auto contents = from_.take(head->size);
+      if (!contents) return tl::unexpected<Error>(contents.error());
+      if (contents->size() < head->size) return damaged("it ends within a file");
+      ++archive_.files;
+      archive_.file_bytes += head->size;
+      if (take_file_ && changed_.empty())
+        if (auto taken = take_file_(head->hash, *contents); !taken) return taken;
+    }
+    auto warnings = from_.next_as<Warnings>();
+    if (!warnings) return tl::unexpected<Error>(warnings.error());
+    archive_.warnings = std::move(warnings->texts);
+    return {};
+  }
+
   Front from_;
   const TakePiece& take_;
+  const TakeFile& take_file_;
   Archive archive_;
   bool counted_ = true;
   std::string changed_;  ///< databases
@@ -222,6 +268,8 @@ class Reading {
 
 }  // namespace
 
-Result<Archive> read_archive(const ReadArchive& read, const TakePiece& take) { return Reading(read, take).all(); }
+Result<Archive> read_archive(const ReadArchive& read, const TakePiece& take, const TakeFile& take_file) {
+  return Reading(read, take, take_file).all();
+}
 
 }  // namespace gavel::wire

@@ -12,6 +12,7 @@
 #include "common/wire/sale/messages.hpp"
 #include "node/core/integrity_metrics.hpp"
 #include "node/core/services.hpp"
+#include "node/directory/directory_service.hpp"
 #include "node/host/exposition.hpp"
 
 namespace gavel::host {
@@ -105,6 +106,16 @@ void write_groups(Exposition& out, const Node& node, Now now) {
       &wire::MemberStatus::durable);
   lag("gavel_group_applied_lag_slots", "Log entries that the leader has applied and this node has not.",
       &wire::MemberStatus::applied);
+}
+
+void write_backups(Exposition& out, const Node& node, Now now) {
+  const auto* directory = node.directory();
+  const WallTime last = directory ? directory->state().last_backup : WallTime{};
+  if (last == WallTime{}) return;
+  out.gauge("gavel_backup_last_success_timestamp_seconds", "When the last complete, verified backup finished.");
+  out.sample(static_cast<std::uint64_t>(last.micros / 1'000'000));
+  out.gauge("gavel_backup_age_seconds", "Time since the last complete, verified backup finished.");
+  out.sample(in_seconds(std::max(node.time(now.at).value_or(now.wall) - last, Duration())));
 }
 
 void write_order(Exposition& out, const MetricCounts& counts) {
@@ -294,6 +305,7 @@ std::string metrics(const Node& node, Now now, const Surroundings& around) {
   write_queues(out, node.queues(), around);
   write_traffic(out, node.counters(), around);
   write_disk(out, node.counters(), around);
+  write_backups(out, node, now);
   return out.take();
 }
 

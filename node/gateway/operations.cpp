@@ -62,11 +62,13 @@ wire::Operated Operations::on(Now /*now*/, BytesView /*asker*/, const wire::SetF
   return {faults.id, done, done ? faults_.summary() : std::move(objection)};
 }
 
-wire::BackupPiece Operations::on(Now now, BytesView asker, const wire::BackupQuery& query,
-                                 host::NodeEffects& /*effects*/) {
-  auto piece = backup_export_.piece(now, asker, query);
-  piece.id = query.id;
-  return piece;
+wire::BackupPiece Operations::backup(Now now, BytesView asker, Level level, const wire::BackupQuery& query) {
+  return backup_export_.piece(now, asker, query, level);
+}
+
+wire::Operated Operations::on(Now now, BytesView /*asker*/, const wire::RecoverGroup& request,
+                              host::NodeEffects& effects) {
+  return group_recovery_.begin(now, request, effects);
 }
 
 wire::Operated Operations::on(Now now, BytesView asker, const wire::RestorePiece& piece,

@@ -6,6 +6,7 @@
 #include "node/host/backup_export.hpp"
 #include "node/host/cluster_clock.hpp"
 #include "node/host/faults.hpp"
+#include "node/host/group_recovery.hpp"
 #include "node/host/group_restore.hpp"
 #include "node/host/placement.hpp"
 
@@ -14,20 +15,24 @@ namespace gavel::gateway {
 class Operations {
  public:
   Operations(const host::NodeSetup& setup, host::Replicas& replicas, const host::Placement& placement,
-             host::Faults& faults, host::BackupExport& backup_export, host::GroupRestore& group_restore)
+             host::Faults& faults, host::BackupExport& backup_export, host::GroupRestore& group_restore,
+             host::GroupRecovery& group_recovery)
       : setup_(setup),
         replicas_(replicas),
         placement_(placement),
         faults_(faults),
         backup_export_(backup_export),
-        group_restore_(group_restore) {}
+        group_restore_(group_restore),
+        group_recovery_(group_recovery) {}
 
   wire::Operated on(Now now, BytesView asker, const wire::TransferLead& transfer, host::NodeEffects& effects);
   wire::Operated on(Now now, BytesView asker, const wire::SyncTime& request, host::NodeEffects& effects);
   wire::Operated on(Now now, BytesView asker, const wire::SetFaults& faults, host::NodeEffects& effects);
-  wire::BackupPiece on(Now now, BytesView asker, const wire::BackupQuery& query, host::NodeEffects& effects);
+  wire::Operated on(Now now, BytesView asker, const wire::RecoverGroup& request, host::NodeEffects& effects);
   wire::Operated on(Now now, BytesView asker, const wire::RestorePiece& piece, host::NodeEffects& effects);
   wire::Operated on(Now now, BytesView asker, const wire::SetLogLevel& wish, host::NodeEffects& effects);
+  /// `level` is the client's feature level, which determines the snapshots that it can read.
+  wire::BackupPiece backup(Now now, BytesView asker, Level level, const wire::BackupQuery& query);
 
   /// Must be called before the first request.
   void attach(host::ClusterClock& clock) { clock_ = &clock; }
@@ -40,6 +45,7 @@ class Operations {
   host::Faults& faults_;
   host::BackupExport& backup_export_;
   host::GroupRestore& group_restore_;
+  host::GroupRecovery& group_recovery_;
 };
 
 }  // namespace gavel::gateway

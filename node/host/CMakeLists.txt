@@ -3,9 +3,10 @@ gavel_library(gavel_host . ../access ../gateway ../core)
 add_library(gavel::host ALIAS gavel_host)
 
 # These sources do no work for a bid, or only a look-up. They are a second unit, which is optimized less.
-set(upkeep_names backup_export backup_import balancer catalogue cluster_clock cut_off desk exposition faults group_restore
-    group_standstills leader_tasks listed_group mesh metrics node_deaths operations outboxes passing placement registration
-    rest_watch restart_check row_count database_check integrity_metrics integrity_watch services unavailability upgrades)
+set(upkeep_names backup_export backup_import balancer catalogue cluster_clock cut_off desk exposition faults
+    database_check group_recovery group_restore group_standstills integrity_metrics integrity_watch leader_tasks listed_group mesh
+    metrics node_deaths operations outboxes passing placement registration
+    rest_watch restart_check row_count services unavailability upgrades)
 list(JOIN upkeep_names "|" upkeep_names)
 get_target_property(host_sources gavel_host SOURCES)
 set(upkeep_sources ${host_sources})

@@ -6,17 +6,18 @@
 #include "common/base/digest.hpp"
 #include "common/base/print.hpp"
 #include "common/wire/codec.hpp"
+#include "common/wire/replica_log.hpp"
 
 namespace gavel::host {
 
-wire::BackupPiece BackupExport::piece(Now now, BytesView client, const wire::BackupQuery& query) {
+wire::BackupPiece BackupExport::piece(Now now, BytesView client, const wire::BackupQuery& query, Level level) {
   run(now);
   wire::BackupPiece piece;
   piece.id = query.id;
   piece.group = query.group;
   piece.offset = query.offset;
   piece.bytes = share({});
-  if (query.offset == 0) piece.message = begin(now, client, query);
+  if (query.offset == 0) piece.message = begin(now, client, query, level);
   if (!piece.message.empty()) return piece;
   const auto at = exports_.find(Bytes(client));
   const bool known = at != exports_.end() && at->second.group == query.group;
@@ -54,31 +55,36 @@ void BackupExport::read_copy(const Export& from, wire::BackupPiece& piece) {
     piece.message = "cannot read the requested part of the database of group " + print(from.group);
 }
 
-std::string BackupExport::begin(Now now, BytesView client, const wire::BackupQuery& query) {
+std::string BackupExport::begin(Now now, BytesView client, const wire::BackupQuery& query, Level level) {
   const GroupId group = query.group;
   const auto* hosted = replicas_.find(group);
   if (!hosted) return "this node has no replica of group " + print(group);
   const auto& replica = *hosted->replica;
-  if (replica.blank() || !hosted->machine().has_state())
+  if (replica.blank() || replica.retakes_state() || !hosted->machine().has_state())
     return "this node has no usable state of group " + print(group) + " yet";
+  // Release 0.1.0 would call the snapshot corrupt, because it cannot read the fields that were added since.
+  if (level == kFirstLevel && replica.level() > kFirstLevel)
+    return "this gavel program is too old to back up this cluster; upgrade it to the version that the nodes run";
   exports_.erase(Bytes(client));
   if (exports_.size() >= kMost)
     return "this node is busy with " + std::to_string(kMost) + " other backups; try again later";
   const bool copies = query.database && hosted->machine().keeps_file();
   const auto made = std::find_if(fresh_.begin(), fresh_.end(), [&](const auto& one) {
-    return one.group == group && copies == (one.copy != nullptr);
+    return one.group == group && copies == (one.copy != nullptr) && one.tail == query.tail;
   });
   if (made != fresh_.end()) {
     exports_.emplace(Bytes(client), *made).first->second.asked = now.at;
     return {};
   }
-  auto copy = copies ? hosted->replica->copy_file() : nullptr;
+  std::shared_ptr<const order::StateCopy> copy;
+  if (copies) copy = query.tail ? hosted->replica->file()->copy_ahead() : hosted->replica->copy_file();
   if (copies && !copy) return "this node cannot copy the database of group " + print(group) + " now; try again";
   auto snapshot = replica.snapshot();
   const Slot slot = snapshot.slot;
-  auto state = wire::encode_shared(snapshot);
+  auto state = query.tail ? wire::encode_shared(wire::ReplicaLog{std::move(snapshot), replica.tail()})
+                          : wire::encode_shared(snapshot);
   const Digest digest = digest_of_rope(state);
-  fresh_.push_back({group, slot, digest, std::move(state), std::move(copy), now.at, now.at});
+  fresh_.push_back({group, slot, digest, std::move(state), std::move(copy), now.at, now.at, query.tail});
   if (fresh_.size() > kMost) fresh_.pop_front();
   exports_.emplace(Bytes(client), fresh_.back());
   return {};

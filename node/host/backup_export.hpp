@@ -17,7 +17,8 @@ class BackupExport {
 
   /// The piece that is asked for, or a message that says why there is none: the group does not live here, its state has
   /// not arrived, this client took too long, or too many others ask. `client` names its connection.
-  wire::BackupPiece piece(Now now, BytesView client, const wire::BackupQuery& query);
+  /// `level` is its feature level.
+  wire::BackupPiece piece(Now now, BytesView client, const wire::BackupQuery& query, Level level = kLevel);
   /// Forgets exports that nobody has asked about for a while.
   void run(Now now);
 
@@ -30,6 +31,7 @@ class BackupExport {
     std::shared_ptr<const order::StateCopy> copy;  ///< of its database, if that was asked for
     TimePoint made;
     TimePoint asked;
+    bool tail = false;  ///< `state` is a wire::ReplicaLog.
   };
   static constexpr std::size_t kMost = 4;
   static constexpr Duration kKept = 10s;
@@ -37,7 +39,7 @@ class BackupExport {
   static constexpr std::size_t kPieceBytes = 1U << 20U;
 
   /// Empty, or why there is no export.
-  std::string begin(Now now, BytesView client, const wire::BackupQuery& query);
+  std::string begin(Now now, BytesView client, const wire::BackupQuery& query, Level level);
   /// A piece of the copy; without bytes while that is being made.
   static void read_copy(const Export& from, wire::BackupPiece& piece);
 

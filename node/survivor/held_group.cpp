@@ -10,6 +10,7 @@
 #include "common/order/applier.hpp"
 #include "common/order/log.hpp"
 #include "common/wire/codec.hpp"
+#include "node/core/database_check.hpp"
 #include "node/core/services.hpp"
 #include "node/host/database_machine.hpp"
 
@@ -108,22 +109,39 @@ Result<std::optional<HeldGroup>> held_group(GroupId group, const store::Recovere
   auto recovered = hosting::recovered_from(kept);
   if (!recovered) return tl::unexpected<Error>(recovered.error());
   if (!recovered->snapshot) return std::nullopt;
-  auto machine = host::all_services().blank(recovered->snapshot->service, {group, databases.directory});
+  auto held = replay(group, {*std::move(recovered->snapshot), std::move(recovered->entries)}, databases);
+  if (!held) return tl::unexpected<Error>(held.error());
+  held->committed = std::max(held->committed, kept.committed);
+  return *std::move(held);
+}
+
+Result<HeldGroup> replay(GroupId group, wire::ReplicaLog log, const Databases& databases) {
+  auto machine = host::all_services().blank(log.applied.service, {group, databases.directory});
   if (!machine)
-    return fail("it is the state of service " + std::to_string(recovered->snapshot->service) +
+    return fail("it is the state of service " + std::to_string(log.applied.service) +
                 ", which this version does not support");
-  Replay replay(*std::move(recovered->snapshot), std::move(machine));
-  if (auto begun = replay.begin(); !begun) return tl::unexpected<Error>(begun.error());
-  for (const auto& entry : recovered->entries) {
+  Replay state(std::move(log.applied), std::move(machine));
+  if (auto begun = state.begin(); !begun) return tl::unexpected<Error>(begun.error());
+  for (const auto& entry : log.tail) {
     if (entry.payloads.size() != entry.entry.batches.size()) return fail("an entry in its log has no payload");
-    replay.apply(entry);
+    state.apply(entry);
   }
-  auto database = replay.database(databases.wait);
+  auto database = state.database(databases.wait);
   if (!database) return tl::unexpected<Error>(database.error());
-  const auto snapshot = replay.snapshot();
+  const auto snapshot = state.snapshot();
   return HeldGroup{{group, snapshot.slot, share(wire::encode(snapshot)), *database ? (*database)->extent()->size : 0},
                    *database,
-                   std::max(replay.committed(), kept.committed)};
+                   state.committed()};
+}
+
+std::string database_path(GroupId group, const std::string& directory) {
+  return (fs::path(directory) / (host::database_name(group) + ".1.db")).string();
+}
+
+Result<void> check_copy(const wire::ArchivedGroup& group, const std::string& path) {
+  const auto snapshot = wire::snapshot_in(group);
+  if (!snapshot) return tl::unexpected<Error>(snapshot.error());
+  return host::check_database(*snapshot, path);
 }
 
 }  // namespace gavel::survivor

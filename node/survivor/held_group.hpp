@@ -12,6 +12,7 @@
 #include "common/order/state_file.hpp"
 #include "common/store/log_store.hpp"
 #include "common/wire/archive.hpp"
+#include "common/wire/replica_log.hpp"
 
 namespace gavel::survivor {
 
@@ -38,5 +39,13 @@ struct Databases {
 /// Nothing: the node was about to get the group's state and never had it. Error: it cannot be read; in words.
 Result<std::optional<HeldGroup>> held_group(GroupId group, const store::Recovered& kept,
                                             const Databases& databases = {});
+/// The same for the log of a running node. A database must be at database_path() in `databases.directory`.
+Result<HeldGroup> replay(GroupId group, wire::ReplicaLog log, const Databases& databases);
+
+/// A path in `directory` at which the group's state machine finds its database.
+std::string database_path(GroupId group, const std::string& directory);
+/// Verifies the integrity, the row digests and the log position of a copy of the group's database. The error's code is
+/// `io` if this machine is at fault.
+Result<void> check_copy(const wire::ArchivedGroup& group, const std::string& path);
 
 }  // namespace gavel::survivor

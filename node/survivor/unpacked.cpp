@@ -37,6 +37,7 @@ Result<Digest> read_directory(BytesView machine, UnpackedGroup& out) {
   for (const auto& [id, item] : service.items()) unpacked.items.push_back(item);
   for (const auto& [id, auction] : service.auctions()) unpacked.auctions.push_back(auction);
   for (const auto& [id, one] : service.state().sales) unpacked.sales.push_back(one);
+  unpacked.voters = service.voters_wanted();
   const auto asked = wire::decode_any<directory::Answer>(
       service.query(wire::encode_any(directory::Question(directory::AskStanding{}))));
   if (const auto* open = asked ? std::get_if<directory::Standing>(&*asked) : nullptr) unpacked.standing = open->groups;

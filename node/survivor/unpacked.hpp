@@ -24,6 +24,7 @@ struct UnpackedDirectory {
   std::vector<directory::Auction> auctions;
   std::vector<directory::StandingGroup> standing;
   std::vector<directory::Sale> sales = {};
+  std::vector<Uid> voters = {};  ///< The nodes that should vote in the metadata group and the built-in groups.
 };
 struct UnpackedRooms {
   std::size_t rooms = 0;

@@ -218,7 +218,7 @@ TEST_CASE("client: what is asked of the gateway itself is asked again until it i
   Script s({kA}, only);
   const CallId clients = s.client.clients(s.now, 5s);
   const CallId transfer = s.client.transfer(s.now, kGroup, Uid{4}, 5s);
-  const CallId backup = s.client.backup(s.now, kGroup, 512, 5s);
+  const CallId backup = s.client.backup(s.now, {0, kGroup, 512}, 5s);
   const CallId faults = s.client.set_faults(s.now, {0, {Uid{2}}, 10, 5ms, 1ms}, 5s);
   wire::RestorePiece state;
   state.offset = 64;

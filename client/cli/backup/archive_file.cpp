@@ -6,12 +6,15 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstdio>
+#include <cstdlib>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
+#include <iostream>
 #include <utility>
 
 #include "client/print/failure.hpp"
+#include "client/remote/interrupts.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -33,23 +36,28 @@ bool write_all(int fd, BytesView bytes) {
 
 }  // namespace
 
-wire::Archive read_archive(const std::string& file) {
+wire::Archive read_archive(const std::string& file, const wire::TakePiece& take_piece,
+                           const wire::TakeFile& take_file) {
   std::error_code ignored;
   if (std::filesystem::is_directory(file, ignored))
     fail_with(Exit::not_found, "cannot read '" + file + "': it is a directory; specify a backup file");
-  std::ifstream in(file, std::ios::binary);
+  std::ifstream opened;
+  if (file != kStandardStream) opened.open(file, std::ios::binary);
+  std::istream& in = file == kStandardStream ? std::cin : opened;
   if (!in) {
     const int cause = errno;
     fail_with(is_about_path(cause) ? Exit::not_found : Exit::internal,
               "cannot read '" + file + "': " + std::strerror(cause));
   }
-  auto archive = wire::read_archive([&](std::size_t most) {
+  const auto read = [&](std::size_t most) {
+    if (interrupted()) fail_with(Exit::interrupted, "");
     Bytes next(most, '\0');
     in.read(next.data(), static_cast<std::streamsize>(most));
     if (in.bad()) fail_with(Exit::internal, "cannot read '" + file + "': " + std::strerror(errno));
     next.resize(static_cast<std::size_t>(in.gcount()));
     return Result<Bytes>(std::move(next));
-  });
+  };
+  auto archive = wire::read_archive(read, take_piece, take_file);
   if (!archive) fail_with(Exit::internal, file + ": " + archive.error().message);
   return *std::move(archive);
 }
@@ -58,6 +66,11 @@ std::string place_for_archive(const std::string& named) {
   namespace fs = std::filesystem;
   std::error_code error;
   if (named.empty()) fail_with(Exit::usage, "--to is empty; specify a file, e.g. --to backup.gavel");
+  if (named == kStandardStream) {
+    if (::isatty(STDOUT_FILENO) != 0)
+      fail_with(Exit::usage, "cannot write a backup to a terminal; redirect the output, or specify a file with --to");
+    return named;
+  }
   const bool is_link = fs::is_symlink(named, error);
   error.clear();  // there being nothing yet is none
   const fs::path file = is_link ? fs::canonical(named, error) : fs::path(named);
@@ -70,18 +83,27 @@ std::string place_for_archive(const std::string& named) {
   return file.string();
 }
 
+std::string scratch_place_for(const std::string& file) {
+  if (file == kStandardStream) {
+    const char* const chosen = std::getenv("TMPDIR");
+    return chosen != nullptr && *chosen != '\0' ? chosen : P_tmpdir;
+  }
+  const auto parent = std::filesystem::path(file).parent_path();
+  return parent.empty() ? "." : parent.string();
+}
+
 void write_archive(const std::string& file, const wire::Archive& archive) {
-  ArchiveFile(file).finish(wire::pack(archive));
+  ArchiveFile(file).finish_with(wire::pack(archive));
 }
 
 ArchiveFile::ArchiveFile(std::string file)
-    : file_(std::move(file)),
-      temporary_(file_ + ".new-" + std::to_string(::getpid())),
-      fd_(::open(temporary_.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0640)),
-      writer_([this](BytesView bytes) {
+    : file_(std::move(file)), writer_([this](BytesView bytes) {
         write(bytes);
         return Result<void>();
       }) {
+  if (file_ == kStandardStream) return;
+  temporary_ = file_ + ".new-" + std::to_string(::getpid());
+  fd_ = ::open(temporary_.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0640);
   if (fd_ < 0) fail("cannot create " + temporary_);
 }
 
@@ -93,7 +115,6 @@ ArchiveFile::~ArchiveFile() {
 
 void ArchiveFile::fail(const std::string& what) {
   const std::string cause = std::strerror(errno);
-  failed_ = true;
   fail_with(Exit::internal, what + ": " + cause + "; check the free space and the permissions there, then retry");
 }
 
@@ -102,22 +123,35 @@ void ArchiveFile::check(const Result<void>& written) {
 }
 
 void ArchiveFile::write(BytesView bytes) {
-  if (!write_all(fd_, bytes)) fail("cannot write " + temporary_);
+  if (write_all(temporary_.empty() ? STDOUT_FILENO : fd_, bytes)) return;
+  if (!temporary_.empty()) fail("cannot write " + temporary_);
+  const std::string cause = std::strerror(errno);
+  fail_with(Exit::internal, "cannot write the backup to the standard output: " + cause + "; discard what was written");
 }
 
-void ArchiveFile::go_back(const wire::ArchiveWriter& mark) {
-  const auto size = static_cast<::off_t>(mark.written());
-  if (::ftruncate(fd_, size) != 0 || ::lseek(fd_, size, SEEK_SET) != size) fail("cannot write " + temporary_);
-  writer_ = mark;
+void ArchiveFile::add(const wire::ArchivedGroup& group, const order::StateCopy* database) {
+  check(writer_.add(group));
+  for (std::uint64_t at = 0; at < group.database; at += wire::kDatabasePiece) {
+    const auto piece = database->read(at, wire::kDatabasePiece);
+    if (piece.size() != std::min<std::uint64_t>(wire::kDatabasePiece, group.database - at))
+      fail_with(Exit::internal,
+                "cannot write the backup: the temporary copy of a database cannot be read; check the disk, then retry");
+    check(writer_.add_piece(piece));
+  }
 }
 
-void ArchiveFile::finish() {
-  check(writer_.end());
-  finish({});
+void ArchiveFile::finish(const std::vector<std::string>& warnings) {
+  check(writer_.end(warnings));
+  finish_with({});
 }
 
-void ArchiveFile::finish(BytesView whole) {
+void ArchiveFile::finish_with(BytesView whole) {
   write(whole);
+  if (temporary_.empty()) {
+    // The output may be redirected to a file. A pipe cannot be synced, and reports EINVAL.
+    if (::fsync(STDOUT_FILENO) != 0 && errno != EINVAL) fail("cannot write the backup to the standard output");
+    return;
+  }
   if (::fsync(fd_) != 0) fail("cannot write " + temporary_);
   if (std::rename(temporary_.c_str(), file_.c_str()) != 0) fail("cannot create " + file_);
   ::close(std::exchange(fd_, -1));

@@ -6,21 +6,29 @@
 #include <string>
 #include <vector>
 
+#include "common/order/state_file.hpp"
 #include "common/wire/archive.hpp"
 #include "common/wire/archive_stream.hpp"
 #include "node/survivor/unpacked.hpp"
 
 namespace gavel::cli {
 
+/// In place of a file's name, this stands for the standard input or output.
+inline constexpr std::string_view kStandardStream = "-";
+
 /// Throws Failure: not_found if there is no such file, internal if it is damaged, usage if it is none.
-wire::Archive read_archive(const std::string& file);
+wire::Archive read_archive(const std::string& file, const wire::TakePiece& take_piece = {},
+                           const wire::TakeFile& take_file = {});
 /// Where an archive named so goes: a file of its own or one that it replaces, through a link if it is one. Throws
 /// Failure{usage} for a device, a directory, or a place that there is not: nothing else may be replaced by a file.
 std::string place_for_archive(const std::string& named);
+/// The directory for temporary files that belong to this archive.
+std::string scratch_place_for(const std::string& file);
 /// Through a temporary file beside it, synced before it takes the name. Throws Failure{internal}.
 void write_archive(const std::string& file, const wire::Archive& archive);
 
-/// The same as it comes, for an archive with databases. Without finish() there is no trace of it.
+/// The same as it comes, for an archive with databases. Without finish() there is no trace of it. On the standard
+/// output, an unfinished archive lacks its final checksum, so that no reader accepts it.
 class ArchiveFile {
  public:
   explicit ArchiveFile(std::string file);
@@ -28,27 +36,25 @@ class ArchiveFile {
   ArchiveFile(const ArchiveFile&) = delete;
   ArchiveFile& operator=(const ArchiveFile&) = delete;
 
-  void begin(const std::string& cluster, WallTime made) { check(writer_.begin(cluster, made)); }
-  void add(const wire::ArchivedGroup& group) { check(writer_.add(group)); }
-  void add_piece(BytesView piece) { check(writer_.add_piece(piece)); }
-  /// Where it stands, and back to there.
-  wire::ArchiveWriter mark() const { return writer_; }
-  void go_back(const wire::ArchiveWriter& mark);
-  void finish();
+  /// `extended` allows files and warnings.
+  void begin(const std::string& cluster, WallTime made, bool extended) {
+    check(writer_.begin(cluster, made, extended));
+  }
+  /// `database` is null unless the group has one.
+  void add(const wire::ArchivedGroup& group, const order::StateCopy* database);
+  void add_file(BytesView hash, BytesView contents) { check(writer_.add_file(hash, contents)); }
+  void finish(const std::vector<std::string>& warnings);
   /// With all of it at once, instead of what is written above.
-  void finish(BytesView whole);
-  /// Tells whether writing to the local file has failed, which no other source of the data can remedy.
-  bool has_failed() const { return failed_; }
+  void finish_with(BytesView whole);
 
  private:
   void write(BytesView bytes);
   static void check(const Result<void>& written);
-  [[noreturn]] void fail(const std::string& what);
+  [[noreturn]] static void fail(const std::string& what);
 
   std::string file_;
-  std::string temporary_;
+  std::string temporary_;  ///< Empty when writing to the standard output.
   int fd_ = -1;
-  bool failed_ = false;
   wire::ArchiveWriter writer_;
 };
 

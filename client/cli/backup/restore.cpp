@@ -39,6 +39,7 @@ void explain(Context& context, const std::string& file) {
   context.output().text(file + ": backup of cluster " + harmless(archive.cluster) + ", created " +
                         moment(archive.made));
   context.output().list(section);
+  warn_if_partial(file, archive);
   const auto holds = [&](const auto& what) { return std::any_of(all.begin(), all.end(), what); };
   if (holds([](const UnpackedGroup& one) { return one.sale || (one.auction && !one.auction->outcome); }))
     context.output().text(
@@ -252,6 +253,7 @@ void restore(Context& context, const RestoreOptions& options) {
     return explain(context, options.file);
   }
   const auto archive = read_archive(options.file);
+  warn_if_partial(options.file, archive);
   std::vector<Task> tasks;
   for (const std::string& id : options.auctions)
     if (std::none_of(tasks.begin(), tasks.end(), [&](const Task& task) { return task.listed.id == id; }))
@@ -268,7 +270,8 @@ void add_restore_command(args::Command& app, Context& context) {
                                  "  gavel cluster restore backup.gavel         show contents and instructions\n"
                                  "  gavel cluster restore backup.gavel lot-7   restore lot-7 into the cluster\n"
                                  "  gavel cluster restore backup.gavel lot-7 --to n3\n\n"
-                                 "Use this command when an auction or a sale has permanently lost its quorum.\n"
+                                 "Use this command when no replica of an auction or a sale has survived. If one\n"
+                                 "has, `gavel cluster recover` loses less.\n"
                                  "The target node must run with --allow-restore. Bids that were acknowledged\n"
                                  "after the backup are lost.\n"
                                  "Exit code 1: the file is corrupt.\n"

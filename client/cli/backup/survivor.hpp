@@ -29,10 +29,12 @@ class Scratch {
   std::string path_;
 };
 
+using DatabaseCopies = std::map<GroupId, std::shared_ptr<const order::StateCopy>>;
+
 struct Survivor {
   std::string directory;
   std::unique_ptr<Scratch> scratch;  ///< where the node's databases were copied to; null: they were left out
-  std::map<GroupId, std::shared_ptr<const order::StateCopy>> databases;
+  DatabaseCopies databases;
   wire::Archive archive;              ///< every group whose state is there
   std::vector<UnpackedGroup> groups;  ///< the same, taken apart
   std::map<GroupId, Slot> committed;

@@ -5,10 +5,13 @@
 #include <set>
 #include <sstream>
 
+#include "client/cli/backup/survivor.hpp"
 #include "client/print/rows.hpp"
 #include "client/remote/auction_ids.hpp"
 #include "common/base/print.hpp"
+#include "common/store/file.hpp"
 #include "common/wire/services/auction_chain.hpp"
+#include "node/survivor/held_group.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -16,6 +19,43 @@ namespace {
 std::string counted_things(std::uint64_t n, const std::string& one, const std::string& many = "") {
   return std::to_string(n) + " " + (n == 1 ? one : many.empty() ? one + "s" : many);
 }
+
+/// Verifies the databases of an archive as they are read. Only one of them is on the disk at a time.
+class DatabaseChecks {
+ public:
+  void take(const wire::ArchivedGroup& group, std::uint64_t offset, BytesView piece) {
+    if (offset == 0) {
+      scratch_ = std::make_unique<Scratch>(scratch_place_for(std::string(kStandardStream)));
+      auto file = store::File::open(survivor::database_path(group.group, scratch_->path()), true, nullptr);
+      if (!file) give_up(file.error());
+      file_ = *std::move(file);
+    }
+    if (const auto written = file_.write(offset, piece); !written) give_up(written.error());
+    if (offset + piece.size() < group.database) return;
+    const std::string path = std::exchange(file_, {}).path();
+    if (const auto checked = survivor::check_copy(group, path); !checked) {
+      if (checked.error().code == ErrorCode::io) give_up(checked.error());
+      faults_[group.group] = harmless(checked.error().message);
+    }
+    scratch_.reset();
+  }
+
+  /// Empty if the group's database is intact, or if it has none.
+  std::string fault_of(GroupId group) const {
+    const auto fault = faults_.find(group);
+    return fault == faults_.end() ? std::string() : fault->second;
+  }
+
+ private:
+  [[noreturn]] static void give_up(const Error& error) {
+    fail_with(Exit::internal, "cannot verify a database: " + error.message +
+                                  ". If the temporary directory is full, set TMPDIR to another one");
+  }
+
+  std::unique_ptr<Scratch> scratch_;
+  store::File file_;
+  std::map<GroupId, std::string> faults_;
+};
 
 }  // namespace
 
@@ -80,7 +120,11 @@ Section unpacked_section() {
 }
 
 void verify_file(Context& context, const std::string& file) {
-  const auto archive = read_archive(file);
+  DatabaseChecks databases;
+  const auto archive = read_archive(file, [&](const auto& group, std::uint64_t offset, BytesView piece) {
+    databases.take(group, offset, piece);
+    return Result<void>();
+  });
   Section section = unpacked_section();
   section.columns.push_back({"verdict", "VERDICT"});
   std::string wrong;
@@ -88,14 +132,23 @@ void verify_file(Context& context, const std::string& file) {
     const auto parts = take_apart(group);
     Row all =
         parts ? row(*parts) : Row{{"group", "group " + std::to_string(group.group.value)}, {"slot", group.slot.value}};
-    all["verdict"] = parts ? "holds" : parts.error().message;
-    if (!parts) wrong += (wrong.empty() ? "" : ", ") + parts.error().message;
+    std::string fault = parts ? databases.fault_of(group.group) : parts.error().message;
+    if (parts && !fault.empty()) fault.insert(0, "the database of " + parts->title() + " is corrupt: ");
+    all["verdict"] = fault.empty() ? "holds" : fault;
+    if (!fault.empty()) wrong += (wrong.empty() ? "" : ", ") + fault;
     section.rows.push_back(std::move(all));
   }
   context.output().list(section);
   if (!wrong.empty()) fail_with(Exit::internal, file + " failed verification: " + wrong + "; use another backup");
   context.output().text(file + " is intact: cluster " + harmless(archive.cluster) + ", created " +
                         moment(archive.made));
+  warn_if_partial(file, archive);
+}
+
+void warn_if_partial(const std::string& file, const wire::Archive& archive) {
+  if (archive.warnings.empty()) return;
+  std::cerr << "gavel: " << file << " is a partial backup:\n";
+  for (const std::string& warning : archive.warnings) std::cerr << "  " << harmless(warning) << '\n';
 }
 
 UnpackedAuction auction_in(const std::string& file, const std::string& typed) {

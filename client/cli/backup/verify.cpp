@@ -208,7 +208,7 @@ void add_verify_command(args::Command& app, Context& context) {
   auto* file = app.keep<std::string>();
   auto* data_dir = app.keep<std::string>();
   auto* group = command->add_option("GROUP", *title, kNamesOfGroup);
-  auto* from_file = command->add_option("--file", *file, "Check a backup or an archive file");
+  auto* from_file = command->add_option("--file", *file, "Check a backup or an archive file, or stdin with -");
   from_file->excludes(group)->type_name("FILE");
   command->add_option("--data-dir", *data_dir, "Check the data directory of a stopped node")
       ->excludes(group)

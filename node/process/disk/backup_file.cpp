@@ -10,11 +10,11 @@
 
 #include "common/base/print.hpp"
 #include "common/database/state_database.hpp"
-#include "common/order/applier.hpp"
 #include "common/store/file.hpp"
 #include "common/wire/archive_stream.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/services/kinds.hpp"
+#include "node/core/database_check.hpp"
 #include "node/host/database_machine.hpp"
 #include "node/shop/rejoined.hpp"
 
@@ -64,12 +64,12 @@ class Databases {
       if (group.database == 0) continue;
       const auto snapshot = wire::snapshot_in(group);
       if (!snapshot) return tl::unexpected<Error>(snapshot.error());
-      const auto state = wire::decode<order::AppliedState>(*snapshot->state.joined());
-      const auto named = state ? wire::decode<database::Place>(*state->machine.joined()) : fail("");
       const auto& path = paths_.at(group.group);
-      if (!named || database::place_in(path) != *named)
-        return fail(ErrorCode::corrupt,
-                    "is corrupt: the database of group " + print(group.group) + " does not match its snapshot");
+      if (auto checked = host::check_database(*snapshot, path); !checked) {
+        if (checked.error().code == ErrorCode::io) return checked;
+        return fail(ErrorCode::corrupt, "is corrupt: the database of group " + print(group.group) +
+                                            " failed verification: " + checked.error().message);
+      }
       by_service[static_cast<ServiceKind>(snapshot->service)] = path;
     }
     if (by_service.contains(ServiceKind::products) && by_service.contains(ServiceKind::customers))
@@ -138,6 +138,7 @@ Result<wire::Archive> read_backup(const std::string& path, const std::string& di
       });
   if (!archive) return about_backup(path, archive.error());
   if (auto finished = databases.finish(*archive); !finished) return about_backup(path, finished.error());
+  for (const std::string& warning : archive->warnings) tell("the backup is partial: " + warning);
   return archive;
 }
 
