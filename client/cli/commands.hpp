@@ -67,6 +67,7 @@ void add_replicas_command(args::Command& app, Context& context);
 void add_verify_command(args::Command& app, Context& context);
 void add_backup_commands(args::Command& app, Context& context);
 void add_restore_command(args::Command& app, Context& context);
+void add_recover_command(args::Command& cluster, Context& context);
 void add_chat_command(args::Command& app, Context& context);
 void add_say_commands(args::Command& app, Context& context);
 void add_room_commands(args::Command& app, Context& context);

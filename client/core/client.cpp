@@ -70,8 +70,13 @@ CallId Client::transfer(TimePoint now, GroupId group, Uid to, Duration timeout) 
 CallId Client::set_faults(TimePoint now, wire::SetFaults faults, Duration timeout) {
   return operate(now, std::move(faults), timeout);
 }
-CallId Client::backup(TimePoint now, GroupId group, std::uint64_t offset, Duration timeout, bool database) {
-  return operate(now, wire::BackupQuery{0, group, offset, database}, timeout);
+
+CallId Client::backup(TimePoint now, const wire::BackupQuery& query, Duration timeout) {
+  return operate(now, query, timeout);
+}
+
+CallId Client::recover(TimePoint now, const wire::RecoverGroup& request, Duration timeout) {
+  return operate(now, request, timeout);
 }
 
 CallId Client::restore(TimePoint now, wire::RestorePiece piece, Duration timeout) {

@@ -51,12 +51,12 @@ class Client {
   /// wire::Operated; the gateway has to be the node that leads the group.
   CallId transfer(TimePoint now, GroupId group, Uid to, Duration timeout);
   CallId set_faults(TimePoint now, wire::SetFaults faults, Duration timeout);  ///< wire::Operated
-  /// wire::BackupPiece; the piece that begins there. `database`: of the group's database too.
-  CallId backup(TimePoint now, GroupId group, std::uint64_t offset, Duration timeout, bool database = false);
 
-  CallId restore(TimePoint now, wire::RestorePiece piece, Duration timeout);        ///< wire::Operated
-  CallId sync_time(TimePoint now, Duration timeout);                                ///< wire::Operated
-  CallId set_log_level(TimePoint now, const std::string& level, Duration timeout);  ///< wire::Operated
+  CallId backup(TimePoint now, const wire::BackupQuery& query, Duration timeout);      ///< wire::BackupPiece
+  CallId recover(TimePoint now, const wire::RecoverGroup& request, Duration timeout);  ///< wire::Operated
+  CallId restore(TimePoint now, wire::RestorePiece piece, Duration timeout);           ///< wire::Operated
+  CallId sync_time(TimePoint now, Duration timeout);                                   ///< wire::Operated
+  CallId set_log_level(TimePoint now, const std::string& level, Duration timeout);     ///< wire::Operated
 
   /// Completes the call as cancelled if it is still open.
   void cancel(TimePoint now, CallId call);
@@ -140,7 +140,8 @@ class Client {
   void on(TimePoint, const wire::ClientList& list) { on_operated<wire::ClientsQuery>(list); }
   void on(TimePoint, const wire::BackupPiece& piece) { on_operated<wire::BackupQuery>(piece); }
   void on(TimePoint, const wire::Operated& operated) {
-    on_operated<wire::TransferLead, wire::SetFaults, wire::RestorePiece, wire::SetLogLevel, wire::SyncTime>(operated);
+    on_operated<wire::TransferLead, wire::SetFaults, wire::RestorePiece, wire::SetLogLevel, wire::RecoverGroup,
+                wire::SyncTime>(operated);
   }
   /// An answer of the gateway itself, if it is to one of these.
   template <class... Operation, class Message>

@@ -120,8 +120,11 @@ client::Outcome Connection::transfer(GroupId group, Uid to) {
 client::Outcome Connection::set_faults(const wire::SetFaults& faults) {
   return wait(client_.set_faults(bus::steady_now(), faults, settings_.timeout));
 }
-client::Outcome Connection::backup(GroupId group, std::uint64_t offset, bool database) {
-  return wait(client_.backup(bus::steady_now(), group, offset, settings_.timeout, database));
+client::Outcome Connection::backup(const wire::BackupQuery& query) {
+  return wait(client_.backup(bus::steady_now(), query, settings_.timeout));
+}
+client::Outcome Connection::recover(const wire::RecoverGroup& request) {
+  return wait(client_.recover(bus::steady_now(), request, settings_.timeout));
 }
 client::Outcome Connection::sync_time() { return wait(client_.sync_time(bus::steady_now(), settings_.timeout)); }
 client::Outcome Connection::set_log_level(const std::string& level) {

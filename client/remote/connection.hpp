@@ -49,7 +49,8 @@ class Connection final : private bus::ClientSink {
   client::Outcome sync_time();
   client::Outcome transfer(GroupId group, Uid to);
   client::Outcome set_faults(const wire::SetFaults& faults);
-  client::Outcome backup(GroupId group, std::uint64_t offset, bool database = false);
+  client::Outcome backup(const wire::BackupQuery& query);
+  client::Outcome recover(const wire::RecoverGroup& request);
   client::Outcome restore(const wire::RestorePiece& piece);
   client::Outcome set_log_level(const std::string& level);
 

@@ -47,6 +47,12 @@ void Admission::hold(GroupId group, const Replica& replica) {
     for (const auto life : replica.acquaintance(voter).lives) latest_[voter] = std::max(latest_[voter], life_of(life));
 }
 
+void Admission::replace(GroupId group, const Replica& replica) {
+  if (std::erase_if(held_, [group](const Held& held) { return held.kept.group == group; }) == 0) return;
+  std::erase_if(question_.groups, [group](const wire::KeptGroup& kept) { return kept.group == group; });
+  hold(group, replica);
+}
+
 std::optional<wire::Returning> Admission::follow_up(TimePoint now) {
   if (now < follow_up_at_) return std::nullopt;
   follow_up_at_ = now + (now - first_admitted_);

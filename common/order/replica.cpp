@@ -313,6 +313,16 @@ void Replica::apply_all(Now now) {
   core.out = nullptr;
 }
 
+void Replica::hold() { parts_->core.held = true; }
+StateFile* Replica::file() { return parts_->core.applier.file(); }
+WallTime Replica::served() const { return std::max(parts_->core.served, parts_->core.log.last_stamp()); }
+
+std::vector<wire::FullEntry> Replica::tail() const {
+  std::vector<wire::FullEntry> entries;
+  for (auto slot = commit().next(); slot <= last(); ++slot) entries.push_back(parts_->core.log.at(slot));
+  return entries;
+}
+
 TimePoint Replica::next_deadline() const { return parts_->core.held ? kNever : parts_->core.alarms.next(); }
 
 // ---- the state as it stands -------------------------------------------------------------------------------------
@@ -409,6 +419,9 @@ wire::GroupStatus Replica::status(TimePoint at) const {
   status.leader = leader(at);
   status.first = core.log.first();
   status.last = core.log.last();
+  status.last_term = core.log.last_term();
+  status.last_time = core.log.last_stamp();
+  status.repairing = core.diverged;
   status.commit = status.applied = core.commit;
   if (!core.applier.marks().empty()) {
     status.digest_slot = core.applier.marks().rbegin()->first;

@@ -114,6 +114,14 @@ class Replica {
   /// Its group is given up, and its log is all that there will be: applies it to the end, though nobody says what of it
   /// was committed. Nobody hears of that; only snapshot() is of use afterwards.
   void apply_all(Now now);
+  /// Stops taking part in the group, as if it had been started with Setup::held.
+  void hold();
+  /// The entries after commit(), with their payloads.
+  std::vector<wire::FullEntry> tail() const;
+  /// The state machine's file. Null if it has none.
+  StateFile* file();
+  /// The last time at which this replica knows that the group was served.
+  WallTime served() const;
   /// Whether a request can be submitted without being answered Busy.
   bool accepts_requests() const;
   /// Its state differed from the others', or its file failed: it serves nothing until it has the state again.

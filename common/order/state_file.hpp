@@ -51,6 +51,8 @@ class StateFile {
 
   /// Of the present state. Null if the file cannot be copied now.
   virtual std::shared_ptr<const StateCopy> copy() = 0;
+  /// The same, even if the file is ahead of the applied state, as it is after a restart until the group has a leader.
+  virtual std::shared_ptr<const StateCopy> copy_ahead() { return copy(); }
   /// A piece of another replica's copy; one at offset 0 begins anew. restore() takes the copy that is complete then.
   virtual void receive(std::uint64_t offset, BytesView piece) = 0;
   /// Of what was received so far, once it would outlive a power cut: begins to see to that when it is first asked. 0:

@@ -279,9 +279,12 @@ struct GroupStatus {
   std::vector<Uid> way;
   Level level = kFirstLevel;  ///< the group's feature level
   Policy order = Policy::sequencer;
+  Term last_term = {};      ///< The term of the entry at `last`.
+  WallTime last_time = {};  ///< The timestamp of that entry.
+  bool repairing = false;   ///< The replica is corrupt, and waits for a copy from another one.
   GAVEL_FIELDS(group, service, role, observer, promised, leader, first, last, commit, applied, digest_slot, digest,
-               marks, config, members, way, level, order);
-  static constexpr std::size_t fields_at(Level at) { return at < 2 ? 16 : 18; }
+               marks, config, members, way, level, order, last_term, last_time, repairing);
+  static constexpr std::size_t fields_at(Level at) { return at < 2 ? 16 : at < 3 ? 18 : 21; }
 };
 struct Counter {
   std::string name;
@@ -400,8 +403,9 @@ struct BackupQuery {
   GroupId group;
   std::uint64_t offset = 0;
   bool database = false;  ///< the database too, if the group has one: from offset `size` on
-  GAVEL_FIELDS(id, group, offset, database);
-  static constexpr std::size_t fields_at(Level at) { return at < 2 ? 3 : 4; }
+  bool tail = false;      ///< Requests a ReplicaLog, which includes the entries that are not applied yet.
+  GAVEL_FIELDS(id, group, offset, database, tail);
+  static constexpr std::size_t fields_at(Level at) { return at < 2 ? 3 : at < 3 ? 4 : 5; }
 };
 /// The pieces make up one encoded SnapshotRecord; `message` says why there is none, and is empty otherwise. Those of a
 /// database follow, from offset `size` on; one without bytes says that the copy is still being made.
@@ -436,6 +440,18 @@ struct RestorePiece {
   GAVEL_FIELDS(id, group, force, size, offset, digest, bytes);
 };
 
+/// Makes this node's replica the only voter of a group that has permanently lost its quorum. The node refuses if it
+/// hears a leader, or if its log does not end where the operator saw it end. The response is Operated.
+struct RecoverGroup {
+  static constexpr std::uint64_t kKind = 1010;
+  static constexpr Level kSince = 3;
+  std::uint64_t id = 0;
+  GroupId group;
+  Term last_term;
+  Slot last;
+  GAVEL_FIELDS(id, group, last_term, last);
+};
+
 /// What the node logs from now on: "trace", "debug", "info", "warn" or "error".
 struct SetLogLevel {
   static constexpr std::uint64_t kKind = 83;
@@ -446,7 +462,7 @@ struct SetLogLevel {
 
 using FromClient =
     std::variant<Hello, Call, Watch, Unwatch, Ping, StatusQuery, Bye, ClientsQuery, TransferLead, SetFaults,
-                 BackupQuery, RestorePiece, SetLogLevel, Calls, Credential, VisitorCall, SyncTime>;
+                 BackupQuery, RestorePiece, SetLogLevel, Calls, Credential, VisitorCall, SyncTime, RecoverGroup>;
 using ToClient = std::variant<Welcome, Refused, Answer, Pushed, PushedGap, Pong, StatusReport, Redirect, ClientList,
                               Operated, BackupPiece, Answers, WatchStalled>;
 

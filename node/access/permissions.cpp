@@ -69,7 +69,8 @@ constexpr PermissionTable all_permissions() {
 
   table.allow<operators, directory::DrainNode, directory::RemoveNode>("draining or removing a node");
   table.allow<operators, wire::TransferLead>("transferring leadership");
-  table.allow<operators, wire::BackupQuery>("a backup");
+  table.allow<operators, wire::BackupQuery, directory::RecordBackup>("a backup");
+  table.allow<operators, wire::RecoverGroup>("recovering a group");
   table.allow<operators, wire::RestorePiece>("restoring");
   table.allow<operators, wire::SetFaults>("injecting faults");
   table.allow<operators, wire::SyncTime>("correcting the cluster's time");

@@ -100,6 +100,7 @@ void Node::Parts::on_opened(Now now, const wire::Opened& opened, NodeEffects& ef
   if (hosted && is_of_former_life(*hosted->replica, *message)) return leave_former_life(envelope.group, effects);
   mesh.on_heard(now, envelope.from, envelope.incarnation);
   if (opened.kind == wire::Beat::kKind) rest_watch.on_beat(now.at, envelope.from);
+  if (!group_recovery.admits(now, envelope.group, envelope.from, *message, effects)) return;
   const wire::Member from{envelope.from, envelope.incarnation};
   if (!replicas.step(now, envelope.group, order::Received{from, *std::move(message)}, effects))
     ++counters.for_unhosted_group;
@@ -149,6 +150,8 @@ bool Node::Parts::on_return(Now now, const wire::Member& from, const wire::Disco
   }
   if (const auto why = restart_check.on_answer(now, from, *answer, effects); !why.empty())
     leave_as_copy("this node's data is stale: " + why, effects);
+  else
+    group_recovery.on_remembered(now, from.uid, *answer, effects);
   return true;
 }
 
@@ -192,6 +195,12 @@ void Node::Parts::settle(Now now, NodeEffects& effects) {
 
 /// Hands answers to those who submitted, and what changed to those who care.
 void Node::Parts::deliver(Now now, NodeEffects& effects) {
+  for (const GroupId group : group_recovery.take_restarted()) {
+    proposals.forget(group);
+    gateway.on_group_gone(now, group);
+    restart_check.on_restarted(group);
+    if (group == kDirectoryGroup) registration.begin_again();
+  }
   for (auto& [group, answer] : replicas.take_answers()) {
     if ((answer.id.value & kProposalBit) == 0)
       gateway.on_answer(now, std::move(answer));
@@ -241,6 +250,7 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
   mesh.run(now, is_registered && placement.settled(now.at), effects);
   gateway.run(now, effects);
   backup_export.run(now);
+  group_recovery.run(now, effects);
   if (group_standstills.due(now)) group_standstills.look(now, gateway.waited_for(), effects);
   if (load_told != gateway.clients()) {
     load_told = gateway.clients();

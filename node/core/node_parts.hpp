@@ -15,6 +15,7 @@
 #include "node/host/backup_import.hpp"
 #include "node/host/cluster_clock.hpp"
 #include "node/host/faults.hpp"
+#include "node/host/group_recovery.hpp"
 #include "node/host/group_restore.hpp"
 #include "node/host/group_standstills.hpp"
 #include "node/host/integrity_watch.hpp"
@@ -47,7 +48,7 @@ struct Node::Parts {
         backup_export(replicas),
         group_standstills(replicas, setup.options.suspicion),
         group_restore(setup, mesh, replicas, placement, proposals),
-        gateway(setup, replicas, placement, mesh, counters, faults, backup_export, group_restore,
+        gateway(setup, replicas, placement, mesh, counters, faults, backup_export, group_restore, group_recovery,
                 [this](Now at) { return report(at); }) {
     gateway.attach(clock);
   }
@@ -107,6 +108,7 @@ struct Node::Parts {
   BackupExport backup_export;
   GroupStandstills group_standstills;
   GroupRestore group_restore;
+  GroupRecovery group_recovery{setup, replicas};
   gateway::Gateway gateway;
 
   ClusterId kept_cluster = setup.belongs_to;  ///< that the node is known to belong to after a restart

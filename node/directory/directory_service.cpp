@@ -468,15 +468,24 @@ Bytes DirectoryService::query(BytesView question) const {
 
 // ---- backups ----------------------------------------------------------------------------------------------------
 
-std::vector<std::string> DirectoryService::found_anew(Uid self, const std::set<GroupId>& groups, ClusterId cluster) {
+Reply DirectoryService::on(const Context& context, const directory::RecordBackup& /*backup*/, Events& /*events*/) {
+  state_.last_backup = context.time;
+  return Done{true};
+}
+
+void DirectoryService::skip_group_numbers() {
   static constexpr std::uint64_t kGroupsSkipped = std::uint64_t{1} << 20U;
+  state_.groups += kGroupsSkipped;
+}
+
+std::vector<std::string> DirectoryService::found_anew(Uid self, const std::set<GroupId>& groups, ClusterId cluster) {
   std::vector<std::string> put_back;
   state_.nodes.clear();
   state_.placement.domains.clear();
   state_.placement.voters.clear();
   state_.cluster = cluster;
   state_.seats = 0;
-  state_.groups += kGroupsSkipped;
+  skip_group_numbers();
   const auto running = state_.running;
   for (const auto& id : running) {
     auto& auction = state_.auctions.at(id);

@@ -36,6 +36,8 @@ class DirectoryService {
   /// items of other running ones are on offer again; returns their ids. No group of the former cluster shares its
   /// number with a later one.
   std::vector<std::string> found_anew(Uid self, const std::set<GroupId>& groups, ClusterId cluster = {});
+  /// For a recovery: groups that were created in lost log entries must not share a number with later ones.
+  void skip_group_numbers();
 
   const DirectoryState& state() const { return state_; }
   const std::map<Uid, directory::NodeRecord>& nodes() const { return state_.nodes; }
@@ -69,6 +71,7 @@ class DirectoryService {
   directory::Reply on(const Context& context, const directory::SaleArchived& archived, Events& events);
   directory::Reply on(const Context&, const directory::SetReplicas& set, Events& events);
   directory::Reply on(const Context&, const directory::SetSaleReplicas& set, Events& events);
+  directory::Reply on(const Context& context, const directory::RecordBackup& backup, Events& events);
   std::string next_lot();
   void forget(Uid uid, Events& events);
   /// Moves the seats that are due, and tells of it.

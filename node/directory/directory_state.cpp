@@ -30,7 +30,9 @@ struct StateHeader {
   directory::HouseRules rules;
   std::uint64_t sales = 0;
   directory::Placement placement = {};
-  GAVEL_FIELDS(nodes, items, auctions, standing, joined, lots, groups, rises, cluster, seats, rules, sales, placement);
+  WallTime last_backup = {};
+  GAVEL_FIELDS(nodes, items, auctions, standing, joined, lots, groups, rises, cluster, seats, rules, sales, placement,
+               last_backup);
   static constexpr std::size_t fields_at(Level level) { return level < 2 ? 7 : level < 3 ? 12 : 13; }
 };
 
@@ -167,7 +169,7 @@ void append_auctions(Bytes& snapshot, const std::map<std::string, directory::Auc
 void DirectoryState::append_to(Bytes& snapshot) const {
   append_record(snapshot,
                 wire::encode(StateHeader{nodes.size(), items.size(), auctions.size(), standing.size(), joined, lots,
-                                         groups, rises, cluster, seats, rules, sales.size(), placement}));
+                                         groups, rises, cluster, seats, rules, sales.size(), placement, last_backup}));
   append_all(snapshot, nodes);
   append_all(snapshot, items);
   append_auctions(snapshot, auctions);
@@ -191,6 +193,7 @@ Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {
   state->seats = header->seats;
   state->rules = header->rules;
   state->placement = header->placement;
+  state->last_backup = header->last_backup;
   auto read = read_all(reader, header->nodes, &directory::NodeRecord::uid, state->nodes);
   if (read) read = read_all(reader, header->items, &directory::Item::id, state->items);
   if (read) read = read_all(reader, header->auctions, &directory::Auction::id, state->auctions);

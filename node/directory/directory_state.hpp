@@ -44,6 +44,7 @@ struct DirectoryState {
   std::uint32_t seats = 0;
   directory::HouseRules rules;
   directory::Placement placement;
+  WallTime last_backup;  ///< When the last complete backup finished, or 0 if there has been none.
 
   // Kept in step with `auctions`, so that nobody scans those that ended long ago: the ids of the running ones, and the
   // id of each group's.

@@ -82,14 +82,15 @@ wire::RequestKind kind_for(wire::CallKind kind) {
 
 Gateway::Gateway(const host::NodeSetup& setup, host::Replicas& replicas, host::Placement& placement,
                  const host::Mesh& mesh, host::Counters& counters, host::Faults& faults,
-                 host::BackupExport& backup_export, host::GroupRestore& group_restore, Report report)
+                 host::BackupExport& backup_export, host::GroupRestore& group_restore,
+                 host::GroupRecovery& group_recovery, Report report)
     : setup_(setup),
       replicas_(replicas),
       placement_(placement),
       mesh_(mesh),
       counters_(counters),
       unavailability_(setup, replicas, placement, mesh),
-      operations_(setup, replicas, placement, faults, backup_export, group_restore),
+      operations_(setup, replicas, placement, faults, backup_export, group_restore, group_recovery),
       report_(std::move(report)),
       calls_(setup.seed ^ 0xca115),
       passing_(setup, placement, mesh),
@@ -134,7 +135,9 @@ void Gateway::on_frame(Now now, BytesView routing_id, BytesView frame, host::Nod
           if (auto refusal = guard_.check(now.at, *client, Message::kKind, m.id))
             return answer(routing_id, *std::move(refusal));
         }
-        if constexpr (requires { operations_.on(now, routing_id, m, effects); })
+        if constexpr (std::same_as<Message, wire::BackupQuery>)
+          send(routing_id, operations_.backup(now, routing_id, client->level, m), effects, client->level);
+        else if constexpr (requires { operations_.on(now, routing_id, m, effects); })
           send(routing_id, operations_.on(now, routing_id, m, effects), effects, client->level);
         else if constexpr (!std::same_as<Message, wire::Hello>)
           on(now, routing_id, m, effects);

@@ -31,7 +31,7 @@ class Gateway {
 
   Gateway(const host::NodeSetup& setup, host::Replicas& replicas, host::Placement& placement, const host::Mesh& mesh,
           host::Counters& counters, host::Faults& faults, host::BackupExport& backup_export,
-          host::GroupRestore& group_restore, Report report);
+          host::GroupRestore& group_restore, host::GroupRecovery& group_recovery, Report report);
 
   void on_frame(Now now, BytesView routing_id, BytesView frame, host::NodeEffects& effects);
   void on_unreachable(BytesView routing_id);

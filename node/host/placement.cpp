@@ -5,6 +5,7 @@
 
 #include "common/base/print.hpp"
 #include "common/wire/archive.hpp"
+#include "node/host/group_recovery.hpp"
 #include "node/host/node_setup.hpp"
 #include "node/services/mistakes.hpp"
 
@@ -27,6 +28,7 @@ const DirectoryService* Placement::directory() const {
 
 bool Placement::current() {
   const auto* hosted = replicas_.find(kDirectoryGroup);
+  if (hosted && is_fenced(*hosted->replica)) return current_ = false;
   if (hosted && !current_) {
     const auto& replica = *hosted->replica;
     // (What nobody else has may be cut off the log, and is not waited for then.)
@@ -54,6 +56,7 @@ bool Placement::caught_up(TimePoint at) {
 Placement::Reach Placement::reach(Now now, GroupId group, NodeEffects& effects) {
   auto* hosted = replicas_.find(group);
   if (hosted) hosted->used = now.at;
+  if (hosted && group != kDirectoryGroup && is_fenced(*hosted->replica)) return Reach::not_yet;
   if (hosted && (hosted->observer || !hosted->replica->blank())) return Reach::here;
   const auto* known = directory();
   const auto listed = known ? listed_group(*known, group) : std::nullopt;

@@ -23,6 +23,8 @@ class Registration {
   bool outdated(const DirectoryService& directory) const;
   /// The operator drains it.
   bool draining(const DirectoryService& directory) const;
+  /// The metadata group was recovered, and may have lost this node's record. That is no removal.
+  void begin_again() { was_registered_ = false; }
 
  private:
   const directory::NodeRecord* own_record(const DirectoryService& directory) const;

@@ -119,6 +119,13 @@ void Replicas::found_from(Now now, GroupId group, order::Recovered recovered, No
   start_member(now, group, std::move(recovered), std::move(machine), effects);
 }
 
+void Replicas::restart_from(Now now, GroupId group, order::Recovered recovered, std::vector<store::Operation> first,
+                            NodeEffects& effects) {
+  drop(group, {}, effects);
+  for (auto& operation : first) write(std::move(operation), effects);
+  found_from(now, group, std::move(recovered), effects);
+}
+
 void Replicas::clear_away(GroupId group, NodeEffects& effects) {
   GAVEL_CHECK(!find(group), "a living group is stopped");
   write(hosting::operation_for_removal(group), effects);

@@ -64,6 +64,10 @@ class Replicas {
              NodeEffects& effects, WallTime begins = {}, wire::Policy order = wire::Policy::sequencer);
   /// The same for the only voter of a group that goes on from a backup: a promise and a snapshot go to the disk first.
   void found_from(Now now, GroupId group, order::Recovered recovered, NodeEffects& effects);
+  /// Replaces a running replica with one that starts from `recovered`, and keeps its database. The operations in
+  /// `first` go to the disk before the promise and the snapshot.
+  void restart_from(Now now, GroupId group, order::Recovered recovered, std::vector<store::Operation> first,
+                    NodeEffects& effects);
   /// The disk keeps something of a group that does not live here, and is to forget it.
   void clear_away(GroupId group, NodeEffects& effects);
   /// Whether replicas that are started from now on hold still (order::Setup::held).

@@ -71,6 +71,11 @@ void RestartCheck::ask(Now now, NodeEffects& effects) {
   interval_ = std::min(2 * interval_, kLongestInterval);
 }
 
+void RestartCheck::on_restarted(GroupId group) {
+  const auto* hosted = replicas_.find(group);
+  if (admission_ && hosted) admission_->replace(group, *hosted->replica);
+}
+
 /// Its connection is there in a moment.
 void RestartCheck::on_met(Now now) { ask_at_ = std::min(ask_at_, now.at + 2ms); }
 

@@ -25,6 +25,8 @@ class RestartCheck {
   void run(Now now, NodeEffects& effects);
   TimePoint next_deadline() const;
 
+  /// A recovery has restarted this node's replica of the group.
+  void on_restarted(GroupId group);
   /// Somebody said where it is, and what its program can do.
   void on_met(Now now);
   void on_question(Now now, const wire::Member& from, const wire::Returning& question, NodeEffects& effects);

@@ -48,9 +48,14 @@ namespace gavel::cluster {
   X(knows_no_limit, "a bid above the account's limit is ordered")           \
   X(asks_once, "a gateway keeps to what it first heard of a log-in")
 
+// Of the recovery of a lost quorum.
+#define GAVEL_RECOVERY_MISTAKES(X)                                                   \
+  X(recovers_applied_only, "a recovery drops the entries that were not applied yet") \
+  X(fences_nobody, "a former member keeps its replica after a recovery")
+
 enum class Mistake {
 #define X(name, text) name,
-  GAVEL_CLUSTER_MISTAKES(X) GAVEL_ACCESS_MISTAKES(X)
+  GAVEL_CLUSTER_MISTAKES(X) GAVEL_ACCESS_MISTAKES(X) GAVEL_RECOVERY_MISTAKES(X)
 #undef X
       none
 };

@@ -28,6 +28,7 @@ constexpr auto kConfirmations = std::to_array<Confirmation>({
     {"lot decline", "decline the offer of {}?"},
     {"cluster remove", "remove node {} from the cluster permanently?"},
     {"cluster sync-time"},
+    {"cluster recover"},
     {"sale start"},
     {"lot reopen"},
     {"lot offer"},

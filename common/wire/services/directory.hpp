@@ -151,9 +151,15 @@ struct SaleArchived {
   GroupId group;
   GAVEL_FIELDS(group);
 };
+/// A complete backup of the cluster has just been written and verified. Nodes report its age as a metric.
+struct RecordBackup {
+  static constexpr std::uint64_t kKind = 1520;
+  static constexpr Level kSince = 3;
+  GAVEL_FIELDS();
+};
 using Command = std::variant<RegisterNode, NodeState, LeaveNode, AddItem, StartAuction, AuctionClosed, AuctionLed,
                              DrainNode, RemoveNode, RestoreAuction, OpenStanding, IdentifyCluster, SetHouseRules,
-                             AddSale, SaleArchived, SetReplicas, SetSaleReplicas>;
+                             AddSale, SaleArchived, SetReplicas, SetSaleReplicas, RecordBackup>;
 
 /// What a client may ask for; everything else is for the nodes of the cluster to say.
 inline bool clients_may(const Command& command) {
@@ -161,7 +167,7 @@ inline bool clients_may(const Command& command) {
          std::holds_alternative<DrainNode>(command) || std::holds_alternative<RemoveNode>(command) ||
          std::holds_alternative<OpenStanding>(command) || std::holds_alternative<SetHouseRules>(command) ||
          std::holds_alternative<AddSale>(command) || std::holds_alternative<SetReplicas>(command) ||
-         std::holds_alternative<SetSaleReplicas>(command);
+         std::holds_alternative<SetSaleReplicas>(command) || std::holds_alternative<RecordBackup>(command);
 }
 
 // Replies to commands.

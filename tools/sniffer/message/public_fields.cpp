@@ -26,6 +26,7 @@ constexpr Listing kListings[]{
     {"directory::SetReplicas", "replicas"}, {"directory::SetSaleReplicas", "sale replicas"},
     {"directory::SaleArchived", "group"}, {"directory::AskItems", "from"}, {"directory::AskAuctions", "which from"},
     {"directory::AskAuction", "auction"}, {"directory::AskSales", "sale"},
+    {"directory::RecordBackup", ""},
     {"chat::Speaker", "name"}, {"chat::RoomRules", "keep bytes burst pace lease"}, {"chat::Enter", "room who"},
     {"chat::Leave", "room who"},
     {"chat::Say", "room who text"},  // The walker hides the text in a private room.
