@@ -33,7 +33,7 @@ struct StateHeader {
   WallTime last_backup = {};
   GAVEL_FIELDS(nodes, items, auctions, standing, joined, lots, groups, rises, cluster, seats, rules, sales, placement,
                last_backup);
-  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 7 : level < 3 ? 12 : 13; }
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 7 : level < 3 ? 12 : 14; }
 };
 
 template <class Key, class T>
