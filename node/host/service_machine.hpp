@@ -15,6 +15,7 @@
 #include "common/order/state_machine.hpp"
 #include "common/wire/services/directory.hpp"
 #include "common/wire/services/kinds.hpp"
+#include "common/wire/stored_file.hpp"
 #include "node/services/service.hpp"
 
 namespace gavel::host {
@@ -49,8 +50,21 @@ class ServiceMachine : public order::StateMachine {
   /// Lets others who read that file see what was applied. The host says so some twenty times a second.
   virtual void write_out() const {}
 
+  /// Whether the part of the state that `key` names refers to that file of the file store, and shows it to the caller.
+  virtual bool shows_file(const std::string& /*key*/, const files::Hash& /*hash*/, bool /*staff*/) const {
+    return false;
+  }
+  /// Visits every file that the state refers to. A clean-up removes all others.
+  virtual void for_each_file(const files::HashVisitor& /*visit*/) const {}
+
   /// The machine that does the work, if this one stands for another.
   virtual const ServiceMachine* inner() const { return this; }
+};
+
+/// A service that shows files must also list them, or the build fails.
+template <class S>
+concept RefersToFiles = requires {
+  &S::shows_file;
 };
 
 /// A service that can be made from nothing, or else from a snapshot by `S::read(snapshot)`, a Result<S>.
@@ -92,6 +106,14 @@ class MachineOf : public ServiceMachine {
   Duration batch_gap() const override {
     if constexpr (PatientService<S>) return S::kBatchGap;
     return {};
+  }
+  bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const override {
+    if constexpr (RefersToFiles<S>) return service_ && service_->shows_file(key, hash, staff);
+    return false;
+  }
+  void for_each_file(const files::HashVisitor& visit) const override {
+    if constexpr (RefersToFiles<S>)
+      if (service_) service_->for_each_file(visit);
   }
 
   const S* service() const { return service_ ? &*service_ : nullptr; }

@@ -1,0 +1,307 @@
+#include "client/files/file_client.hpp"
+
+#include <sodium.h>
+
+#include <cerrno>
+#include <filesystem>
+#include <fstream>
+#include <set>
+#include <system_error>
+#include <utility>
+
+#include "client/files/file_link.hpp"
+#include "client/print/output.hpp"
+#include "common/bus/clock.hpp"
+
+namespace gavel::cli {
+namespace {
+
+constexpr std::size_t kPiecesInFlight = 4;
+constexpr int kAttemptsPerFile = 3;
+
+class RunningHash {
+ public:
+  RunningHash() { crypto_hash_sha256_init(&state_); }
+  void add(BytesView bytes) {
+    crypto_hash_sha256_update(&state_, reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size());
+  }
+  files::Hash finish() {
+    files::Hash hash(files::kHashBytes, '\0');
+    crypto_hash_sha256_final(&state_, reinterpret_cast<unsigned char*>(hash.data()));
+    return hash;
+  }
+
+ private:
+  crypto_hash_sha256_state state_{};
+};
+
+/// A file to upload, which may have to be read more than once.
+struct UploadSource {
+  std::string name;
+  std::uint64_t size = 0;
+  std::function<bool(std::uint64_t offset, Bytes& piece)> fill;
+};
+
+UploadSource source_of(BytesView contents) {
+  return {"the file", contents.size(), [contents](std::uint64_t offset, Bytes& piece) {
+            return contents.copy(piece.data(), piece.size(), offset) == piece.size();
+          }};
+}
+
+ClusterResult<UploadSource> open_source(const std::string& path) {
+  std::error_code error;
+  const auto size = std::filesystem::file_size(path, error);
+  auto file = std::make_shared<std::ifstream>();
+  if (!error) file->open(path, std::ios::binary);
+  if (!error && !*file) error.assign(errno, std::generic_category());
+  if (error) return fail(ErrorKind::misused, "cannot read " + harmless(path) + ": " + error.message());
+  return UploadSource{harmless(path), size, [file](std::uint64_t offset, Bytes& piece) {
+                        file->seekg(static_cast<std::streamoff>(offset));
+                        return file->read(piece.data(), static_cast<std::streamsize>(piece.size())).good();
+                      }};
+}
+
+}  // namespace
+
+files::Hash hash_of_file(BytesView contents) {
+  RunningHash hash;
+  hash.add(contents);
+  return hash.finish();
+}
+
+class FileClient::Impl {
+ public:
+  explicit Impl(const Settings& settings) : link(settings) {}
+
+  FileLink link;
+
+  template <class PutPiece, class Finish>
+  FileReply upload(const UploadSource& source) {
+    if (source.size == 0 || source.size > files::kMaxFileBytes)
+      return {{},
+              ClusterError{ErrorKind::misused, "cannot store " + source.name + ": it is " +
+                                                   (source.size == 0 ? "empty" : "larger than 64 MiB")}};
+    return link.at_any_node([&] {
+      FileReply reply = upload_once<PutPiece, Finish>(source);
+      for (int attempt = 1; attempt < kAttemptsPerFile && reply.is(files::Problem::start_again); ++attempt)
+        reply = upload_once<PutPiece, Finish>(source);
+      return reply;
+    });
+  }
+
+  ClusterResult<files::Permit> permit(const files::Owner& owner, const files::Hash& hash) {
+    const auto ask = [&] {
+      FileReply reply = link.ask(files::AskPermit{owner, hash});
+      if (!reply.is(files::Problem::not_found) || link.is_public()) return reply;
+      FileReply as_staff = link.ask(files::AskStaffPermit{owner, hash});
+      return as_staff.error && as_staff.error->kind == ErrorKind::not_allowed ? reply : as_staff;
+    };
+    const FileReply reply = link.at_any_node([&] {
+      FileReply first = ask();
+      // The node may not have applied the command that added the file yet.
+      Slot slot;
+      return first.is(files::Problem::not_found) && !link.catch_up(owner.group, slot).error ? ask() : first;
+    });
+    return reply.as<files::Permit>();
+  }
+
+  /// A query to a group that is gone takes most of a second to fail. This takes one round trip.
+  bool exists(GroupId group) {
+    return !link.ask_any_node(files::AskFilesUsed{group, {}, Bytes(files::kHashBytes, '\xff')})
+                .is(files::Problem::not_found);
+  }
+
+  using ReadPiece = std::function<FileReply(std::uint64_t offset, bool former)>;
+
+  ClusterResult<void> download(const files::Hash& hash, const ReadPiece& read, const Sink& sink) {
+    RunningHash received;
+    bool former = false;
+    for (std::uint64_t offset = 0;;) {
+      FileReply reply = read(offset, former);
+      // During a move, the file is in one store or the other. The move may also end between two requests.
+      for (int tries = 0; tries < 2 && reply.is(files::Problem::not_found); ++tries) {
+        former = !former;
+        reply = read(offset, former);
+      }
+      const auto piece = reply.as<files::FilePiece>();
+      if (!piece) return fail(piece.error());
+      if (piece->bytes.empty() || piece->size > files::kMaxFileBytes) break;
+      if (!sink(piece->bytes, piece->size)) return fail(ErrorKind::interrupted, "the download was cancelled");
+      received.add(piece->bytes);
+      offset += piece->bytes.size();
+      if (offset >= piece->size) break;
+    }
+    if (received.finish() == hash) return {};
+    return fail(ErrorKind::internal, "file " + files::to_hex(hash) +
+                                         " is corrupt in the file store; upload it again, or restore it from a backup");
+  }
+
+ private:
+  template <class PutPiece, class Finish>
+  FileReply upload_once(const UploadSource& source) {
+    const Bytes id = bus::random_bytes(files::kUploadIdBytes);
+    RunningHash hash;
+    for (std::uint64_t offset = 0; offset < source.size;) {
+      // The first piece travels alone, because it shows whether this node can use the store.
+      const std::size_t count = offset == 0 ? 1 : kPiecesInFlight;
+      std::vector<Bytes> requests;
+      while (requests.size() < count && offset < source.size) {
+        PutPiece put{
+            {id, offset, Bytes(std::min<std::uint64_t>(files::kUploadPieceBytes, source.size - offset), '\0')}};
+        if (!source.fill(offset, put.piece.bytes))
+          return {{}, ClusterError{ErrorKind::internal, "cannot read " + source.name + " to its end"}};
+        hash.add(put.piece.bytes);
+        offset += put.piece.bytes.size();
+        requests.push_back(wire::encode_as<files::Request>(put));
+      }
+      if (FileReply reply = link.ask_all(std::move(requests)); reply.error) return reply;
+    }
+    return link.ask(Finish{{id, source.size, hash.finish()}});
+  }
+};
+
+FileClient::FileClient(const Settings& settings) : impl_(std::make_unique<Impl>(settings)) {}
+FileClient::~FileClient() = default;
+
+void FileClient::act_for(std::optional<wire::Visitor> visitor) { impl_->link.act_for(std::move(visitor)); }
+
+namespace {
+
+ClusterResult<files::Receipt> receipt_in(const FileReply& reply) {
+  const auto stored = reply.as<files::Stored>();
+  if (!stored) return fail(stored.error());
+  return stored->receipt;
+}
+
+ClusterResult<void> success_of(const FileReply& reply) {
+  if (reply.error) return fail(*reply.error);
+  return {};
+}
+
+}  // namespace
+
+ClusterResult<files::Receipt> FileClient::put_file(const std::string& path) {
+  const auto source = open_source(path);
+  if (!source) return fail(source.error());
+  return receipt_in(impl_->upload<files::PutPiece, files::FinishPut>(*source));
+}
+
+ClusterResult<files::Receipt> FileClient::put(BytesView contents) {
+  return receipt_in(impl_->upload<files::PutPiece, files::FinishPut>(source_of(contents)));
+}
+
+ClusterResult<void> FileClient::restore_file(const std::string& path) {
+  const auto source = open_source(path);
+  if (!source) return fail(source.error());
+  return success_of(impl_->upload<files::RestoreFilePiece, files::FinishRestore>(*source));
+}
+
+ClusterResult<void> FileClient::restore(BytesView contents) {
+  return success_of(impl_->upload<files::RestoreFilePiece, files::FinishRestore>(source_of(contents)));
+}
+
+ClusterResult<void> FileClient::may_get(const files::Owner& owner, const files::Hash& hash) {
+  if (const auto permit = impl_->permit(owner, hash); !permit) return fail(permit.error());
+  return {};
+}
+
+ClusterResult<void> FileClient::get(const files::Owner& owner, const files::Hash& hash, const Sink& sink) {
+  auto permit = impl_->permit(owner, hash);
+  if (!permit) return fail(permit.error());
+  const auto read = [&](std::uint64_t offset, bool former) -> FileReply {
+    FileReply reply = impl_->link.ask_any_node(files::ReadFile{*permit, offset, former});
+    if (!reply.is(files::Problem::start_again)) return reply;
+    permit = impl_->permit(owner, hash);
+    if (!permit) return {{}, permit.error()};
+    return impl_->link.ask_any_node(files::ReadFile{*permit, offset, former});
+  };
+  return impl_->download(hash, read, sink);
+}
+
+ClusterResult<Bytes> FileClient::get(const files::Owner& owner, const files::Hash& hash) {
+  Bytes contents;
+  const auto got = get(owner, hash, [&](BytesView piece, std::uint64_t /*size*/) {
+    contents += piece;
+    return true;
+  });
+  if (!got) return fail(got.error());
+  return contents;
+}
+
+ClusterResult<void> FileClient::get_any(const files::Hash& hash, const Sink& sink, Store first) {
+  const auto read = [&](std::uint64_t offset, bool other) {
+    return impl_->link.ask_any_node(files::ExportFile{hash, offset, other != (first == Store::former)});
+  };
+  return impl_->download(hash, read, sink);
+}
+
+ClusterResult<std::vector<files::Entry>> FileClient::list(Store store) {
+  std::vector<files::Entry> all;
+  for (;;) {
+    const FileReply reply =
+        impl_->link.ask_any_node(files::ListFiles{all.empty() ? Bytes() : all.back().hash, store == Store::former});
+    if (all.empty() && (reply.is(files::Problem::not_found) || impl_->link.is_cluster_too_old())) return all;
+    const auto page = reply.as<files::FileList>();
+    if (!page) return fail(page.error());
+    all.insert(all.end(), page->entries.begin(), page->entries.end());
+    if (!page->more || page->entries.empty()) return all;
+  }
+}
+
+ClusterResult<std::vector<files::Hash>> FileClient::used_by(GroupId group) {
+  std::vector<files::Hash> all;
+  for (;;) {
+    const FileReply reply = impl_->link.at_any_node([&] {
+      Slot slot;
+      if (FileReply caught_up = impl_->link.catch_up(group, slot); caught_up.error) return caught_up;
+      return impl_->link.ask(files::AskFilesUsed{group, slot, all.empty() ? Bytes() : all.back()});
+    });
+    if (impl_->link.is_cluster_too_old()) return all;
+    const auto page = reply.as<files::FilesUsed>();
+    if (!page) return fail(page.error());
+    all.insert(all.end(), page->hashes.begin(), page->hashes.end());
+    if (!page->more || page->hashes.empty()) return all;
+  }
+}
+
+ClusterResult<std::vector<files::Hash>> FileClient::used() {
+  const FileReply reply = impl_->link.at_any_node([&] {
+    Slot slot;
+    if (FileReply caught_up = impl_->link.catch_up(kDirectoryGroup, slot); caught_up.error) return caught_up;
+    return impl_->link.ask(files::AskFileOwners{slot});
+  });
+  if (impl_->link.is_cluster_too_old()) return std::vector<files::Hash>();
+  const auto owners = reply.as<files::FileOwners>();
+  if (!owners) return fail(owners.error());
+  std::set<files::Hash> all;
+  for (const GroupId group : owners->groups) {
+    const auto hashes = used_by(group);
+    if (!hashes) return fail(hashes.error());
+    all.insert(hashes->begin(), hashes->end());
+  }
+  for (const GroupId group : owners->archived) {
+    if (!impl_->exists(group)) continue;
+    const auto hashes = used_by(group);
+    if (hashes)
+      all.insert(hashes->begin(), hashes->end());
+    else if (hashes.error().kind != ErrorKind::not_found)
+      return fail(hashes.error());
+  }
+  return std::vector<files::Hash>(all.begin(), all.end());
+}
+
+ClusterResult<bool> FileClient::remove(const files::Entry& entry) {
+  const auto done = impl_->link.ask_any_node(files::RemoveFile{entry.hash, entry.written}).as<files::Done>();
+  if (!done) return fail(done.error());
+  return done->changed;
+}
+
+ClusterResult<void> FileClient::close_former() {
+  return success_of(impl_->link.at_any_node([&] {
+    Slot slot;
+    if (FileReply caught_up = impl_->link.catch_up(kDirectoryGroup, slot); caught_up.error) return caught_up;
+    return impl_->link.ask(files::CloseFormerStore{});
+  }));
+}
+
+}  // namespace gavel::cli

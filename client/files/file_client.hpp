@@ -1,0 +1,71 @@
+// Puts, gets and lists the files of the cluster's file store, through a node that can reach the store. Every function
+// blocks, and holds at most a few pieces of a file in memory. Use one FileClient for each thread.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client/print/cluster_error.hpp"
+#include "client/print/settings.hpp"
+#include "common/wire/client_messages.hpp"
+#include "common/wire/file_messages.hpp"
+
+namespace gavel::cli {
+
+/// The name that the store gives to a file with these contents.
+files::Hash hash_of_file(BytesView contents);
+
+class FileClient {
+ public:
+  /// Receives a file's pieces in order, with the size of the whole. Returning false cancels the download. The hash is
+  /// verified after the last piece, so discard what you received if the download fails.
+  using Sink = std::function<bool(BytesView piece, std::uint64_t size)>;
+  /// While the files move, the cluster has two stores.
+  enum class Store : bool { current, former };
+
+  /// Connects on first use.
+  explicit FileClient(const Settings& settings);
+  ~FileClient();
+  FileClient(const FileClient&) = delete;
+  FileClient& operator=(const FileClient&) = delete;
+
+  /// A web server makes the following requests for this visitor. Nothing: for the public.
+  void act_for(std::optional<wire::Visitor> visitor);
+
+  /// Returns once the file is durable. Requires the role seller or house where accounts are required.
+  ClusterResult<files::Receipt> put_file(const std::string& path);
+  ClusterResult<files::Receipt> put(BytesView contents);
+
+  /// Succeeds if `owner` refers to the file and the caller may see it. Otherwise the error is `not_found`. It does not
+  /// use the store, so a cache can call it before it serves a file.
+  ClusterResult<void> may_get(const files::Owner& owner, const files::Hash& hash);
+  ClusterResult<void> get(const files::Owner& owner, const files::Hash& hash, const Sink& sink);
+  ClusterResult<Bytes> get(const files::Owner& owner, const files::Hash& hash);
+
+  // The rest is for operators.
+
+  /// Gets any file, from either store.
+  ClusterResult<void> get_any(const files::Hash& hash, const Sink& sink, Store first = Store::current);
+  /// As put(), and needs no login.
+  ClusterResult<void> restore(BytesView contents);
+  ClusterResult<void> restore_file(const std::string& path);
+  /// Every stored file, ordered by hash. Empty if the cluster has no store yet, or runs release 1.0.0.
+  ClusterResult<std::vector<files::Entry>> list(Store store = Store::current);
+  /// The files that a group refers to, ascending. It reflects every command that was acknowledged before the call.
+  ClusterResult<std::vector<files::Hash>> used_by(GroupId group);
+  /// The files that any group refers to, ascending. It fails if one of them is unavailable.
+  ClusterResult<std::vector<files::Hash>> used();
+  /// Removes a file unless it was written again after it was listed. Returns whether it did.
+  ClusterResult<bool> remove(const files::Entry& entry);
+  /// Makes the former store refuse further uploads.
+  ClusterResult<void> close_former();
+
+ private:
+  class Impl;
+  std::unique_ptr<Impl> impl_;
+};
+
+}  // namespace gavel::cli

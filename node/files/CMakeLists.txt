@@ -1,0 +1,9 @@
+# The file store: a directory or an S3 bucket, and the threads that work on it.
+find_package(CURL 7.75 REQUIRED)
+find_package(OpenSSL REQUIRED)
+find_package(Threads REQUIRED)
+
+gavel_library(gavel_file_store .)
+target_link_libraries(gavel_file_store PUBLIC gavel_wire PRIVATE gavel_bus gavel_store CURL::libcurl OpenSSL::Crypto pugixml
+                                                               Threads::Threads)
+gavel_quickest_to_build(gavel_file_store)

@@ -1,0 +1,165 @@
+#include "node/files/file_service.hpp"
+
+#include <sys/eventfd.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <condition_variable>
+#include <deque>
+#include <mutex>
+#include <thread>
+#include <utility>
+
+#include "common/base/check.hpp"
+#include "common/bus/clock.hpp"
+#include "common/wire/client_messages.hpp"
+#include "node/files/task_runner.hpp"
+
+namespace gavel::files {
+namespace {
+
+constexpr std::size_t kWorkerThreads = 4;
+constexpr int kWorkerNiceness = 5;
+constexpr Duration kDirectoryCheckInterval = 2s;
+constexpr Duration kS3CheckInterval = 5s;
+constexpr Duration kCheckTimeout = 15s;
+constexpr Duration kStopTimeout = 1500ms;
+
+}  // namespace
+
+/// A thread that hangs keeps this alive after the service is gone.
+struct FileService::Shared {
+  explicit Shared(NodePaths node_paths) : paths(std::move(node_paths)), uploads(paths.data_directory) {
+    GAVEL_CHECK(event >= 0, "an eventfd can be created");
+  }
+  ~Shared() { ::close(event); }
+
+  void work() {
+    const auto thread = static_cast<id_t>(::gettid());
+    ::setpriority(PRIO_PROCESS, thread, ::getpriority(PRIO_PROCESS, thread) + kWorkerNiceness);
+    TaskRunner runner(paths, uploads, stop);
+    std::unique_lock lock(mutex);
+    for (;;) {
+      changed.wait(lock, [this] { return stop || to_check || !tasks.empty(); });
+      if (stop) return;
+      ++busy;
+      if (const auto location = std::exchange(to_check, std::nullopt)) {
+        lock.unlock();
+        uploads.drop_idle(bus::steady_now());
+        auto result = runner.check(*location);
+        lock.lock();
+        checked.emplace(*location, std::move(result));
+      } else {
+        const host::FileTask task = std::move(tasks.front());
+        tasks.pop_front();
+        lock.unlock();
+        Bytes response = runner.run(task);
+        lock.lock();
+        results.push_back({task.id, std::move(response)});
+        ::eventfd_write(event, 1);
+      }
+      --busy;
+      if (stop) changed.notify_all();
+    }
+  }
+
+  const NodePaths paths;
+  Uploads uploads;
+  const int event = ::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+  std::atomic<bool> stop = false;
+
+  std::mutex mutex;  ///< Guards the rest, and is never held during I/O on the store.
+  std::condition_variable changed;
+  std::size_t busy = 0;
+  std::deque<host::FileTask> tasks;
+  std::vector<host::FileResult> results;
+  std::optional<Location> to_check;
+  std::optional<std::pair<Location, Result<void>>> checked;
+};
+
+struct FileService::Threads {
+  std::vector<std::thread> all;
+};
+
+FileService::FileService(std::string data_directory, std::string s3_credentials)
+    : shared_(std::make_shared<Shared>(NodePaths{std::move(data_directory), std::move(s3_credentials)})),
+      threads_(std::make_unique<Threads>()) {}
+
+FileService::~FileService() {
+  std::unique_lock lock(shared_->mutex);
+  shared_->stop = true;
+  shared_->changed.notify_all();
+  const bool idle = shared_->changed.wait_for(lock, kStopTimeout, [this] { return shared_->busy == 0; });
+  lock.unlock();
+  for (std::thread& thread : threads_->all) idle ? thread.join() : thread.detach();
+}
+
+/// Called with the lock held, after work was added.
+void FileService::start_thread() {
+  const std::size_t wanted = shared_->busy + shared_->tasks.size() + (shared_->to_check ? 1 : 0);
+  if (threads_->all.size() < std::min(wanted, kWorkerThreads))
+    threads_->all.emplace_back([shared = shared_] { shared->work(); });
+  shared_->changed.notify_one();
+}
+
+void FileService::give(host::FileTask task) {
+  const std::lock_guard lock(shared_->mutex);
+  shared_->tasks.push_back(std::move(task));
+  start_thread();
+}
+
+int FileService::fd() const { return shared_->event; }
+
+std::vector<host::FileResult> FileService::take() {
+  eventfd_t count = 0;
+  ::eventfd_read(shared_->event, &count);
+  const std::lock_guard lock(shared_->mutex);
+  return std::exchange(shared_->results, {});
+}
+
+std::optional<std::string> FileService::watch(TimePoint now, const Setting& setting) {
+  if (!setting.current) return {};
+  const Location& location = *setting.current;
+  const bool had_problem = !problem_.empty();
+  if (watched_ != location) {
+    watched_ = location;
+    check_began_ = kLongAgo;
+    checking_ = was_readable_ = false;
+    readable_.reset();
+    problem_.clear();
+  }
+  const std::lock_guard lock(shared_->mutex);
+  std::optional<Result<void>> result;
+  if (auto checked = std::exchange(shared_->checked, std::nullopt); checked && checked->first == location) {
+    checking_ = false;
+    result = std::move(checked->second);
+  } else if (checking_ && now > check_began_ + kCheckTimeout) {
+    result = fail(ErrorCode::io, location.address + " has not responded for 15 s");
+  }
+  if (result) {
+    readable_ = result->has_value();
+    was_readable_ = was_readable_ || result->has_value();
+    // A node on another machine is not expected to find a directory.
+    const bool is_fine =
+        *result || (!location.is_s3() && !was_readable_ && result->error().code == ErrorCode::not_found);
+    problem_ = is_fine ? ""
+                       : "cannot read the file store: " + result->error().message +
+                             ". Bids are not affected. Run: gavel files status";
+  }
+  if (!checking_ && now >= check_began_ + (location.is_s3() ? kS3CheckInterval : kDirectoryCheckInterval)) {
+    checking_ = true;
+    check_began_ = now;
+    shared_->to_check = location;
+    start_thread();
+  }
+  if (had_problem == !problem_.empty()) return {};
+  return had_problem ? "the problem with the file store has ended" : problem_;
+}
+
+void FileService::add_counters(std::vector<wire::Counter>& counters) const {
+  if (!watched_ || !readable_) return;
+  counters.push_back({std::string(kReadableCounter), *readable_ ? 1U : 0U});
+  counters.push_back({std::string(kDirectoryCounter), watched_->is_s3() ? 0U : 1U});
+}
+
+}  // namespace gavel::files

@@ -1,0 +1,286 @@
+#include "node/files/s3_backend.hpp"
+
+#include <curl/curl.h>
+#include <openssl/evp.h>
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <cstdio>
+#include <cstdlib>
+#include <ctime>
+#include <map>
+#include <pugixml.hpp>
+#include <sstream>
+#include <utility>
+
+#include "common/base/check.hpp"
+#include "common/store/file.hpp"
+
+namespace gavel::files {
+namespace {
+
+constexpr long kConnectSeconds = 5;
+constexpr long kStalledSeconds = 30;
+constexpr long kUploadSeconds = 300;
+/// Far below the time for which uploads respect the marker of a removal.
+constexpr long kRequestSeconds = 30;
+constexpr std::size_t kMaxResponseBytes = 4U << 20U;
+
+std::string trimmed(const std::string& text) {
+  const auto first = text.find_first_not_of(" \t\r\n\"");
+  return first == std::string::npos ? "" : text.substr(first, text.find_last_not_of(" \t\r\n\"") - first + 1);
+}
+
+std::string upper_case(std::string text) {
+  for (char& letter : text) letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
+  return text;
+}
+
+/// libcurl signs the URL as it is written, so a query must already be in the canonical form.
+std::string query_value(const std::string& text) {
+  std::string out;
+  for (const char letter : text) {
+    const bool plain = std::isalnum(static_cast<unsigned char>(letter)) != 0 ||
+                       std::string_view("-._~").find(letter) != std::string_view::npos;
+    out += plain ? std::string(1, letter) : "%" + upper_case(to_hex(Bytes(1, letter)));
+  }
+  return out;
+}
+
+std::string base64_of_md5(const Bytes& md5) {
+  std::array<unsigned char, 32> text{};
+  EVP_EncodeBlock(text.data(), reinterpret_cast<const unsigned char*>(md5.data()), static_cast<int>(md5.size()));
+  return reinterpret_cast<const char*>(text.data());
+}
+
+/// Parses "2026-12-01T10:00:00.000Z" to the second.
+std::optional<WallTime> parse_timestamp(const char* text) {
+  std::tm parts{};
+  if (::strptime(text, "%Y-%m-%dT%H:%M:%S", &parts) == nullptr) return {};
+  return WallTime{::timegm(&parts) * 1'000'000};
+}
+
+struct Exchange {
+  const std::atomic<bool>* stop = nullptr;
+  const Contents* upload = nullptr;
+  std::uint64_t sent = 0;
+  long status = 0;
+  Bytes body = {};
+  std::map<std::string, std::string> headers = {};  ///< Names in upper case.
+};
+
+std::size_t on_s3_body(char* data, std::size_t /*one*/, std::size_t size, void* context) {
+  Bytes& body = static_cast<Exchange*>(context)->body;
+  if (body.size() + size > kMaxResponseBytes) return 0;
+  body.append(data, size);
+  return size;
+}
+
+std::size_t on_s3_header(char* data, std::size_t /*one*/, std::size_t size, void* context) {
+  const std::string line(data, size);
+  if (const auto colon = line.find(':'); colon != std::string::npos)
+    static_cast<Exchange*>(context)->headers[upper_case(line.substr(0, colon))] = trimmed(line.substr(colon + 1));
+  return size;
+}
+
+std::size_t on_s3_upload(char* data, std::size_t /*one*/, std::size_t room, void* context) {
+  auto& exchange = *static_cast<Exchange*>(context);
+  const auto length = std::min<std::uint64_t>(room, exchange.upload->size - exchange.sent);
+  const auto piece = exchange.upload->read(exchange.sent, length);
+  if (!piece) return CURL_READFUNC_ABORT;
+  exchange.sent += piece->size();
+  return piece->copy(data, piece->size());
+}
+
+/// libcurl rewinds an upload when it finds that a reused connection was closed.
+int on_s3_seek(void* context, curl_off_t offset, int /*origin*/) {
+  static_cast<Exchange*>(context)->sent = static_cast<std::uint64_t>(offset);
+  return CURL_SEEKFUNC_OK;
+}
+
+int on_s3_progress(void* context, curl_off_t /*a*/, curl_off_t /*b*/, curl_off_t /*c*/, curl_off_t /*d*/) {
+  return *static_cast<Exchange*>(context)->stop ? 1 : 0;
+}
+
+class S3Backend final : public Backend {
+ public:
+  S3Backend(const Location& location, std::string credentials_file, const std::atomic<bool>& stop)
+      : region_(location.region), credentials_file_(std::move(credentials_file)), stop_(stop) {
+    static const CURLcode kInitialized = curl_global_init(CURL_GLOBAL_DEFAULT);
+    curl_.reset(curl_easy_init());
+    GAVEL_CHECK(kInitialized == CURLE_OK && curl_, "libcurl can be initialized");
+    const std::string& url = location.address;
+    const auto after_bucket = url.find('/', url.find('/', url.find("//") + 2) + 1);
+    bucket_ = url.substr(0, after_bucket);
+    if (after_bucket != std::string::npos) prefix_ = url.substr(after_bucket + 1) + "/";
+  }
+
+  Result<void> create() override {
+    const auto listed = list("", "", 1);
+    if (listed) return {};
+    if (listed.error().code != ErrorCode::not_found) return failed(listed.error());
+    const Bytes region = region_ == kDefaultRegion ? ""
+                                                   : "<CreateBucketConfiguration><LocationConstraint>" + region_ +
+                                                         "</LocationConstraint></CreateBucketConfiguration>";
+    const Contents body = Contents::of(region);
+    if (auto made = request("PUT", bucket_, &body); !made) return failed(made.error());
+    return {};
+  }
+
+  Result<void> write(const std::string& key, const Contents& contents) override {
+    if (auto written = request("PUT", url_of(key), &contents); !written) return failed(written.error());
+    return {};
+  }
+
+  Result<FilePiece> read(const std::string& key, std::uint64_t offset, std::size_t length) override {
+    auto got = request("GET", url_of(key), nullptr, std::to_string(offset) + "-" + std::to_string(offset + length - 1));
+    if (!got) return failed(got.error());
+    if (got->status != 206)  // The service ignored the range.
+      return FilePiece{got->body.size(), got->body.substr(std::min<std::uint64_t>(offset, got->body.size()), length)};
+    const std::string& range = got->headers["CONTENT-RANGE"];
+    const std::uint64_t size = std::strtoull(range.c_str() + (range.find('/') + 1), nullptr, 10);
+    if (got->body.size() > length || size < offset + got->body.size()) return not_s3("a wrong range of bytes");
+    return FilePiece{size, std::move(got->body)};
+  }
+
+  Result<Listing> list(const std::string& prefix, const std::string& after, std::size_t limit) override {
+    // The parameters are in alphabetical order, as the signature requires.
+    std::string url = bucket_ + "?list-type=2&max-keys=" + std::to_string(limit);
+    if (!prefix_.empty() || !prefix.empty()) url += "&prefix=" + query_value(prefix_ + prefix);
+    if (!after.empty()) url += "&start-after=" + query_value(prefix_ + after);
+    auto got = request("GET", url);
+    if (!got) return failed(got.error());
+    pugi::xml_document document;
+    const bool parsed = document.load_buffer(got->body.data(), got->body.size());
+    const auto result = document.child("ListBucketResult");
+    const auto now = curl_getdate(got->headers["DATE"].c_str(), nullptr);
+    if (!parsed || !result || now < 0) return not_s3("something other than a dated list of objects");
+    Listing listing{{}, result.child("IsTruncated").text().as_bool(), {now * 1'000'000}};
+    for (const auto& object : result.children("Contents")) {
+      const std::string key = object.child_value("Key");
+      const auto written = parse_timestamp(object.child_value("LastModified"));
+      if (!written || !key.starts_with(prefix_ + prefix)) return not_s3("an invalid list of objects");
+      listing.objects.push_back({key.substr(prefix_.size()), object.child("Size").text().as_ullong(), *written});
+    }
+    return listing;
+  }
+
+  Result<void> remove(const std::string& key) override {
+    const auto removed = request("DELETE", url_of(key));
+    if (!removed && removed.error().code != ErrorCode::not_found) return failed(removed.error());
+    return {};
+  }
+
+ private:
+  std::string url_of(const std::string& key) const { return bucket_ + "/" + prefix_ + key; }
+
+  tl::unexpected<Error> not_s3(const std::string& what) const {
+    return fail(ErrorCode::io, bucket_ + " responded with " + what + "; check that it is the URL of an S3 bucket");
+  }
+
+  /// Repeats a request once after a server error, as S3 asks its clients to.
+  Result<Exchange> request(const char* method, const std::string& url, const Contents* upload = nullptr,
+                           const std::string& range = {}) {
+    auto done = perform(method, url, upload, range);
+    if (done && done->status >= 500) done = perform(method, url, upload, range);
+    if (!done || done->status / 100 == 2) return done;
+    pugi::xml_document document;
+    document.load_buffer(done->body.data(), done->body.size());
+    // Only the code is shown. The rest of an error can repeat the access key and the signed request.
+    std::string code = std::string(document.child("Error").child_value("Code")).substr(0, 64);
+    std::erase_if(code, [](char letter) { return std::isalnum(static_cast<unsigned char>(letter)) == 0; });
+    const bool denied = done->status == 401 || done->status == 403;
+    return fail(done->status == 404 ? ErrorCode::not_found : ErrorCode::io,
+                bucket_ + " responded with HTTP " + std::to_string(done->status) + (code.empty() ? "" : " " + code) +
+                    (denied ? "; check the node's S3 credentials, the region and the machine's clock" : ""));
+  }
+
+  Result<Exchange> perform(const char* method, const std::string& url, const Contents* upload,
+                           const std::string& range) {
+    const auto credentials = read_s3_credentials(credentials_file_);
+    if (!credentials) return failed(credentials.error());
+    std::unique_ptr<curl_slist, decltype(&curl_slist_free_all)> headers(nullptr, curl_slist_free_all);
+    const auto add = [&](const std::string& line) {
+      headers.reset(curl_slist_append(headers.release(), line.c_str()));
+    };
+    // AWS requires the SHA-256, which libcurl omits. Some services check only the MD5.
+    add("x-amz-content-sha256: " + to_hex(upload ? upload->sha256 : Contents::of("").sha256));
+    if (upload) add("Content-MD5: " + base64_of_md5(upload->md5));
+    if (!credentials->session_token.empty()) add("x-amz-security-token: " + credentials->session_token);
+
+    Exchange exchange{&stop_, upload};
+    CURL* curl = curl_.get();
+    curl_easy_reset(curl);
+    curl_easy_setopt(curl, CURLOPT_URL, url.c_str());
+    curl_easy_setopt(curl, CURLOPT_CUSTOMREQUEST, method);
+    curl_easy_setopt(curl, CURLOPT_AWS_SIGV4, ("aws:amz:" + region_ + ":s3").c_str());
+    curl_easy_setopt(curl, CURLOPT_USERNAME, credentials->access_key.c_str());
+    curl_easy_setopt(curl, CURLOPT_PASSWORD, credentials->secret_key.c_str());
+    curl_easy_setopt(curl, CURLOPT_HTTPHEADER, headers.get());
+    curl_easy_setopt(curl, CURLOPT_NOSIGNAL, 1L);
+    curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT, kConnectSeconds);
+    curl_easy_setopt(curl, CURLOPT_LOW_SPEED_LIMIT, 1L);
+    curl_easy_setopt(curl, CURLOPT_LOW_SPEED_TIME, kStalledSeconds);
+    curl_easy_setopt(curl, CURLOPT_TIMEOUT, upload ? kUploadSeconds : kRequestSeconds);
+    curl_easy_setopt(curl, CURLOPT_WRITEFUNCTION, on_s3_body);
+    curl_easy_setopt(curl, CURLOPT_WRITEDATA, &exchange);
+    curl_easy_setopt(curl, CURLOPT_HEADERFUNCTION, on_s3_header);
+    curl_easy_setopt(curl, CURLOPT_HEADERDATA, &exchange);
+    curl_easy_setopt(curl, CURLOPT_XFERINFOFUNCTION, on_s3_progress);
+    curl_easy_setopt(curl, CURLOPT_XFERINFODATA, &exchange);
+    curl_easy_setopt(curl, CURLOPT_NOPROGRESS, 0L);
+    if (const char* authorities = std::getenv("AWS_CA_BUNDLE")) curl_easy_setopt(curl, CURLOPT_CAINFO, authorities);
+    if (!range.empty()) curl_easy_setopt(curl, CURLOPT_RANGE, range.c_str());
+    if (upload) {
+      curl_easy_setopt(curl, CURLOPT_UPLOAD, 1L);
+      curl_easy_setopt(curl, CURLOPT_INFILESIZE_LARGE, static_cast<curl_off_t>(upload->size));
+      curl_easy_setopt(curl, CURLOPT_READFUNCTION, on_s3_upload);
+      curl_easy_setopt(curl, CURLOPT_READDATA, &exchange);
+      curl_easy_setopt(curl, CURLOPT_SEEKFUNCTION, on_s3_seek);
+      curl_easy_setopt(curl, CURLOPT_SEEKDATA, &exchange);
+    }
+    const CURLcode code = curl_easy_perform(curl);
+    curl_easy_getinfo(curl, CURLINFO_RESPONSE_CODE, &exchange.status);
+    curl_easy_reset(curl);  // The options point to local variables.
+    if (code != CURLE_OK) return fail(ErrorCode::io, "cannot reach " + bucket_ + ": " + curl_easy_strerror(code));
+    return exchange;
+  }
+
+  std::string bucket_;  ///< Its URL.
+  std::string prefix_;  ///< Empty, or ends with a slash.
+  std::string region_;
+  std::string credentials_file_;
+  const std::atomic<bool>& stop_;
+  std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl_{nullptr, curl_easy_cleanup};
+};
+
+}  // namespace
+
+Result<S3Credentials> read_s3_credentials(const std::string& file) {
+  std::map<std::string, std::string> values;
+  if (!file.empty()) {
+    const auto text = store::File::open_to_read(file).and_then([](const auto& one) { return one.read(0, 16384); });
+    if (!text) return fail(ErrorCode::io, "cannot read the S3 credentials: " + text.error().message);
+    std::istringstream lines(*text);
+    for (std::string line; std::getline(lines, line);)
+      if (const auto equals = line.find('='); equals != std::string::npos)
+        values.emplace(upper_case(trimmed(line.substr(0, equals))), trimmed(line.substr(equals + 1)));
+  }
+  const auto value = [&](const char* name) -> std::string {
+    if (!file.empty()) return values[name];
+    const char* variable = std::getenv(name);
+    return variable ? variable : "";
+  };
+  S3Credentials found{value("AWS_ACCESS_KEY_ID"), value("AWS_SECRET_ACCESS_KEY"), value("AWS_SESSION_TOKEN")};
+  if (!found.access_key.empty() && !found.secret_key.empty()) return found;
+  return fail(ErrorCode::io, file.empty() ? "this node has no S3 credentials; start it with --s3-credentials FILE"
+                                          : file + " must set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+}
+
+std::unique_ptr<Backend> s3_backend(const Location& location, std::string credentials_file,
+                                    const std::atomic<bool>& stop) {
+  return std::make_unique<S3Backend>(location, std::move(credentials_file), stop);
+}
+
+}  // namespace gavel::files

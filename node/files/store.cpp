@@ -1,0 +1,130 @@
+#include "node/files/store.hpp"
+
+#include <sstream>
+
+#include "common/base/print.hpp"
+#include "common/bus/clock.hpp"
+
+namespace gavel::files {
+namespace {
+
+constexpr const char* kLabelKey = "gavel-store";
+constexpr const char* kLabelFormat = "gavel-store-1";
+
+std::string random_name() { return to_hex(bus::random_bytes(kUploadIdBytes)); }
+std::string marker_prefix(const Hash& hash) { return "removing/" + to_hex(hash); }
+
+}  // namespace
+
+Result<Store::Label> Store::read_label() {
+  const auto text = backend_.read(kLabelKey, 0, 1024);
+  if (!text) return failed(text.error());
+  Label label;
+  std::string format;
+  std::string state;
+  std::istringstream(text->bytes) >> format >> label.id >> label.cluster >> state;
+  label.open = state == "open";
+  if (format == kLabelFormat && (label.open || state == "closed")) return label;
+  return fail(ErrorCode::corrupt, location_.address + "/" + kLabelKey +
+                                      " is corrupt; to replace it, run gavel files use --take-over " +
+                                      location_.address);
+}
+
+Result<Store::Label> Store::own_label() {
+  auto label = read_label();
+  if (!label && label.error().code == ErrorCode::not_found)
+    return fail(ErrorCode::not_found, "this node finds no file store at " + location_.address);
+  if (label && label->id != location_.id)
+    return fail(ErrorCode::not_found, "this node finds another file store at " + location_.address);
+  return label;
+}
+
+Result<void> Store::write_label(const Label& label) {
+  const Bytes text =
+      std::string(kLabelFormat) + " " + label.id + " " + label.cluster + (label.open ? " open\n" : " closed\n");
+  return backend_.write(kLabelKey, Contents::of(text));
+}
+
+Result<Location> Store::prepare(ClusterId cluster, bool take_over) {
+  if (auto created = backend_.create(); !created) return failed(created.error());
+  const auto found = read_label();
+  if (!found && found.error().code != ErrorCode::not_found && !(take_over && found.error().code == ErrorCode::corrupt))
+    return failed(found.error());
+  const bool is_own = found && found->cluster == hex(cluster.value);
+  if (found && !is_own && !take_over)
+    return fail(location_.address +
+                " is the file store of another cluster, and each cluster's clean-up would remove the other's files. "
+                "Choose another location, or add --take-over if that cluster is gone");
+  location_.id = is_own ? found->id : random_name();
+  if (auto written = write_label({location_.id, hex(cluster.value), true}); !written) return failed(written.error());
+  if (const auto listed = list({}); !listed) return failed(listed.error());
+  return location_;
+}
+
+Result<void> Store::check() {
+  return own_label().map([](const Label& /*label*/) {});
+}
+
+Result<void> Store::close() {
+  return own_label().and_then([this](const Label& label) { return write_label({label.id, label.cluster, false}); });
+}
+
+Result<bool> Store::put(const Contents& contents) {
+  const std::string key = key_of(contents.sha256);
+  if (auto written = backend_.write(key, contents); !written) return failed(written.error());
+
+  const auto markers = backend_.list(marker_prefix(contents.sha256), "", kListPage);
+  if (!markers) return failed(markers.error());
+  for (const Object& marker : markers->objects) {
+    if (markers->now - marker.written < kMarkerLifetime) return false;
+    if (auto removed = backend_.remove(marker.key); !removed) return failed(removed.error());
+  }
+  const auto stored = backend_.list(key, "", 1);
+  if (!stored) return failed(stored.error());
+
+  // A move closes the store before it lists the files. If the store is still open, that list will include this file.
+  const auto label = own_label();
+  if (!label) return failed(label.error());
+  if (!label->open) return fail(ErrorCode::not_found, "the files have moved away from " + location_.address);
+  return !stored->objects.empty() && stored->objects.front().size == contents.size;
+}
+
+Result<FilePiece> Store::read(const Hash& hash, std::uint64_t offset) {
+  return backend_.read(key_of(hash), offset, kReadPieceBytes);
+}
+
+Result<FileList> Store::list(const Hash& after) {
+  FileList page{{}, true};
+  // Other objects are skipped, and a whole page may consist of them.
+  for (std::string from = after.empty() ? "" : key_of(after); page.more && page.entries.empty();) {
+    const auto listing = backend_.list("files/", from, kListPage);
+    if (!listing) return failed(listing.error());
+    page.more = listing->more;
+    if (page.more && (listing->objects.empty() || listing->objects.back().key <= from))
+      return fail(ErrorCode::io, "cannot list " + location_.address + ": the service returned an incomplete list");
+    for (const Object& object : listing->objects) {
+      from = object.key;
+      const auto hash = hash_from_hex(object.key.substr(object.key.rfind('/') + 1));
+      if (hash && key_of(*hash) == object.key)
+        page.entries.push_back({*hash, object.size, object.written, listing->now - object.written});
+    }
+  }
+  return page;
+}
+
+Result<bool> Store::remove(const Hash& hash, WallTime written) {
+  const std::string marker = marker_prefix(hash) + "-" + random_name();
+  const TimePoint began = bus::steady_now();
+  if (auto marked = backend_.write(marker, Contents::of("removing\n")); !marked) return failed(marked.error());
+  const auto found = backend_.list(key_of(hash), "", 1);
+  const bool remove = found && !found->objects.empty() && found->objects.front().written == written &&
+                      found->now - written >= kMinAgeToRemove && bus::steady_now() < began + kMarkerLifetime / 10;
+  // After a failure, the marker stays, because the service may still carry out the removal.
+  if (remove)
+    if (auto removed = backend_.remove(key_of(hash)); !removed) return failed(removed.error());
+  if (auto unmarked = backend_.remove(marker); !unmarked) return failed(unmarked.error());
+  if (!found) return failed(found.error());
+  return remove;
+}
+
+}  // namespace gavel::files

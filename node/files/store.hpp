@@ -1,0 +1,52 @@
+// The rules of a file store, whatever its backend. A store contains:
+//
+//   gavel-store           the store's ID, its cluster, and whether it accepts uploads
+//   files/ab/abcd...      each file, named by its hash
+//   removing/abcd...-N    a marker for each removal in progress
+//
+// S3 has no conditional delete, so an upload and a removal of the same file exclude each other with markers. A removal
+// writes its marker, and then checks that the file is old. An upload writes the file, and then checks that there is no
+// marker and that the file still exists. At least one of the two sees the other.
+#pragma once
+
+#include <string>
+
+#include "node/files/backend.hpp"
+
+namespace gavel::files {
+
+/// A marker that is older belongs to a node that died. A removal gives up long before that.
+inline constexpr Duration kMarkerLifetime = std::chrono::minutes(10);
+
+class Store {
+ public:
+  Store(Backend& backend, Location location) : backend_(backend), location_(std::move(location)) {}
+
+  /// Sets the store up for this cluster, tests that it can be written, and returns the location with its ID.
+  Result<Location> prepare(ClusterId cluster, bool take_over);
+  /// Fails with ErrorCode::not_found if the cluster's store is not at this address, as seen from this machine.
+  Result<void> check();
+  Result<void> close();
+
+  /// True: the file is durable, and stays for at least kMinAgeToRemove. False: a removal interfered, so try again.
+  Result<bool> put(const Contents& contents);
+  Result<FilePiece> read(const Hash& hash, std::uint64_t offset);
+  Result<FileList> list(const Hash& after);
+  /// Returns whether it removed the file.
+  Result<bool> remove(const Hash& hash, WallTime written);
+
+ private:
+  struct Label {
+    std::string id;
+    std::string cluster;
+    bool open = false;
+  };
+  Result<Label> read_label();
+  Result<Label> own_label();
+  Result<void> write_label(const Label& label);
+
+  Backend& backend_;
+  Location location_;
+};
+
+}  // namespace gavel::files

@@ -1,0 +1,115 @@
+#include "node/files/task_runner.hpp"
+
+#include <thread>
+
+#include "common/base/check.hpp"
+#include "common/bus/clock.hpp"
+#include "common/wire/family.hpp"
+#include "node/files/default_store.hpp"
+#include "node/files/s3_backend.hpp"
+
+namespace gavel::files {
+namespace {
+
+constexpr std::size_t kMaxBackends = 4;
+constexpr int kPutAttempts = 5;
+
+Bytes encoded(wire::MessageRef<Response> response) { return wire::encode_as(response); }
+
+/// A store that this node does not find may be on another node's machine.
+Bytes refusal_for(const Error& error) {
+  return encoded(
+      FileRefused{error.code == ErrorCode::not_found ? Problem::unreachable : Problem::failed, error.message});
+}
+
+Bytes done_or_refusal(const Result<void>& result) { return result ? encoded(Done{true}) : refusal_for(result.error()); }
+
+}  // namespace
+
+Store TaskRunner::store_at(const Location& location) {
+  const std::string name = location.region + " " + location.address;
+  if (backends_.size() >= kMaxBackends && !backends_.contains(name)) backends_.clear();
+  auto& backend = backends_[name];
+  if (!backend)
+    backend =
+        location.is_s3() ? s3_backend(location, paths_.s3_credentials, stop_) : directory_backend(location.address);
+  return {*backend, location};
+}
+
+Result<void> TaskRunner::check(const Location& location) { return store_at(location).check(); }
+
+Bytes TaskRunner::run(const host::FileTask& task) {
+  if (task.kind != host::FileTask::Kind::request) return set_up_default(task);
+  const wire::Decoded<Request> request(task.request);
+  if (const auto* put = request.get_if<PutPiece>()) return add_piece(task.store, put->piece);
+  if (const auto* put = request.get_if<RestoreFilePiece>()) return add_piece(task.store, put->piece);
+  if (const auto* put = request.get_if<FinishPut>()) return finish(task.store, put->whole);
+  if (const auto* put = request.get_if<FinishRestore>()) return finish(task.store, put->whole);
+  if (const auto* get = request.get_if<ReadFile>()) return read(task.store, get->permit.hash, get->offset);
+  if (const auto* get = request.get_if<ExportFile>()) return read(task.store, get->hash, get->offset);
+
+  Store store = store_at(task.store);
+  if (const auto* prepare = request.get_if<PrepareStore>()) {
+    const auto prepared = store.prepare(task.cluster, prepare->take_over);
+    if (prepared) return encoded(Prepared{*prepared});
+    const bool is_taken = prepared.error().code == ErrorCode::unspecified;
+    return encoded(FileRefused{is_taken ? Problem::invalid : Problem::failed, prepared.error().message});
+  }
+  if (const auto checked = store.check(); !checked || request.get_if<CheckStore>()) return done_or_refusal(checked);
+  if (const auto* list = request.get_if<ListFiles>()) {
+    const auto page = store.list(list->after);
+    return page ? encoded(*page) : refusal_for(page.error());
+  }
+  if (const auto* remove = request.get_if<RemoveFile>()) {
+    const auto removed = store.remove(remove->hash, remove->written);
+    return removed ? encoded(Done{*removed}) : refusal_for(removed.error());
+  }
+  GAVEL_CHECK(request.get_if<CloseFormerStore>(), "the gateway responds to all other requests itself");
+  return done_or_refusal(store.close());
+}
+
+Bytes TaskRunner::add_piece(const Location& location, const Piece& piece) {
+  if (!uploads_.has(piece.upload))
+    if (const auto checked = check(location); !checked) return refusal_for(checked.error());
+  const auto written = uploads_.write(bus::steady_now(), piece);
+  if (written || written.error().code != ErrorCode::too_large) return done_or_refusal(written);
+  std::this_thread::sleep_for(10ms);  // The client sends the piece again as soon as it has the response.
+  return encoded(Working{});
+}
+
+Bytes TaskRunner::finish(const Location& location, const Whole& whole) {
+  const auto contents = uploads_.finish(whole);
+  if (!contents && contents.error().code == ErrorCode::corrupt)
+    return encoded(FileRefused{Problem::start_again, contents.error().message});
+  if (!contents) return refusal_for(contents.error());
+  Store store = store_at(location);
+  for (int attempt = 1; attempt <= kPutAttempts && !stop_; ++attempt) {
+    const auto stored = store.put(*contents);
+    if (!stored) return refusal_for(stored.error());
+    if (*stored) return encoded(Done{true});
+    std::this_thread::sleep_for(attempt * 50ms);
+  }
+  return encoded(
+      FileRefused{Problem::failed, "a clean-up is removing an earlier copy of this file; try again in 10 minutes"});
+}
+
+Bytes TaskRunner::read(const Location& location, const Hash& hash, std::uint64_t offset) {
+  Store store = store_at(location);
+  const auto piece = store.read(hash, offset);
+  if (piece) return encoded(*piece);
+  if (piece.error().code != ErrorCode::not_found) return refusal_for(piece.error());
+  if (const auto checked = store.check(); !checked) return refusal_for(checked.error());
+  return encoded(FileRefused{Problem::not_found, "file " + to_hex(hash) + " is missing from the file store"});
+}
+
+Bytes TaskRunner::set_up_default(const host::FileTask& task) const {
+  const auto location =
+      set_up_default_store(paths_.data_directory, task.cluster, task.kind == host::FileTask::Kind::create_default);
+  if (!location)
+    return encoded(FileRefused{Problem::failed, "cannot set up the file store: " + location.error().message +
+                                                    ". Choose another location with gavel files move"});
+  const std::optional<Location>& made = *location;
+  return made ? encoded(Prepared{*made}) : encoded(Done{false});
+}
+
+}  // namespace gavel::files

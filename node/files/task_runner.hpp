@@ -1,0 +1,42 @@
+// Carries out the gateway's file tasks, one at a time. Each worker thread has a runner, which keeps its connections.
+#pragma once
+
+#include <atomic>
+#include <map>
+#include <memory>
+#include <string>
+
+#include "node/files/store.hpp"
+#include "node/files/uploads.hpp"
+#include "node/host/file_task.hpp"
+
+namespace gavel::files {
+
+struct NodePaths {
+  std::string data_directory;
+  std::string s3_credentials;
+};
+
+class TaskRunner {
+ public:
+  TaskRunner(NodePaths paths, Uploads& uploads, const std::atomic<bool>& stop)
+      : paths_(std::move(paths)), uploads_(uploads), stop_(stop) {}
+
+  /// Returns an encoded Response.
+  Bytes run(const host::FileTask& task);
+  Result<void> check(const Location& location);
+
+ private:
+  Store store_at(const Location& location);
+  Bytes add_piece(const Location& location, const Piece& piece);
+  Bytes finish(const Location& location, const Whole& whole);
+  Bytes read(const Location& location, const Hash& hash, std::uint64_t offset);
+  Bytes set_up_default(const host::FileTask& task) const;
+
+  NodePaths paths_;
+  Uploads& uploads_;
+  const std::atomic<bool>& stop_;
+  std::map<std::string, std::unique_ptr<Backend>> backends_;
+};
+
+}  // namespace gavel::files

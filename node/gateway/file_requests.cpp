@@ -1,0 +1,341 @@
+#include "node/gateway/file_requests.hpp"
+
+#include <sodium.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "common/wire/family.hpp"
+#include "common/wire/file_messages.hpp"
+#include "node/gateway/calls.hpp"
+#include "node/host/node_setup.hpp"
+
+namespace gavel::gateway {
+namespace {
+
+using files::Problem;
+
+/// Shorter than the time after which a client gives up on a gateway.
+constexpr Duration kSayWorkingAfter = 200ms;
+constexpr Duration kKeepFileResult = 5s;
+constexpr Duration kFileRetryPause = 20ms;
+constexpr std::size_t kHashesInPage = 8192;
+/// No call, login check or proposal of the host has this ID, so the reply is dropped.
+constexpr order::SubmitId kUnansweredProposal{std::uint64_t{1} << 61U};
+
+Bytes file_response(wire::MessageRef<files::Response> response) { return wire::encode_as(response); }
+Bytes file_refusal(Problem problem, std::string message) {
+  return file_response(files::FileRefused{problem, std::move(message)});
+}
+
+/// `purpose` keeps a permit to read from passing as a receipt.
+Bytes file_seal(const files::Setting& setting, std::string_view purpose, const files::Hash& hash, WallTime expires) {
+  const auto raw = [](BytesView bytes) { return reinterpret_cast<const unsigned char*>(bytes.data()); };
+  const Bytes text = std::string(purpose) + ' ' + std::to_string(expires.micros) + ' ' + hash;
+  Bytes seal(crypto_verify_16_BYTES, '\0');
+  crypto_generichash(reinterpret_cast<unsigned char*>(seal.data()), seal.size(), raw(text), text.size(),
+                     raw(setting.secret), setting.secret.size());
+  return seal;
+}
+
+template <class Sealed>
+bool has_valid_seal(const files::Setting& setting, std::string_view purpose, const Sealed& sealed) {
+  const Bytes expected = file_seal(setting, purpose, sealed.hash, sealed.expires);
+  return setting.current && sealed.seal.size() == expected.size() &&
+         sodium_memcmp(sealed.seal.data(), expected.data(), expected.size()) == 0;
+}
+
+}  // namespace
+
+/// Decides about one request. Afterwards, exactly one of `response`, `wait` and `store` is set.
+class FileRequests::Decision {
+ public:
+  Bytes response;
+  std::string wait;  ///< Why the client should retry in a moment.
+  std::optional<files::Location> store;
+  Bytes on_success;
+
+  Decision(FileRequests& requests, Now now, const files::Setting& setting, host::NodeEffects& effects)
+      : requests_(requests), now_(now), setting_(setting), effects_(effects) {}
+
+  void operator()(const files::PutPiece& put) { on_piece(put.piece); }
+  void operator()(const files::RestoreFilePiece& put) { on_piece(put.piece); }
+  void operator()(const files::FinishRestore& finish) { on_whole(finish.whole); }
+  void operator()(const files::FinishPut& finish) {
+    on_whole(finish.whole);
+    if (!store) return;
+    // The lifetime starts before the write, so the file is never older than its receipt.
+    const WallTime expires = now_.wall + files::kReceiptLifetime;
+    const files::Hash& hash = finish.whole.hash;
+    on_success = file_response(files::Stored{{hash, expires, file_seal(setting_, "receipt", hash, expires)}});
+  }
+  void operator()(const files::AskPermit& ask) { permit(ask.owner, ask.hash, false); }
+  void operator()(const files::AskStaffPermit& ask) { permit(ask.owner, ask.hash, true); }
+  void operator()(const files::ReadFile& read) {
+    if (!has_valid_seal(setting_, "permit", read.permit) || read.permit.expires < now_.wall)
+      return refuse(Problem::start_again, "the permit to read the file is invalid or has expired; ask for a new one");
+    on_read(read.permit.hash, read.offset, read.former);
+  }
+  void operator()(const files::ExportFile& read) { on_read(read.hash, read.offset, read.former); }
+  void operator()(const files::ListFiles& list) {
+    if (list.after.empty() || is_hash(list.after)) use_store(list.former);
+  }
+  void operator()(const files::RemoveFile& remove) {
+    if (setting_.former)
+      return refuse(Problem::invalid, "cannot remove files while they are moving; finish with gavel files move");
+    if (is_hash(remove.hash)) use_store(false);
+  }
+  void operator()(const files::PrepareStore& prepare) {
+    if (auto problem = problem_with(prepare.location); !problem.empty())
+      return refuse(Problem::invalid, std::move(problem));
+    store = prepare.location;
+  }
+  void operator()(const files::CloseFormerStore& /*close*/) {
+    if (!setting_.former) return refuse(Problem::unreachable, "this node knows of no move of the files");
+    store = setting_.former;
+  }
+  void operator()(const files::CheckStore& check) { use_store(check.former); }
+  void operator()(const files::AskFilesUsed& ask) {
+    const auto* machine = state_of(ask.group, ask.slot);
+    if (!machine) return;
+    std::set<files::Hash> page;
+    bool more = false;
+    machine->for_each_file([&](const files::Hash& hash) {
+      if (hash <= ask.after || (more && hash > *page.rbegin())) return;
+      page.insert(hash);
+      if (page.size() <= kHashesInPage) return;
+      page.erase(std::prev(page.end()));
+      more = true;
+    });
+    if (!machine->has_state()) return refuse(Problem::unreachable, "the group's database failed on this node");
+    response = file_response(files::FilesUsed{{page.begin(), page.end()}, more});
+  }
+  void operator()(const files::AskFileOwners& ask) {
+    if (!state_of(kDirectoryGroup, ask.slot)) return;
+    const DirectoryState& state = requests_.placement_.directory()->state();
+    files::FileOwners owners{{kDirectoryGroup}, {}};
+    for (const auto& [id, one] : state.sales) (one.archived ? owners.archived : owners.groups).push_back(one.group);
+    for (const auto& [name, one] : state.standing) owners.groups.push_back(one.group);
+    response = file_response(owners);
+  }
+
+ private:
+  void refuse(Problem problem, std::string message) { response = file_refusal(problem, std::move(message)); }
+
+  bool is_hash(const files::Hash& hash) {
+    if (hash.size() != files::kHashBytes) refuse(Problem::invalid, "a file's hash must have 32 bytes");
+    return hash.size() == files::kHashBytes;
+  }
+
+  bool is_upload(const Bytes& id, std::uint64_t offset, std::uint64_t size) {
+    if (id.size() != files::kUploadIdBytes)
+      refuse(Problem::invalid, "an upload's ID must have 16 bytes");
+    else if (size == 0 || size > files::kMaxFileBytes || offset > files::kMaxFileBytes - size)
+      refuse(Problem::invalid, "a file must have between 1 byte and 64 MiB");
+    return response.empty();
+  }
+
+  void on_piece(const files::Piece& piece) {
+    if (is_upload(piece.upload, piece.offset, piece.bytes.size())) use_store_to_write();
+  }
+  void on_whole(const files::Whole& whole) {
+    if (is_upload(whole.upload, 0, whole.size) && is_hash(whole.hash)) use_store_to_write();
+  }
+  void on_read(const files::Hash& hash, std::uint64_t offset, bool former) {
+    if (offset >= files::kMaxFileBytes) return refuse(Problem::invalid, "the offset is beyond the end of any file");
+    if (is_hash(hash)) use_store(former);
+  }
+
+  /// Without a store, only the first node can tell whether a restore has left one.
+  bool has_store() {
+    if (setting_.current) return true;
+    if (!requests_.is_first_node())
+      refuse(Problem::unreachable, "the first node has not set up the file store yet");
+    else if (!requests_.tried_to_adopt_ || requests_.set_up_task_ != 0 || requests_.to_propose_)
+      wait = "this node is setting up the file store";
+    else
+      refuse(Problem::not_found, "the cluster has no files yet");
+    return false;
+  }
+
+  void use_store(bool former) {
+    if (!has_store()) return;
+    store = former ? setting_.former : setting_.current;
+    if (!store) refuse(Problem::not_found, "no files are being moved");
+  }
+
+  void use_store_to_write() {
+    if (!now_.sure) {
+      wait = "this node does not know the cluster's time yet";
+      return;
+    }
+    if (!setting_.current && requests_.is_first_node()) {
+      response = std::exchange(requests_.set_up_failure_, {});
+      if (!response.empty()) return;
+      requests_.set_up_default(host::FileTask::Kind::create_default, effects_);
+    }
+    use_store(false);
+  }
+
+  const host::ServiceMachine* state_of(GroupId group, Slot at_least) {
+    using Reach = host::Placement::Reach;
+    const auto reach = requests_.placement_.reach(now_, group, effects_);
+    const auto* hosted = reach == Reach::here ? requests_.replicas_.find(group) : nullptr;
+    if (hosted && !hosted->replica->blank() && hosted->machine().has_state() && hosted->replica->commit() >= at_least)
+      return &hosted->machine();
+    if (reach == Reach::elsewhere)
+      refuse(Problem::unreachable, "this node has no replica of the group");
+    else if (reach == Reach::unknown)
+      refuse(Problem::not_found, "the group does not exist");
+    else
+      wait = "this node has not received the group's state yet";
+    return nullptr;
+  }
+
+  void permit(const files::Owner& owner, const files::Hash& hash, bool staff) {
+    if (!is_hash(hash) || !has_store()) return;
+    const auto* machine = state_of(owner.group, {});
+    if (!machine) return;
+    // The response does not reveal whether a file exists that the caller may not see.
+    if (!machine->shows_file(owner.key, hash, staff)) return refuse(Problem::not_found, "there is no such file");
+    const WallTime expires = now_.wall + files::kPermitLifetime;
+    response = file_response(files::Permit{hash, expires, file_seal(setting_, "permit", hash, expires)});
+  }
+
+  FileRequests& requests_;
+  Now now_;
+  const files::Setting& setting_;
+  host::NodeEffects& effects_;
+};
+
+bool FileRequests::is_request(const wire::Call& call) {
+  return call.group == kDirectoryGroup && call.kind == wire::CallKind::local &&
+         wire::claims_to_be<files::Request>(call.body);
+}
+
+const files::Setting* FileRequests::setting() const {
+  const auto* directory = placement_.directory();
+  const bool ready =
+      directory && directory->cluster() && replicas_.find(kDirectoryGroup)->replica->level() >= files::kFilesSince;
+  return ready ? &directory->state().file_store : nullptr;
+}
+
+bool FileRequests::is_first_node() const {
+  const directory::NodeRecord* first = nullptr;
+  for (const auto& [uid, node] : placement_.directory()->nodes())
+    if (node.life == directory::Life::up && (!first || node.joined < first->joined)) first = &node;
+  return first && first->uid == setup_.self.uid;
+}
+
+void FileRequests::take(Now now, BytesView routing_id, const Client& client, wire::Call& call,
+                        host::NodeEffects& effects) {
+  const auto retry = [&](std::string why) {
+    gathered_.add(routing_id, declined(call, wire::AnswerStatus::busy, std::move(why), kFileRetryPause));
+  };
+  const wire::Decoded<files::Request> request(call.body);
+  if (!request)
+    return gathered_.add(routing_id, declined(call, wire::AnswerStatus::malformed, request.error().message));
+  if (!gathered_.has_room()) return retry("too many requests are queued on this node");
+  if (!placement_.directory() || !placement_.current()) return retry("this node is still catching up with the cluster");
+  if (!setting())
+    return retry("the file store needs feature level 3. If a node runs an older release, upgrade the cluster");
+
+  const Digest digest = digest_of(call.body);
+  std::size_t of_client = 0;
+  for (auto& [id, task] : tasks_) {
+    if (task.client != client.id) continue;
+    ++of_client;
+    if (task.request != digest) continue;
+    task.routing_id = routing_id;
+    task.call = call.id;
+    task.since = now.at;
+    if (task.result) on_result(now, {id, *std::move(task.result)});
+    return;
+  }
+
+  Decision decision(*this, now, *setting(), effects);
+  std::visit(decision, *request);
+  if (!decision.wait.empty()) return retry(std::move(decision.wait));
+  if (!decision.store) return respond(routing_id, call.id, std::move(decision.response));
+  if (tasks_.size() >= kMaxTasks || of_client >= kMaxTasksOfClient)
+    return retry("too many file requests are queued on this node");
+  tasks_[++last_task_] = {client.id, digest, now.at, Bytes(routing_id), call.id, std::move(decision.on_success)};
+  effects.file_tasks.push_back({last_task_, host::FileTask::Kind::request, placement_.directory()->cluster(),
+                                std::move(call.body), *std::move(decision.store)});
+}
+
+void FileRequests::on_result(Now now, host::FileResult result) {
+  if (result.id == set_up_task_) return on_default_set_up(std::move(result.response));
+  const auto found = tasks_.find(result.id);
+  if (found == tasks_.end()) return;
+  Task& task = found->second;
+  if (!task.call) {
+    task.result = std::move(result.response);
+    task.since = now.at;
+    return;
+  }
+  const bool replace = !task.on_success.empty() && wire::claimed_kind(result.response) == files::Done::kKind;
+  respond(task.routing_id, *task.call, std::move(replace ? task.on_success : result.response));
+  tasks_.erase(found);
+}
+
+void FileRequests::respond(BytesView routing_id, std::uint64_t call, Bytes body) {
+  wire::Answer answer;
+  answer.id = call;
+  answer.body = std::move(body);
+  gathered_.add(routing_id, std::move(answer));
+}
+
+std::optional<wire::Answer> FileRequests::check_receipts(Now now, const wire::Call& call,
+                                                         const std::vector<files::Receipt>& receipts) {
+  const auto is_valid = [this](const auto& one) { return setting() && has_valid_seal(*setting(), "receipt", one); };
+  if (std::ranges::all_of(receipts, is_valid)) return {};
+  if (!placement_.caught_up(now.at))
+    return declined(call, wire::AnswerStatus::busy, "this node has not received the cluster settings yet",
+                    kFileRetryPause);
+  return declined(call, wire::AnswerStatus::forbidden,
+                  "the request names a file that was not uploaded to this cluster's file store; upload it again");
+}
+
+void FileRequests::set_up_default(host::FileTask::Kind kind, host::NodeEffects& effects) {
+  if (set_up_task_ != 0 || to_propose_) return;
+  tried_to_adopt_ = true;
+  set_up_task_ = ++last_task_;
+  effects.file_tasks.push_back({set_up_task_, kind, placement_.directory()->cluster()});
+}
+
+void FileRequests::on_default_set_up(Bytes response) {
+  set_up_task_ = 0;
+  const wire::Decoded<files::Response> decoded(response);
+  if (const auto* prepared = decoded.get_if<files::Prepared>()) to_propose_ = prepared->location;
+  if (decoded.get_if<files::FileRefused>()) set_up_failure_ = std::move(response);
+}
+
+void FileRequests::run(Now now, host::NodeEffects& effects) {
+  std::erase_if(tasks_,
+                [&](const auto& one) { return one.second.result && now.at > one.second.since + kKeepFileResult; });
+  for (auto& [id, task] : tasks_) {
+    if (!task.call || now.at < task.since + kSayWorkingAfter) continue;
+    respond(task.routing_id, *task.call, file_response(files::Working{}));
+    task.call.reset();
+  }
+
+  if ((tried_to_adopt_ && !to_propose_) || !setup_.draw_secret) return;
+  const auto* known = setting();
+  if (!known) return;
+  if (known->current) {
+    tried_to_adopt_ = true;
+    to_propose_.reset();
+  } else if (!to_propose_) {
+    if (is_first_node() && placement_.caught_up(now.at)) set_up_default(host::FileTask::Kind::adopt_default, effects);
+  } else if (now.at >= proposed_ + 1s) {
+    proposed_ = now.at;
+    const directory::SetFileStore command{known->revision, *to_propose_, {}, setup_.draw_secret()};
+    gathered_.add(
+        kDirectoryGroup,
+        {kUnansweredProposal, {wire::RequestKind::proposal, {}, {}, wire::encode_as<directory::Command>(command)}});
+  }
+}
+
+}  // namespace gavel::gateway

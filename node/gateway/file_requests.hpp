@@ -1,0 +1,68 @@
+// The gateway's part in the file store. It checks what a file belongs to, seals and verifies receipts and permits, and
+// hands the work on the store to other threads as FileTasks. No request to a group ever waits for it.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "common/wire/stored_file.hpp"
+#include "node/gateway/clients.hpp"
+#include "node/gateway/gathered.hpp"
+#include "node/host/placement.hpp"
+
+namespace gavel::gateway {
+
+class FileRequests {
+ public:
+  /// Tasks in progress and results that wait to be fetched. This also bounds the process's queue.
+  static constexpr std::size_t kMaxTasks = 64;
+  static constexpr std::size_t kMaxTasksOfClient = 8;
+
+  FileRequests(const host::NodeSetup& setup, const host::Replicas& replicas, host::Placement& placement,
+               Gathered& gathered)
+      : setup_(setup), replicas_(replicas), placement_(placement), gathered_(gathered) {}
+
+  static bool is_request(const wire::Call& call);
+  /// Responds to a request that the guard has allowed, now or later.
+  void take(Now now, BytesView routing_id, const Client& client, wire::Call& call, host::NodeEffects& effects);
+  void on_result(Now now, host::FileResult result);
+  /// The response to a command if one of its receipts was not issued for this cluster's store.
+  std::optional<wire::Answer> check_receipts(Now now, const wire::Call& call,
+                                             const std::vector<files::Receipt>& receipts);
+  void run(Now now, host::NodeEffects& effects);
+
+ private:
+  class Decision;
+  struct Task {
+    ClientId client;
+    Digest request;
+    TimePoint since;  ///< When the client last asked, or the result arrived.
+    Bytes routing_id = {};
+    std::optional<std::uint64_t> call = {};  ///< The call that waits for a response.
+    Bytes on_success = {};                   ///< Replaces a response of Done.
+    std::optional<Bytes> result = {};
+  };
+
+  /// Null while the cluster's feature level is too low.
+  const files::Setting* setting() const;
+  bool is_first_node() const;
+  void set_up_default(host::FileTask::Kind kind, host::NodeEffects& effects);
+  void on_default_set_up(Bytes response);
+  void respond(BytesView routing_id, std::uint64_t call, Bytes body);
+
+  const host::NodeSetup& setup_;
+  const host::Replicas& replicas_;
+  host::Placement& placement_;
+  Gathered& gathered_;
+  std::map<std::uint64_t, Task> tasks_;
+  std::uint64_t last_task_ = 0;
+
+  bool tried_to_adopt_ = false;
+  std::uint64_t set_up_task_ = 0;              ///< 0: none is in progress.
+  Bytes set_up_failure_;                       ///< For the next client that uploads.
+  std::optional<files::Location> to_propose_;  ///< Until the metadata group has a store.
+  TimePoint proposed_ = kLongAgo;
+};
+
+}  // namespace gavel::gateway

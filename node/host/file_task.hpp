@@ -1,0 +1,31 @@
+// Work on the file store, which the process does on other threads (NodeEffects::file_tasks).
+#pragma once
+
+#include <cstdint>
+
+#include "common/base/bytes.hpp"
+#include "common/base/ids.hpp"
+#include "common/wire/file_setting.hpp"
+
+namespace gavel::host {
+
+struct FileTask {
+  enum class Kind : std::uint8_t {
+    request,         ///< Carry out `request` on `store`.
+    create_default,  ///< Set up the directory beside this node's data.
+    adopt_default    ///< The same, but only if a restore has left files there.
+  };
+  std::uint64_t id = 0;
+  Kind kind = Kind::request;
+  ClusterId cluster = {};
+  Bytes request = {};  ///< An encoded files::Request that the gateway has authorized and validated.
+  files::Location store = {};
+};
+
+/// Every task gets exactly one.
+struct FileResult {
+  std::uint64_t id = 0;
+  Bytes response;  ///< An encoded files::Response.
+};
+
+}  // namespace gavel::host
