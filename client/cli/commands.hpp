@@ -80,6 +80,7 @@ void add_bidders_command(args::Command& app, Context& context);
 void add_talkers_command(args::Command& app, Context& context);
 void add_likers_command(args::Command& app, Context& context);
 void add_keygen_command(args::Command& app, Context& context);
+void add_files_commands(args::Command& app, Context& context);
 /// All of the above, in the grammar of grammar.hpp.
 void add_commands(args::Command& app, Context& context);
 

@@ -61,6 +61,16 @@ constexpr PermissionTable all_permissions() {
               sale::AskBidders, sale::AskCatalogue, sale::AskBook>("running a sale");
   table.allow<nodes, directory::SaleArchived, sale::Tick, sale::Charged, sale::Query>("an internal message");
 
+  // A permit is given only for a file that its owner shows (gateway/file_requests.cpp).
+  table.allow<everybody, files::AskPermit, files::ReadFile>("reading");
+  table.allow<house, files::AskStaffPermit>("reading a draft's files");
+  table.allow_without_subject<seller, files::PutPiece, files::FinishPut>("uploading a file");
+  table.allow<operators, directory::AskFileStore, files::CheckStore, files::ListFiles, files::AskFilesUsed,
+              files::AskFileOwners, files::ExportFile, files::RestoreFilePiece, files::FinishRestore>(
+      "managing the file store");
+  table.allow<owners, directory::SetFileStore, files::PrepareStore, files::CloseFormerStore, files::RemoveFile>(
+      "moving or removing files");
+
   table.allow<everybody, directory::AskPlacement>("reading");
   table.allow<house, directory::SetSaleReplicas>("running a sale");
   table.allow<managers, directory::SetHouseRules, directory::SetReplicas>("changing the cluster settings");

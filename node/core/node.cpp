@@ -154,6 +154,12 @@ void Node::on_hashed(Now machine, Hashed hashed, NodeEffects& effects) {
   parts_->settle(now, effects);
 }
 
+void Node::on_file_result(Now machine, FileResult result, NodeEffects& effects) {
+  const Now now = parts_->clock.tell(machine);
+  parts_->gateway.on_file_result(now, std::move(result));
+  parts_->settle(now, effects);
+}
+
 void Node::on_peer_lost(Now machine, Uid peer, NodeEffects& effects) {
   const Now now = parts_->clock.tell(machine);
   ++parts_->counters.peers_lost;

@@ -72,6 +72,8 @@ class Node {
   void on_storage_note(Now now, const std::string& note, NodeEffects& effects);
   /// What came of NodeEffects::hashing, in any order.
   void on_hashed(Now now, Hashed hashed, NodeEffects& effects);
+  /// The result of one of NodeEffects::file_tasks, in any order.
+  void on_file_result(Now now, FileResult result, NodeEffects& effects);
   /// The transport's hint that a peer's process is dead.
   void on_peer_lost(Now now, Uid peer, NodeEffects& effects);
   /// next_deadline() was reached.

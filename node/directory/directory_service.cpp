@@ -10,6 +10,7 @@
 #include "node/directory/directory_checks.hpp"
 #include "node/directory/directory_staff.hpp"
 #include "node/directory/released_words.hpp"
+#include "node/services/file_setting.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel {
@@ -377,6 +378,10 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::SetHouse
   return directory::HouseRulesNow{rules};
 }
 
+Reply DirectoryService::on(const Context& /*context*/, const directory::SetFileStore& set, Events& /*events*/) {
+  return files::change(state_.file_store, set);
+}
+
 // ---- questions --------------------------------------------------------------------------------------------------
 
 namespace {
@@ -451,6 +456,10 @@ Answer answer(const DirectoryState& state, const directory::AskPlacement& /*ask*
   return directory::PlacementNow{state.placement};
 }
 
+Answer answer(const DirectoryState& state, const directory::AskFileStore& /*ask*/) {
+  return files::shown(state.file_store);
+}
+
 Answer answer(const DirectoryState& state, const directory::AskStanding& /*ask*/) {
   directory::Standing standing;
   for (const auto& [name, group] : state.standing) standing.groups.push_back(group);
@@ -473,10 +482,7 @@ Reply DirectoryService::on(const Context& context, const directory::RecordBackup
   return Done{true};
 }
 
-void DirectoryService::skip_group_numbers() {
-  static constexpr std::uint64_t kGroupsSkipped = std::uint64_t{1} << 20U;
-  state_.groups += kGroupsSkipped;
-}
+void DirectoryService::skip_group_numbers() { static constexpr std::uint64_t kGroupsSkipped = std::uint64_t{1} << 20U; }
 
 std::vector<std::string> DirectoryService::found_anew(Uid self, const std::set<GroupId>& groups, ClusterId cluster) {
   std::vector<std::string> put_back;
@@ -486,6 +492,8 @@ std::vector<std::string> DirectoryService::found_anew(Uid self, const std::set<G
   state_.cluster = cluster;
   state_.seats = 0;
   skip_group_numbers();
+  state_.file_store = {};  // The original cluster may still use its store, and a clean-up here would remove its files.
+  state_.groups += kGroupsSkipped;
   const auto running = state_.running;
   for (const auto& id : running) {
     auto& auction = state_.auctions.at(id);

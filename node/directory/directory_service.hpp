@@ -72,6 +72,7 @@ class DirectoryService {
   directory::Reply on(const Context&, const directory::SetReplicas& set, Events& events);
   directory::Reply on(const Context&, const directory::SetSaleReplicas& set, Events& events);
   directory::Reply on(const Context& context, const directory::RecordBackup& backup, Events& events);
+  directory::Reply on(const Context&, const directory::SetFileStore& set, Events& events);
   std::string next_lot();
   void forget(Uid uid, Events& events);
   /// Moves the seats that are due, and tells of it.

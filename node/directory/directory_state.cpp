@@ -9,6 +9,7 @@
 #include "common/base/check.hpp"
 #include "common/sale/terms.hpp"
 #include "common/text/text.hpp"
+#include "node/services/file_setting.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel {
@@ -31,9 +32,10 @@ struct StateHeader {
   std::uint64_t sales = 0;
   directory::Placement placement = {};
   WallTime last_backup = {};
+  files::Setting file_store = {};
   GAVEL_FIELDS(nodes, items, auctions, standing, joined, lots, groups, rises, cluster, seats, rules, sales, placement,
-               last_backup);
-  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 7 : level < 3 ? 12 : 14; }
+               last_backup, file_store);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 7 : level < 3 ? 12 : 15; }
 };
 
 template <class Key, class T>
@@ -139,7 +141,8 @@ bool is_consistent(const DirectoryState& state) {
       return false;
   for (const auto& [id, one] : state.sales)
     if (!is_sound(state, one)) return false;
-  return are_sound(state) && are_sound(state, state.standing) && is_sound(state, state.placement);
+  return are_sound(state) && are_sound(state, state.standing) && is_sound(state, state.placement) &&
+         files::is_valid(state.file_store);
 }
 
 /// The founders without a seat. Only snapshots name them: releases that ask for it take no founder who is neither a
@@ -167,9 +170,9 @@ void append_auctions(Bytes& snapshot, const std::map<std::string, directory::Auc
 }  // namespace
 
 void DirectoryState::append_to(Bytes& snapshot) const {
-  append_record(snapshot,
-                wire::encode(StateHeader{nodes.size(), items.size(), auctions.size(), standing.size(), joined, lots,
-                                         groups, rises, cluster, seats, rules, sales.size(), placement, last_backup}));
+  append_record(snapshot, wire::encode(StateHeader{nodes.size(), items.size(), auctions.size(), standing.size(), joined,
+                                                   lots, groups, rises, cluster, seats, rules, sales.size(), placement,
+                                                   last_backup, file_store}));
   append_all(snapshot, nodes);
   append_all(snapshot, items);
   append_auctions(snapshot, auctions);
@@ -194,6 +197,7 @@ Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {
   state->rules = header->rules;
   state->placement = header->placement;
   state->last_backup = header->last_backup;
+  state->file_store = header->file_store;
   auto read = read_all(reader, header->nodes, &directory::NodeRecord::uid, state->nodes);
   if (read) read = read_all(reader, header->items, &directory::Item::id, state->items);
   if (read) read = read_all(reader, header->auctions, &directory::Auction::id, state->auctions);

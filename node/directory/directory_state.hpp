@@ -45,6 +45,7 @@ struct DirectoryState {
   directory::HouseRules rules;
   directory::Placement placement;
   WallTime last_backup;  ///< When the last complete backup finished, or 0 if there has been none.
+  files::Setting file_store;
 
   // Kept in step with `auctions`, so that nobody scans those that ended long ago: the ids of the running ones, and the
   // id of each group's.

@@ -34,6 +34,7 @@ struct Client {
   Allowance allowance;                 ///< of calls
   Allowance attention;                 ///< of frames that are read, and of refusals
   bool for_visitors = false;           ///< it is a web server
+  bool uploads = false;                ///< Its previous request was a piece of a file that it may upload.
   std::uint64_t last_kind = 0;         ///< The kind of its previous query to a sale.
   /// While a VisitorCall is handled: the visitor's address. `owner` and `log_in` are the visitor's then, too.
   std::optional<std::string> visitor;

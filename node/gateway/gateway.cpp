@@ -222,6 +222,7 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
   if (!passed_here)
     if (auto refusal = guard_.check(now, client, call, effects))
       return decline_access(now, routing_id, client, call.group, *std::move(refusal));
+  if (!passed_here && FileRequests::is_request(call)) return files_.take(now, routing_id, client, call, effects);
   const auto reach = placement_.reach(now, call.group, effects);
   if (passed_here && (reach != host::Placement::Reach::here || ends_))
     return answer(routing_id,
@@ -626,6 +627,7 @@ void Gateway::run(Now now, host::NodeEffects& effects) {
   end_watches(effects);
   passing_.run(now.at);
   guard_.run(now, clients_, effects);
+  files_.run(now, effects);
   nodes_.forget_idle(now.at);
   for (const GroupId group : watches_.groups()) placement_.reach(now, group, effects);
   for (const auto& routing_id : clients_.forget_idle(now.at)) {

@@ -13,6 +13,7 @@
 #include "node/gateway/calls.hpp"
 #include "node/gateway/clients.hpp"
 #include "node/gateway/desk.hpp"
+#include "node/gateway/file_requests.hpp"
 #include "node/gateway/gathered.hpp"
 #include "node/gateway/guard.hpp"
 #include "node/gateway/operations.hpp"
@@ -43,6 +44,7 @@ class Gateway {
   void on_peer_lost(Uid peer) { passing_.on_peer_lost(peer); }
   /// A password was hashed, or compared.
   void on_hashed(Now now, host::Hashed hashed, host::NodeEffects& effects);
+  void on_file_result(Now now, host::FileResult result) { files_.on_result(now, std::move(result)); }
   /// The group's replica went, with whatever was submitted to it.
   void on_group_gone(Now now, GroupId group);
   /// The group's state changed.
@@ -163,6 +165,7 @@ class Gateway {
   LogIns log_ins_;
   Guard guard_;
   Desk desk_;
+  FileRequests files_{setup_, replicas_, placement_, gathered_};
   bool hashing_fails_ = false;  ///< The last password failed, and the log says so already.
   bool ends_ = false;           ///< the node does
   TimePoint led_ = kLongAgo;    ///< when it last heard the directory's leader

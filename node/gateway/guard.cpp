@@ -6,6 +6,7 @@
 #include <limits>
 #include <utility>
 
+#include "common/wire/file_messages.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/access/sale_attribution.hpp"
 #include "node/gateway/calls.hpp"
@@ -34,6 +35,11 @@ constexpr std::uint32_t kClientsOfKey = 5;
 
 /// One, and one more for each KiB.
 std::size_t weight_of(std::size_t bytes) { return 1 + bytes / 1024; }
+/// A piece of a file does not enter the log, so it counts as one request.
+std::size_t weight_of(const wire::Call& call) {
+  const bool is_piece = call.kind == wire::CallKind::local && wire::claimed_kind(call.body) == files::PutPiece::kKind;
+  return is_piece ? 1 : weight_of(call.body.size());
+}
 
 /// The gateway needs the state of a sale to complete these commands.
 bool depends_on_sale(std::uint64_t kind, BytesView body) {
@@ -134,7 +140,7 @@ bool Guard::heeds(TimePoint at, Client& client, std::size_t bytes) {
     ++counters_.frames_unread;
     return false;
   }
-  client.attention.spend(at, weight_of(bytes), heeded_rate());
+  client.attention.spend(at, std::exchange(client.uploads, false) ? 1 : weight_of(bytes), heeded_rate());
   return true;
 }
 
@@ -145,8 +151,8 @@ std::optional<wire::Answer> Guard::charge(TimePoint at, Client& client, const wi
   const std::uint32_t key_rate = kClientsOfKey * setup_.client_rate;
   const bool own_is_spent = client.allowance.is_spent(at);
   if (!own_is_spent && !(of_key && of_key->is_spent(at))) {
-    client.allowance.spend(at, weight_of(call.body.size()), setup_.client_rate);
-    if (of_key) of_key->spend(at, weight_of(call.body.size()), key_rate);
+    client.allowance.spend(at, weight_of(call), setup_.client_rate);
+    if (of_key) of_key->spend(at, weight_of(call), key_rate);
     return {};
   }
   ++counters_.calls_limited;
@@ -162,8 +168,8 @@ std::optional<wire::Answer> Guard::charge_visitor(TimePoint at, const Client& cl
   if (setup_.client_rate == 0) return {};
   Allowance& of_address = keys_["at " + *client.visitor];
   if (!of_address.is_spent(at) && !keys_[client.owner].is_spent(at)) {
-    keys_[client.owner].spend(at, weight_of(call.body.size()), setup_.client_rate);
-    of_address.spend(at, weight_of(call.body.size()), kClientsOfKey * setup_.client_rate);
+    keys_[client.owner].spend(at, weight_of(call), setup_.client_rate);
+    of_address.spend(at, weight_of(call), kClientsOfKey * setup_.client_rate);
     return {};
   }
   ++counters_.calls_limited;
@@ -239,6 +245,7 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   const bool lacks_log_in = permission.depends_on_rules() && sender.needs_account && !sender.log_in;
   if (auto refusal = forbid(client, call, access::objection_to(permission, sender, state.rules), lacks_log_in))
     return refusal;
+  client.uploads = kind == files::PutPiece::kKind;
   if (!by_rules && !asks_sale) return {};
   if (kind == sale::Pay::kKind && !setup_.takes_payments)
     return forbid(client, call, "this cluster has no payment service. Pay by bank transfer or in cash");

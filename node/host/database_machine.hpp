@@ -107,6 +107,13 @@ class DatabaseMachineOf final : public DatabaseMachine {
   Bytes deadline_command() const override {
     return read_or_fail([this] { return service_->deadline_command(); });
   }
+  bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const override {
+    if constexpr (RefersToFiles<S>) return read_or_fail([&] { return service_->shows_file(key, hash, staff); });
+    return false;
+  }
+  void for_each_file(const files::HashVisitor& visit) const override {
+    if constexpr (RefersToFiles<S>) read_or_fail([&] { return service_->for_each_file(visit), true; });
+  }
 
  private:
   /// Returns an empty value if the database has failed, or fails now. The replica then stops serving.

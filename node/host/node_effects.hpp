@@ -21,6 +21,7 @@
 #include "common/wire/log_levels.hpp"
 #include "common/wire/payment.hpp"
 #include "common/wire/services/directory.hpp"
+#include "node/host/file_task.hpp"
 
 namespace gavel::host {
 
@@ -106,6 +107,7 @@ struct NodeEffects {
   std::vector<WriteDisk> writes;
   std::vector<Link> links;
   std::vector<HashPassword> hashing;
+  std::vector<FileTask> file_tasks;
   std::vector<Subscription> subscriptions;
   std::vector<NodeNote> notes;
   std::vector<wire::Alarm> alarms;      ///< for the operator, once each; the node also keeps them for its status
@@ -133,6 +135,7 @@ struct NodeEffects {
     writes.clear();
     links.clear();
     hashing.clear();
+    file_tasks.clear();
     subscriptions.clear();
     notes.clear();
     alarms.clear();

@@ -13,6 +13,7 @@
 #include "common/wire/key_messages.hpp"
 #include "common/wire/limits.hpp"
 #include "node/core/services.hpp"
+#include "node/directory/directory_service.hpp"
 #include "node/host/round_trip.hpp"
 #include "node/process/descriptors.hpp"
 #include "node/process/disk/backup_file.hpp"
@@ -129,6 +130,7 @@ Result<void> Runtime::start(const Whereabouts& place) {
   bus_->watch_fd(storage_->readable_fd());
   bus_->watch_fd(signals_.fd());
   bus_->watch_fd(hashing_.fd());
+  bus_->watch_fd(files_.fd());
   if (seeds_.fd() >= 0) bus_->watch_fd(seeds_.fd());
   if (console_.fd() >= 0) bus_->watch_fd(console_.fd());
   payments_.begin(*bus_, directory_.identity.uid());
@@ -189,6 +191,7 @@ host::NodeSetup Runtime::setup() const {
     counters.push_back({"disk_syncs", syncs_.count()});
     counters.push_back({"disk_syncs_direct", direct_syncs_});
     counters.push_back({std::string(wire::kOpenCounter), is_open_to_all() ? 1U : 0U});
+    files_.add_counters(counters);
   };
   out.client_address = [this] { return bus_->client_address(); };
   out.client_is_local = [this] { return is_of_this_machine(bus_->client_address(), bus_->bound().client); };
@@ -268,6 +271,9 @@ void Runtime::look_around() {
   const Now now = bus::now();
   lookout_.look(now, *node_, *bus_);
   if (disk_watch_ && !storage_failed_) look_at_disk(now);
+  if (const auto* known = node_->directory())
+    if (const auto news = files_.watch(now.at, known->state().file_store))
+      files_.problem().empty() ? log_.info(*news) : log_.warn(*news);
   if (lookout_.is_alone(now.at))
     if (auto objection = proofs_.ask_seeds(seeds_.gateways(bus_->endpoints().client)); !objection.why.empty())
       lookout_.on_objection(now.at, objection.node, std::move(objection.why));
@@ -348,6 +354,7 @@ void Runtime::on_fd(int fd) {
   if (fd == signals_.fd()) return on_signal();
   if (fd == seeds_.fd()) return seeds_.take_news(*bus_, log_);
   if (fd == hashing_.fd()) return on_hashed();
+  if (fd == files_.fd()) return on_file_results();
   if (metrics_ && fd == metrics_->asked_fd()) return on_metrics_wanted();
   if (payments_.on_fd(fd)) return;
   if (fd != console_.fd()) return on_storage();
@@ -371,6 +378,10 @@ void Runtime::on_storage() {
 
 void Runtime::on_hashed() {
   for (auto& one : hashing_.take()) node_->on_hashed(bus::now(), std::move(one), effects_);
+}
+
+void Runtime::on_file_results() {
+  for (auto& one : files_.take()) node_->on_file_result(bus::now(), std::move(one), effects_);
 }
 
 void Runtime::on_metrics_wanted() {
@@ -485,6 +496,7 @@ void Runtime::carry_out_sends() {
     tap_->sent({}, seed.frame);
   }
   for (auto& password : effects_.hashing) hashing_.give(std::move(password));
+  for (auto& task : effects_.file_tasks) files_.give(std::move(task));
   if (effects_.beacon) bus_->announce(proofs_.sign(*std::move(effects_.beacon)));
   if (effects_.beacon_now) bus_->send_beacon_now();
 }

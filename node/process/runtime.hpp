@@ -12,6 +12,7 @@
 #include "common/store/storage.hpp"
 #include "node/core/metrics.hpp"
 #include "node/core/node.hpp"
+#include "node/files/file_service.hpp"
 #include "node/process/console.hpp"
 #include "node/process/disk/data_directory.hpp"
 #include "node/process/disk/disk_watch.hpp"
@@ -61,6 +62,7 @@ class Runtime final : private bus::Sink {
   void on_fd(int fd) override;
   void on_storage();
   void on_hashed();
+  void on_file_results();
   void on_metrics_wanted();
   void on_signal();
   void tell_of_lost_peers();
@@ -108,6 +110,7 @@ class Runtime final : private bus::Sink {
   std::optional<host::Exit> exit_;
   Console console_;
   PasswordHashing hashing_;
+  files::FileService files_{directory_.path, settings_.s3_credentials};
   std::unique_ptr<MetricsServer> metrics_;  ///< null: nobody wants them
   Payments payments_;
 };

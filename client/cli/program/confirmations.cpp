@@ -29,6 +29,8 @@ constexpr auto kConfirmations = std::to_array<Confirmation>({
     {"cluster remove", "remove node {} from the cluster permanently?"},
     {"cluster sync-time"},
     {"cluster recover"},
+    {"files use", "switch the file store to {} without copying the files?"},
+    {"files clean"},
     {"sale start"},
     {"lot reopen"},
     {"lot offer"},

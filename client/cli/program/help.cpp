@@ -41,6 +41,7 @@ constexpr auto kOverview = std::to_array<OverviewLine>({
     {"room", "Chat, and moderate chat rooms", true},
     {"shop", "Buy and sell at fixed prices", true},
     {"cluster", "Inspect, maintain and back up the cluster", true},
+    {"files", "Manage the file store for photographs", true},
     {"load", "Generate test load", true},
 });
 

@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "common/wire/client_messages.hpp"
+#include "common/wire/file_messages.hpp"
 #include "common/wire/order_messages.hpp"
 #include "common/wire/passed_messages.hpp"
 #include "common/wire/payment.hpp"
@@ -87,6 +88,8 @@ void for_each_family(Visit&& visit) {
   visit("sale-question", Form::service, std::type_identity<sale::Question>{});
   visit("sale-answer", Form::service, std::type_identity<sale::Answer>{});
   visit("sale-event", Form::service, std::type_identity<sale::Event>{});
+  visit("files-request", Form::service, std::type_identity<files::Request>{});
+  visit("files-response", Form::service, std::type_identity<files::Response>{});
 }
 
 /// What stands without a kind: its place says what it is.

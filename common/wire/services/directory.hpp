@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/wire/file_setting.hpp"
 #include "common/wire/services/directory_records.hpp"
 #include "common/wire/services/placement.hpp"
 
@@ -159,7 +160,7 @@ struct RecordBackup {
 };
 using Command = std::variant<RegisterNode, NodeState, LeaveNode, AddItem, StartAuction, AuctionClosed, AuctionLed,
                              DrainNode, RemoveNode, RestoreAuction, OpenStanding, IdentifyCluster, SetHouseRules,
-                             AddSale, SaleArchived, SetReplicas, SetSaleReplicas, RecordBackup>;
+                             AddSale, SaleArchived, SetReplicas, SetSaleReplicas, RecordBackup, SetFileStore>;
 
 /// What a client may ask for; everything else is for the nodes of the cluster to say.
 inline bool clients_may(const Command& command) {
@@ -167,7 +168,8 @@ inline bool clients_may(const Command& command) {
          std::holds_alternative<DrainNode>(command) || std::holds_alternative<RemoveNode>(command) ||
          std::holds_alternative<OpenStanding>(command) || std::holds_alternative<SetHouseRules>(command) ||
          std::holds_alternative<AddSale>(command) || std::holds_alternative<SetReplicas>(command) ||
-         std::holds_alternative<SetSaleReplicas>(command) || std::holds_alternative<RecordBackup>(command);
+         std::holds_alternative<SetSaleReplicas>(command) || std::holds_alternative<RecordBackup>(command) ||
+         std::holds_alternative<SetFileStore>(command);
 }
 
 // Replies to commands.
@@ -250,7 +252,8 @@ struct Sales {
   std::vector<Sale> sales;
   GAVEL_FIELDS(sales);
 };
-using Reply = std::variant<Refused, Done, ItemAdded, AuctionStarted, StandingOpened, HouseRulesNow, Sales>;
+using Reply =
+    std::variant<Refused, Done, ItemAdded, AuctionStarted, StandingOpened, HouseRulesNow, Sales, FileStoreNow>;
 
 // Questions.
 
@@ -295,8 +298,8 @@ struct AskSales {
   std::string sale;  ///< empty: all
   GAVEL_FIELDS(sale);
 };
-using Question =
-    std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding, AskHouseRules, AskSales, AskPlacement>;
+using Question = std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding, AskHouseRules, AskSales,
+                              AskPlacement, AskFileStore>;
 
 /// Items or auctions in one answer.
 inline constexpr std::size_t kPage = 256;
@@ -334,8 +337,8 @@ struct Standing {
   std::vector<StandingGroup> groups;
   GAVEL_FIELDS(groups);
 };
-using Answer =
-    std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing, HouseRulesNow, Sales, PlacementNow>;
+using Answer = std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing, HouseRulesNow, Sales,
+                            PlacementNow, FileStoreNow>;
 
 // Events, pushed to those who watch, in the order in which they came about.
 

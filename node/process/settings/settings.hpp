@@ -47,6 +47,7 @@ struct Settings {
   std::string beacon_address;  ///< empty: the network's broadcast address
   std::string metrics;         ///< "a.b.c.d" or "a.b.c.d:port", where they are served; empty: nowhere
   std::string payment;         ///< "host:port" of the payment service, as typed; empty: none
+  std::string s3_credentials;  ///< A file. Empty: the credentials come from the environment.
   bool console = false;        ///< even if the standard input is no terminal
   std::string log_level = "info";
   bool log_json = false;

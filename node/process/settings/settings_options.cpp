@@ -140,6 +140,11 @@ void declare_node(Declaration& on, Typed& typed) {
             text, "GAVEL_DATA_DIR")
       ->type_name("DIR");
   on.unset("required");
+  on.option("--s3-credentials", s.s3_credentials,
+            "Read AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for an S3 file store from this file", text,
+            "GAVEL_S3_CREDENTIALS")
+      ->type_name("FILE");
+  on.unset("the environment variables of those names");
   auto* bootstrap = on.flag("--bootstrap", s.bootstrap, "Create a new cluster with this node as its first member");
   on.not_in_file("it would apply at every start; pass --bootstrap once, on the command line");
   on.option("--restore", s.restore, "With --bootstrap, restore the cluster from this file (see gavel cluster backup)",

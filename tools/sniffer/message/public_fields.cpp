@@ -53,6 +53,13 @@ constexpr Listing kListings[]{
     {"customers::AskHistory", "before"}, {"customers::AskRating", ""}, {"customers::AskPassword", ""},
     {"customers::AskAccounts", ""}, {"customers::AskHolder", ""}, {"desk::Enrol", ""}, {"desk::Enter", ""},
     {"desk::AddAccount", "role"}, {"desk::ResetPassword", ""}, {"rows::AskRows", "count"},
+    // A file's hash, contents, seals and upload ID are never shown, because the file may belong to a draft.
+    {"directory::SetFileStore", "revision"}, {"files::Piece", "offset"}, {"files::Whole", "size"},
+    {"files::Owner", "group"}, {"files::PutPiece", "piece"}, {"files::FinishPut", "whole"},
+    {"files::RestoreFilePiece", "piece"}, {"files::FinishRestore", "whole"}, {"files::AskPermit", "owner"},
+    {"files::AskStaffPermit", "owner"}, {"files::ReadFile", "offset former"}, {"files::ExportFile", "offset former"},
+    {"files::ListFiles", "former"}, {"files::RemoveFile", ""}, {"files::PrepareStore", "take_over"},
+    {"files::CheckStore", "former"}, {"files::AskFilesUsed", "group slot"}, {"files::AskFileOwners", "slot"},
     // Bid, PutLot and Import list no numbers, because without_secrets() replaces all of theirs with 0.
     {"sale::Terms", "sale title"}, {"sale::LotTerms", "number title"}, {"sale::Bid", "lot bidder"},
     {"sale::PutLot", "lot"}, {"sale::Import", "lots last"}, {"sale::Register", ""},
