@@ -38,9 +38,12 @@ ClusterResult<SaleCalls> SaleCalls::open(Cluster& cluster, const std::string& id
   return SaleCalls(cluster, found->front());
 }
 
-ClusterResult<SaleCalls> SaleCalls::add(Cluster& cluster, sale::Terms terms, std::uint32_t replicas) {
+ClusterResult<SaleCalls> SaleCalls::add(Cluster& cluster, sale::Terms terms, bool draft, std::uint32_t replicas) {
   terms.secret = bus::random_bytes(sale::kHashBytes);  // the gateway draws another
-  const auto listed = cluster.add(directory::AddSale{wire::encode(terms), replicas});
+  directory::AddSale add{wire::encode(terms)};
+  add.draft = draft;
+  add.replicas = replicas;
+  const auto listed = cluster.add(add);
   // The client has checked the terms, so the directory can object only to the id, or to a field that it does not know.
   if (!listed && listed.error().kind == ErrorKind::rejected && !wire::decode_at<sale::Terms>(wire::encode(terms), 2) &&
       is_item_id(terms.sale) && !open(cluster, terms.sale) && !cluster.auction(terms.sale))

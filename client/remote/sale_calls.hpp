@@ -16,7 +16,8 @@ class SaleCalls {
  public:
   static ClusterResult<SaleCalls> open(Cluster& cluster, const std::string& id);
   /// Returns when it takes commands.
-  static ClusterResult<SaleCalls> add(Cluster& cluster, sale::Terms terms, std::uint32_t replicas = 0);
+  static ClusterResult<SaleCalls> add(Cluster& cluster, sale::Terms terms, bool draft = false,
+                                      std::uint32_t replicas = 0);
   SaleCalls(Cluster& cluster, directory::Sale listed) : cluster_(&cluster), listed_(std::move(listed)) {}
   /// One that takes no commands.
   using Answerer = std::function<Bytes(BytesView question)>;

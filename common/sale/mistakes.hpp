@@ -24,10 +24,11 @@ namespace gavel::sale {
   X(outage_costs_time, "lots end while nobody can bid")
 
 // The simulator looks for these.
-#define GAVEL_BILLING_MISTAKES(X)                                     \
-  X(never_credits, "a lot stays billed to who no longer has it")      \
-  X(rewrites_invoices, "an issued invoice takes on a new letterhead") \
-  X(charges_twice, "an invoice is charged again while the payment service has not answered")
+#define GAVEL_BILLING_MISTAKES(X)                                                            \
+  X(never_credits, "a lot stays billed to who no longer has it")                             \
+  X(rewrites_invoices, "an issued invoice takes on a new letterhead")                        \
+  X(charges_twice, "an invoice is charged again while the payment service has not answered") \
+  X(needs_no_receipt, "a lot refers to a file without a valid receipt of the file store")
 
 enum class Mistake {
 #define X(name, text) name,

@@ -6,6 +6,7 @@
 #include "common/sale/lot_number.hpp"
 #include "common/sale/mistakes.hpp"
 #include "common/sale/released_words.hpp"
+#include "common/text/photo_rules.hpp"
 #include "common/text/wording.hpp"
 
 namespace gavel::sale {
@@ -45,6 +46,17 @@ Result<void> check_description(const LotTerms& lot, const std::string& which) {
   if (lot.estimate_high != 0 && lot.estimate_high < lot.estimate_low)
     return fail(which + "the high estimate is below the low one");
   return {};
+}
+
+/// The web server puts the host into its Content-Security-Policy header, so it may have only the letters of a host.
+bool is_video_address(std::string_view address) {
+  constexpr std::string_view kScheme = "https://";
+  constexpr std::string_view kHostLetters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-:";
+  if (!address.starts_with(kScheme) || !is_plain_text(address, 1, kMaxAddress)) return false;
+  address.remove_prefix(kScheme.size());
+  const std::string_view host = address.substr(0, address.find_first_of("/?#"));
+  return !host.empty() && host.find_first_not_of(kHostLetters) == std::string_view::npos &&
+         address.find_first_of(" \"<>\\") == std::string_view::npos;
 }
 
 /// They are the same but for what describes the lot.
@@ -165,6 +177,16 @@ Result<void> check_lot(const LotTerms& lot, const Terms& sale) {
                        {which}));
   }
   return lot.steps.empty() ? Result<void>() : check_steps(lot.steps);
+}
+
+Result<void> check_presentation(const Presentation& presentation) {
+  if (!is_plain_lines(presentation.description, kMaxSaleDescription))
+    return no_text("a sale's description", kMaxSaleDescription);
+  const std::string& video = presentation.video;
+  if (!video.empty() && !is_video_address(video))
+    return fail("invalid video address: expected a URL that begins with https://, without spaces, of at most " +
+                std::to_string(kMaxAddress) + " bytes");
+  return presentation.cover ? check_photo(*presentation.cover) : Result<void>();
 }
 
 Result<void> check_imported(const LotTerms& before, State state, bool has_bids, const LotTerms& after) {

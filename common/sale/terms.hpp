@@ -15,6 +15,7 @@ Result<void> check_terms(const Terms& terms);
 /// As the directory keeps them; checked.
 Result<Terms> read_terms(BytesView encoded, Level level = kLevel);
 Result<void> check_lot(const LotTerms& lot, const Terms& sale);
+Result<void> check_presentation(const Presentation& presentation);
 
 /// Whether a lot's terms may change so: what was bid on stays, and the reserve only falls.
 Result<void> check_correction(const LotTerms& before, State state, bool has_bids, const LotTerms& after);

@@ -493,7 +493,6 @@ std::vector<std::string> DirectoryService::found_anew(Uid self, const std::set<G
   state_.seats = 0;
   skip_group_numbers();
   state_.file_store = {};  // The original cluster may still use its store, and a clean-up here would remove its files.
-  state_.groups += kGroupsSkipped;
   const auto running = state_.running;
   for (const auto& id : running) {
     auto& auction = state_.auctions.at(id);

@@ -41,6 +41,10 @@ class Guard {
   /// Of a call to a group, which may be rewritten.
   std::optional<wire::Answer> check(Now now, Client& client, wire::Call& call, host::NodeEffects& effects);
 
+  bool is_draft(GroupId group) const;
+  /// Whether the group is a draft sale that the client may not see, or whose login cannot be checked now.
+  bool hides_draft(Now now, const Client& client, GroupId group, host::NodeEffects& effects);
+
   /// Keeps the log-ins of those alive who are connected. Now and then.
   void run(Now now, const Clients& clients, host::NodeEffects& effects);
 
@@ -57,6 +61,18 @@ class Guard {
   wire::Answer wait(const wire::Call& call, std::string_view why);
   /// A node that has just started may not have applied yet that accounts are required.
   bool knows_rules(TimePoint at);
+
+  // Draft sales (guard_drafts.cpp).
+  struct Staff {
+    bool yes = false;
+    std::string_view doubt = {};  ///< Why this is not known yet; empty if it is.
+  };
+  Staff is_staff(Now now, const Client& client, host::NodeEffects& effects);
+  std::optional<wire::Answer> check_draft(Now now, const Client& client, const wire::Call& call,
+                                          host::NodeEffects& effects);
+  /// Tells the directory whether its answer may include drafts.
+  std::optional<wire::Answer> check_sales_query(Now now, const Client& client, wire::Call& call,
+                                                host::NodeEffects& effects);
 
   const host::NodeSetup& setup_;
   const host::Replicas& replicas_;

@@ -2,6 +2,7 @@
 // decides what the public sees. Every answer fits into a frame.
 #include <algorithm>
 #include <array>
+#include <span>
 #include <string>
 #include <utility>
 #include <variant>
@@ -32,8 +33,44 @@ LotEntry entry_for(const SaleBook& book, const Query& reader, const Lot& lot) {
   return entry;
 }
 
-LotEntry whole_entry(const SaleBook& book, const Lot& lot) {
-  return {lot.terms(), lot.view(book.now()), lot.size() > 0};
+/// A lot in a list has only its first photograph.
+LotEntry described_entry(const SaleBook& book, const Query& reader, LotIndex index) {
+  LotEntry entry = entry_for(book, reader, book.lot(index));
+  if (const Photos& photos = book.galleries().of(index); !photos.empty()) entry.photos = {photos.front()};
+  return entry;
+}
+
+LotEntry brief_entry(const SaleBook& book, const Query& reader, LotIndex index) {
+  LotEntry entry = described_entry(book, reader, index);
+  entry.terms.description.clear();
+  entry.terms.condition.clear();
+  return entry;
+}
+
+LotEntry whole_entry(const SaleBook& book, LotIndex index) {
+  const Lot& lot = book.lot(index);
+  return {lot.terms(), lot.view(book.now()), lot.size() > 0, book.galleries().of(index)};
+}
+
+/// An upper bound on the bytes of an entry's long texts and photographs.
+std::size_t bulk_of(const LotEntry& entry) {
+  constexpr std::size_t kPhotoBytes = 512;
+  return entry.terms.description.size() + entry.terms.condition.size() + kPhotoBytes * entry.photos.size();
+}
+
+void add_ends(const SaleBook& book, SaleView& view) {
+  for (const bool ended : {false, true}) {
+    bool any = false;
+    for (LotIndex i = 0; i < book.size(); ++i) {
+      const LotRecord& lot = book.lot(i).record();
+      if (has_ended(lot.state) != ended || lot.state == State::withdrawn) continue;
+      any = true;
+      if (lot.end == WallTime{}) continue;
+      view.first_end = view.first_end == WallTime{} ? lot.end : std::min(view.first_end, lot.end);
+      view.last_end = std::max(view.last_end, lot.end);
+    }
+    if (any) return;
+  }
 }
 
 Bids bids_from(const Lot& lot, std::uint64_t from, std::uint32_t most, bool (*shows)(const Lot&, const Offer&)) {
@@ -81,19 +118,40 @@ Answer answer(const SaleBook& book, const Query& reader, const AskSale& /*ask*/)
   if (record.live) view.live = book.lot(*record.live).terms().number;
   view.notices = book.notices().last();
   view.notes = record.notes;
+  view.presentation = record.presentation;
+  add_ends(book, view);
   return view;
 }
 
 Answer answer(const SaleBook& book, const Query& reader, const AskLots& ask) {
   Lots page{book.size(), {}};
   const std::size_t most = std::min(ask.limit, kMaxList);
-  for (auto at = book.by_number().upper_bound(ask.after); at != book.by_number().end() && page.lots.size() < most;
-       ++at) {
-    LotTerms& terms = page.lots.emplace_back(entry_for(book, reader, book.lot(at->second))).terms;
-    terms.description.clear();
-    terms.condition.clear();
-  }
+  for (auto at = book.by_number().upper_bound(ask.after); at != book.by_number().end() && page.lots.size() < most; ++at)
+    page.lots.push_back(brief_entry(book, reader, at->second));
   return page;
+}
+
+Answer answer(const SaleBook& book, const Query& reader, const AskDescribedLots& ask) {
+  Lots page{book.size(), {}};
+  std::size_t bulk = 0;
+  for (auto at = book.by_number().upper_bound(ask.after);
+       at != book.by_number().end() && page.lots.size() < kMaxPage && bulk < wire::kMaxFrameBytes / 4; ++at)
+    bulk += bulk_of(page.lots.emplace_back(described_entry(book, reader, at->second)));
+  return page;
+}
+
+Answer answer(const SaleBook& book, const Query& reader, const AskListedLots& ask) {
+  Lots page{book.size(), {}};
+  for (const std::string& number : std::span(ask.lots).first(std::min<std::size_t>(ask.lots.size(), kMaxList)))
+    if (const auto index = book.find(number)) page.lots.push_back(brief_entry(book, reader, *index));
+  return page;
+}
+
+Answer answer(const SaleBook& book, const Query& /*reader*/, const AskPhoto& ask) {
+  const auto& cover = book.record().presentation.cover;
+  const bool is_cover = cover && (cover->hash == ask.hash || cover->has_file(ask.hash));
+  if (const Photo* photo = is_cover ? &*cover : book.galleries().find(ask.hash)) return PhotoFound{*photo};
+  return Refused{"there is no such photograph"};
 }
 
 /// A client of level 2 takes a short page for the last one. Its pages fit, because they have no condition reports.
@@ -102,8 +160,8 @@ Catalogue catalogue_after(const SaleBook& book, const Query& reader, const std::
   std::size_t text = 0;
   for (auto at = book.by_number().upper_bound(number);
        at != book.by_number().end() && page.lots.size() < kMaxPage && text < wire::kMaxFrameBytes / 2; ++at) {
-    const LotTerms& terms = page.lots.emplace_back(whole_entry(book, book.lot(at->second))).terms;
-    if (reader.level >= 3) text += terms.description.size() + terms.condition.size();
+    page.lots.push_back(whole_entry(book, at->second));
+    if (reader.level >= 3) text += bulk_of(page.lots.back());
   }
   return page;
 }
@@ -112,7 +170,7 @@ Answer answer(const SaleBook& book, const Query& reader, const AskCatalogue& ask
   if (!ask.alone) return catalogue_after(book, reader, ask.lot);
   const auto index = book.find(ask.lot);
   if (!index) return no_such_lot(book, ask.lot);
-  return Catalogue{{whole_entry(book, book.lot(*index))}};
+  return Catalogue{{whole_entry(book, *index)}};
 }
 
 Answer answer(const SaleBook& book, const Query& /*reader*/, const AskPicture& ask) {
@@ -141,6 +199,7 @@ Answer answer_of_lot(const SaleBook& /*book*/, const Query& /*reader*/, const Lo
 Answer answer_of_lot(const SaleBook& book, const Query& reader, const Lot& lot, const AskStory& /*ask*/) {
   Story story = reader.house || is_disclosed(lot) ? lot.story() : public_story(lot);
   story.lot = entry_for(book, reader, lot);
+  if (const auto index = book.find(story.number)) story.lot.photos = book.galleries().of(*index);
   return story;
 }
 

@@ -141,6 +141,7 @@ void SaleBook::append_to(RopeBuilder& snapshot) const {
   notices_.append_to(snapshot);
   billing_.append_to(snapshot);
   pictures_.append_to(snapshot);
+  galleries_.append_to(snapshot);
 }
 
 Result<std::unique_ptr<SaleBook>> SaleBook::read_from(RecordReader& reader) {
@@ -177,6 +178,8 @@ Result<std::unique_ptr<SaleBook>> SaleBook::read_from(RecordReader& reader) {
   auto read = book->notices_.read_from(reader, book->size());
   if (read) read = book->billing_.read_from(reader, *book);
   if (read) read = book->pictures_.read_from(reader);
+  if (read) read = book->galleries_.read_from(reader, record->galleries, book->size());
+  if (read) read = check_presentation(record->presentation);
   if (!read) return fail(read.error().message);
   if (record->live && book->lot(*record->live).state() != State::open &&
       book->lot(*record->live).state() != State::paused)

@@ -16,6 +16,7 @@
 
 #include "common/sale/lot_number.hpp"
 #include "node/sale/billing.hpp"
+#include "node/sale/galleries.hpp"
 #include "node/sale/lot.hpp"
 #include "node/sale/notice_board.hpp"
 #include "node/sale/pictures.hpp"
@@ -62,9 +63,11 @@ struct SaleRecord {
   WallTime archived;
   Import import;  ///< that is under way, with the lots of all its parts so far
   std::vector<Restore> restores;
+  Presentation presentation;
+  std::uint64_t galleries = 0;  ///< How many lots have photographs.
   GAVEL_FIELDS(terms, paused, notes, live, clerk, steps, lots, now, founded, revision, edition, start, archived, import,
-               restores);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 14 : 15; }
+               restores, presentation, galleries);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 14 : 17; }
 };
 
 class SaleBook {
@@ -83,6 +86,11 @@ class SaleBook {
   const NoticeBoard& notices() const { return notices_; }
   const Pictures& pictures() const { return pictures_; }
   Pictures& pictures() { return pictures_; }
+  const Galleries& galleries() const { return galleries_; }
+  void set_photos(LotIndex index, Photos photos) {
+    galleries_.set(index, std::move(photos));
+    record_.galleries = galleries_.lots();
+  }
   const Billing& billing() const { return billing_; }
   Billing& billing() { return billing_; }
   std::string invoice_name(std::uint32_t number) const;
@@ -149,6 +157,7 @@ class SaleBook {
   Bytes signer_;
   NoticeBoard notices_;
   Pictures pictures_;
+  Galleries galleries_;
   Billing billing_;
   std::size_t offers_ = 0;
   std::vector<std::unique_ptr<Lot>> lots_;

@@ -41,6 +41,10 @@ class SaleService {
   static Result<SaleService> read(BytesView snapshot);
   Digest digest() const { return digest_; }
 
+  /// Whether the cover or a lot has this file. Only the gateway knows whether the sale is a draft.
+  bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const;
+  void for_each_file(const files::HashVisitor& visit) const;
+
   const SaleBook& book() const { return *book_; }
 
  private:
@@ -61,6 +65,12 @@ class SaleService {
   Reply on(const Context& context, const PutPicture& put, Events& events);
   Reply put_lots(const Context& context, std::vector<LotTerms> lots, const std::string& reason, bool imported,
                  Events& events);
+
+  // How it looks (presentation.cpp).
+  Reply on(const Context& context, const SetPhotos& set, Events& events);
+  Reply on(const Context& context, const SetPresentation& set, Events& events);
+  Result<void> check_files(const Context& context, const Photos& photos,
+                           const std::vector<files::Receipt>& receipts) const;
 
   // The house (office.cpp).
   Reply on(const Context& context, const Enrol& enrolment, Events& events);

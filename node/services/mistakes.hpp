@@ -53,9 +53,15 @@ namespace gavel::cluster {
   X(recovers_applied_only, "a recovery drops the entries that were not applied yet") \
   X(fences_nobody, "a former member keeps its replica after a recovery")
 
+// Of draft sales: tests/property/access_drafts.cpp looks for them.
+#define GAVEL_DRAFT_MISTAKES(X)                                        \
+  X(lists_drafts, "everybody's list of sales has the drafts")          \
+  X(answers_for_drafts, "a draft answers anybody who knows its group") \
+  X(pushes_draft_events, "a draft's events go to every watcher")
+
 enum class Mistake {
 #define X(name, text) name,
-  GAVEL_CLUSTER_MISTAKES(X) GAVEL_ACCESS_MISTAKES(X) GAVEL_RECOVERY_MISTAKES(X)
+  GAVEL_CLUSTER_MISTAKES(X) GAVEL_ACCESS_MISTAKES(X) GAVEL_RECOVERY_MISTAKES(X) GAVEL_DRAFT_MISTAKES(X)
 #undef X
       none
 };

@@ -37,7 +37,8 @@ CustomersService::CustomersService(SQLite::Database& database)
       profiles_(database, sum_),
       carts_(database, sum_),
       ratings_(database, sum_),
-      book_(database, sum_) {}
+      book_(database, sum_),
+      watchlists_(database, sum_) {}
 
 Bytes CustomersService::apply(const Context& context, BytesView command, Events& /*events*/) {
   const WordingScope wording(context.level);
@@ -57,7 +58,10 @@ Reply CustomersService::execute(const Context& context, BytesView bytes) {
         if constexpr (FromCaller<T>) {
           const auto session = sessions_.use(context, one.by);
           if (!session) return no_session();
-          return on(*session, one);
+          if constexpr (std::same_as<T, WatchLot>)
+            return on(*session, one, context.time);
+          else
+            return on(*session, one);
         } else {
           return on(context, one);
         }
@@ -181,6 +185,18 @@ Reply CustomersService::on(const SessionRow& session, const GiveFeedback& give) 
   return Done{true};
 }
 
+Reply CustomersService::on(const SessionRow& session, const WatchLot& watch, WallTime now) {
+  constexpr std::size_t kMaxLotNumber = 16;
+  if (!is_item_id(watch.sale))
+    return Refused{Refusal::bad_field, gavel::quoted(watch.sale) + " is not a valid sale ID"};
+  if (const auto wrong = shop::check_word("lot", watch.lot, kMaxLotNumber)) return refused(wrong);
+  return Done{watchlists_.add({session.account, watch.sale, watch.lot, now})};
+}
+
+Reply CustomersService::on(const SessionRow& session, const UnwatchLot& unwatch) {
+  return Done{watchlists_.remove(session.account, unwatch.sale, unwatch.lot)};
+}
+
 Bytes CustomersService::query(BytesView question) const {
   const auto asked = wire::decode_any<Question>(question);
   if (!asked)
@@ -211,6 +227,15 @@ Answer CustomersService::on(const AskHistory& ask) const {
   return page;
 }
 
+Answer CustomersService::on(const AskWatchlist& ask) const {
+  const auto session = sessions_.find(ask.by);
+  if (!session) return no_session();
+  Watchlist list;
+  for (auto& row : watchlists_.of(session->account))
+    list.lots.push_back({std::move(row.sale), std::move(row.lot), row.added});
+  return list;
+}
+
 Answer CustomersService::on(const AskRating& ask) const { return ratings_.of(ask.seller); }
 
 Answer CustomersService::on(const AskPassword& ask) const { return sessions_.password(ask.name, ask.place); }
@@ -233,7 +258,8 @@ Answer CustomersService::on(const AskUncounted& /*ask*/) const { return Uncounte
 Digest CustomersService::digest() const { return shop::digest_from(sum_.stored()); }
 
 Digest CustomersService::count_digest() const {
-  return shop::digest_from(sessions_.count() + profiles_.count() + carts_.count() + ratings_.count() + book_.count());
+  return shop::digest_from(sessions_.count() + profiles_.count() + carts_.count() + ratings_.count() + book_.count() +
+                           watchlists_.count());
 }
 
 }  // namespace gavel

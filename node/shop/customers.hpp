@@ -15,6 +15,7 @@
 #include "node/shop/purchase_book.hpp"
 #include "node/shop/ratings.hpp"
 #include "node/shop/sessions.hpp"
+#include "node/shop/watchlists.hpp"
 
 namespace gavel {
 
@@ -58,6 +59,8 @@ class CustomersService {
   customers::Reply on(const shop::SessionRow& session, const customers::ClearCart& clear);
   customers::Reply on(const shop::SessionRow& session, const customers::GiveFeedback& give);
   customers::Reply on(const shop::SessionRow& session, const customers::TakeAlias& take);
+  customers::Reply on(const shop::SessionRow& session, const customers::WatchLot& watch, WallTime now);
+  customers::Reply on(const shop::SessionRow& session, const customers::UnwatchLot& unwatch);
 
   customers::Answer on(const customers::AskSession& ask) const;
   customers::Answer on(const customers::AskCart& ask) const;
@@ -67,6 +70,7 @@ class CustomersService {
   customers::Answer on(const customers::AskUncounted& ask) const;
   customers::Answer on(const customers::AskAccounts& ask) const;
   customers::Answer on(const customers::AskHolder& ask) const;
+  customers::Answer on(const customers::AskWatchlist& ask) const;
 
   void end(const shop::SessionRow& session);
   customers::SessionNow told(const shop::SessionRow& session) const;
@@ -79,6 +83,7 @@ class CustomersService {
   shop::Carts carts_;
   shop::Ratings ratings_;
   shop::PurchaseBook book_;
+  shop::Watchlists watchlists_;
 };
 
 }  // namespace gavel

@@ -1,8 +1,10 @@
 #include "node/shop/products.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <utility>
 
+#include "common/text/photo_rules.hpp"
 #include "common/text/wording.hpp"
 #include "node/shop/released_words.hpp"
 #include "node/shop/text.hpp"
@@ -51,6 +53,10 @@ Owned owned(const shop::Shelf& shelf, const Caller& by, std::uint64_t id) {
            worded(released::kNotOwnItem, "cannot change item {0}: it belongs to another seller", {id})}};
 }
 
+bool has_file(const Photos& photos, const files::Hash& hash) {
+  return std::ranges::any_of(photos, [&](const Photo& photo) { return photo.has_file(hash); });
+}
+
 /// As many as one answer holds, of one more that were asked for.
 Purchases page_of(std::vector<Purchase> purchases) {
   Purchases page{std::move(purchases), {}};
@@ -68,7 +74,8 @@ ProductsService::ProductsService(SQLite::Database& database)
       shelf_(database, sum_),
       book_(database, sum_),
       declines_(database, sum_),
-      purchasing_(shelf_, book_, declines_) {}
+      purchasing_(shelf_, book_, declines_),
+      galleries_(database, sum_) {}
 
 Bytes ProductsService::apply(const Context& context, BytesView command, Events& events) {
   const WordingScope wording(context.level);
@@ -118,6 +125,20 @@ Reply ProductsService::on(const Context& /*context*/, const ChangeUnits& change,
   now.units = static_cast<std::uint64_t>(units + change.difference);
   shelf_.update(*item, now);
   return ItemNow{std::move(now)};
+}
+
+Reply ProductsService::on(const Context& context, const SetItemPhotos& set, Events& /*events*/) {
+  const auto [item, refusal] = owned(shelf_, set.by, set.item);
+  if (!item) return refusal;
+  const Photos before = galleries_.of(set.item);
+  const auto after = changed_photos(before, set.photos, set.append);
+  if (!after) return Refused{Refusal::bad_field, after.error().message};
+  // Knowing the hash of another file, such as a photograph of a draft sale, must not be enough to publish it.
+  const auto in_use = [&before](const files::Hash& hash) { return has_file(before, hash); };
+  if (const auto stored = check_stored(*after, set.receipts, context.time, in_use); !stored)
+    return Refused{Refusal::bad_field, stored.error().message};
+  galleries_.set(set.item, *after);
+  return Done{*after != before};
 }
 
 Reply ProductsService::on(const Context& context, const Buy& buy, Events& events) {
@@ -220,10 +241,28 @@ Answer ProductsService::on(const AskDeclines& ask) const {
   return found;
 }
 
+Answer ProductsService::on(const AskItemPhotos& ask) const {
+  if (const auto wrong = check_number("items", ask.items.size(), 0, kPage)) return refused(wrong);
+  ItemPhotos found;
+  for (const auto item : ask.items)
+    if (Photos photos = galleries_.of(item); !photos.empty()) found.items.push_back({item, std::move(photos)});
+  return found;
+}
+
+bool ProductsService::shows_file(const std::string& key, const files::Hash& hash, bool /*staff*/) const {
+  std::uint64_t item = 0;
+  std::from_chars(key.data(), key.data() + key.size(), item);
+  return has_file(galleries_.of(item), hash);
+}
+
+void ProductsService::for_each_file(const files::HashVisitor& visit) const {
+  galleries_.each_photo([&visit](const Photo& photo) { photo.for_each_file(visit); });
+}
+
 Digest ProductsService::digest() const { return shop::digest_from(sum_.stored()); }
 
 Digest ProductsService::count_digest() const {
-  return shop::digest_from(shelf_.count() + book_.count() + declines_.count());
+  return shop::digest_from(shelf_.count() + book_.count() + declines_.count() + galleries_.count());
 }
 
 }  // namespace gavel

@@ -11,6 +11,7 @@
 #include "common/wire/shop/products.hpp"
 #include "node/services/service.hpp"
 #include "node/shop/declines.hpp"
+#include "node/shop/item_photos.hpp"
 #include "node/shop/purchase_book.hpp"
 #include "node/shop/purchasing.hpp"
 #include "node/shop/shelf.hpp"
@@ -39,6 +40,10 @@ class ProductsService {
   /// The same from the rows themselves.
   Digest count_digest() const;
 
+  /// Whether the item whose ID is `key` has this file.
+  bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const;
+  void for_each_file(const files::HashVisitor& visit) const;
+
  private:
   products::Reply execute(const Context& context, BytesView bytes, Events& events);
   products::Reply on(const Context& context, const products::RegisterItem& add, Events& events);
@@ -51,6 +56,7 @@ class ProductsService {
   products::Reply on(const Context& context, const products::Recorded& recorded, Events& events);
   products::Reply on(const Context& context, const products::CountFeedback& count, Events& events);
   products::Reply on(const Context& context, const products::Expire& expire, Events& events);
+  products::Reply on(const Context& context, const products::SetItemPhotos& set, Events& events);
 
   products::Answer on(const products::AskItem& ask) const;
   products::Answer on(const products::AskItems& ask) const;
@@ -62,12 +68,14 @@ class ProductsService {
   products::Answer on(const products::AskSales& ask) const;
   products::Answer on(const products::AskDue& ask) const;
   products::Answer on(const products::AskDeclines& ask) const;
+  products::Answer on(const products::AskItemPhotos& ask) const;
 
   shop::RowSum sum_;
   shop::Shelf shelf_;
   shop::PurchaseBook book_;
   shop::Declines declines_;
   shop::Purchasing purchasing_;
+  shop::ItemGalleries galleries_;
 };
 
 }  // namespace gavel

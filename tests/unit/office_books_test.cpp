@@ -23,7 +23,7 @@ SaleRecords small_sale() {
   terms.commission = {{0, 10'000}};
   terms.tax = 7'700;
   for (const char* seller : {"Sue", "Tom", "SUE"}) {
-    auto& [lot, view, has_bids] = records.lots.emplace_back();
+    auto& [lot, view, has_bids, photos] = records.lots.emplace_back();
     lot.number = std::to_string(records.lots.size());
     lot.title = "Jug";
     lot.seller = seller;

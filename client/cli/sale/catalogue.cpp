@@ -5,8 +5,11 @@
 
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/rows.hpp"
+#include "client/cli/site/photo_import.hpp"
 #include "client/cli/terminal/question.hpp"
+#include "client/files/file_client.hpp"
 #include "client/office/import/questions.hpp"
+#include "common/sale/picture_type.hpp"
 #include "common/sale/terms.hpp"
 
 namespace gavel::cli {
@@ -88,22 +91,51 @@ Section findings_of(const office::Comparison& comparison, Currency currency, boo
   return section;
 }
 
+Result<void> find_file(const std::filesystem::path& path) {
+  if (std::error_code unknown; std::filesystem::is_regular_file(path, unknown)) return {};
+  return fail(ErrorCode::not_found, "cannot find the picture " + path.string());
+}
+
+/// Tells the user why pictures go into the sale itself, as in release 1.0.0, and not into the file store.
+void warn_of_unscaled(const std::string& obstacle) {
+  std::cerr << "gavel: pictures are stored as they are, with their metadata: one for each lot, of at most 2 MiB. To "
+               "store scaled photographs instead, fix this: "
+            << obstacle << '\n';
+}
+
 office::PictureFinder pictures_in(const std::filesystem::path& folder) {
   return [folder](const std::string& name) -> Result<Bytes> {
     const auto path = folder / name;
-    if (std::error_code unknown; !std::filesystem::is_regular_file(path, unknown))
-      return fail(ErrorCode::not_found, "cannot find the picture " + path.string());
+    if (auto found = find_file(path); !found) return tl::unexpected(found.error());
     auto file = sheet::read_file(path, sale::kMaxPicture);
     if (!file) return fail(file.error().message + "; you can use a URL instead");
     return file;
   };
 }
 
+std::filesystem::path picture_folder(const TypedWords& typed) {
+  return typed.has("--pictures") ? std::filesystem::path(typed["--pictures"])
+                                 : std::filesystem::path(typed["FILE"]).parent_path();
+}
+
+/// The files that the rows name, and then those in the directory of --pictures that are named after a lot.
+std::vector<LotFiles> photos_to_import(const TypedWords& typed, const office::Comparison& plan) {
+  std::vector<LotFiles> wanted;
+  std::vector<std::string> lots;
+  for (const office::CatalogueLine& line : plan.lines) {
+    lots.push_back(line.lot.number);
+    if (line.photos.empty()) continue;
+    wanted.push_back({.lot = line.lot.number, .replace_picture = !line.sets_picture});
+    for (const std::string& path : line.photos) wanted.back().files.push_back(picture_folder(typed) / path);
+  }
+  if (typed.has("--pictures") && std::filesystem::is_directory(typed["--pictures"]))
+    add_files_by_name(typed["--pictures"], lots, wanted);
+  return wanted;
+}
+
 office::CatalogueFile catalogue_file_of(const TypedWords& typed) {
   const std::string& name = typed["FILE"];
-  office::CatalogueFile file{
-      {}, pictures_in(std::filesystem::path(name).parent_path()), typed["--sheet"], typed["--encoding"]};
-  if (typed.has("--pictures")) file.find_picture = pictures_in(typed["--pictures"]);
+  office::CatalogueFile file{{}, pictures_in(picture_folder(typed)), typed["--sheet"], typed["--encoding"]};
   if (typed.has("--decimal")) file.decimal_mark = typed["--decimal"] == "comma" ? ',' : '.';
   if (typed.has("--number-from")) file.number_from = static_cast<std::uint32_t>(typed.number("--number-from"));
   // Mappings come last, so that they can make exceptions to an ignored pattern.
@@ -199,8 +231,14 @@ void import_catalogue(Context& context, const TypedWords& typed) {
   if (typed.has("--default-start"))
     file.default_start = typed_right(
         "--default-start", office::parse_default_start(typed["--default-start"], opened.currency(), file.decimal_mark));
+  const std::string obstacle = obstacle_to_photos(context);
+  if (obstacle.empty())
+    file.find_photo = [folder = picture_folder(typed)](const std::string& name) { return find_file(folder / name); };
   const office::Comparison plan = plan_import(context, typed, opened, std::move(file));
   show_preview(context, plan, opened.currency());
+  if (!obstacle.empty() && (typed.has("--pictures") || !plan.pictures.empty() ||
+                            (plan.column_for("picture") && plan.count(office::Finding::bad) > 0)))
+    warn_of_unscaled(obstacle);
   if (!plan.can_be_imported()) fail_with(Exit::rejected, harmless(why_not_imported(plan, typed["FILE"])));
 
   const std::string sum = std::to_string(plan.count(office::Finding::added)) + " new, " +
@@ -210,18 +248,27 @@ void import_catalogue(Context& context, const TypedWords& typed) {
   whole.edition = opened.view.edition;
   whole.reason = typed.has("--reason") ? typed["--reason"] : "the catalogue was imported again";
   whole.lots = plan.lots_to_send();
-  if (whole.lots.empty() || typed.has("--dry-run")) return context.output().text(sum + "; nothing was imported");
-  if (!typed.has("--yes") && somebody_is_there(context) && !agrees(context, sum + "; import?"))
+  const auto photos = obstacle.empty() ? photos_to_import(typed, plan) : std::vector<LotFiles>();
+  std::size_t files = 0;
+  for (const LotFiles& lot : photos) files += lot.files.size();
+  const std::string planned = sum + (files == 0 ? "" : ", with " + plural(files, "picture file"));
+  if ((whole.lots.empty() && photos.empty()) || typed.has("--dry-run"))
+    return context.output().text(planned + "; nothing was imported");
+  if (!typed.has("--yes") && somebody_is_there(context) && !agrees(context, planned + "; import?"))
     fail_with(Exit::rejected, "nothing was imported");
-  {
+  if (!whole.lots.empty()) {
     ProgressLine progress("importing");
     need(opened.calls.import(whole, plan.pictures,
                              [&](std::size_t done, std::size_t all) { progress.show(done, all); }));
   }
-  context.output().text("imported: " + sum +
+  const PhotoCounts counts = import_photos(context, opened, photos, whole.reason);
+  const bool changed = !whole.lots.empty() || counts.added > 0;
+  context.output().text((changed ? "imported: " + sum : sum + "; nothing was imported") +
+                        (photos.empty() ? "" : "\n" + counts.summary()) +
                         (plan.count(office::Finding::added) > 0
                              ? "\nTo schedule the new lots, run: gavel sale start " + opened.id()
                              : ""));
+  counts.require_success();
 }
 
 std::string option_for(const office::LotField& field) {
@@ -244,6 +291,29 @@ void takes_fields(SaleCommand& command) {
   }
 }
 
+/// Scales and stores the file of --picture, and returns the command that makes it the lot's first photograph. Returns
+/// nothing if the option names no file, or if the file has to be stored as it is.
+std::optional<sale::SetPhotos> picture_as_photo(Context& context, const TypedWords& typed, const std::string& lot) {
+  const std::string& file = typed["--picture"];
+  if (!find_file(file)) return std::nullopt;
+  if (const std::string obstacle = obstacle_to_photos(context); !obstacle.empty()) {
+    warn_of_unscaled(obstacle);
+    return std::nullopt;
+  }
+  sale::SetPhotos set{lot};
+  const auto photo = try_upload_photo(context, file, set.receipts);
+  if (photo) {
+    set.photos = {*photo};
+    return set;
+  }
+  // Release 1.0.0 accepted any small file that begins like a picture.
+  const auto bytes = sheet::read_file(file, sale::kMaxPicture);
+  if (!bytes || sale::picture_type(*bytes).empty())
+    fail_with(Exit::usage, "--picture: " + harmless(photo.error().message));
+  std::cerr << "gavel: " << harmless(photo.error().message) << ". The file is stored as it is\n";
+  return std::nullopt;
+}
+
 void put_lot(Context& context, const TypedWords& typed, bool adds) {
   const LotAddress address = lot_named(typed["LOT"]);
   auto opened = open_sale(context, address.sale);
@@ -255,11 +325,14 @@ void put_lot(Context& context, const TypedWords& typed, bool adds) {
   lot.start_price.currency = opened.currency();
   if (!adds || known.error().kind != ErrorKind::not_found) lot = need(known).lots.at(0).terms;
   office::Reading reading{opened.currency(), 0, pictures_in({})};
+  const bool had_picture = !lot.picture.empty();
+  auto photos = picture_as_photo(context, typed, lot.number);
   bool any = false;
   for (const auto& field : office::lot_fields()) {
     const std::string option = option_for(field);
     if (field.help.empty() || !typed.has(option)) continue;
-    typed_right(option, office::read_field(field, {typed[option] == "none" ? "" : typed[option]}, lot, reading));
+    const bool clears = typed[option] == "none" || (photos && option == "--picture");
+    typed_right(option, office::read_field(field, {clears ? "" : typed[option]}, lot, reading));
     any = true;
   }
   for (const auto& warning : reading.warnings) std::cerr << "gavel: " << harmless(warning) << '\n';
@@ -272,19 +345,45 @@ void put_lot(Context& context, const TypedWords& typed, bool adds) {
   const auto now = need(opened.calls.tell(sale::PutLot{lot, adds ? "" : typed["--reason"],
                                                        adds ? std::nullopt : std::optional(opened.view.edition)}))
                        .lot.value();
+  if (typed.has("--picture")) {
+    // The option replaces the picture that the lot shows first, which may be a photograph.
+    const Photos present = adds ? Photos() : known->lots[0].photos;
+    const bool drops_first = !had_picture && !present.empty();
+    if (!photos && drops_first) photos = {lot.number};
+    if (photos) {
+      photos->photos.insert(photos->photos.end(), present.begin() + (drops_first ? 1 : 0), present.end());
+      photos->reason = adds ? "" : typed["--reason"];
+      need(opened.calls.tell(*photos));
+    }
+  }
   context.output().record(lot_row(opened.id(), now, lot.title).row,
                           (adds ? "added " : "corrected ") + describe_lot(opened.id(), now));
+}
+
+Bytes read_picture(OpenedSale& opened, const sale::LotTerms& lot) {
+  if (lot.picture_hash.empty())
+    fail_with(Exit::not_found, lot.picture.empty()
+                                   ? "the lot has no picture"
+                                   : "the sale does not store this picture; download it from " + harmless(lot.picture));
+  return need(opened.calls.ask<sale::Picture>(sale::AskPicture{lot.picture_hash})).bytes;
+}
+
+Bytes read_photo(Context& context, const OpenedSale& opened, const sale::LotEntry& lot, const TypedWords& typed) {
+  const std::uint64_t number = typed.has("--photo") ? typed.number("--photo") : 1;
+  if (number == 0 || number > lot.photos.size())
+    fail_with(Exit::not_found, "the lot has no photograph " + std::to_string(number) +
+                                   ". To list them, run: gavel lot photos " + harmless(typed["LOT"]));
+  if (typed.has("--file"))
+    fail_with(Exit::not_found, "photographs are in the cluster's file store. Leave out --file to read them");
+  return need(FileClient(context.settings).get({opened.calls.listed().group}, lot.photos[number - 1].large.hash));
 }
 
 void save_picture(Context& context, const TypedWords& typed) {
   const LotAddress address = lot_named(typed["LOT"]);
   auto opened = open_sale(context, address.sale, typed["--file"]);
-  const auto lot = need(opened.calls.ask<sale::Story>(sale::AskStory{address.lot})).lot.terms;
-  if (lot.picture_hash.empty())
-    fail_with(Exit::not_found, lot.picture.empty()
-                                   ? "the lot has no picture"
-                                   : "the sale does not store this picture; download it from " + harmless(lot.picture));
-  const Bytes picture = need(opened.calls.ask<sale::Picture>(sale::AskPicture{lot.picture_hash})).bytes;
+  const auto lot = need(opened.calls.ask<sale::Story>(sale::AskStory{address.lot})).lot;
+  const bool wants_photo = typed.has("--photo") || (lot.terms.picture.empty() && !lot.photos.empty());
+  const Bytes picture = wants_photo ? read_photo(context, opened, lot, typed) : read_picture(opened, lot.terms);
   save_file(typed["TO"], picture);
   context.output().record(SaleRow().text("file", typed["TO"]).count("bytes", picture.size()).row,
                           "written to " + typed["TO"]);
@@ -310,7 +409,9 @@ void add_sale_catalogue(const SaleGroups& under, Context& context) {
       .takes("--decimal MARK", "Set the decimal mark if the amounts do not show it")
       .one_of({"comma", "point"})
       .takes("--encoding NAME", "Read the file in this encoding, such as MACINTOSH (default: Unicode or Windows-1252)")
-      .takes("--pictures DIRECTORY", "Look for picture files here (default: the directory of FILE)")
+      .takes("--pictures DIRECTORY",
+             "Look for picture files here, and add those that are named after a lot, such as 12A-2.jpg (default: look "
+             "in the directory of FILE)")
       .takes("--reason TEXT", "Give a public reason for changing lots that are open or have bids");
   for (const char* repeatable : {"--map", "--ignore"})
     under.sale.find_subcommand("import")->find_option(repeatable)->join('\n');
@@ -329,6 +430,7 @@ void add_sale_catalogue(const SaleGroups& under, Context& context) {
   SaleCommand(under.lot, context, save_picture, "picture", "Save a lot's picture", "lot picture winter/12A lamp.jpg")
       .of_lot()
       .needs("TO", "The file to write")
+      .takes("--photo N", "Save the photograph with this number, as gavel lot photos lists it (default: the first)")
       .or_of_file();
 }
 

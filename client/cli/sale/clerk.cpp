@@ -237,7 +237,7 @@ class ClerksDesk {
                  opened_.money(opened_.view.hammer) + ", " + count(sale::State::planned) + " remaining",
              Ink::faint);
     if (lot_) {
-      const auto& [terms, view, has_bids] = *lot_;
+      const auto& [terms, view, has_bids, photos] = *lot_;
       const bool is_round = view.price.minor % view.price.currency.scale() == 0;
       picture += line("Lot " + terms.number + "  " + terms.title, Ink::strong);
       picture += line(terms.reserve == 0 ? "no reserve" : "reserve " + opened_.money(terms.reserve), Ink::faint);

@@ -84,6 +84,12 @@ SaleCommand& SaleCommand::needs(std::string_view name, std::string_view about) {
   return *this;
 }
 
+SaleCommand& SaleCommand::takes_many(const char* name, const char* about) {
+  last_ = app_->add_option(name, *app_->keep<args::Words>(), about)->check(given);
+  last_->each([&all = typed_->words[name]](const std::string& word) { all += word + '\n'; });
+  return *this;
+}
+
 SaleCommand& SaleCommand::one_of(const std::vector<std::string>& words) {
   last_->check(args::IsMember(std::vector<std::string>(words)));
   return *this;
@@ -124,6 +130,12 @@ OpenedSale open_sale(Context& context, const std::string& id, const std::string&
   OpenedSale opened{file.empty() ? need(SaleCalls::open(context.cluster(), id)) : sale_in_file(file, id), {}};
   opened.view = need(opened.calls.view());
   return opened;
+}
+
+std::vector<std::string> draft_sales(Context& context, const std::string& id) {
+  const auto near = need(checked(context.cluster().connection().local(
+      kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskSales{id}))));
+  return expect<directory::Sales, directory::Answer>(near).value_or({}).drafts;
 }
 
 std::string zone_of(Context& context, const OpenedSale& opened) {

@@ -43,6 +43,8 @@ class SaleCommand {
   /// "SALE", or "--limit AMOUNT".
   SaleCommand& takes(std::string_view name, std::string_view about);
   SaleCommand& needs(std::string_view name, std::string_view about);
+  /// An argument that can be repeated. Its values have line breaks between them.
+  SaleCommand& takes_many(const char* name, const char* about);
   /// Of the one that was declared last.
   SaleCommand& one_of(const std::vector<std::string>& words);
   SaleCommand& flag(const char* name, const char* about);
@@ -79,6 +81,8 @@ struct OpenedSale {
 };
 /// `file`: a backup or an archive; empty: the cluster.
 OpenedSale open_sale(Context& context, const std::string& id, const std::string& file = {});
+/// The IDs of the sales that are drafts, if this user may see them. `id`: only that sale.
+std::vector<std::string> draft_sales(Context& context, const std::string& id = {});
 /// In which its times are meant; empty if none was named.
 std::string zone_of(Context& context, const OpenedSale& opened);
 /// As whom this user takes part in sales.

@@ -7,6 +7,7 @@
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
+#include "client/files/file_client.hpp"
 #include "client/office/books/printed_books.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/bus/clock.hpp"
@@ -33,10 +34,28 @@ office::SaleRecords fetch_records(Context& context, OpenedSale& opened, const of
   return records;
 }
 
-void fetch_pictures(OpenedSale& opened, office::SaleRecords& records) {
-  for (const auto& lot : records.lots)
-    if (const Bytes& hash = lot.terms.picture_hash; !hash.empty())
+/// The printed catalogue shows one picture of each lot. A backup or an archive is read without the file store.
+void fetch_pictures(Context& context, OpenedSale& opened, office::SaleRecords& records, bool has_store) {
+  FileClient files(context.settings);
+  ProgressLine progress("reading the pictures");
+  for (std::size_t i = 0; i < records.lots.size(); progress.show(++i, records.lots.size())) {
+    sale::LotEntry& lot = records.lots[i];
+    Bytes& hash = lot.terms.picture_hash;
+    if (!hash.empty()) {
       records.pictures[hash] = need(opened.calls.ask<sale::Picture>(sale::AskPicture{hash})).bytes;
+    } else if (lot.terms.picture.empty() && !lot.photos.empty() && has_store) {
+      hash = lot.photos.front().small.hash;
+      records.pictures[hash] = need(files.get({opened.calls.listed().group}, hash));
+    }
+  }
+}
+
+/// Puts the names of each lot's photographs into the column `picture`, as an import reads them.
+void name_photos(office::SaleRecords& records) {
+  for (sale::LotEntry& lot : records.lots) {
+    if (lot.terms.picture.find("://") != std::string::npos) continue;
+    for (const Photo& photo : lot.photos) lot.terms.picture += (lot.terms.picture.empty() ? "" : "; ") + photo.name;
+  }
 }
 
 /// A table leaves out the currency, which each amount shows, and text of several lines.
@@ -77,6 +96,7 @@ void export_book(Context& context, const TypedWords& typed) {
   const office::BookType& type = office::book_type(what);
   office::SaleRecords records = fetch_records(context, opened, type, typed["--for"]);
   if (!typed.has("--file")) records.cluster_zone = need(context.cluster().house_rules()).zone;
+  if (form != "html") name_photos(records);
   office::Book book = type.make(records);
   const std::size_t rows = book.rows.size();
   if (rows == 0 && !records.seller.empty())
@@ -86,7 +106,7 @@ void export_book(Context& context, const TypedWords& typed) {
   if (form == "xlsx") {
     save_workbook(to, as_table(book, opened.currency()));
   } else if (form == "html") {
-    if (what == "catalogue") fetch_pictures(opened, records);
+    if (what == "catalogue") fetch_pictures(context, opened, records, !typed.has("--file"));
     save_file(to,
               office::html_page(opened.view.terms.title + ": " + what, documents_of(book, records, bus::wall_now())));
   } else if (form == "json") {

@@ -55,12 +55,13 @@ std::string as_lines(const Row& row, const std::string& keys) {
   return joined(lines, "\n");
 }
 
-SaleRow sale_row(const sale::SaleView& view) {
+SaleRow sale_row(const sale::SaleView& view, bool draft) {
   using sale::State;
   const auto lots = [&](State state) { return view.lots.at(static_cast<std::size_t>(state)); };
   const auto all = std::accumulate(view.lots.begin(), view.lots.end(), 0U);
   const auto open = lots(State::open) + lots(State::paused);
   const char* state = view.archived != WallTime{}       ? "archived"
+                      : draft                           ? "draft"
                       : view.paused != WallTime{}       ? "paused"
                       : lots(State::planned) == all     ? "planned"
                       : open + lots(State::planned) > 0 ? "running"
@@ -89,7 +90,11 @@ SaleRow sale_row(const sale::SaleView& view) {
       .text("commission", print_bands(terms.commission, currency))
       .text("disclosure", terms.full_disclosure ? "full" : "private")
       .text("conditions", terms.conditions)
-      .text("signer", signer_name(view.signer));
+      .text("signer", signer_name(view.signer))
+      .flag("draft", draft)
+      .text("summary", view.presentation.description)
+      .text("video", view.presentation.video)
+      .text("cover", view.presentation.cover ? view.presentation.cover->name : "");
 }
 
 Row restore_rows(const sale::SaleView& view) {

@@ -23,7 +23,7 @@ bool is_paragraphs(const std::string& key);
 /// "KEY  value" for each of these keys that has one, a line each. Leaves out lot fields of several lines.
 std::string as_lines(const Row& row, const std::string& keys);
 
-SaleRow sale_row(const sale::SaleView& view);
+SaleRow sale_row(const sale::SaleView& view, bool draft = false);
 /// When the sale was restored from a backup, and the series of invoices that began then.
 Row restore_rows(const sale::SaleView& view);
 SaleRow lot_row(const std::string& sale, const sale::LotView& lot, const std::string& title = {});

@@ -1,6 +1,8 @@
-// sale add, set, list, start, archive.
+// sale add, set, publish, list, start, archive.
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/rows.hpp"
+#include "client/cli/site/photo_import.hpp"
+#include "client/cli/site/site_commands.hpp"
 #include "client/office/import/cell_values.hpp"
 #include "client/print/zones.hpp"
 #include "client/remote/placement.hpp"
@@ -12,9 +14,17 @@ namespace {
 
 constexpr const char* kUsualSteps = "1 20:2 50:5 100:10 200:20 500:50 1000:100 2000:200 5000:500 10000:1000 50000:5000";
 
-std::string text_in_file(const TypedWords& typed, const char* option) {
-  const Bytes bytes = typed_right(option, sheet::read_file(typed[option], std::size_t{1} << 20U));
-  return sheet::tidied(typed_right(option, sheet::decode_text(bytes)).utf8, '\n');
+/// Uploads the cover. Returns nothing if no option changes how the sale looks.
+std::optional<sale::SetPresentation> typed_presentation(Context& context, const TypedWords& typed) {
+  if (!typed.has("--summary") && !typed.has("--video") && !typed.has("--cover")) return std::nullopt;
+  const auto text = [&typed](const char* option) -> std::optional<std::string> {
+    if (!typed.has(option)) return std::nullopt;
+    return typed[option] == "none" ? "" : sheet::tidied(typed[option], ' ');
+  };
+  sale::SetPresentation set{text("--summary"), text("--video"), {}, typed["--cover"] == "none"};
+  typed_right({}, sale::check_presentation({set.description.value_or(""), set.video.value_or("")}));
+  if (typed.has("--cover") && !set.remove_cover) set.cover = upload_photo(context, typed["--cover"], set.receipts);
+  return set;
 }
 
 sale::Terms with_typed_terms(sale::Terms terms, const TypedWords& typed) {
@@ -61,6 +71,9 @@ void takes_terms(SaleCommand& command) {
              "With full, anyone can read a lot's bids and reserve once it has ended, as public tenders require "
              "(default: private)")
       .one_of({"private", "full"})
+      .takes("--summary TEXT", "Describe the sale in a sentence or two, for the home page")
+      .takes("--cover FILE", "Show this picture for the sale on the home page")
+      .takes("--video URL", "Show this video stream on the sale's pages. The URL must begin with https://")
       .takes("--replicas N", "Number of replicas of this sale (default: as in gavel cluster settings)")
       .one_of({"3", "5", "7", "default"});
 }
@@ -90,11 +103,17 @@ void add_sale(Context& context, const TypedWords& typed) {
   terms.patience = 30s;
   terms = with_typed_terms(terms, typed);
   if (terms.zone.empty()) terms.zone = need(context.cluster().house_rules()).zone;
-  auto calls = need(SaleCalls::add(context.cluster(), terms, typed_replicas(typed)));
-  Row all = sale_row(need(calls.view())).row;
+  const bool draft = typed.has("--draft");
+  const auto presentation = typed_presentation(context, typed);
+  if (presentation) require_upgraded_cluster(context);
+  auto calls = need(SaleCalls::add(context.cluster(), terms, draft, typed_replicas(typed)));
+  if (presentation) need(calls.tell(*presentation));
+  Row all = sale_row(need(calls.view()), draft).row;
   all["served_by"] = need(context.cluster().names()).of(calls.listed().members);
-  context.output().record(all, "added sale " + terms.sale + ", with replicas on " + cell(all["served_by"]) +
-                                   "\nnext, import its lots: gavel sale import " + terms.sale + " FILE");
+  context.output().record(all,
+                          "added sale " + terms.sale + ", with replicas on " + cell(all["served_by"]) +
+                              "\nnext, import its lots: gavel sale import " + terms.sale + " FILE" +
+                              (draft ? "\nonly staff see it until you run: gavel sale publish " + terms.sale : ""));
 }
 
 void set_sale(Context& context, const TypedWords& typed) {
@@ -106,17 +125,31 @@ void set_sale(Context& context, const TypedWords& typed) {
     fail_with(Exit::usage, "nothing to change. Pass at least one option; see gavel sale set --help");
   auto opened = open_sale(context, typed["SALE"]);
   if (typed.has("--title")) opened.view.terms.title = typed["--title"];
-  need(opened.calls.tell(
-      sale::SetTerms{with_typed_terms(opened.view.terms, typed), opened.view.revision, typed["--reason"]}));
+  const sale::Terms terms = with_typed_terms(opened.view.terms, typed);
+  const auto presentation = typed_presentation(context, typed);
+  need(opened.calls.tell(sale::SetTerms{terms, opened.view.revision, typed["--reason"]}));
+  if (presentation) need(opened.calls.tell(*presentation));
   if (typed.has("--replicas")) need(set_replicas(context.cluster(), opened.id(), typed_replicas(typed)));
-  const Row all = sale_row(need(opened.calls.view())).row;
-  context.output().record(
-      all, as_lines(all, "title zone steps soft_close cap limit factor patience premium commission tax disclosure"));
+  const Row all = sale_row(need(opened.calls.view()), !draft_sales(context, opened.id()).empty()).row;
+  context.output().record(all, as_lines(all,
+                                        "title zone steps soft_close cap limit factor patience premium commission tax "
+                                        "disclosure summary video cover"));
+}
+
+void publish_sale(Context& context, const TypedWords& typed) {
+  const auto opened = open_sale(context, typed["SALE"]);
+  const auto outcome = context.cluster().connection().command(
+      kDirectoryGroup, wire::encode_as<directory::Command>(directory::PublishSale{opened.id()}));
+  require_level_3<directory::Reply, directory::Refused>(outcome);
+  const bool changed = need(expect<directory::Done, directory::Reply>(outcome, {Remedy::see_sales})).changed;
+  context.output().record(sale_row(opened.view).row,
+                          changed ? "published sale " + opened.id() : "sale " + opened.id() + " is already published");
 }
 
 void list_sales(Context& context, const TypedWords& typed) {
   Section section = sale_section("sales", "sale title state lots open sold hammer starts", "there are no sales yet");
   const auto all = need(context.cluster().sales());
+  const auto drafts = draft_sales(context);
   {
     ProgressLine progress("reading the sales");
     for (const auto& listed : all) {
@@ -127,7 +160,7 @@ void list_sales(Context& context, const TypedWords& typed) {
       const auto view = SaleCalls(context.cluster(), listed).view();
       const bool silent = !view && view.error().kind == ErrorKind::unavailable;
       section.rows.push_back(silent ? SaleRow().text("sale", listed.id).text("state", "no answer").row
-                                    : sale_row(need(view)).row);
+                                    : sale_row(need(view), std::ranges::count(drafts, listed.id) > 0).row);
       progress.show(section.rows.size(), all.size());
     }
   }
@@ -149,6 +182,9 @@ void start_sale(Context& context, const TypedWords& typed) {
   if (typed.has("--at")) schedule.start = typed_right("--at", parse_time(typed["--at"], zone));
   if (typed.has("--until")) schedule.end = typed_right("--until", parse_time(typed["--until"], zone));
   need(opened.calls.tell(schedule));
+  if (!draft_sales(context, opened.id()).empty())
+    std::cerr << "gavel: the sale is a draft, so bidders cannot see it. Run: gavel sale publish " << opened.id()
+              << '\n';
   const WallTime start = need(opened.calls.view()).start;
   const auto lots = opened.view.lots.at(static_cast<std::size_t>(sale::State::planned));
   if (live)
@@ -193,12 +229,16 @@ void add_sale_setup(const SaleGroups& under, Context& context) {
                           "sale add winter \"Winter sale\" --soft-close 2m --premium \"25 100000:20\" --tax 19")
                   .of_sale()
                   .needs("TITLE", "The title that bidders see")
+                  .flag("--draft", "Show the sale only to staff until you run gavel sale publish")
                   .takes("--currency CODE", "ISO 4217 currency of all amounts (default: EUR)"));
   takes_terms(SaleCommand(under.sale, context, set_sale, "set", "Change a sale's terms (staff only)",
                           "sale set winter --limit 5000\nsale set winter --tax 7 --reason \"the rate for art\"")
                   .of_sale()
                   .takes("--title TEXT", "The title that bidders see")
                   .takes("--reason TEXT", "Public reason for the change, required once the sale has bids"));
+  SaleCommand(under.sale, context, publish_sale, "publish", "Make a draft sale public, permanently (staff only)",
+              "sale publish winter")
+      .of_sale();
   SaleCommand(under.sale, context, list_sales, "list", "List all sales and their status", "sale list")
       .flag("--all", "Include archived sales");
   SaleCommand(under.sale, context, start_sale, "start", "Open the planned lots, now or at a set time (staff only)",

@@ -2,6 +2,7 @@
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/lots.hpp"
 #include "client/cli/sale/rows.hpp"
+#include "client/cli/site/site_commands.hpp"
 #include "client/remote/sale_board.hpp"
 #include "client/remote/shop_calls.hpp"
 #include "common/sale/charges.hpp"
@@ -19,14 +20,14 @@ void add_notes(const std::vector<sale::Note>& notes, Row& all, std::string& text
   }
 }
 
-void show_whole_sale(Context& context, OpenedSale& opened, WallTime now) {
+void show_whole_sale(Context& context, OpenedSale& opened, WallTime now, bool draft) {
   Section lots = sale_section("catalogue", "lot title state price bids leader reserve ends");
   for (const auto& lot : need(opened.calls.lots())) lots.rows.push_back(lot_row(opened.id(), lot, now).row);
-  Row all = sale_row(opened.view).row;
+  Row all = sale_row(opened.view, draft).row;
   std::string text = as_lines(
       all,
       "title state starts zone lots open sold hammer bidders steps soft_close cap limit premium tax commission "
-      "disclosure signer");
+      "disclosure signer summary video cover");
   all["restores"] = restore_rows(opened.view);
   add_notes(opened.view.notes, all, text);
   for (const auto& restore : opened.view.restores)
@@ -122,12 +123,15 @@ void show_of_sale(Context& context, const std::string& typed, bool ended, const 
   auto opened = open_sale(context, address.sale, file);
   const WallTime now =
       file.empty() && opened.view.paused == WallTime{} ? need(context.cluster().now()) : opened.view.paused;
-  if (address.lot.empty()) return show_whole_sale(context, opened, now);
+  if (address.lot.empty())
+    return show_whole_sale(context, opened, now, file.empty() && !draft_sales(context, opened.id()).empty());
   const auto story = need(opened.calls.ask<sale::Story>(sale::AskStory{address.lot}));
   const auto& terms = story.lot.terms;
   std::string text = describe_lot(opened.id(), view_at(story.lot, now));
   if (ended && !has_ended(story.lot.view.state)) fail_with(Exit::not_found, "no result yet for " + text);
   Row all = lot_row(opened.id(), story.lot, now).fields(terms, office::kShown).row;
+  all["photos"] = photo_rows(story.lot.photos);
+  if (terms.picture.empty() && !story.lot.photos.empty()) all["picture"] = story.lot.photos.front().name;
   if (!ended) {
     if (opened.view.paused != WallTime{}) text += "; the sale is paused";
     constexpr const char* kOrder =
@@ -142,6 +146,7 @@ void show_of_sale(Context& context, const std::string& typed, bool ended, const 
           SaleRow(opened.currency()).money_if_any("reserve_price", whole.reserve).text("seller", whole.seller).row);
       if (const auto lines = as_lines(all, "reserve_price seller"); !lines.empty()) text += "\n" + lines;
     }
+    if (!story.lot.photos.empty()) text += "\n" + fitted("photographs", 15) + std::to_string(story.lot.photos.size());
     if (!terms.description.empty()) text += "\n\n" + terms.description + "\n";
     for (const office::LotField& field : office::lot_fields())
       if (field.type == office::FieldType::paragraphs && !field.label.empty() && !(terms.*field.member.text).empty())

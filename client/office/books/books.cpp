@@ -25,7 +25,7 @@ Book catalogue_book(const SaleRecords& records) {
 
 Book results_book(const SaleRecords& records) {
   Book book{"results", "lot title state bids paddle buyer hammer premium tax total currency seller"};
-  for (const auto& [lot, view, has_bids] : records.lots) {
+  for (const auto& [lot, view, has_bids, photos] : records.lots) {
     SaleRow one(records.currency());
     one.text("lot", lot.number)
         .text("title", lot.title)
@@ -113,7 +113,7 @@ Book settlements_book(const SaleRecords& records) {
       by_seller.emplace(seller_key(lot.terms.seller), &lot);
   Book book{"settlements", "seller lot title state hammer commission tax payout currency buyer_paid"};
   for (const auto& [seller, entry] : by_seller) {
-    const auto& [lot, view, has_bids] = *entry;
+    const auto& [lot, view, has_bids, photos] = *entry;
     SaleRow one(records.currency());
     one.text("seller", lot.seller)
         .text("lot", lot.number)

@@ -317,6 +317,35 @@ class CatalogueReader {
     return read;
   }
 
+  /// A cell has one URL, or file names with semicolons, vertical bars or line breaks between them.
+  Result<void> read_photos(const Line& line, const ImportColumn& column, CatalogueLine& out) {
+    const std::string text = tidied(line.cells[column.index].text, '\n');
+    if (text == "-" && &column != out_.column_for("picture")) return {};
+    if (text == "-" || text.find("://") != std::string::npos || !line.cells[column.index].fault.empty()) {
+      if (!std::exchange(out.sets_picture, true)) return read_cell(line, column, out.lot);
+      reading_.warnings.push_back("a lot can have only one picture URL, so " + column.label() + " is skipped");
+      return {};
+    }
+    const auto known = present_.find(sale::lot_key(out.lot.number));
+    for (std::string path : file_.find_photo(text) ? std::vector{text} : split_at(text, ";|\n")) {
+      std::ranges::replace(path = tidied(path, ' '), '\\', '/');
+      if (path.empty()) continue;
+      auto found = file_.find_photo(path);
+      const std::string name = path.substr(path.rfind('/') + 1);
+      if (found)
+        out.photos.push_back(path);
+      else if (name == out.lot.picture)
+        out.sets_picture = true;
+      else if (known != present_.end() && std::ranges::count(known->second->photos, name, &Photo::name) > 0)
+        continue;  // The sale has it already.
+      else if (column.match == Match::words)
+        reading_.warnings.push_back(found.error().message + "; the picture is skipped");
+      else
+        return found;
+    }
+    return {};
+  }
+
   /// Reads the cells into `out.lot` and their errors into `out.words`. Returns the names of the fields that changed.
   std::string read_cells(const Line& line, CatalogueLine& out) {
     const bool no_buy_now = parse_yes_no(text_at(line, out_.column_for("no_buy_now"))).value_or(false);
@@ -325,7 +354,8 @@ class CatalogueReader {
       if (!column.field || column.field->key.starts_with("lot") || text_at(line, &column).empty()) continue;
       if (no_buy_now && column.field->key == "buy_now") continue;
       const sale::LotTerms so_far = out.lot;
-      if (auto read = read_cell(line, column, out.lot); !read)
+      const bool lists_photos = file_.find_photo && column.field->type == FieldType::picture;
+      if (auto read = lists_photos ? read_photos(line, column, out) : read_cell(line, column, out.lot); !read)
         add_to_list(out.words, (column.header.empty() ? column.label() : column.header) + ": " + read.error().message,
                     "; ");
       if (out.lot != so_far) add_to_list(changed, column.field->key);
@@ -417,7 +447,7 @@ Result<Comparison> compare_catalogue(const CatalogueFile& file, const sale::Term
   if (header.evidence == HeaderRow::Evidence::none)
     return fail("no header row was found; add a first row that names the columns, such as lot, title, start");
   if (table->lines.size() > sheet::kMostLines) return too_many_lots();
-  auto plan = plan_columns(*table, header, file.choices);
+  auto plan = plan_columns(*table, header, file.choices, file.find_photo != nullptr);
   if (!plan) return tl::unexpected(plan.error());
   return CatalogueReader(file, *table, header, *std::move(plan), sale, present).read();
 }

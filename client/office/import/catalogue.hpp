@@ -17,8 +17,10 @@ struct CatalogueLine {
   std::size_t number = 0;
   Finding finding = Finding::bad;
   sale::LotTerms lot = {};
-  std::string words = {};               ///< what has changed, or what is wrong
-  std::vector<std::string> cells = {};  ///< The text of the row, by column.
+  std::string words = {};                ///< what has changed, or what is wrong
+  std::vector<std::string> cells = {};   ///< The text of the row, by column.
+  std::vector<std::string> photos = {};  ///< The picture files that the row names, in order.
+  bool sets_picture = false;             ///< The row decides the picture in the terms, so `photos` do not replace it.
 };
 
 struct Comparison : ColumnPlan {

@@ -19,6 +19,9 @@ struct CatalogueFile {
   std::vector<ColumnChoice> choices = {};
   std::optional<std::uint32_t> number_from = {};   ///< Numbers the lots in the order of the file.
   std::optional<sale::Amount> default_start = {};  ///< For new lots that have neither a start price nor an estimate.
+  /// If this is set, picture files are listed in CatalogueLine::photos, from any number of columns. It fails if a file
+  /// does not exist. Otherwise `find_picture` reads one file for each lot, which the sale stores as it is.
+  std::function<Result<void>(const std::string& path)> find_photo = {};
 };
 
 Result<Table> table_in(const CatalogueFile& file);

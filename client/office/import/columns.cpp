@@ -116,6 +116,19 @@ bool describes_hallmarks(const ImportColumn& column) {
                              [](const std::string& text) { return bare_word(text).size() > kLongestSymbol; });
 }
 
+/// Headers such as "Image 2" and "Photos" name picture columns only where a lot can have several pictures.
+void recognize_further_picture(ImportColumn& column) {
+  if (column.field) return;
+  std::string header = column.header;
+  std::erase_if(header, [](char c) { return (c >= '0' && c <= '9') || c == '#'; });
+  const LotField* picture = find_field("picture");
+  if (recognize_column(tidied(header, ' ')).field != picture &&
+      !is_among(bare_word(header), "pictures images photos photographs bilder fotos"))
+    return;
+  column.field = picture;
+  column.match = Match::words;
+}
+
 /// Leaves at most one column for the field. A tie needs the user's decision, unless the field only describes the lot.
 void settle_rivals(ColumnPlan& plan, const LotField& field) {
   const auto strength = [](const ImportColumn& column) {
@@ -209,12 +222,15 @@ std::vector<std::size_t> ColumnPlan::columns_named(const std::string& header) co
   return headers_named(header, headers);
 }
 
-Result<ColumnPlan> plan_columns(const Table& table, const HeaderRow& header, const std::vector<ColumnChoice>& choices) {
+Result<ColumnPlan> plan_columns(const Table& table, const HeaderRow& header, const std::vector<ColumnChoice>& choices,
+                                bool many_pictures) {
   ColumnPlan plan{columns_below(table, header), {}};
+  if (many_pictures) std::ranges::for_each(plan.columns, recognize_further_picture);
   if (auto applied = apply_choices(plan, choices); !applied) return tl::unexpected(applied.error());
   for (ImportColumn& column : plan.columns)
     if (describes_hallmarks(column)) static_cast<ColumnName&>(column) = {};
-  for (const LotField& field : lot_fields()) settle_rivals(plan, field);
+  for (const LotField& field : lot_fields())
+    if (!many_pictures || field.type != FieldType::picture) settle_rivals(plan, field);
   for (const ImportColumn& column : plan.columns) {
     question_guess(plan, column);
     if (column.field || column.ignored || !column.is_money_term || column.samples.empty()) continue;

@@ -66,8 +66,10 @@ struct ColumnPlan {
   /// The indexes of the columns that a ColumnChoice with this header applies to.
   std::vector<std::size_t> columns_named(const std::string& header) const;
 };
-/// Fails with ErrorCode::not_found if a choice names no column.
-Result<ColumnPlan> plan_columns(const Table& table, const HeaderRow& header, const std::vector<ColumnChoice>& choices);
+/// Fails with ErrorCode::not_found if a choice names no column. With `many_pictures`, several columns can have the
+/// field `picture`.
+Result<ColumnPlan> plan_columns(const Table& table, const HeaderRow& header, const std::vector<ColumnChoice>& choices,
+                                bool many_pictures = false);
 
 /// The option that ignores this column and no other, quoted for a shell. With a field, the option that maps it.
 std::string option_for_column(const std::vector<ImportColumn>& columns, std::size_t index, std::string_view field = {});

@@ -285,8 +285,31 @@ struct Archive {
   bool unsettled = false;  ///< even if not all is billed and paid
   GAVEL_FIELDS(unsettled);
 };
-using Command = std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid, Respond, Desk, Tick, SetTerms, Import,
-                             PutPicture, Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive>;
+/// Replaces a lot's photographs, or adds to them.
+struct SetPhotos {
+  static constexpr std::uint64_t kKind = 6000;
+  static constexpr Level kSince = 3;
+  std::string lot = {};
+  Photos photos = {};
+  bool append = false;                        ///< Adds those that the lot does not have yet, after the others.
+  std::string reason = {};                    ///< Required to remove a photograph from a lot that is open or has bids.
+  std::vector<files::Receipt> receipts = {};  ///< For each file that is new here.
+  GAVEL_FIELDS(lot, photos, append, reason, receipts);
+};
+/// Changes the fields that are given. An empty text clears its field.
+struct SetPresentation {
+  static constexpr std::uint64_t kKind = 6001;
+  static constexpr Level kSince = 3;
+  std::optional<std::string> description = {};
+  std::optional<std::string> video = {};
+  std::optional<Photo> cover = {};
+  bool remove_cover = false;
+  std::vector<files::Receipt> receipts = {};  ///< For each file that is new here.
+  GAVEL_FIELDS(description, video, cover, remove_cover, receipts);
+};
+using Command =
+    std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid, Respond, Desk, Tick, SetTerms, Import, PutPicture,
+                 Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos, SetPresentation>;
 
 // Replies to commands.
 
@@ -456,6 +479,27 @@ struct AskChain {
   std::uint64_t ordinal = 0;
   GAVEL_FIELDS(lot, ordinal);
 };
+/// As AskLots, but with descriptions and condition reports. Pages vary in length, and the last one is empty.
+struct AskDescribedLots {
+  static constexpr std::uint64_t kKind = 6010;
+  static constexpr Level kSince = 3;
+  std::string after = {};
+  GAVEL_FIELDS(after);
+};
+/// As AskLots, for the first kMaxList of these numbers, in their order. Unknown numbers are left out.
+struct AskListedLots {
+  static constexpr std::uint64_t kKind = 6011;
+  static constexpr Level kSince = 3;
+  std::vector<std::string> lots = {};
+  GAVEL_FIELDS(lots);
+};
+/// Finds the sale's cover, or a photograph of one of its lots, by Photo::hash or by the hash of one of its files.
+struct AskPhoto {
+  static constexpr std::uint64_t kKind = 6012;
+  static constexpr Level kSince = 3;
+  Bytes hash = {};
+  GAVEL_FIELDS(hash);
+};
 /// A question together with who asks it. Only a gateway writes one, around each question of a client. A sale answers
 /// a bare question as it answers the public at level 2.
 struct Query {
@@ -468,8 +512,9 @@ struct Query {
   bool released_audit = false;
   GAVEL_FIELDS(question, level, house, released_audit);
 };
-using Question = std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices,
-                              AskReceipt, AskBidders, AskCatalogue, AskBook, AskChain, Query>;
+using Question =
+    std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices, AskReceipt,
+                 AskBidders, AskCatalogue, AskBook, AskChain, Query, AskDescribedLots, AskListedLots, AskPhoto>;
 
 // Answers.
 
@@ -490,9 +535,13 @@ struct SaleView {
   std::uint64_t notices = 0;  ///< the number of the last one
   std::vector<Note> notes;
   std::vector<Restore> restores = {};
+  Presentation presentation = {};
+  // The earliest and the latest end of the lots that have not ended, or else of all lots. 0: no lot has an end.
+  WallTime first_end = {};
+  WallTime last_end = {};
   GAVEL_FIELDS(terms, revision, edition, signer, start, paused, archived, lots, bidders, hammer, live, notices, notes,
-               restores);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 13 : 14; }
+               restores, presentation, first_end, last_end);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 13 : 17; }
 };
 struct Lots {
   static constexpr std::uint64_t kKind = 556;
@@ -593,8 +642,14 @@ struct Chain {
   Bytes value;
   GAVEL_FIELDS(value);
 };
+struct PhotoFound {
+  static constexpr std::uint64_t kKind = 6020;
+  static constexpr Level kSince = 3;
+  Photo photo = {};
+  GAVEL_FIELDS(photo);
+};
 using Answer = std::variant<Refused, SaleView, Lots, Story, Bids, Mine, Bidders, Catalogue, Picture, Notices, Invoices,
-                            Receipt, Chain>;
+                            Receipt, Chain, PhotoFound>;
 
 }  // namespace gavel::sale
 

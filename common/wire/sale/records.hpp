@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "common/wire/sale/terms.hpp"
+#include "common/wire/services/photo.hpp"
 
 namespace gavel::sale {
 
@@ -111,7 +112,20 @@ struct LotEntry {
   LotTerms terms;
   LotView view;
   bool has_bids = false;
-  GAVEL_FIELDS(terms, view, has_bids);
+  /// In order. A list of lots for the public has only the first of each. If the terms have a picture, it is shown
+  /// before these.
+  Photos photos = {};
+  GAVEL_FIELDS(terms, view, has_bids, photos);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 4; }
+};
+
+/// How a sale appears on the site. It is not part of the terms, so bidders need not accept a change.
+struct Presentation {
+  std::string description = {};
+  std::string video = {};  ///< The https address of a video stream.
+  std::optional<Photo> cover = {};
+  GAVEL_FIELDS(description, video, cover);
+  bool operator==(const Presentation&) const = default;
 };
 
 struct BidderEntry {

@@ -41,6 +41,9 @@ inline constexpr std::size_t kMaxAddress = 1'000;
 /// Of a picture that the sale keeps, and of all of them.
 inline constexpr std::size_t kMaxPicture = std::size_t{2} << 20U;
 inline constexpr std::size_t kMaxPictures = std::size_t{64} << 20U;
+/// The most photographs of all lots of a sale together.
+inline constexpr std::size_t kMaxSalePhotos = 50'000;
+inline constexpr std::size_t kMaxSaleDescription = 2'000;
 /// Of a hash, a key and a sale's secret.
 inline constexpr std::size_t kHashBytes = 32;
 inline constexpr std::uint32_t kMaxFactor = 1'000;

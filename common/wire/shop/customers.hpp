@@ -35,6 +35,9 @@ inline constexpr std::size_t kMaxAliases = 16;
 /// Purchases, feedback or accounts in one answer.
 inline constexpr std::size_t kPage = 50;
 
+/// The most lots on one account's watchlist. Adding another removes the oldest.
+inline constexpr std::size_t kMaxWatched = 1'000;
+
 /// So many units of an item.
 struct CartLine {
   std::uint64_t item = 0;
@@ -122,6 +125,24 @@ struct TakeAlias {
   shop::Likeness likeness = {};
   GAVEL_FIELDS(by, alias, likeness);
 };
+/// Adds a lot to the caller's watchlist. The reply is Done.
+struct WatchLot {
+  static constexpr std::uint64_t kKind = 4000;
+  static constexpr Level kSince = 3;
+  Caller by = {};
+  std::string sale = {};
+  std::string lot = {};
+  GAVEL_FIELDS(by, sale, lot);
+};
+/// Removes a lot from the caller's watchlist. The reply is Done.
+struct UnwatchLot {
+  static constexpr std::uint64_t kKind = 4001;
+  static constexpr Level kSince = 3;
+  Caller by = {};
+  std::string sale = {};
+  std::string lot = {};
+  GAVEL_FIELDS(by, sale, lot);
+};
 
 // Commands of the house.
 
@@ -163,7 +184,7 @@ struct Sweep {
 };
 using Command =
     std::variant<CreateAccount, LogIn, LogOut, Stay, AddToCart, RemoveFromCart, SaveCart, ClearCart, GiveFeedback,
-                 RecordPurchase, FeedbackCounted, Sweep, TakeAlias, SetRights, ReplacePassword>;
+                 RecordPurchase, FeedbackCounted, Sweep, TakeAlias, SetRights, ReplacePassword, WatchLot, UnwatchLot>;
 
 // Replies to commands.
 
@@ -268,8 +289,14 @@ struct AskHolder {
   shop::Likeness likeness = {};
   GAVEL_FIELDS(name, likeness);
 };
-using Question =
-    std::variant<AskSession, AskCart, AskHistory, AskRating, AskPassword, AskUncounted, AskAccounts, AskHolder>;
+struct AskWatchlist {
+  static constexpr std::uint64_t kKind = 4002;
+  static constexpr Level kSince = 3;
+  Caller by = {};
+  GAVEL_FIELDS(by);
+};
+using Question = std::variant<AskSession, AskCart, AskHistory, AskRating, AskPassword, AskUncounted, AskAccounts,
+                              AskHolder, AskWatchlist>;
 
 // Answers; a question that was not understood, or asks for what is not there, is answered with Refused.
 
@@ -322,7 +349,21 @@ struct Holder {
   std::optional<std::string> account;
   GAVEL_FIELDS(account);
 };
-using Answer = std::variant<Refused, SessionNow, CartNow, History, Rating, Password, Uncounted, Accounts, Holder>;
+struct WatchedLot {
+  std::string sale = {};
+  std::string lot = {};
+  WallTime added = {};
+  GAVEL_FIELDS(sale, lot, added);
+};
+/// In the order in which the lots were added. The accounts' group does not know whether the lots exist.
+struct Watchlist {
+  static constexpr std::uint64_t kKind = 4003;
+  static constexpr Level kSince = 3;
+  std::vector<WatchedLot> lots = {};
+  GAVEL_FIELDS(lots);
+};
+using Answer =
+    std::variant<Refused, SessionNow, CartNow, History, Rating, Password, Uncounted, Accounts, Holder, Watchlist>;
 
 }  // namespace gavel::customers
 

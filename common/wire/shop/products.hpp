@@ -14,6 +14,7 @@
 #include "common/base/time.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/services/money_field.hpp"
+#include "common/wire/services/photo.hpp"
 #include "common/wire/shop/account.hpp"
 #include "common/wire/shop/purchase.hpp"
 
@@ -85,6 +86,17 @@ struct ChangeUnits {
   std::uint64_t item = 0;
   std::int64_t difference = 0;
   GAVEL_FIELDS(by, item, difference);
+};
+/// Replaces the photographs of one of the caller's items, or adds to them. The reply is Done.
+struct SetItemPhotos {
+  static constexpr std::uint64_t kKind = 3500;
+  static constexpr Level kSince = 3;
+  Caller by = {};
+  std::uint64_t item = 0;
+  Photos photos = {};
+  bool append = false;                        ///< Adds those that the item does not have yet, after the others.
+  std::vector<files::Receipt> receipts = {};  ///< For each file that is new here.
+  GAVEL_FIELDS(by, item, photos, append, receipts);
 };
 /// `price`: what the buyer takes it to cost; nobody pays another one.
 struct Wanted {
@@ -160,7 +172,7 @@ struct Expire {
   GAVEL_FIELDS();
 };
 using Command = std::variant<RegisterItem, ChangePrice, ChangeUnits, Buy, Pay, SettleAuction, Charged, Recorded,
-                             CountFeedback, Expire>;
+                             CountFeedback, Expire, SetItemPhotos>;
 
 // Replies to commands.
 
@@ -269,8 +281,15 @@ struct AskDeclines {
   std::vector<std::string> keys;
   GAVEL_FIELDS(by, keys);
 };
+/// The photographs of at most kPage items.
+struct AskItemPhotos {
+  static constexpr std::uint64_t kKind = 3501;
+  static constexpr Level kSince = 3;
+  std::vector<std::uint64_t> items = {};
+  GAVEL_FIELDS(items);
+};
 using Question = std::variant<AskItem, AskItems, AskItemsOf, Search, AskCategories, AskPurchase, AskPurchases, AskSales,
-                              AskDue, AskDeclines>;
+                              AskDue, AskDeclines, AskItemPhotos>;
 
 // Answers; a question that was not understood, or asks for what is not there, is answered with Refused.
 
@@ -316,7 +335,19 @@ struct Declines {
   std::vector<Decline> declines;
   GAVEL_FIELDS(declines);
 };
-using Answer = std::variant<Refused, ItemNow, PurchaseNow, Items, Found, Categories, Purchases, Declines>;
+struct ItemGallery {
+  std::uint64_t item = 0;
+  Photos photos = {};
+  GAVEL_FIELDS(item, photos);
+};
+/// Lists only the items that have photographs, in the order of the question.
+struct ItemPhotos {
+  static constexpr std::uint64_t kKind = 3502;
+  static constexpr Level kSince = 3;
+  std::vector<ItemGallery> items = {};
+  GAVEL_FIELDS(items);
+};
+using Answer = std::variant<Refused, ItemNow, PurchaseNow, Items, Found, Categories, Purchases, Declines, ItemPhotos>;
 
 // Events.
 

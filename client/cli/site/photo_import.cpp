@@ -1,0 +1,357 @@
+#include "client/cli/site/photo_import.hpp"
+
+#include <sched.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <atomic>
+#include <condition_variable>
+#include <map>
+#include <mutex>
+#include <set>
+#include <thread>
+
+#include "client/cli/site/site_commands.hpp"
+#include "client/office/import/photo_names.hpp"
+#include "client/photo/storing.hpp"
+#include "client/remote/interrupts.hpp"
+#include "client/remote/node_answers.hpp"
+#include "common/sale/lot_number.hpp"
+
+namespace gavel::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+std::size_t usable_cores() {
+  cpu_set_t cores;
+  return ::sched_getaffinity(0, sizeof cores, &cores) == 0 ? static_cast<std::size_t>(CPU_COUNT(&cores)) : 1;
+}
+
+bool is_upgraded(Context& context) {
+  const wire::StatusReport report = need(report_of(context.cluster().connection()));
+  return std::ranges::any_of(report.groups, [](const wire::GroupStatus& status) {
+    return status.group == kDirectoryGroup && status.level >= sale::SetPhotos::kSince;
+  });
+}
+
+struct FileTask {
+  fs::path file;
+  const sale::LotEntry* lot = nullptr;
+};
+
+struct FileResult {
+  enum class Kind : std::uint8_t {
+    stored,
+    known,       ///< The lot has this photograph.
+    in_terms,    ///< The lot has this file as the picture in its terms.
+    unreadable,  ///< Only this file fails.
+    fatal
+  };
+  Kind kind = Kind::fatal;
+  Photo photo = {};
+  std::vector<files::Receipt> receipts = {};
+  ClusterError error = {};
+};
+
+/// Processes files on one thread for each core, and hands out the results in order.
+class PhotoWorkers {
+ public:
+  PhotoWorkers(const Settings& settings, std::vector<FileTask> tasks) : tasks_(std::move(tasks)) {
+    for (std::size_t i = 0; i < std::min(usable_cores(), tasks_.size()); ++i)
+      threads_.emplace_back([this, settings] { work(settings); });
+  }
+  ~PhotoWorkers() {
+    {
+      const std::lock_guard lock(mutex_);
+      stopped_ = true;
+    }
+    changed_.notify_all();
+    for (std::thread& thread : threads_) thread.join();
+  }
+  PhotoWorkers(const PhotoWorkers&) = delete;
+  PhotoWorkers& operator=(const PhotoWorkers&) = delete;
+
+  FileResult next() {
+    std::unique_lock lock(mutex_);
+    while (!interrupted() && !results_.contains(taken_)) changed_.wait_for(lock, 100ms);
+    if (interrupted()) return {.error = {ErrorKind::interrupted, "the import was interrupted"}};
+    FileResult result = std::move(results_.extract(taken_++).mapped());
+    changed_.notify_all();
+    return result;
+  }
+
+ private:
+  /// Receipts expire, so the workers must not get far ahead of the commands that use them.
+  static constexpr std::size_t kMostAhead = 256;
+
+  void work(const Settings& settings) {
+    FileClient files(settings);
+    std::unique_lock lock(mutex_);
+    for (;;) {
+      changed_.wait(lock, [this] { return stopped_ || begun_ < taken_ + kMostAhead; });
+      if (stopped_ || begun_ == tasks_.size()) return;
+      const std::size_t index = begun_++;
+      lock.unlock();
+      FileResult result;
+      try {
+        result = process(tasks_[index], files);
+      } catch (const std::exception& error) {
+        result.error.message = error.what();
+      }
+      lock.lock();
+      results_[index] = std::move(result);
+      changed_.notify_all();
+    }
+  }
+
+  FileResult process(const FileTask& task, FileClient& files) const {
+    using Kind = FileResult::Kind;
+    const std::string name = task.file.string();
+    const auto unreadable = [](const Error& error) {
+      return FileResult{.kind = Kind::unreadable, .error = {ErrorKind::rejected, error.message}};
+    };
+    const auto hash = photo::hash_of_original(task.file, name);
+    if (!hash) return unreadable(hash.error());
+    if (*hash == task.lot->terms.picture_hash) return {Kind::in_terms};
+    if (const auto known = std::ranges::find(task.lot->photos, *hash, &Photo::hash); known != task.lot->photos.end())
+      return {Kind::known, *known};
+    const auto scaled = photo::scale(task.file, name, {.cancelled = &stopped_});
+    if (!scaled) return unreadable(scaled.error());
+    FileResult result{Kind::stored};
+    auto stored = photo::store(files, *scaled, name, result.receipts);
+    if (!stored) return {.error = stored.error()};
+    result.photo = *std::move(stored);
+    return result;
+  }
+
+  const std::vector<FileTask> tasks_;
+  std::mutex mutex_;
+  std::condition_variable changed_;
+  std::map<std::size_t, FileResult> results_;
+  std::size_t begun_ = 0;
+  std::size_t taken_ = 0;
+  std::atomic<bool> stopped_ = false;
+  std::vector<std::thread> threads_;
+};
+
+/// At a terminal, one line that is rewritten. Elsewhere, a line every ten seconds, so that a log shows progress too.
+class PhotoProgress {
+ public:
+  explicit PhotoProgress(std::size_t all) : all_(all) {}
+  ~PhotoProgress() { clear(); }
+  PhotoProgress(const PhotoProgress&) = delete;
+  PhotoProgress& operator=(const PhotoProgress&) = delete;
+
+  void show(std::size_t done) {
+    const std::string line = "photographs: " + std::to_string(done) + " of " + std::to_string(all_);
+    if (::isatty(STDERR_FILENO) != 0) {
+      std::cerr << '\r' << line << std::flush;
+      width_ = line.size();
+    } else if (const auto now = std::chrono::steady_clock::now(); now >= logged_ + 10s) {
+      std::cerr << line << '\n';
+      logged_ = now;
+    }
+  }
+  void warn(const std::string& message) {
+    clear();
+    std::cerr << "gavel: " << harmless(message) << '\n';
+  }
+
+ private:
+  void clear() {
+    if (width_ != 0) std::cerr << '\r' << std::string(std::exchange(width_, 0), ' ') << '\r';
+  }
+
+  std::size_t all_;
+  std::size_t width_ = 0;
+  std::chrono::steady_clock::time_point logged_ = std::chrono::steady_clock::now();
+};
+
+class PhotoImport {
+ public:
+  PhotoImport(const Settings& settings, OpenedSale& opened, std::vector<FileTask> tasks, std::string reason)
+      : opened_(opened), reason_(std::move(reason)), progress_(tasks.size()), workers_(settings, std::move(tasks)) {
+    progress_.show(0);
+  }
+
+  /// Takes the results of the lot's files, which are the next ones, and saves the lot.
+  void add(const sale::LotEntry& lot, const LotFiles& wanted) {
+    using Kind = FileResult::Kind;
+    sale::SetPhotos set{lot.terms.number};
+    Photos named = wanted.append ? lot.photos : Photos();
+    bool keeps_picture = !wanted.replace_picture || lot.terms.picture.empty();
+    for (const fs::path& file : wanted.files) {
+      FileResult result = workers_.next();
+      if (result.kind == Kind::fatal) stop(result.error);
+      keeps_picture = keeps_picture || result.kind == Kind::in_terms || result.kind == Kind::unreadable;
+      if (result.kind == Kind::unreadable)
+        reject(result.error.message, 1);
+      else if (result.kind == Kind::in_terms)
+        ++counts_.unchanged;
+      else if (has_room(lot, named, result.photo))
+        take(std::move(result), named, set.receipts);
+      else
+        reject(file.string() + ": lot " + set.lot + " has reached its limit of 50 photographs", 1);
+      progress_.show(++done_);
+    }
+    if (save(lot, office::merged_photos(lot.photos, named), std::move(set)) && !keeps_picture)
+      remove_picture(lot.terms.number);
+  }
+
+  const PhotoCounts& counts() const { return counts_; }
+
+ private:
+  static bool has_room(const sale::LotEntry& lot, Photos named, const Photo& photo) {
+    named.push_back(photo);
+    return office::merged_photos(lot.photos, named).size() <= kMaxPhotos;
+  }
+
+  void take(FileResult result, Photos& named, std::vector<files::Receipt>& receipts) {
+    const bool is_repeated = std::ranges::count(named, result.photo.hash, &Photo::hash) > 0;
+    if (is_repeated || result.kind == FileResult::Kind::known) ++counts_.unchanged;
+    if (is_repeated) return;
+    named.push_back(std::move(result.photo));
+    receipts.insert(receipts.end(), result.receipts.begin(), result.receipts.end());
+  }
+
+  /// Returns whether the lot has these photographs now.
+  bool save(const sale::LotEntry& lot, const Photos& photos, sale::SetPhotos set) {
+    if (photos == lot.photos) return true;
+    const auto added = static_cast<std::size_t>(std::ranges::count_if(
+        photos, [&](const Photo& photo) { return std::ranges::count(lot.photos, photo.hash, &Photo::hash) == 0; }));
+    // Appending keeps what somebody else has uploaded since the catalogue was read.
+    set.append = photos.size() > lot.photos.size() && std::equal(lot.photos.begin(), lot.photos.end(), photos.begin());
+    set.photos = photos;
+    if (photos.size() - added < lot.photos.size()) set.reason = reason_;
+    if (set.append) set.photos.erase(set.photos.begin(), set.photos.begin() + std::ssize(lot.photos));
+    const bool saved = went_through(opened_.calls.tell(set), added);
+    if (saved) counts_.added += added;
+    return saved;
+  }
+
+  void remove_picture(const std::string& number) {
+    const std::uint64_t edition = need(opened_.calls.view()).edition;
+    auto terms = need(opened_.calls.ask<sale::Catalogue>(sale::AskCatalogue{number, true})).lots.at(0).terms;
+    terms.picture.clear();
+    terms.picture_hash.clear();
+    went_through(opened_.calls.tell(sale::PutLot{terms, reason_, edition}), 1);
+  }
+
+  /// A refusal concerns one lot, and counts as that many failed files. Any other error stops the import.
+  bool went_through(const ClusterResult<sale::Done>& done, std::size_t files) {
+    if (done) return true;
+    if (done.error().kind != ErrorKind::rejected) stop(done.error());
+    reject(done.error().message, std::max<std::size_t>(files, 1));
+    return false;
+  }
+
+  void reject(const std::string& message, std::size_t files) {
+    progress_.warn(message);
+    counts_.failed += files;
+  }
+
+  [[noreturn]] void stop(const ClusterError& error) {
+    progress_.warn(counts_.summary() + " so far. Run the command again to continue");
+    fail_with(error);
+  }
+
+  OpenedSale& opened_;
+  std::string reason_;
+  PhotoCounts counts_;
+  std::size_t done_ = 0;
+  PhotoProgress progress_;
+  PhotoWorkers workers_;
+};
+
+}  // namespace
+
+std::string PhotoCounts::summary() const {
+  return "photographs: " + std::to_string(added) + " added, " + std::to_string(unchanged) + " unchanged" +
+         (failed == 0 ? "" : ", " + std::to_string(failed) + " failed");
+}
+
+void PhotoCounts::require_success() const {
+  if (failed > 0)
+    fail_with(Exit::rejected, "could not import " + plural(failed, "photograph") +
+                                  ". Fix the errors above and run the command again; it skips what is already there");
+}
+
+void require_upgraded_cluster(Context& context) {
+  if (!is_upgraded(context)) fail_with(Exit::rejected, std::string("the cluster cannot do this yet: ") + kNotUpgraded);
+}
+
+std::string obstacle_to_photos(Context& context) {
+  if (!is_upgraded(context)) return kNotUpgraded;
+  return photo::can_scale() ? std::string() : std::string(photo::kNeedsVips);
+}
+
+void require_photos(Context& context) {
+  if (const std::string obstacle = obstacle_to_photos(context); !obstacle.empty())
+    fail_with(Exit::rejected, "cannot add photographs: " + obstacle);
+}
+
+void add_files_by_name(const fs::path& folder, const std::vector<std::string>& lots, std::vector<LotFiles>& wanted) {
+  std::set<fs::path> taken;
+  for (const LotFiles& lot : wanted)
+    for (const fs::path& file : lot.files) taken.insert(file.lexically_normal());
+  std::vector<std::string> names;
+  std::error_code error;
+  for (fs::directory_iterator at(folder, error); !error && at != fs::directory_iterator(); at.increment(error))
+    if (std::error_code unknown; !at->is_directory(unknown) && !taken.contains(at->path().lexically_normal()))
+      names.push_back(at->path().filename().string());
+  if (error)
+    fail_with(Exit::not_found, harmless("cannot read the directory " + folder.string() + ": " + error.message()));
+
+  office::MatchedFiles matched = office::match_files(names, lots);
+  for (const std::string& lot : lots) {
+    const auto found = matched.by_lot.extract(lot);
+    if (!found) continue;
+    auto listed = std::ranges::find(wanted, lot, &LotFiles::lot);
+    if (listed == wanted.end()) listed = wanted.insert(listed, {lot});
+    for (const std::string& name : found.mapped()) listed->files.push_back(folder / name);
+  }
+  constexpr std::size_t kMostListed = 20;
+  const std::size_t skipped = matched.unmatched.size();
+  if (skipped == 0) return;
+  matched.unmatched.resize(std::min(skipped, kMostListed));
+  std::cerr << "gavel: skipped " << plural(skipped, "file") << ": " << harmless(joined(matched.unmatched))
+            << (skipped > kMostListed ? " and others" : "")
+            << ". Name each picture after its lot, such as 12A.jpg or 12A-2.jpg\n";
+}
+
+PhotoCounts import_photos(Context& context, OpenedSale& opened, const std::vector<LotFiles>& wanted,
+                          const std::string& reason) {
+  if (wanted.empty()) return {};
+  const auto catalogue = wanted.size() > 1
+                             ? need(opened.calls.catalogue())
+                             : need(opened.calls.ask<sale::Catalogue>(sale::AskCatalogue{wanted[0].lot, true})).lots;
+  std::map<std::string, const sale::LotEntry*> lots;
+  for (const sale::LotEntry& lot : catalogue) lots[sale::lot_key(lot.terms.number)] = &lot;
+  std::vector<FileTask> tasks;
+  for (const LotFiles& one : wanted)
+    for (const fs::path& file : one.files) tasks.push_back({file, lots.at(sale::lot_key(one.lot))});
+  PhotoImport import(context.cluster().settings(), opened, std::move(tasks), reason);
+  for (const LotFiles& one : wanted) import.add(*lots.at(sale::lot_key(one.lot)), one);
+  return import.counts();
+}
+
+Result<Photo> try_upload_photo(Context& context, const std::string& file, std::vector<files::Receipt>& receipts,
+                               bool keep_transparency) {
+  require_photos(context);
+  const auto scaled = photo::scale(file, file, {.keep_transparency = keep_transparency});
+  if (!scaled) return tl::unexpected(scaled.error());
+  FileClient files(context.cluster().settings());
+  return need(photo::store(files, *scaled, file, receipts));
+}
+
+Photo upload_photo(Context& context, const std::string& file, std::vector<files::Receipt>& receipts,
+                   bool keep_transparency) {
+  auto photo = try_upload_photo(context, file, receipts, keep_transparency);
+  if (!photo)
+    fail_with(photo.error().code == ErrorCode::not_found ? Exit::not_found : Exit::rejected,
+              harmless(photo.error().message));
+  return *std::move(photo);
+}
+
+}  // namespace gavel::cli

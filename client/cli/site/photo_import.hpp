@@ -1,0 +1,56 @@
+// Adds picture files to the lots of a sale. It uses all cores, and saves each lot as soon as its files are stored. A
+// file that a lot already has is recognized by its hash, so running an import again resumes it.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "client/cli/sale/command.hpp"
+
+namespace gavel::cli {
+
+struct LotFiles {
+  std::string lot;
+  std::vector<std::filesystem::path> files = {};
+  /// The files replace the picture in the lot's terms, unless they include it.
+  bool replace_picture = false;
+  /// The files go after the lot's photographs, and replace none of them.
+  bool append = false;
+};
+
+struct PhotoCounts {
+  std::size_t added = 0;
+  std::size_t unchanged = 0;
+  std::size_t failed = 0;
+
+  /// "photographs: 3 added, 1 unchanged"
+  std::string summary() const;
+  /// Throws Failure{rejected} if a file was not imported.
+  void require_success() const;
+};
+
+/// Throws Failure{rejected} if the cluster is below feature level 3.
+void require_upgraded_cluster(Context& context);
+/// Why this client cannot add photographs to the cluster; empty if it can.
+std::string obstacle_to_photos(Context& context);
+/// Throws Failure{rejected} if there is an obstacle.
+void require_photos(Context& context);
+
+/// Appends the files of `folder` that are named after one of `lots` to `wanted`, and warns about the other pictures.
+void add_files_by_name(const std::filesystem::path& folder, const std::vector<std::string>& lots,
+                       std::vector<LotFiles>& wanted);
+
+/// Reports each file that fails on stderr, and continues. Throws Failure if the cluster fails, or at Ctrl-C.
+PhotoCounts import_photos(Context& context, OpenedSale& opened, const std::vector<LotFiles>& wanted,
+                          const std::string& reason);
+
+/// Scales and stores one file, and appends its receipts. An error concerns the file. Throws Failure if the cluster
+/// fails.
+Result<Photo> try_upload_photo(Context& context, const std::string& file, std::vector<files::Receipt>& receipts,
+                               bool keep_transparency = false);
+/// The same, but it throws Failure for the file too.
+Photo upload_photo(Context& context, const std::string& file, std::vector<files::Receipt>& receipts,
+                   bool keep_transparency = false);
+
+}  // namespace gavel::cli

@@ -1,0 +1,217 @@
+#include "client/photo/scaling.hpp"
+
+#include <sodium.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdlib>
+#include <fstream>
+#include <sstream>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+#include "client/photo/limited_process.hpp"
+
+namespace gavel::photo {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr const char* kFormats = "JPEG, PNG, GIF, WebP, TIFF or HEIC";
+/// The name under which vips sees the original. It would read a name such as "a.jpg[page=2]" as options.
+constexpr const char* kOriginal = "original";
+
+/// libvips chooses its decoder by content and has many more, so everything else is refused before it runs.
+bool has_known_signature(std::string_view head) {
+  using namespace std::string_view_literals;
+  constexpr std::array kStarts{
+      "\xff\xd8\xff"sv, "\x89PNG\r\n\x1a\n"sv, "GIF87a"sv, "GIF89a"sv, "II*\0"sv, "MM\0*"sv, "II+\0"sv, "MM\0+"sv};
+  constexpr std::array kHeicBrands{"heic"sv, "heix"sv, "heim"sv, "heis"sv, "hevc"sv, "hevx"sv, "mif1"sv, "msf1"sv};
+  if (std::ranges::any_of(kStarts, [head](std::string_view start) { return head.starts_with(start); })) return true;
+  if (head.size() < 12) return false;
+  if (head.starts_with("RIFF")) return head.substr(8, 4) == "WEBP";
+  return head.substr(4, 4) == "ftyp" && std::ranges::count(kHeicBrands, head.substr(8, 4)) > 0;
+}
+
+/// The first line in which a program of libvips reports an error, without the name of the function that found it.
+std::string reason_in(const std::string& output) {
+  std::istringstream lines(output);
+  for (std::string line; std::getline(lines, line);) {
+    if (line.empty() || line.find("WARNING") != std::string::npos) continue;
+    if (const auto colon = line.find(": "); colon < line.find(' ')) line.erase(0, colon + 2);
+    std::erase_if(line, [](char c) { return c < ' ' || c > '~'; });
+    return " (" + line.substr(0, 100) + ")";
+  }
+  return {};
+}
+
+struct Dimensions {
+  std::uint32_t width = 0;
+  std::uint32_t height = 0;
+};
+
+/// Runs libvips on one original, in a temporary directory that it removes afterwards.
+class Scaler {
+ public:
+  Scaler(std::string name, const ScaleOptions& options) : name_(std::move(name)), options_(options) {}
+  ~Scaler() {
+    std::error_code ignored;
+    if (!directory_.empty()) fs::remove_all(directory_, ignored);
+  }
+  Scaler(const Scaler&) = delete;
+  Scaler& operator=(const Scaler&) = delete;
+
+  Result<Scaled> scale(const fs::path& file) {
+    if (auto prepared = prepare(file); !prepared) return tl::unexpected(prepared.error());
+    const auto original = measure({kOriginal});
+    if (!original) return tl::unexpected(original.error());
+    const auto [width, height] = original->front();
+    if (std::uint64_t{width} * height > kMaxPixels)
+      return problem(ErrorCode::too_large, "the picture has " + std::to_string(width) + " x " + std::to_string(height) +
+                                               " pixels, but the limit is 100 megapixels; scale it down");
+
+    // Only the largest copy decodes the original. A copy that would be no smaller is the same file.
+    std::vector<std::string> copies;
+    for (const std::uint32_t edge : {kLargeEdge, kMediumEdge, kSmallEdge}) {
+      if (!copies.empty() && std::max(width, height) <= edge) {
+        copies.push_back(copies.front());
+        continue;
+      }
+      const std::string source = copies.empty() ? kOriginal : copies.front();
+      copies.push_back(std::to_string(edge) + (options_.keep_transparency ? ".png" : ".jpg"));
+      if (auto made = shrink(source, copies.back(), edge); !made) return tl::unexpected(made.error());
+    }
+    return read_copies(copies);
+  }
+
+ private:
+  tl::unexpected<Error> problem(ErrorCode code, const std::string& what) const {
+    return fail(code, name_ + ": " + what);
+  }
+
+  Result<void> prepare(const fs::path& file) {
+    std::error_code error;
+    std::string pattern = (fs::temp_directory_path(error) / "gavel-photo-XXXXXX").string();
+    if (!error && ::mkdtemp(pattern.data()) == nullptr) error.assign(errno, std::generic_category());
+    if (!error) directory_ = fs::absolute(pattern, error);
+    const fs::path target = error ? fs::path() : fs::absolute(file, error);
+    if (!error) fs::create_symlink(target, directory_ / kOriginal, error);
+    if (error)
+      return problem(ErrorCode::io, "cannot create a temporary directory: " + error.message() + "; set TMPDIR");
+    return {};
+  }
+
+  Result<std::string> run(const std::string& program, std::vector<std::string> arguments) const {
+    constexpr std::uint64_t kMostFileBytes = std::uint64_t{1} << 30U;
+    const auto path = find_program(program);
+    if (!path) return problem(ErrorCode::unspecified, "cannot scale the picture: " + std::string(kNeedsVips));
+    std::vector<std::string> environment{"VIPS_BLOCK_UNTRUSTED=1", "VIPS_CONCURRENCY=1", "LC_ALL=C",
+                                         "TMPDIR=" + directory_.string()};
+    for (const std::string inherited : {"PATH", "LD_LIBRARY_PATH", "VIPSHOME"})
+      if (const char* value = std::getenv(inherited.c_str())) environment.push_back(inherited + "=" += value);
+    auto result = run_limited(
+        *path, std::move(arguments), std::move(environment), directory_,
+        {options_.cpu_time, 5 * options_.cpu_time, options_.memory_bytes, kMostFileBytes, options_.cancelled});
+    if (!result) return problem(ErrorCode::io, result.error().message);
+    if (result->end == ProcessEnd::succeeded) return std::move(result->output);
+    if (result->end == ProcessEnd::cancelled) return problem(ErrorCode::unspecified, "cancelled");
+    if (result->end == ProcessEnd::timed_out)
+      return problem(ErrorCode::too_large, "scaling the picture took too long; save it as a smaller JPEG");
+    if (result->output.find("No space left") != std::string::npos)
+      return problem(ErrorCode::io, "the disk of the temporary directory is full; free some space, or set TMPDIR");
+    if (result->end == ProcessEnd::crashed || result->output.find("memory") != std::string::npos)
+      return problem(ErrorCode::too_large, "the picture is corrupt, or needs more than " +
+                                               std::to_string(options_.memory_bytes >> 20U) +
+                                               " MiB of memory; save it as a smaller JPEG");
+    return problem(ErrorCode::corrupt,
+                   "the picture is corrupt or incomplete" + reason_in(result->output) + "; export or copy it again");
+  }
+
+  /// vipsheader prints a line such as "original: 6000x4000 uchar, 3 bands, srgb, jpegload" for each file.
+  Result<std::vector<Dimensions>> measure(const std::vector<std::string>& files) const {
+    const auto output = run("vipsheader", files);
+    if (!output) return tl::unexpected(output.error());
+    const std::string lines = "\n" + *output;
+    std::vector<Dimensions> all;
+    for (const std::string& file : files) {
+      const auto at = lines.find("\n" + file + ": ");
+      std::istringstream line(at == std::string::npos ? "" : lines.substr(at + file.size() + 3));
+      Dimensions& size = all.emplace_back();
+      char times = 0;
+      if (!(line >> size.width >> times >> size.height) || size.width == 0 || size.height == 0)
+        return problem(ErrorCode::corrupt, "cannot read the picture's size; export it again");
+    }
+    return all;
+  }
+
+  Result<std::string> shrink(const std::string& from, const std::string& to, std::uint32_t edge) const {
+    const char* const format = options_.keep_transparency ? "[strip]" : "[Q=82,strip,optimize_coding,background=255]";
+    // Without --fail-on, vips fills the missing part of a truncated file with grey, and succeeds.
+    return run("vips", {"thumbnail", from, to + format, std::to_string(edge), "--size", "down", "--export-profile",
+                        "srgb", "--fail-on", "truncated"});
+  }
+
+  /// `files`: the large, the medium and the small copy.
+  Result<Scaled> read_copies(const std::vector<std::string>& files) const {
+    const auto sizes = measure(files);
+    if (!sizes) return tl::unexpected(sizes.error());
+    Scaled scaled{.type = options_.keep_transparency ? "image/png" : "image/jpeg"};
+    const std::array copies{&scaled.large, &scaled.medium, &scaled.small};
+    for (std::size_t i = 0; i < copies.size(); ++i) {
+      std::ostringstream bytes;
+      if (!(bytes << std::ifstream(directory_ / files[i], std::ios::binary).rdbuf()))
+        return problem(ErrorCode::io, "cannot read the scaled picture in " + directory_.string());
+      *copies.at(i) = {std::move(bytes).str(), (*sizes)[i].width, (*sizes)[i].height};
+    }
+    return scaled;
+  }
+
+  std::string name_;
+  ScaleOptions options_;
+  fs::path directory_;
+};
+
+}  // namespace
+
+bool can_scale() { return find_program("vips") && find_program("vipsheader"); }
+
+Result<Bytes> hash_of_original(const fs::path& file, const std::string& name) {
+  std::error_code error;
+  if (!fs::is_regular_file(file, error)) return fail(ErrorCode::not_found, name + ": there is no such file");
+  const auto size = fs::file_size(file, error);
+  if (!error && size > kMaxFileBytes)
+    return fail(ErrorCode::too_large, name + ": the file has " + std::to_string(((size - 1) >> 20U) + 1) +
+                                          " MB, but the limit is 50 MB; save it as a smaller JPEG");
+  std::ifstream in(file, std::ios::binary);
+  if (!in) return fail(ErrorCode::io, name + ": cannot open the file: " + std::generic_category().message(errno));
+
+  // This is the hash of a picture of release 1.0.0, so an import recognizes a file that was stored that way.
+  [[maybe_unused]] static const int kReady = sodium_init();
+  Bytes hash(crypto_generichash_BYTES, '\0');
+  crypto_generichash_state state;
+  crypto_generichash_init(&state, nullptr, 0, hash.size());
+  Bytes piece(std::size_t{64} << 10U, '\0');
+  for (bool first = true; in; first = false) {
+    in.read(piece.data(), static_cast<std::streamsize>(piece.size()));
+    if (in.bad()) return fail(ErrorCode::io, name + ": cannot read the file");
+    const std::string_view read(piece.data(), static_cast<std::size_t>(in.gcount()));
+    if (first && !has_known_signature(read))
+      return fail(ErrorCode::corrupt,
+                  name + ": the file is not a " + kFormats + " picture; convert it to one of these");
+    crypto_generichash_update(&state, reinterpret_cast<const unsigned char*>(read.data()), read.size());
+  }
+  crypto_generichash_final(&state, reinterpret_cast<unsigned char*>(hash.data()), hash.size());
+  return hash;
+}
+
+Result<Scaled> scale(const fs::path& file, const std::string& name, const ScaleOptions& options) {
+  auto hash = hash_of_original(file, name);
+  if (!hash) return tl::unexpected(hash.error());
+  auto scaled = Scaler(name, options).scale(file);
+  if (scaled) scaled->original_hash = *std::move(hash);
+  return scaled;
+}
+
+}  // namespace gavel::photo

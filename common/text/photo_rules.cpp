@@ -1,0 +1,106 @@
+#include "common/text/photo_rules.hpp"
+
+#include <algorithm>
+#include <array>
+#include <string>
+
+#include "common/text/text.hpp"
+
+namespace gavel {
+namespace {
+
+bool is_photo_file(const PhotoFile* file) {
+  constexpr std::uint32_t kMaxEdge = 10'000;
+  return file->hash.size() == files::kHashBytes && file->bytes > 0 && file->width > 0 && file->width <= kMaxEdge &&
+         file->height > 0 && file->height <= kMaxEdge;
+}
+
+bool is_colour(std::string_view text) {
+  return text.size() == 7 && text.front() == '#' &&
+         text.find_first_not_of("0123456789abcdefABCDEF", 1) == std::string_view::npos;
+}
+
+bool is_email_address(std::string_view text) {
+  const auto at = text.find('@');
+  return at != 0 && at < text.size() - 1 && at == text.rfind('@') &&
+         text.find_first_of(" <>\",;?&") == std::string_view::npos;
+}
+
+}  // namespace
+
+Result<void> check_photo(const Photo& photo) {
+  if (!is_plain_text(photo.name, 0, kMaxPhotoName))
+    return fail("a photograph's name must be plain text of at most " + std::to_string(kMaxPhotoName) + " bytes");
+  if (photo.type != "image/jpeg" && photo.type != "image/png")
+    return fail("photograph " + quoted(photo.name) + " must have the type image/jpeg or image/png");
+  if (photo.hash.size() != files::kHashBytes || !std::ranges::all_of(photo.sizes(), is_photo_file))
+    return fail("photograph " + quoted(photo.name) + " has an invalid hash or size; upload it again");
+  return {};
+}
+
+Result<void> check_stored(const Photos& photos, const std::vector<files::Receipt>& receipts, WallTime now,
+                          const std::function<bool(const files::Hash&)>& in_use) {
+  const auto is_stored = [&](const PhotoFile* file) {
+    const auto covers = [&](const files::Receipt& one) { return one.hash == file->hash && one.expires >= now; };
+    return std::ranges::any_of(receipts, covers) || in_use(file->hash);
+  };
+  for (const Photo& photo : photos)
+    if (!std::ranges::all_of(photo.sizes(), is_stored))
+      return fail("photograph " + quoted(photo.name) + " was not uploaded, or its upload has expired; upload it again");
+  return {};
+}
+
+Result<Photos> changed_photos(const Photos& present, const Photos& given, bool append) {
+  Photos photos = append ? present : Photos();
+  for (const Photo& photo : given) {
+    if (auto valid = check_photo(photo); !valid) return tl::unexpected(valid.error());
+    if (std::ranges::count(photos, photo.hash, &Photo::hash) > 0) continue;
+    if (photos.size() == kMaxPhotos)
+      return fail("cannot add " + quoted(photo.name) + ": the limit is " + std::to_string(kMaxPhotos) +
+                  " photographs; remove one first");
+    photos.push_back(photo);
+  }
+  return photos;
+}
+
+Result<directory::HouseProfile> changed_profile(directory::HouseProfile profile, const directory::SetHouseProfile& set,
+                                                WallTime now) {
+  using namespace directory;
+  struct Field {
+    const char* name;
+    const std::optional<std::string>& given;
+    std::string& value;
+    std::size_t most;
+  };
+  const std::array<Field, 8> fields{{{"name", set.name, profile.name, kMaxProfileLine},
+                                     {"tagline", set.tagline, profile.tagline, kMaxProfileLine},
+                                     {"colour", set.colour, profile.colour, kMaxProfileLine},
+                                     {"email address", set.email, profile.email, kMaxProfileLine},
+                                     {"phone number", set.phone, profile.phone, kMaxProfileLine},
+                                     {"address", set.address, profile.address, kMaxProfileLines},
+                                     {"legal notice", set.legal, profile.legal, kMaxProfilePage},
+                                     {"privacy policy", set.privacy, profile.privacy, kMaxProfilePage}}};
+  for (const Field& field : fields) {
+    if (!field.given) continue;
+    const bool one_line = field.most == kMaxProfileLine;
+    if (one_line ? !is_plain_text(*field.given, 0, field.most) : !is_plain_lines(*field.given, field.most))
+      return fail(std::string("the ") + field.name + " must be " + (one_line ? "one line of " : "") +
+                  "plain text of at most " + std::to_string(field.most) + " bytes");
+    field.value = *field.given;
+  }
+  if (!profile.colour.empty() && !is_colour(profile.colour))
+    return fail("invalid colour " + quoted(profile.colour) + ": expected six hexadecimal digits, such as #1f4d3a");
+  if (!profile.email.empty() && !is_email_address(profile.email))
+    return fail("invalid email address " + quoted(profile.email) + ": expected one such as office@example.com");
+  if (set.remove_logo) profile.logo.reset();
+  if (set.logo) {
+    if (auto valid = check_photo(*set.logo); !valid) return tl::unexpected(valid.error());
+    const auto in_use = [&](const files::Hash& hash) { return profile.logo && profile.logo->has_file(hash); };
+    if (auto stored = check_stored({*set.logo}, set.receipts, now, in_use); !stored)
+      return tl::unexpected(stored.error());
+    profile.logo = set.logo;
+  }
+  return profile;
+}
+
+}  // namespace gavel

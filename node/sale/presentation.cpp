@@ -1,0 +1,79 @@
+// The commands that change how a sale and its lots look: photographs, the cover, the description and the video.
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "common/sale/mistakes.hpp"
+#include "common/sale/terms.hpp"
+#include "common/text/photo_rules.hpp"
+#include "common/text/text.hpp"
+#include "node/sale/sale_service.hpp"
+
+namespace gavel::sale {
+namespace {
+
+/// Makes watchers read the sale again, without a note in its audit trail.
+void announce_change(const Context& context, const char* what, Events& events) {
+  events.push_back({wire::encode_any(Event{SaleNews{{context.slot, context.time, what, {}}}})});
+}
+
+}  // namespace
+
+bool SaleService::shows_file(const std::string& /*key*/, const files::Hash& hash, bool /*staff*/) const {
+  const auto& cover = book_->record().presentation.cover;
+  return (cover && cover->has_file(hash)) || book_->galleries().has_file(hash);
+}
+
+void SaleService::for_each_file(const files::HashVisitor& visit) const {
+  if (const auto& cover = book_->record().presentation.cover) cover->for_each_file(visit);
+  book_->galleries().for_each_file(visit);
+}
+
+Result<void> SaleService::check_files(const Context& context, const Photos& photos,
+                                      const std::vector<files::Receipt>& receipts) const {
+  if (broken(Mistake::needs_no_receipt)) return {};
+  return check_stored(photos, receipts, context.time,
+                      [this](const files::Hash& hash) { return shows_file({}, hash, true); });
+}
+
+Reply SaleService::on(const Context& context, const SetPhotos& set, Events& events) {
+  const auto index = book_->find(set.lot);
+  if (!index) return refused("there is no lot " + gavel::quoted(set.lot), Verdict::unknown_lot);
+  const Lot& lot = book_->lot(*index);
+  const std::string which = "lot " + lot.terms().number + ": ";
+  const Galleries& galleries = book_->galleries();
+  const Photos& before = galleries.of(*index);
+  auto after = changed_photos(before, set.photos, set.append);
+  if (!after) return refused(which + after.error().message);
+  if (*after == before) return done(*index);
+  if (auto stored = check_files(context, *after, set.receipts); !stored) return refused(which + stored.error().message);
+  if (galleries.photos() - before.size() + after->size() > kMaxSalePhotos)
+    return refused(which + "the sale has reached its limit of " + std::to_string(kMaxSalePhotos) +
+                   " photographs; remove some first");
+
+  // A bidder may have relied on a photograph, so its removal goes into the audit trail.
+  const bool removes =
+      std::ranges::any_of(before, [&](const Photo& photo) { return std::ranges::find(*after, photo) == after->end(); });
+  const bool is_recorded = (removes || !set.reason.empty()) && (lot.state() != State::planned || lot.size() > 0);
+  if (is_recorded && !is_reason(set.reason)) return refused(which + reason_required());
+  if (is_recorded && lot.record().notes.size() >= kMaxNotes) return refused(which + "its audit trail is full");
+  book_->set_photos(*index, *std::move(after));
+  if (is_recorded) tell(context, *index, events, Note{context.slot, context.time, "photographs corrected", set.reason});
+  announce_change(context, "catalogue changed", events);
+  return done(*index);
+}
+
+Reply SaleService::on(const Context& context, const SetPresentation& set, Events& events) {
+  Presentation& present = book_->record().presentation;
+  Presentation after{set.description.value_or(present.description), set.video.value_or(present.video),
+                     set.cover || set.remove_cover ? set.cover : present.cover};
+  if (auto valid = check_presentation(after); !valid) return done_if(valid);
+  if (after == present) return Done{};
+  if (set.cover)
+    if (auto stored = check_files(context, {*set.cover}, set.receipts); !stored) return done_if(stored);
+  present = std::move(after);
+  announce_change(context, "presentation changed", events);
+  return Done{};
+}
+
+}  // namespace gavel::sale
