@@ -81,6 +81,8 @@ void add_talkers_command(args::Command& app, Context& context);
 void add_likers_command(args::Command& app, Context& context);
 void add_keygen_command(args::Command& app, Context& context);
 void add_files_commands(args::Command& app, Context& context);
+/// Adds commands below the nouns sale, lot, shop and cluster, which must exist.
+void add_site_commands(args::Command& app, Context& context);
 /// All of the above, in the grammar of grammar.hpp.
 void add_commands(args::Command& app, Context& context);
 

@@ -251,6 +251,9 @@ ClusterResult<std::vector<directory::Sale>> Cluster::sales_near(const std::strin
 ClusterResult<directory::Sale> Cluster::add(const directory::AddSale& sale) {
   const auto outcome = connection_->command(kDirectoryGroup, encoded(sale));
   if (is_too_new(outcome) && sale.replicas != 0) return fail(ErrorKind::rejected, kReplicasNeedUpgrade);
+  if (is_too_new(outcome) && sale.draft)
+    return fail(ErrorKind::rejected,
+                "cannot add a draft: some nodes run a version without drafts; upgrade all nodes first");
   if (is_too_new(outcome))
     return fail(ErrorKind::rejected,
                 "cannot add the sale: some nodes run a version without sales; upgrade all nodes first");

@@ -74,6 +74,15 @@ constexpr PermissionTable all_permissions() {
   table.allow<everybody, directory::AskPlacement>("reading");
   table.allow<house, directory::SetSaleReplicas>("running a sale");
   table.allow<managers, directory::SetHouseRules, directory::SetReplicas>("changing the cluster settings");
+
+  // Photographs, drafts, the house's profile and watchlists.
+  table.allow<everybody, directory::AskHouseProfile, sale::AskDescribedLots, sale::AskListedLots, sale::AskPhoto,
+              products::AskItemPhotos>("reading");
+  table.allow_own<guest, &customers::WatchLot::by, &customers::UnwatchLot::by, &customers::AskWatchlist::by>(
+      "using an account");
+  table.allow_own<seller, &products::SetItemPhotos::by>("selling");
+  table.allow<house, directory::PublishSale, sale::SetPhotos, sale::SetPresentation>("running a sale");
+  table.allow<managers, directory::SetHouseProfile>("changing the house's profile");
   table.allow<managers, desk::AddAccount, customers::SetRights, customers::AskAccounts>("managing accounts");
   table.allow<owners, desk::ResetPassword>("resetting a password");
 

@@ -21,7 +21,7 @@ std::string attribute_to_bidder(Message& message, const std::string& bidder, con
   const bool own = log_in && bidder == log_in->account;
   if constexpr (requires { message.vouched; }) message.vouched = own;
   if (!log_in) return {};
-  if constexpr (requires { message.cover; })
+  if constexpr (requires { message.cover.minor; })
     message.cover = own ? shop::in_effect(log_in->profile, rules).limit : Money{};
   if constexpr (requires { message.via; })
     message.via = own ? sale::Via::online : std::max(message.via, sale::Via::absentee);
@@ -86,15 +86,15 @@ void complete_for_level_3(Bytes& body, Level client, const directory::HouseRules
 }
 
 void give_secret(Bytes& body, const Bytes& secret, const std::function<Bytes(BytesView)>& sign) {
-  const auto command = wire::decode_any<directory::Command>(body);
+  auto command = wire::decode_any<directory::Command>(body);
   if (!command) return;
-  auto add = std::get<directory::AddSale>(*command);
+  auto& add = std::get<directory::AddSale>(*command);
   auto terms = sale::read_terms(add.terms);
   if (!terms) return;  // the directory says why
   terms->secret = secret;
   terms->endorsement = sign ? sign(sale::endorsed_words(terms->sale, sale::signer_for(secret))) : Bytes();
   add.terms = wire::encode(*terms);
-  body = wire::encode_any(directory::Command{std::move(add)});
+  body = wire::encode_any(*command);
 }
 
 }  // namespace gavel::access

@@ -5,6 +5,7 @@
 
 #include "common/base/check.hpp"
 #include "common/sale/terms.hpp"
+#include "common/text/photo_rules.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "node/directory/directory_checks.hpp"
@@ -298,6 +299,7 @@ Reply DirectoryService::on(const Context& context, const directory::AddSale& add
   const directory::Sale added{terms->sale, GroupId{++state_.groups}, add.terms, members, members, false, context.time};
   state_.add(added);
   state_.set_replicas(added.id, add.replicas);
+  if (add.draft) state_.drafts.insert(added.id);
   return directory::Sales{{for_clients(added)}};
 }
 
@@ -331,6 +333,20 @@ Reply DirectoryService::on(const Context& /*context*/, const directory::SetSaleR
   if (state_.placement.sales == before) return Done{false};
   staff(events);
   return Done{true};
+}
+
+Reply DirectoryService::on(const Context& /*context*/, const directory::PublishSale& publish, Events& /*events*/) {
+  if (!state_.sales.contains(publish.sale))
+    return Refused{Refusal::unknown_auction, "there is no sale " + quoted(publish.sale)};
+  return Done{state_.drafts.erase(publish.sale) > 0};
+}
+
+Reply DirectoryService::on(const Context& context, const directory::SetHouseProfile& set, Events& /*events*/) {
+  auto profile = changed_profile(state_.profile, set, context.time);
+  if (!profile) return Refused{Refusal::bad_text, profile.error().message};
+  const bool changed = *profile != state_.profile;
+  state_.profile = *std::move(profile);
+  return Done{changed};
 }
 
 // ---- standing services ------------------------------------------------------------------------------------------
@@ -433,7 +449,7 @@ Answer answer(const DirectoryState& state, const directory::AskAuctions& ask) {
 Answer answer(const DirectoryState& state, const directory::AskAuction& ask) {
   if (const auto* auction = find_auction(state, ask.auction))
     return directory::AuctionAnswer{*auction, client_endpoints(state, *auction)};
-  if (state.sales.contains(ask.auction))
+  if (state.sales.contains(ask.auction) && !state.drafts.contains(ask.auction))
     return Refused{Refusal::unknown_auction,
                    ask.auction + " is a sale, not an auction; name one of its lots, such as " + ask.auction + "/12A"};
   if (state.items.contains(ask.auction))
@@ -443,9 +459,17 @@ Answer answer(const DirectoryState& state, const directory::AskAuction& ask) {
 
 Answer answer(const DirectoryState& state, const directory::AskSales& ask) {
   directory::Sales found;
-  for (const auto& [id, sale] : state.sales)
-    if (ask.sale.empty() || ask.sale == id) found.sales.push_back(for_clients(sale));
+  for (const auto& [id, sale] : state.sales) {
+    const bool is_draft = state.drafts.contains(id);
+    if ((!ask.sale.empty() && ask.sale != id) || (is_draft && ask.staff_level == 0)) continue;
+    found.sales.push_back(for_clients(sale));
+    if (is_draft && ask.staff_level >= directory::PublishSale::kSince) found.drafts.push_back(id);
+  }
   return found;
+}
+
+Answer answer(const DirectoryState& state, const directory::AskHouseProfile& /*ask*/) {
+  return directory::HouseProfileNow{state.profile};
 }
 
 Answer answer(const DirectoryState& state, const directory::AskHouseRules& /*ask*/) {
@@ -517,6 +541,7 @@ std::vector<std::string> DirectoryService::found_anew(Uid self, const std::set<G
   }
   std::erase_if(state_.sales,
                 [&](const auto& entry) { return !entry.second.archived && !groups.contains(entry.second.group); });
+  std::erase_if(state_.drafts, [&](const std::string& id) { return !state_.sales.contains(id); });
   std::erase_if(state_.sale_by_group, [&](const auto& entry) { return !state_.sales.contains(entry.second); });
   std::erase_if(state_.placement.sales, [&](const auto& one) { return !state_.sales.contains(one.sale); });
   for (auto& [id, sale] : state_.sales) {

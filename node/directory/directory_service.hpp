@@ -39,6 +39,14 @@ class DirectoryService {
   /// For a recovery: groups that were created in lost log entries must not share a number with later ones.
   void skip_group_numbers();
 
+  /// The only files of the directory are those of the house's logo.
+  bool shows_file(const std::string& /*key*/, const files::Hash& hash, bool /*staff*/) const {
+    return state_.profile.logo && state_.profile.logo->has_file(hash);
+  }
+  void for_each_file(const files::HashVisitor& visit) const {
+    if (state_.profile.logo) state_.profile.logo->for_each_file(visit);
+  }
+
   const DirectoryState& state() const { return state_; }
   const std::map<Uid, directory::NodeRecord>& nodes() const { return state_.nodes; }
   const std::map<std::string, directory::Item>& items() const { return state_.items; }
@@ -73,6 +81,8 @@ class DirectoryService {
   directory::Reply on(const Context&, const directory::SetSaleReplicas& set, Events& events);
   directory::Reply on(const Context& context, const directory::RecordBackup& backup, Events& events);
   directory::Reply on(const Context&, const directory::SetFileStore& set, Events& events);
+  directory::Reply on(const Context&, const directory::PublishSale& publish, Events& events);
+  directory::Reply on(const Context& context, const directory::SetHouseProfile& set, Events& events);
   std::string next_lot();
   void forget(Uid uid, Events& events);
   /// Moves the seats that are due, and tells of it.

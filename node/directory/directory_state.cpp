@@ -33,9 +33,11 @@ struct StateHeader {
   directory::Placement placement = {};
   WallTime last_backup = {};
   files::Setting file_store = {};
+  directory::HouseProfile profile = {};
+  std::vector<std::string> drafts = {};
   GAVEL_FIELDS(nodes, items, auctions, standing, joined, lots, groups, rises, cluster, seats, rules, sales, placement,
-               last_backup, file_store);
-  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 7 : level < 3 ? 12 : 15; }
+               last_backup, file_store, profile, drafts);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 7 : level < 3 ? 12 : 17; }
 };
 
 template <class Key, class T>
@@ -170,9 +172,10 @@ void append_auctions(Bytes& snapshot, const std::map<std::string, directory::Auc
 }  // namespace
 
 void DirectoryState::append_to(Bytes& snapshot) const {
-  append_record(snapshot, wire::encode(StateHeader{nodes.size(), items.size(), auctions.size(), standing.size(), joined,
-                                                   lots, groups, rises, cluster, seats, rules, sales.size(), placement,
-                                                   last_backup, file_store}));
+  append_record(snapshot,
+                wire::encode(StateHeader{nodes.size(), items.size(), auctions.size(), standing.size(), joined, lots,
+                                         groups, rises, cluster, seats, rules, sales.size(), placement, last_backup,
+                                         file_store, profile, std::vector(drafts.begin(), drafts.end())}));
   append_all(snapshot, nodes);
   append_all(snapshot, items);
   append_auctions(snapshot, auctions);
@@ -198,6 +201,8 @@ Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {
   state->placement = header->placement;
   state->last_backup = header->last_backup;
   state->file_store = header->file_store;
+  state->profile = header->profile;
+  state->drafts = {header->drafts.begin(), header->drafts.end()};
   auto read = read_all(reader, header->nodes, &directory::NodeRecord::uid, state->nodes);
   if (read) read = read_all(reader, header->items, &directory::Item::id, state->items);
   if (read) read = read_all(reader, header->auctions, &directory::Auction::id, state->auctions);
@@ -261,6 +266,7 @@ void DirectoryState::add(const directory::Sale& sale) {
     const auto first = std::ranges::min_element(
         sales, {}, [](const auto& entry) { return entry.second.archived.value_or(WallTime{INT64_MAX}); });
     sale_by_group.erase(first->second.group);
+    drafts.erase(first->first);
     sales.erase(first);
   }
   sale_by_group.emplace(sale.group, sale.id);

@@ -46,6 +46,8 @@ struct DirectoryState {
   directory::Placement placement;
   WallTime last_backup;  ///< When the last complete backup finished, or 0 if there has been none.
   files::Setting file_store;
+  directory::HouseProfile profile;
+  std::set<std::string> drafts;  ///< The IDs of the sales that only staff see.
 
   // Kept in step with `auctions`, so that nobody scans those that ended long ago: the ids of the running ones, and the
   // id of each group's.

@@ -292,7 +292,7 @@ void Gateway::on(Now now, BytesView routing_id, const wire::Watch& watch, host::
   if (!watches_.watch(routing_id, topic, after, most))
     return refuse(routing_id, wire::RefusedFor::too_much,
                   "a client may watch at most " + std::to_string(most) + " topics", effects);
-  if (hosted) watches_.pump(now.at, routing_id, topic, hosted->history, pusher(effects));
+  if (hosted) watches_.pump(now.at, routing_id, topic, hosted->history, pusher(now, effects));
   report_stall(now, routing_id, watch.group, effects);
 }
 
@@ -593,8 +593,13 @@ Duration Gateway::time_to_wait() const { return 10ms + Duration(50 * static_cast
 
 // ---- watchers and upkeep ----------------------------------------------------------------------------------------
 
-Watches::Push Gateway::pusher(host::NodeEffects& effects) {
-  return [this, &effects](const Bytes& routing_id, const wire::ToClient& message) {
+Watches::Push Gateway::pusher(Now now, host::NodeEffects& effects) {
+  return [this, now, &effects](const Bytes& routing_id, const wire::ToClient& message) {
+    // This is checked for each event, because a client can watch a group before it exists, and a login can end.
+    if (const auto* pushed = std::get_if<wire::Pushed>(&message); pushed && guard_.is_draft(pushed->group)) {
+      const auto* client = clients_.find(routing_id);
+      if (!client || guard_.hides_draft(now, *client, pushed->group, effects)) return;
+    }
     ++(std::holds_alternative<wire::Pushed>(message) ? counters_.pushes : counters_.push_gaps);
     // First what it asked for, then what came of it.
     gathered_.take_answers(routing_id,
@@ -604,7 +609,7 @@ Watches::Push Gateway::pusher(host::NodeEffects& effects) {
 }
 
 void Gateway::on_group_changed(Now now, GroupId group, host::NodeEffects& effects) {
-  if (auto* hosted = replicas_.find(group)) watches_.pump(now.at, group, hosted->history, pusher(effects));
+  if (auto* hosted = replicas_.find(group)) watches_.pump(now.at, group, hosted->history, pusher(now, effects));
 }
 
 void Gateway::push(Now now, host::NodeEffects& effects) {
@@ -612,7 +617,7 @@ void Gateway::push(Now now, host::NodeEffects& effects) {
     const auto* hosted = replicas_.find(group);
     return hosted ? &hosted->history : nullptr;
   };
-  watches_.pump_due(now.at, history_of, pusher(effects));
+  watches_.pump_due(now.at, history_of, pusher(now, effects));
 }
 
 void Gateway::on_unreachable(BytesView routing_id) {

@@ -136,7 +136,7 @@ class Gateway {
   void answer_locally(Now now, BytesView routing_id, const Client& client, const wire::Call& call);
   void answer(BytesView routing_id, wire::Answer&& answer);
   void answer_waiter(const Waiter& waiter, wire::Answer&& message);
-  Watches::Push pusher(host::NodeEffects& effects);
+  Watches::Push pusher(Now now, host::NodeEffects& effects);
   /// `level`: as it announced, if the client is not known.
   void refuse(BytesView routing_id, wire::RefusedFor why, std::string reason, host::NodeEffects& effects,
               Level level = kFirstLevel);

@@ -210,6 +210,7 @@ std::optional<wire::Answer> Guard::check(TimePoint at, Client& client, std::uint
 
 std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& call, host::NodeEffects& effects) {
   if (auto refusal = charge(now.at, client, call)) return refusal;
+  if (auto refusal = check_draft(now, client, call, effects)) return refusal;
 
   if (call.kind == wire::CallKind::open && client.visitor && client.log_in) {  // a token costs nothing to make up
     const auto [session, doubt] = log_ins_.find(now, *client.log_in, effects);
@@ -219,6 +220,7 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   // These say nothing to a service. An empty question shows whether a group orders.
   if (call.kind == wire::CallKind::open || call.kind == wire::CallKind::mark || call.body.empty()) return {};
   const std::uint64_t kind = wire::claimed_kind(call.body).value_or(0);
+  if (kind == directory::AskSales::kKind) return check_sales_query(now, client, call, effects);
   const auto& permission = access::permission_for(kind);
   const bool asks_sale = wire::claims_to_be<sale::Question>(call.body);
   const bool is_shared_read = client.for_visitors && !client.visitor;

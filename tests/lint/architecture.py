@@ -22,6 +22,7 @@ SHOP_MESSAGES, SHOP = "common/wire/shop", "node/shop"  # the marketplace, whose 
 SERVICES, HOST, GATEWAY, WHOLE, MAIN = "node/services", "node/host", "node/gateway", "node/core", "node"
 SALE_MESSAGES, SHEET = "common/wire/sale", "client/sheet"  # what is said to a sale; and spreadsheet formats
 OFFICE = "client/office"  # import plans, books and documents, as functions over plain data
+PHOTO = "client/photo"  # scales photographs with libvips, and stores the copies
 SALE_RULES, SALE = "common/sale", "node/sale"  # what a sale is, for all who show or verify one; and the service
 ACCESS = "node/access"  # who may send which message, and under which name
 OUTBOX = "node/outbox"  # jobs with an effect outside their group
@@ -36,7 +37,7 @@ SMALL_SERVICES = [DIRECTORY, AUCTION, ROOMS, LIKES]
 
 NODE = [OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, ORDER, STORE, HOSTING, SERVICES, SALE_RULES, SALE,
         SHOP, ACCESS, HOST, GATEWAY, WHOLE, TEXT, *SMALL_SERVICES]
-EVERYTHING = NODE + [ARGS, BUS, KEYS, DATABASE, GROUP, SURVIVOR, MAIN, CORE, PRINT, REMOTE, SHEET, OFFICE, CLI, WEB, TOOLS]
+EVERYTHING = NODE + [ARGS, BUS, KEYS, DATABASE, GROUP, SURVIVOR, MAIN, CORE, PRINT, REMOTE, SHEET, OFFICE, PHOTO, CLI, WEB, TOOLS]
 
 # Directory: what it may include, itself apart. The longest name that fits a file is the file's.
 MAY_INCLUDE = {
@@ -76,11 +77,13 @@ MAY_INCLUDE = {
     # Those after BUS read backups and the data of stopped nodes, as a replica would.
     PRINT: [ARGS, BASE, WIRE, MESSAGES],
     SHEET: [BASE],
+    PHOTO: [BASE, MESSAGES, "client/files"],
     OFFICE: [BASE, SALE_MESSAGES, SALE_RULES, TEXT, PRINT, SHEET],
     REMOTE: [BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, BUS, KEYS, TEXT, CORE, PRINT],
     CLI: [FILE_CLIENT, ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, CORE, BUS, KEYS, ORDER, TEXT, STORE, SURVIVOR, PRINT, REMOTE,
-          SALE_MESSAGES, SALE_RULES, SHEET, OFFICE],
-    WEB: [FILE_CLIENT, ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, CORE, PRINT, REMOTE, OFFICE, BUS, KEYS, TOOLS],
+          SALE_MESSAGES, SALE_RULES, SHEET, OFFICE, PHOTO],
+    WEB: [FILE_CLIENT, ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, CORE, PRINT, REMOTE, OFFICE, PHOTO, BUS,
+          KEYS, TOOLS],
     SIM: NODE + [ARGS, CORE, "tests/sim"],
     TOOLS: [ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, ORDER, STORE, CORE, PRINT, REMOTE, BUS, KEYS],
     "tests/sim": NODE + [CORE, SIM, TOOLS],

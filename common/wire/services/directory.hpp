@@ -12,6 +12,7 @@
 
 #include "common/wire/file_setting.hpp"
 #include "common/wire/services/directory_records.hpp"
+#include "common/wire/services/house_profile.hpp"
 #include "common/wire/services/placement.hpp"
 
 namespace gavel::directory {
@@ -142,8 +143,9 @@ struct AddSale {
   static constexpr Level kSince = 2;
   Bytes terms;                 ///< an encoded sale::Terms
   std::uint32_t replicas = 0;  ///< As in SetSaleReplicas.
-  GAVEL_FIELDS(terms, replicas);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 1 : 2; }
+  bool draft = false;          ///< Only staff see the sale until PublishSale.
+  GAVEL_FIELDS(terms, replicas, draft);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 1 : 3; }
 };
 /// Said by the host of the sale's leader until it is answered; said again, it changes nothing.
 struct SaleArchived {
@@ -158,9 +160,10 @@ struct RecordBackup {
   static constexpr Level kSince = 3;
   GAVEL_FIELDS();
 };
-using Command = std::variant<RegisterNode, NodeState, LeaveNode, AddItem, StartAuction, AuctionClosed, AuctionLed,
-                             DrainNode, RemoveNode, RestoreAuction, OpenStanding, IdentifyCluster, SetHouseRules,
-                             AddSale, SaleArchived, SetReplicas, SetSaleReplicas, RecordBackup, SetFileStore>;
+using Command =
+    std::variant<RegisterNode, NodeState, LeaveNode, AddItem, StartAuction, AuctionClosed, AuctionLed, DrainNode,
+                 RemoveNode, RestoreAuction, OpenStanding, IdentifyCluster, SetHouseRules, AddSale, SaleArchived,
+                 SetReplicas, SetSaleReplicas, RecordBackup, SetFileStore, SetHouseProfile, PublishSale>;
 
 /// What a client may ask for; everything else is for the nodes of the cluster to say.
 inline bool clients_may(const Command& command) {
@@ -169,7 +172,8 @@ inline bool clients_may(const Command& command) {
          std::holds_alternative<OpenStanding>(command) || std::holds_alternative<SetHouseRules>(command) ||
          std::holds_alternative<AddSale>(command) || std::holds_alternative<SetReplicas>(command) ||
          std::holds_alternative<SetSaleReplicas>(command) || std::holds_alternative<RecordBackup>(command) ||
-         std::holds_alternative<SetFileStore>(command);
+         std::holds_alternative<SetFileStore>(command) || std::holds_alternative<SetHouseProfile>(command) ||
+         std::holds_alternative<PublishSale>(command);
 }
 
 // Replies to commands.
@@ -250,7 +254,9 @@ struct Sales {
   static constexpr std::uint64_t kKind = 135;
   static constexpr Level kSince = 2;
   std::vector<Sale> sales;
-  GAVEL_FIELDS(sales);
+  std::vector<std::string> drafts = {};  ///< The IDs of those that are drafts.
+  GAVEL_FIELDS(sales, drafts);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 1 : 2; }
 };
 using Reply =
     std::variant<Refused, Done, ItemAdded, AuctionStarted, StandingOpened, HouseRulesNow, Sales, FileStoreNow>;
@@ -296,10 +302,13 @@ struct AskSales {
   static constexpr std::uint64_t kKind = 126;
   static constexpr Level kSince = 2;
   std::string sale;  ///< empty: all
-  GAVEL_FIELDS(sale);
+  /// The gateway sets this to the feature level of a staff member's client, and otherwise to 0, which hides drafts.
+  Level staff_level = 0;
+  GAVEL_FIELDS(sale, staff_level);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 1 : 2; }
 };
 using Question = std::variant<AskNodes, AskItems, AskAuctions, AskAuction, AskStanding, AskHouseRules, AskSales,
-                              AskPlacement, AskFileStore>;
+                              AskPlacement, AskFileStore, AskHouseProfile>;
 
 /// Items or auctions in one answer.
 inline constexpr std::size_t kPage = 256;
@@ -338,7 +347,7 @@ struct Standing {
   GAVEL_FIELDS(groups);
 };
 using Answer = std::variant<Refused, Nodes, Items, Auctions, AuctionAnswer, Standing, HouseRulesNow, Sales,
-                            PlacementNow, FileStoreNow>;
+                            PlacementNow, FileStoreNow, HouseProfileNow>;
 
 // Events, pushed to those who watch, in the order in which they came about.
 

@@ -72,6 +72,11 @@ constexpr Listing kListings[]{
     {"sale::AskMine", "from"}, {"sale::AskNotices", "after"}, {"sale::AskInvoices", "from"},
     {"sale::AskReceipt", "lot"}, {"sale::AskBidders", "from"}, {"sale::AskCatalogue", "lot alone"},
     {"sale::AskBook", "lot from"}, {"sale::AskChain", "lot ordinal"}, {"sale::Query", "level"},
+    {"sale::SetPhotos", "lot append"}, {"sale::SetPresentation", ""}, {"sale::AskDescribedLots", "after"},
+    {"sale::AskListedLots", ""}, {"sale::AskPhoto", ""}, {"directory::SetHouseProfile", "name"},
+    {"directory::PublishSale", "sale"}, {"products::SetItemPhotos", "item append"},
+    {"products::AskItemPhotos", "items"}, {"customers::WatchLot", ""}, {"customers::UnwatchLot", ""},
+    {"customers::AskWatchlist", ""},
 };
 // clang-format on
 
