@@ -195,21 +195,6 @@ std::vector<std::string> missing_in(const args::Command& command) {
   return missing;
 }
 
-/// CLI11 gives the bounds of a range of fractions with six places each.
-std::string with_short_bounds(const std::string& complaint) {
-  constexpr std::string_view kRange = " not in range ";
-  const auto at = complaint.rfind(kRange);
-  if (at == std::string::npos) return complaint;
-  std::string shorter = complaint.substr(0, at + kRange.size() - 1);
-  std::istringstream bounds(complaint.substr(at + kRange.size()));
-  for (std::string word; bounds >> word; shorter += " " + word)
-    if (const auto point = word.find('.'); point != std::string::npos) {
-      const auto last = word.find_last_not_of('0');
-      word.erase(last == point ? point : last + 1);
-    }
-  return shorter;
-}
-
 }  // namespace
 
 std::string unknown_command(const args::Command& parent, const std::string& word) {
@@ -230,7 +215,7 @@ std::string what_is_wrong(const args::Command& app, const args::Stop& stop) {
     return unknown_command(command, extra.front());
   if (!extra.empty() && (!names.empty() || stop.reason == args::Stop::Reason::extra))
     return "not expected: " + harmless(joined(extra, " ")) + option_meant(command, extra);
-  if (stop.reason != args::Stop::Reason::missing) return with_short_bounds(stop.message);
+  if (stop.reason != args::Stop::Reason::missing) return stop.message;
   if (const auto missing = missing_in(command); !missing.empty())
     return enumerated(missing) + (missing.size() == 1 ? " is required" : " are required");
   if (&command != &app && !names.empty()) return command.get_name() + " needs one of " + enumerated(names);

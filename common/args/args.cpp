@@ -27,12 +27,27 @@ void check_environment(CLI::App& app) {
 
 Validator validator_of(const CLI::Validator& validator) { return {validator, validator.get_description()}; }
 
+/// A number without trailing zeros after its decimal point.
+template <class T>
+string short_number(T number) {
+  string text = std::to_string(number);
+  if (const auto point = text.find('.'); point != string::npos) {
+    const auto last = text.find_last_not_of('0');
+    text.erase(last == point ? point : last + 1);
+  }
+  return text;
+}
+
 }  // namespace
 
 Validator& Validator::description(string_view text) { return shown = text, *this; }
 
 template <class T>
-Range::Range(T least, T most) : Validator(validator_of(CLI::Range(least, most))) {}
+Range::Range(T least, T most) : Validator(validator_of(CLI::Range(least, most))) {
+  check = [in_range = check, bounds = short_number(least) + " to " + short_number(most)](string& value) {
+    return in_range(value).empty() ? string() : "'" + value + "' is not a number from " + bounds;
+  };
+}
 template Range::Range(std::int32_t, std::int32_t);
 template Range::Range(std::uint32_t, std::uint32_t);
 template Range::Range(std::int64_t, std::int64_t);

@@ -297,10 +297,12 @@ void Gateway::on(Now now, BytesView routing_id, const wire::Watch& watch, host::
 }
 
 void Gateway::report_stall(Now now, BytesView routing_id, GroupId group, host::NodeEffects& effects) {
-  const Level level = clients_.find(routing_id)->level;
-  if (level < wire::WatchStalled::kSince) return;
-  if (auto cause = unavailability_.cause(now, group); !cause.empty())
-    send(routing_id, wire::WatchStalled{group, std::move(cause)}, effects, level);
+  const Client& client = *clients_.find(routing_id);
+  if (client.level < wire::WatchStalled::kSince) return;
+  // The cause names the sale, so it must not be sent for a draft that the client may not see.
+  if (auto cause = unavailability_.cause(now, group);
+      !cause.empty() && !guard_.hides_draft(now, client, group, effects))
+    send(routing_id, wire::WatchStalled{group, std::move(cause)}, effects, client.level);
 }
 
 void Gateway::on(Now /*now*/, BytesView routing_id, const wire::Unwatch& unwatch, host::NodeEffects& /*effects*/) {

@@ -4,19 +4,18 @@ import pathlib
 
 import faults
 from client import Client
-from keys_test import KeyedClusterTest
+from keys_test import KeyedClusterTest, KeyTest
 from processes import Process, wait_until
 
 LOST = "lost the connection, so what you see may be out of date"
 PATIENCE = 30
 
 
-class Watchers(KeyedClusterTest):
+class WatcherTest(KeyTest):
     LANE = "idle"
-    RECORDS = False  # The sniffer has only one key.
 
     def follow(self, client: Client, auction: str, name: str) -> pathlib.Path:
-        """Starts a watcher, and returns the file with its output once it has shown a bid."""
+        """Starts a watcher, and returns the file with its output once it is connected."""
         output = self.path(f"{name}.out")
         self.addCleanup(Process.start(client.command("--as", name, "watch", auction, "--follow"), output, tied=True).kill)
         wait_until(f"{name} watches", lambda: any(row["name"] == name and row["watches"] for row in self.clients()), PATIENCE)
@@ -27,6 +26,10 @@ class Watchers(KeyedClusterTest):
 
     def shows(self, output: pathlib.Path, text: str) -> None:
         wait_until(f"{output.name} shows '{text}'", lambda: text in output.read_text(), PATIENCE)
+
+
+class WithdrawnKey(WatcherTest, KeyedClusterTest):
+    RECORDS = False  # The sniffer has only one key.
 
     def test_withdrawn_key(self) -> None:
         """operators can list the clients with the former key, and a watcher says so when that key is withdrawn"""
@@ -48,6 +51,8 @@ class Watchers(KeyedClusterTest):
         self.shows(new, "77.00")
         self.assertEqual(self.clients("--former-key"), [])
 
+
+class Outage(WatcherTest):
     def test_no_quorum(self) -> None:
         """a watcher leaves a node that is cut off, and reports it when no node has a quorum"""
         auction = self.auction()
@@ -64,6 +69,7 @@ class Watchers(KeyedClusterTest):
         outages = output.read_text().count(LOST)
         self.kill(*others)
         wait_until("the watcher reports the outage", lambda: output.read_text().count(LOST) > outages, PATIENCE)
+        self.say(output.read_text())
         self.assertIn("no quorum", output.read_text())
         self.restart(*others)
         wait_until("the watcher reports the end", lambda: output.read_text().count("is restored") > outages, PATIENCE)

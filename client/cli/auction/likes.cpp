@@ -100,7 +100,7 @@ void add_like_commands(args::Command& app, Context& context) {
                                   "  gavel auction like lot-7\n"
                                   "  gavel auction like lot-7 500");
   auto* thing = app.keep<std::string>();
-  auto* count = app.keep<std::uint64_t>(1);
+  auto* count = app.keep<std::uint64_t>(1U);
   constexpr std::uint64_t kMost = 1'000'000'000'000;
   give->add_option("THING", *thing, "An item or auction ID, such as lot-7")->required();
   give->add_option("N", *count, "The number of likes")

@@ -111,7 +111,11 @@ std::string why_refused(const OpenedSale& opened, const sale::Bid& bid, const sa
     why = "before a lot opens, you can only leave a maximum bid (--max), and only on an English lot";
   if (why.empty() && reply.verdict <= Verdict::below_increment)
     why = "the minimum bid is " + opened.money(std::max<sale::Amount>(reply.lot->enough, 1));
-  return std::string(words_for(reply.verdict)) + ": " + (why.empty() ? describe_lot(opened.id(), *reply.lot) : why);
+  if (why.empty()) {
+    why = describe_lot(opened.id(), *reply.lot);
+    why.replace(why.find(": "), 2, " is ");
+  }
+  return std::string(words_for(reply.verdict)) + ": " + why;
 }
 
 std::string what_bid_did(const OpenedSale& opened, const sale::Bid& bid, const sale::BidReply& reply) {

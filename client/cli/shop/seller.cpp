@@ -113,7 +113,7 @@ void add_change(args::Command& seller, Context& context, const std::string& name
                 const std::string& what, const std::string& about_it,
                 void (*run)(Context&, std::uint64_t, const std::string&)) {
   auto* command = seller.add_subcommand(name, about);
-  auto* item = seller.keep<std::uint64_t>(0);
+  auto* item = seller.keep<std::uint64_t>();
   auto* typed = seller.keep<std::string>();
   command->add_option("ITEM", *item, "The item number, from gavel shop list")->required()->check(shop_item_number);
   command->add_option(what, *typed, about_it)->required();
