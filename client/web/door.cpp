@@ -78,7 +78,9 @@ std::optional<Response> Door::charge(TimePoint now, const Request& request, std:
 std::optional<Response> Door::check(TimePoint now, Exchange& exchange) {
   Request& request = exchange.request;
   const bool proxied = is_proxy(request.address);
-  if (proxied) request.secure = request.secure || request.header("x-forwarded-proto") == "https";
+  // In a chain of proxies, the first one has the visitor's connection.
+  if (const auto schemes = split(request.header("x-forwarded-proto"), ','); proxied && !schemes.empty())
+    request.secure = request.secure || lower_case(schemes.front()) == "https";
   // Each proxy adds whom it heard at the end; what stands before the first one's word is the visitor's own.
   for (auto heard = split(request.header("x-forwarded-for"), ','); !heard.empty() && is_proxy(request.address);
        heard.pop_back())

@@ -119,6 +119,13 @@ void Link::look(GroupId group, const Bytes& question, Duration age, Done done) {
     connection().begin_query(group, question, kTimeout, keep);
 }
 
+bool Link::would_share(GroupId group, const Bytes& question, Duration age) const {
+  const auto found = kept_.find({group, question});
+  if (found == kept_.end()) return false;
+  const Kept& kept = found->second;
+  return !kept.waiting.empty() || (kept.outcome && bus::steady_now() < kept.asked + age);
+}
+
 void Link::forget(GroupId group, const Bytes& question) {
   if (const auto kept = kept_.find({group, question}); kept != kept_.end()) kept->second.outcome.reset();
 }

@@ -43,6 +43,8 @@ class Link {
 
   /// With an answer that was asked for at most `age` ago, or is on its way.
   void look(GroupId group, const Bytes& question, Duration age, Done done);
+  /// Whether look() would now use a response that was requested earlier.
+  bool would_share(GroupId group, const Bytes& question, Duration age) const;
   void forget(GroupId group, const Bytes& question);
 
   /// What a visitor is to be told, if there is none.

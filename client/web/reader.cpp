@@ -49,10 +49,10 @@ void Reader::look(const Bytes& question, Duration age, Link::Done done) const {
 void Reader::look_current(const Bytes& question, Duration age,
                           const std::function<bool(const client::Outcome&)>& is_current, const Link::Done& done,
                           int retries) const {
+  if (visitor || retries == 0 || !link->would_share(group, question, age)) return look(question, age, done);
   // The first retry may join a query that was already in flight. The second cannot.
   look(question, age, [self = *this, question, age, is_current, done, retries](const client::Outcome& outcome) {
-    if (self.visitor || retries == 0 || outcome.kind != client::OutcomeKind::ok || is_current(outcome))
-      return done(outcome);
+    if (outcome.kind != client::OutcomeKind::ok || is_current(outcome)) return done(outcome);
     self.link->forget(self.group, question);
     self.look_current(question, age, is_current, done, retries - 1);
   });

@@ -131,7 +131,10 @@ void Site::handle(const Visit& visit) {
       return visit->answer(*std::move(refused));
     return route.answer(*named, visit);
   }
-  if (allowed.empty() && request.method == "GET" && request.path.front() != "api") return pages_.not_found(visit);
+  if (allowed.empty() && request.method == "GET" && request.path.front() != "api") {
+    auto refused = door_.charge(now, request, 1);
+    return refused ? visit->answer(*std::move(refused)) : pages_.not_found(visit);
+  }
   if (allowed.empty())
     return visit->answer(
         refusal(404, "not_found", "path not found; the web UI is at /, and /api/openapi.json lists the API endpoints"));

@@ -32,6 +32,20 @@ export interface components {
             lots: number;
             planned: number;
             open: number;
+            sold: number;
+            draft: boolean;
+            description: string;
+            /** @description The hash of the cover, or else of the first lot's photograph, or empty */
+            cover: string;
+            /** @description The first end of a lot that has not ended, or else of any lot */
+            closes: components["schemas"]["Time"];
+            last_end: components["schemas"]["Time"];
+            /** @description An auctioneer sells the lots */
+            live: boolean;
+            hammer: components["schemas"]["Money"];
+            decimals: number;
+            /** @description The sale's time zone, or else the cluster's */
+            zone: string;
         };
         SaleBoard: {
             place: components["schemas"]["Id"];
@@ -45,7 +59,7 @@ export interface components {
             order?: string[];
             /** @description The lots, without descriptions and condition reports */
             lots?: {
-                [key: string]: components["schemas"]["LotTerms"];
+                [key: string]: components["schemas"]["ListedLot"];
             };
             views?: {
                 [key: string]: components["schemas"]["LotView"];
@@ -63,6 +77,9 @@ export interface components {
             };
             /** @description The number of visitors connected to this server */
             visitors?: number;
+            /** @description The sale's time zone, or else the cluster's */
+            zone?: string;
+            draft?: boolean;
         };
         NodeSeen: {
             name: string;
@@ -142,6 +159,99 @@ export interface components {
             };
             flight?: components["schemas"]["Flight"];
         };
+        ListedLot: components["schemas"]["LotTerms"] & {
+            photo: components["schemas"]["Thumbnail"] | null;
+        };
+        /** @description A lot's first photograph, with the dimensions of its small size */
+        Thumbnail: {
+            hash: components["schemas"]["Bytes"];
+            width: number;
+            height: number;
+        };
+        HouseProfile: {
+            name: string;
+            tagline: string;
+            colour: string;
+            address: string;
+            email: string;
+            phone: string;
+            /** @description The logo's path, without the base path, or empty */
+            logo: string;
+            /** @description The pages that the house has written */
+            pages: ("legal" | "privacy")[];
+        };
+        Total: {
+            hammer: number;
+            premium: number;
+            tax: number;
+            total: number;
+            currency: string;
+            /** @description Thousandths of a percent */
+            tax_rate: number;
+            /** @enum {string} */
+            taxed: "premium" | "both";
+        };
+        HistoryRow: {
+            ordinal: number;
+            time: components["schemas"]["Time"];
+            paddle: number;
+            /** @description 0 if it is private */
+            amount: number;
+            /** @enum {string} */
+            via: "online" | "absentee" | "floor" | "telephone";
+            /** @description An earlier maximum bid beat this bid immediately */
+            outbid: boolean;
+            /** @description A maximum bid placed this bid in response to the bid with the same ordinal */
+            automatic: boolean;
+        };
+        BidHistory: {
+            bids: number;
+            /** @description Each amount is the price that the bid produced */
+            at_prices: boolean;
+            /** @description There are older rows */
+            more: boolean;
+            /** @description The newest comes first */
+            rows: components["schemas"]["HistoryRow"][];
+        };
+        BidsInSale: {
+            sale: string;
+            title: string;
+            /** @description False if the sale does not respond; ignore the other fields in that case */
+            available: boolean;
+            currency: string;
+            decimals: number;
+            /** @description The sale's time zone, or else the cluster's */
+            zone: string;
+            paddle: number;
+            limit: number;
+            committed: number;
+            restores: components["schemas"]["Restore"][];
+            lots: (components["schemas"]["MyLot"] & {
+                terms: components["schemas"]["ListedLot"];
+            })[];
+        };
+        WatchedLot: {
+            sale: string;
+            sale_title: string;
+            decimals: number;
+            /** @description The sale's time zone, or else the cluster's */
+            zone: string;
+            lot: string;
+            terms: components["schemas"]["ListedLot"];
+            view: components["schemas"]["LotView"];
+        };
+        SaleList: {
+            sales: components["schemas"]["SaleBrief"][];
+            now: components["schemas"]["Time"];
+        };
+        AccountBids: {
+            now: components["schemas"]["Time"];
+            sales: components["schemas"]["BidsInSale"][];
+        };
+        Watchlist: {
+            now: components["schemas"]["Time"];
+            lots: components["schemas"]["WatchedLot"][];
+        };
         Money: {
             minor: number;
             currency: string;
@@ -187,6 +297,25 @@ export interface components {
             time: components["schemas"]["Time"];
             invoices: number;
         };
+        PhotoFile: {
+            hash: components["schemas"]["Bytes"];
+            bytes: number;
+            width: number;
+            height: number;
+        };
+        Photo: {
+            hash: components["schemas"]["Bytes"];
+            name: string;
+            type: string;
+            small: components["schemas"]["PhotoFile"];
+            medium: components["schemas"]["PhotoFile"];
+            large: components["schemas"]["PhotoFile"];
+        };
+        Presentation: {
+            description: string;
+            video: string;
+            cover: components["schemas"]["Photo"] | null;
+        };
         SaleView: {
             terms: components["schemas"]["Terms"];
             revision: number;
@@ -202,6 +331,9 @@ export interface components {
             notices: number;
             notes: components["schemas"]["Note"][];
             restores: components["schemas"]["Restore"][];
+            presentation: components["schemas"]["Presentation"];
+            first_end: components["schemas"]["Time"];
+            last_end: components["schemas"]["Time"];
         };
         Line: {
             number: number;
@@ -269,6 +401,7 @@ export interface components {
             terms: components["schemas"]["LotTerms"];
             view: components["schemas"]["LotView"];
             has_bids: boolean;
+            photos: components["schemas"]["Photo"][];
         };
         Story: {
             number: string;
@@ -498,6 +631,13 @@ export interface components {
             items: components["schemas"]["ShopItem"][];
             next: number | null;
         };
+        ItemGallery: {
+            item: number;
+            photos: components["schemas"]["Photo"][];
+        };
+        ItemPhotos: {
+            items: components["schemas"]["ItemGallery"][];
+        };
         ItemNow: {
             item: components["schemas"]["ShopItem"];
         };
@@ -558,7 +698,14 @@ export interface components {
         /** @description Return a bearer token instead of setting a cookie. */
         Token: "1";
     };
-    requestBodies: never;
+    requestBodies: {
+        /** @description A JPEG, PNG, GIF, WebP, TIFF or HEIC file of up to 50 MB and 100 megapixels */
+        Photograph: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+    };
     headers: never;
     pathItems: never;
 }

@@ -14,7 +14,7 @@ export class Refusal extends Error {
 }
 export class Gavel {
     /**
-     * @param {string | string[]} servers such as `https://bid.example`; when one fails, the next is tried
+     * @param {string | string[]} servers such as `https://bid.example` or `https://house.example/bid`; when one fails, the next is tried
      * @param {object} [options]
      * @param {string} [options.token] of an earlier log-in
      * @param {boolean} [options.cookie] for pages of the server itself: the log-in is a cookie, which no script sees
@@ -37,6 +37,17 @@ export class Gavel {
     command(path: string, fields?: object): Promise<any>;
     /** What needs no log-in; it is sent once. @param {string} path @param {object} fields @returns {Promise<any>} */
     post(path: string, fields: object): Promise<any>;
+    /**
+     * Uploads a photograph, once. Sending the same file again does not add it twice.
+     * @param {string} path such as `/api/sales/winter/lots/12A/photos`
+     * @param {Blob | ArrayBuffer | Uint8Array} file @param {string} [name] by default, the name of a `File`
+     * @returns {Promise<{photo: Api['Photo']}>}
+     */
+    upload(path: string, file: Blob | ArrayBuffer | Uint8Array, name?: string): Promise<{
+        photo: Api["Photo"];
+    }>;
+    /** The full address of a path, such as that of a photograph. @param {string} path */
+    url(path: string): string;
     /** @param {string} name @param {string} password @returns {Promise<Api['LoggedIn']>} */
     logIn(name: string, password: string): Promise<Api["LoggedIn"]>;
     logOut(): Promise<void>;
@@ -57,7 +68,7 @@ export class Gavel {
         decimals?: number;
         order?: string[];
         lots?: {
-            [key: string]: import("../types/api.js").components["schemas"]["LotTerms"];
+            [key: string]: import("../types/api.js").components["schemas"]["ListedLot"];
         };
         views?: {
             [key: string]: import("../types/api.js").components["schemas"]["LotView"];
@@ -72,6 +83,8 @@ export class Gavel {
             [key: string]: import("../types/api.js").components["schemas"]["Line"];
         };
         visitors?: number;
+        zone?: string;
+        draft?: boolean;
     }>(path: string): Promise<Watch<Board>>;
     #private;
 }

@@ -20,6 +20,11 @@ bool Board::put(const std::string& section, const std::string& key, std::string 
   return true;
 }
 
+void Board::touch(const std::string& section, const std::string& key, Slot slot) {
+  if (const auto piece = pieces_.find({section, key}); piece != pieces_.end())
+    piece->second.slot = std::max(piece->second.slot, slot);
+}
+
 void Board::drop(const std::string& section, const std::string& key) {
   if (const auto gone = pieces_.extract({section, key})) by_version_.erase(gone.mapped().version);
 }

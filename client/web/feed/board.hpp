@@ -20,6 +20,8 @@ class Board {
 
   /// With an empty key the piece is the whole section. False: it is as it was.
   bool put(const std::string& section, const std::string& key, std::string json, Slot slot = kUnplaced);
+  /// As put() with the JSON that the piece already has.
+  void touch(const std::string& section, const std::string& key, Slot slot);
   /// Only those who come later do not see it.
   void drop(const std::string& section, const std::string& key);
 

@@ -72,22 +72,35 @@ void SaleFeed::read() {
 /// What has changed since the reading has `begun` comes as an event too, with its own slot.
 void SaleFeed::read_lots(Slot begun, std::vector<std::string> order) {
   const Bytes question = wire::encode_as<sale::Question>(sale::AskLots{order.empty() ? "" : order.back()});
-  ask(question, [this, begun, question, order = std::move(order)](const client::Outcome& outcome) mutable {
+  ask(question, [this, begun, order = std::move(order)](const client::Outcome& outcome) mutable {
     const auto page = answer_in<sale::Lots, sale::Answer>(outcome);
     if (!page) return end_reading(&outcome);
     if (order.empty()) heard_ = std::max(heard_, outcome.slot);
-    const Digest digest = is_draft() ? digest_of(outcome.body) : Digest{};
-    const bool unchanged = is_draft() && std::exchange(draft_pages_[question], digest) == digest;
     for (const auto& lot : page->lots) {
       order.push_back(lot.terms.number);
-      if (unchanged) continue;
-      put("lots", lot.terms.number, listed_lot_json(lot), begun);
-      if (slots_[lot.terms.number] < outcome.slot) take(lot.view, begun);
+      put_lot(lot, begun, outcome.slot);
     }
     if (page->lots.size() == sale::kMaxList) return read_lots(begun, std::move(order));
     put("order", {}, text_of(order), begun);
     is_draft() ? end_reading(nullptr) : read_room();
   });
+}
+
+/// An import of photographs causes one reading after the other. Only the lots that have changed become JSON again, so
+/// that the serving thread stays free for bids.
+void SaleFeed::put_lot(const sale::LotEntry& lot, Slot begun, Slot read_at) {
+  const std::string& number = lot.terms.number;
+  const Digest digest = digest_of(wire::encode(lot));
+  Slot& changed = slots_[number];
+  if (as_read_[number] == digest) {
+    changed = std::max(changed, begun);
+    touch("lots", number, begun);
+    return touch("views", number, begun);
+  }
+  put("lots", number, listed_lot_json(lot), begun);
+  if (changed >= read_at) return;
+  take(lot.view, begun);
+  as_read_[number] = digest;
 }
 
 void SaleFeed::read_room() {
@@ -181,6 +194,7 @@ void SaleFeed::on_event(const client::Event& event) {
 void SaleFeed::take(const sale::LotView& view, Slot slot) {
   Slot& known = slots_[view.number];
   known = std::max(known, slot);
+  as_read_.erase(view.number);
   if (unsettled_.empty()) send_soon();
   unsettled_[view.number] = view;
 }

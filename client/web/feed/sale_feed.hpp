@@ -41,6 +41,7 @@ class SaleFeed final : public Feed {
   void put_view(const sale::SaleView& view);
   void read();
   void read_lots(Slot begun, std::vector<std::string> order);
+  void put_lot(const sale::LotEntry& lot, Slot begun, Slot read_at);
   void read_room();
   void end_reading(const client::Outcome* failure);
   void read_likes(GroupId group, const std::string& from);
@@ -59,12 +60,12 @@ class SaleFeed final : public Feed {
   bool stale_ = true;
   bool reading_ = false;
   bool asking_ = false;
-  bool denied_ = false;                  ///< The login with which a draft is read has ended, or has lost its role.
-  std::map<Bytes, Digest> draft_pages_;  ///< The last response to each query for lots.
+  bool denied_ = false;  ///< The login with which a draft is read has ended, or has lost its role.
   std::uint64_t edition_ = 0;
-  Slot heard_;                         ///< all events before it have come
-  Slot place_;                         ///< the same, but it waits while the lots are read anew
-  std::map<std::string, Slot> slots_;  ///< in which each lot changed last
+  Slot heard_;                             ///< all events before it have come
+  Slot place_;                             ///< the same, but it waits while the lots are read anew
+  std::map<std::string, Slot> slots_;      ///< in which each lot changed last
+  std::map<std::string, Digest> as_read_;  ///< Of each lot that no event has changed since it was read.
   std::map<std::string, sale::LotView> unsettled_;
   std::set<std::uint64_t> lines_;
 };
