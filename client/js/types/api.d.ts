@@ -682,6 +682,13 @@ export interface components {
         };
     };
     responses: {
+        /** @description The request failed. The body is a Refusal in JSON. */
+        FileRefused: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content?: never;
+        };
         /** @description The request failed. After status 504 its outcome is unknown. A rejected bid also has the fields of BidReply. */
         Refused: {
             headers: {

@@ -160,6 +160,9 @@ void carry_out(Link& link, const Operation& operation, const Fields& named, cons
                       : operation.manner == Manner::look   ? LogIn()
                                                            : LogIn::of(request);
   if (!log_in) return visit->answer(without_log_in());
+  if (const client::Client& cluster = link.connection().client();
+      cluster.welcomed() && !operation.exists_at(cluster.level()))
+    return visit->answer(needs_upgrade("this request"));
   auto message = message_for(operation, named, request, *log_in);
   if (!message) return visit->answer(refusal(400, "malformed", message.error().message));
   wire::Call made{0,  {}, operation.manner <= Manner::ask ? wire::CallKind::query : wire::CallKind::command,

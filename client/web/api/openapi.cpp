@@ -107,8 +107,11 @@ class OpenApi {
       for (auto operation = path->begin(); operation != path->end(); ++operation) {
         if (!operation->contains("operationId"))
           (*operation)["operationId"] = operation_id(operation.key(), path.key());
-        for (const char* status : {"4XX", "default"})
-          (*operation)["responses"][status] = reference("responses/Refused");
+        // Some generators cannot read a range such as 4XX, or parse a picture as JSON if the errors are JSON.
+        Json& responses = (*operation)["responses"];
+        const bool is_json = responses["200"]["content"].contains("application/json");
+        for (const char* status : {"400", "default"})
+          responses[status] = reference(is_json ? "responses/Refused" : "responses/FileRefused");
       }
     return text_of(document_, 1);
   }

@@ -21,6 +21,7 @@ struct Table {
   template <class Message, class Reply>
   void add(Manner manner, std::string_view path, std::string_view summary) {
     add_row(manner, path, summary, Message::kKind, default_shape<Message>, Reply::kKind, default_shape<Reply>);
+    rows.back().exists_at = wire::exists_at<Message>;
   }
   void add_row(Manner manner, std::string_view path, std::string_view summary, std::uint64_t kind, Shape (*request)(),
                std::uint64_t reply_kind, Shape (*reply)()) {

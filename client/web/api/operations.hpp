@@ -33,6 +33,7 @@ struct Operation {
   Shape request;
   std::uint64_t reply_kind = 0;
   Shape reply;
+  bool (*exists_at)(Level) = nullptr;  ///< Whether nodes of a feature level know the message.
 
   std::string_view method() const { return manner <= Manner::ask ? "GET" : "POST"; }
   bool is_in_path(std::string_view field) const;

@@ -37,20 +37,27 @@ std::string brief_json(const Reader& reader, sale::SaleView view, const std::str
   return text_of(brief);
 }
 
+/// The first lot's photograph replaces a missing cover. Its end replaces the sale's, which release 1.0.0 does not
+/// report.
+std::string brief_from_first_lot(const Reader& reader, sale::SaleView view, const client::Outcome& listed) {
+  const auto lots = answer_in<sale::Lots, sale::Answer>(listed).value_or(sale::Lots{}).lots;
+  if (lots.empty()) return brief_json(reader, view, {});
+  const sale::LotEntry& first = lots.front();
+  if (view.first_end == WallTime{} && !has_ended(first.view.state)) view.first_end = view.last_end = first.view.end;
+  return brief_json(reader, view, first.photos.empty() ? "" : in_hex(first.photos.front().hash));
+}
+
 void read_brief(const Reader& reader, const TextReady& ready) {
-  reader.look(wire::encode_as<sale::Question>(sale::AskSale{}), kBriefAge,
-              [reader, ready](const client::Outcome& outcome) {
-                const auto view = answer_in<sale::SaleView, sale::Answer>(outcome);
-                if (!view) return ready(brief_json(reader, {}, {}));
-                if (const auto& cover = view->presentation.cover)
-                  return ready(brief_json(reader, *view, in_hex(cover->hash)));
-                reader.look(wire::encode_as<sale::Question>(sale::AskLots{"", 1}), kBriefAge,
-                            [reader, ready, shown = *view](const client::Outcome& listed) {
-                              const auto first = answer_in<sale::Lots, sale::Answer>(listed);
-                              const bool has_photo = first && !first->lots.empty() && !first->lots[0].photos.empty();
-                              ready(brief_json(reader, shown, has_photo ? in_hex(first->lots[0].photos[0].hash) : ""));
-                            });
-              });
+  const Bytes question = wire::encode_as<sale::Question>(sale::AskSale{});
+  reader.look(question, kBriefAge, [reader, ready](const client::Outcome& outcome) {
+    const auto view = answer_in<sale::SaleView, sale::Answer>(outcome);
+    if (!view) return ready(brief_json(reader, {}, {}));
+    if (const auto& cover = view->presentation.cover) return ready(brief_json(reader, *view, in_hex(cover->hash)));
+    reader.look(wire::encode_as<sale::Question>(sale::AskLots{"", 1}), kBriefAge,
+                [reader, ready, shown = *view](const client::Outcome& listed) {
+                  ready(brief_from_first_lot(reader, shown, listed));
+                });
+  });
 }
 
 void list_sales(Link& link, const Visit& visit) {
