@@ -90,12 +90,7 @@ class FileClient::Impl {
   }
 
   ClusterResult<files::Permit> permit(const files::Owner& owner, const files::Hash& hash) {
-    const auto ask = [&] {
-      FileReply reply = link.ask(files::AskPermit{owner, hash});
-      if (!reply.is(files::Problem::not_found) || link.is_public()) return reply;
-      FileReply as_staff = link.ask(files::AskStaffPermit{owner, hash});
-      return as_staff.error && as_staff.error->kind == ErrorKind::not_allowed ? reply : as_staff;
-    };
+    const auto ask = [&] { return link.ask(files::AskPermit{owner, hash}); };
     const FileReply reply = link.at_any_node([&] {
       FileReply first = ask();
       // The node may not have applied the command that added the file yet.
@@ -168,6 +163,8 @@ void FileClient::act_for(std::optional<wire::Visitor> visitor) { impl_->link.act
 namespace {
 
 ClusterResult<files::Receipt> receipt_in(const FileReply& reply) {
+  // Only a cluster that is not fully upgraded finds no store for an upload.
+  if (reply.error && reply.problem == files::Problem::not_found) return fail(ErrorKind::rejected, reply.error->message);
   const auto stored = reply.as<files::Stored>();
   if (!stored) return fail(stored.error());
   return stored->receipt;
@@ -270,7 +267,7 @@ ClusterResult<std::vector<files::Hash>> FileClient::used() {
     if (FileReply caught_up = impl_->link.catch_up(kDirectoryGroup, slot); caught_up.error) return caught_up;
     return impl_->link.ask(files::AskFileOwners{slot});
   });
-  if (impl_->link.is_cluster_too_old()) return std::vector<files::Hash>();
+  if (reply.is(files::Problem::not_found) || impl_->link.is_cluster_too_old()) return std::vector<files::Hash>();
   const auto owners = reply.as<files::FileOwners>();
   if (!owners) return fail(owners.error());
   std::set<files::Hash> all;

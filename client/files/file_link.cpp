@@ -70,6 +70,7 @@ FileReply FileLink::at_any_node(const std::function<FileReply()>& attempt) {
   std::optional<FileReply> failure;
   std::string tried;
   if (connection_) {
+    is_last_node_ = false;
     auto reply = attempt();
     if (!needs_other_node(reply)) return reply;
     failure = std::move(reply);
@@ -83,6 +84,7 @@ FileReply FileLink::at_any_node(const std::function<FileReply()>& attempt) {
   for (const std::string& endpoint : *endpoints) {
     if (failure && bus::steady_now() > give_up) break;
     endpoint_ = endpoint;
+    is_last_node_ = endpoint == endpoints->back();
     connection_ = std::make_unique<Connection>(settings_, endpoint);
     auto reply = attempt();
     if (!needs_other_node(reply)) return reply;
@@ -91,7 +93,8 @@ FileReply FileLink::at_any_node(const std::function<FileReply()>& attempt) {
     connection_.reset();
   }
   FileReply reply = std::move(failure).value_or(FileReply{});
-  if (only_.empty() && reply.error) reply.error->message = "cannot use the file store: " + reply.error->message;
+  if (only_.empty() && reply.error)
+    reply.error->message = "cannot use the file store through any node: " + reply.error->message;
   return reply;
 }
 
@@ -115,7 +118,7 @@ std::vector<client::Outcome> FileLink::exchange(GroupId group, wire::CallKind ki
     else
       calls.push_back(connection_->begin_query(group, bodies[i], settings_.timeout, done));
   }
-  const Duration patience = kContactLimit + 8 * measured_round_trip();
+  const Duration patience = (is_last_node_ ? settings_.timeout : kContactLimit) + 8 * measured_round_trip();
   for (TimePoint contact = bus::steady_now(); open > 0 && !interrupted() && bus::steady_now() < contact + patience;) {
     connection_->turn(kNever);
     if (connection_->client().welcomed()) contact = bus::steady_now();

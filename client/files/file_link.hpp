@@ -39,8 +39,6 @@ class FileLink {
   FileLink(Settings settings, const std::string& endpoint);
 
   void act_for(std::optional<wire::Visitor> visitor) { visitor_ = std::move(visitor); }
-  /// A web server that acts for no visitor only ever sees what is public.
-  bool is_public() const { return settings_.for_visitors && !visitor_; }
   /// The last attempt found that the cluster runs a release without a file store.
   bool is_cluster_too_old() const { return too_old_; }
 
@@ -67,6 +65,7 @@ class FileLink {
   std::string endpoint_;
   std::unique_ptr<Connection> connection_;  ///< To the node that served the last request.
   bool too_old_ = false;
+  bool is_last_node_ = false;  ///< No other is left to try, so it gets the whole timeout to respond.
 };
 
 }  // namespace gavel::cli

@@ -37,13 +37,16 @@ std::optional<std::string> store_unreadable(const std::vector<NodeAnswer>& nodes
 
 std::optional<std::string> store_on_one_machine(const std::vector<NodeAnswer>& nodes) {
   std::set<std::string> with_store;
-  std::set<std::string> without_store;
-  for (const NodeAnswer& node : nodes)
-    if (store_flag(node, files::kDirectoryCounter) == true)
-      (store_flag(node, files::kReadableCounter) == true ? with_store : without_store).insert(machine_of(node));
-  if (with_store.size() != 1) return {};
-  without_store.erase(*with_store.begin());
-  if (without_store.empty()) return {};
+  // A node that does not find the directory is on another machine, or in another container, whatever its address.
+  bool some_node_lacks_it = false;
+  for (const NodeAnswer& node : nodes) {
+    if (store_flag(node, files::kDirectoryCounter) != true) continue;
+    if (store_flag(node, files::kReadableCounter) == true)
+      with_store.insert(machine_of(node));
+    else
+      some_node_lacks_it = true;
+  }
+  if (with_store.size() != 1 || !some_node_lacks_it) return {};
   return "the file store is a directory on " + harmless(*with_store.begin()) +
          ", so the photographs depend on that one machine. Move them to an S3 service: gavel files move URL";
 }

@@ -71,17 +71,9 @@ struct FinishRestore {
   GAVEL_FIELDS(whole);
 };
 
-/// Asks for permission to read a file that its owner shows to the public. Response: Permit.
+/// Asks for permission to read a file that its owner shows to the caller. Response: Permit.
 struct AskPermit {
   static constexpr std::uint64_t kKind = 1044;
-  static constexpr Level kSince = kFilesSince;
-  Owner owner;
-  Hash hash;
-  GAVEL_FIELDS(owner, hash);
-};
-/// The same for the auction house's staff, who also see drafts.
-struct AskStaffPermit {
-  static constexpr std::uint64_t kKind = 1045;
   static constexpr Level kSince = kFilesSince;
   Owner owner;
   Hash hash;
@@ -177,8 +169,8 @@ struct AskFileOwners {
 };
 
 using Request =
-    std::variant<PutPiece, FinishPut, RestoreFilePiece, FinishRestore, AskPermit, AskStaffPermit, ReadFile, ExportFile,
-                 ListFiles, RemoveFile, PrepareStore, CloseFormerStore, CheckStore, AskFilesUsed, AskFileOwners>;
+    std::variant<PutPiece, FinishPut, RestoreFilePiece, FinishRestore, AskPermit, ReadFile, ExportFile, ListFiles,
+                 RemoveFile, PrepareStore, CloseFormerStore, CheckStore, AskFilesUsed, AskFileOwners>;
 
 enum class Problem : std::uint8_t {
   invalid = 0,      ///< The request is wrong, and no node would accept it.

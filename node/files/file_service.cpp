@@ -7,12 +7,14 @@
 #include <condition_variable>
 #include <deque>
 #include <mutex>
+#include <system_error>
 #include <thread>
 #include <utility>
 
 #include "common/base/check.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/client_messages.hpp"
+#include "common/wire/family.hpp"
 #include "node/files/task_runner.hpp"
 
 namespace gavel::files {
@@ -24,6 +26,8 @@ constexpr Duration kDirectoryCheckInterval = 2s;
 constexpr Duration kS3CheckInterval = 5s;
 constexpr Duration kCheckTimeout = 15s;
 constexpr Duration kStopTimeout = 1500ms;
+/// A task that has waited longer fails without being tried, so that a store that hangs builds up no backlog.
+constexpr Duration kQueueTimeout = 20s;
 
 }  // namespace
 
@@ -50,10 +54,13 @@ struct FileService::Shared {
         lock.lock();
         checked.emplace(*location, std::move(result));
       } else {
-        const host::FileTask task = std::move(tasks.front());
+        const auto [task, queued] = std::move(tasks.front());
         tasks.pop_front();
         lock.unlock();
-        Bytes response = runner.run(task);
+        Bytes response = bus::steady_now() < queued + kQueueTimeout
+                             ? runner.run(task)
+                             : wire::encode_as<Response>(
+                                   FileRefused{Problem::failed, "the file store is too slow, or does not respond"});
         lock.lock();
         results.push_back({task.id, std::move(response)});
         ::eventfd_write(event, 1);
@@ -71,7 +78,7 @@ struct FileService::Shared {
   std::mutex mutex;  ///< Guards the rest, and is never held during I/O on the store.
   std::condition_variable changed;
   std::size_t busy = 0;
-  std::deque<host::FileTask> tasks;
+  std::deque<std::pair<host::FileTask, TimePoint>> tasks;
   std::vector<host::FileResult> results;
   std::optional<Location> to_check;
   std::optional<std::pair<Location, Result<void>>> checked;
@@ -97,14 +104,24 @@ FileService::~FileService() {
 /// Called with the lock held, after work was added.
 void FileService::start_thread() {
   const std::size_t wanted = shared_->busy + shared_->tasks.size() + (shared_->to_check ? 1 : 0);
-  if (threads_->all.size() < std::min(wanted, kWorkerThreads))
-    threads_->all.emplace_back([shared = shared_] { shared->work(); });
+  try {
+    if (threads_->all.size() < std::min(wanted, kWorkerThreads))
+      threads_->all.emplace_back([shared = shared_] { shared->work(); });
+  } catch (const std::system_error& error) {
+    if (!threads_->all.empty()) return shared_->changed.notify_one();
+    // The node keeps serving bids, and tries again with the next task.
+    const FileRefused refusal{Problem::failed,
+                              std::string("cannot start a thread for the file store: ") + error.what()};
+    for (const auto& [task, queued] : std::exchange(shared_->tasks, {}))
+      shared_->results.push_back({task.id, wire::encode_as<Response>(refusal)});
+    ::eventfd_write(shared_->event, 1);
+  }
   shared_->changed.notify_one();
 }
 
 void FileService::give(host::FileTask task) {
   const std::lock_guard lock(shared_->mutex);
-  shared_->tasks.push_back(std::move(task));
+  shared_->tasks.emplace_back(std::move(task), bus::steady_now());
   start_thread();
 }
 

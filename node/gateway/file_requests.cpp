@@ -8,6 +8,7 @@
 
 #include "common/wire/family.hpp"
 #include "common/wire/file_messages.hpp"
+#include "node/access/file_receipts.hpp"
 #include "node/gateway/calls.hpp"
 #include "node/host/node_setup.hpp"
 
@@ -21,6 +22,8 @@ constexpr Duration kSayWorkingAfter = 200ms;
 constexpr Duration kKeepFileResult = 5s;
 constexpr Duration kFileRetryPause = 20ms;
 constexpr std::size_t kHashesInPage = 8192;
+/// The same for a draft, an unknown group and an unknown file, so that it reveals nothing.
+constexpr const char* kNoSuchFile = "there is no such file";
 /// No call, login check or proposal of the host has this ID, so the reply is dropped.
 constexpr order::SubmitId kUnansweredProposal{std::uint64_t{1} << 61U};
 
@@ -30,25 +33,29 @@ Bytes file_refusal(Problem problem, std::string message) {
 }
 
 /// `purpose` keeps a permit to read from passing as a receipt.
-Bytes file_seal(const files::Setting& setting, std::string_view purpose, const files::Hash& hash, WallTime expires) {
+Bytes file_seal(BytesView secret, std::string_view purpose, const files::Hash& hash, WallTime expires) {
   const auto raw = [](BytesView bytes) { return reinterpret_cast<const unsigned char*>(bytes.data()); };
   const Bytes text = std::string(purpose) + ' ' + std::to_string(expires.micros) + ' ' + hash;
   Bytes seal(crypto_verify_16_BYTES, '\0');
-  crypto_generichash(reinterpret_cast<unsigned char*>(seal.data()), seal.size(), raw(text), text.size(),
-                     raw(setting.secret), setting.secret.size());
+  crypto_generichash(reinterpret_cast<unsigned char*>(seal.data()), seal.size(), raw(text), text.size(), raw(secret),
+                     secret.size());
   return seal;
 }
 
 template <class Sealed>
 bool has_valid_seal(const files::Setting& setting, std::string_view purpose, const Sealed& sealed) {
-  const Bytes expected = file_seal(setting, purpose, sealed.hash, sealed.expires);
+  const Bytes expected = file_seal(setting.secret, purpose, sealed.hash, sealed.expires);
   return setting.current && sealed.seal.size() == expected.size() &&
          sodium_memcmp(sealed.seal.data(), expected.data(), expected.size()) == 0;
 }
 
 }  // namespace
 
-/// Decides about one request. Afterwards, exactly one of `response`, `wait` and `store` is set.
+files::Receipt sealed_receipt(BytesView secret, const files::Hash& hash, WallTime expires) {
+  return {hash, expires, file_seal(secret, "receipt", hash, expires)};
+}
+
+/// Decides about one request. The first of `wait`, `store` and `response` that is set applies.
 class FileRequests::Decision {
  public:
   Bytes response;
@@ -56,8 +63,9 @@ class FileRequests::Decision {
   std::optional<files::Location> store;
   Bytes on_success;
 
-  Decision(FileRequests& requests, Now now, const files::Setting& setting, host::NodeEffects& effects)
-      : requests_(requests), now_(now), setting_(setting), effects_(effects) {}
+  Decision(FileRequests& requests, Now now, const Client& client, const files::Setting& setting,
+           host::NodeEffects& effects)
+      : requests_(requests), now_(now), client_(client), setting_(setting), effects_(effects) {}
 
   void operator()(const files::PutPiece& put) { on_piece(put.piece); }
   void operator()(const files::RestoreFilePiece& put) { on_piece(put.piece); }
@@ -67,11 +75,9 @@ class FileRequests::Decision {
     if (!store) return;
     // The lifetime starts before the write, so the file is never older than its receipt.
     const WallTime expires = now_.wall + files::kReceiptLifetime;
-    const files::Hash& hash = finish.whole.hash;
-    on_success = file_response(files::Stored{{hash, expires, file_seal(setting_, "receipt", hash, expires)}});
+    on_success = file_response(files::Stored{sealed_receipt(setting_.secret, finish.whole.hash, expires)});
   }
-  void operator()(const files::AskPermit& ask) { permit(ask.owner, ask.hash, false); }
-  void operator()(const files::AskStaffPermit& ask) { permit(ask.owner, ask.hash, true); }
+  void operator()(const files::AskPermit& ask) { permit(ask.owner, ask.hash); }
   void operator()(const files::ReadFile& read) {
     if (!has_valid_seal(setting_, "permit", read.permit) || read.permit.expires < now_.wall)
       return refuse(Problem::start_again, "the permit to read the file is invalid or has expired; ask for a new one");
@@ -150,7 +156,9 @@ class FileRequests::Decision {
   /// Without a store, only the first node can tell whether a restore has left one.
   bool has_store() {
     if (setting_.current) return true;
-    if (!requests_.is_first_node())
+    if (!requests_.placement_.current())
+      wait = "this node is still catching up with the cluster";
+    else if (!requests_.is_first_node())
       refuse(Problem::unreachable, "the first node has not set up the file store yet");
     else if (!requests_.tried_to_adopt_ || requests_.set_up_task_ != 0 || requests_.to_propose_)
       wait = "this node is setting up the file store";
@@ -166,8 +174,9 @@ class FileRequests::Decision {
   }
 
   void use_store_to_write() {
-    if (!now_.sure) {
-      wait = "this node does not know the cluster's time yet";
+    // A node that is cut off might write to a store that the cluster has given up.
+    if (!now_.sure || !requests_.placement_.settled(now_.at) || !requests_.placement_.current()) {
+      wait = "this node has no contact with the metadata leader. Run: gavel health";
       return;
     }
     if (!setting_.current && requests_.is_first_node()) {
@@ -187,24 +196,29 @@ class FileRequests::Decision {
     if (reach == Reach::elsewhere)
       refuse(Problem::unreachable, "this node has no replica of the group");
     else if (reach == Reach::unknown)
-      refuse(Problem::not_found, "the group does not exist");
+      refuse(Problem::not_found, kNoSuchFile);
     else
       wait = "this node has not received the group's state yet";
     return nullptr;
   }
 
-  void permit(const files::Owner& owner, const files::Hash& hash, bool staff) {
+  void permit(const files::Owner& owner, const files::Hash& hash) {
     if (!is_hash(hash) || !has_store()) return;
+    const Guard::Staff staff = requests_.guard_.is_staff(now_, client_, effects_);
+    if (requests_.guard_.is_draft(owner.group) && !staff.yes) {
+      wait = staff.doubt;
+      return refuse(Problem::not_found, kNoSuchFile);
+    }
     const auto* machine = state_of(owner.group, {});
     if (!machine) return;
-    // The response does not reveal whether a file exists that the caller may not see.
-    if (!machine->shows_file(owner.key, hash, staff)) return refuse(Problem::not_found, "there is no such file");
+    if (!machine->shows_file(owner.key, hash, staff.yes)) return refuse(Problem::not_found, kNoSuchFile);
     const WallTime expires = now_.wall + files::kPermitLifetime;
-    response = file_response(files::Permit{hash, expires, file_seal(setting_, "permit", hash, expires)});
+    response = file_response(files::Permit{hash, expires, file_seal(setting_.secret, "permit", hash, expires)});
   }
 
   FileRequests& requests_;
   Now now_;
+  const Client& client_;
   const files::Setting& setting_;
   host::NodeEffects& effects_;
 };
@@ -237,9 +251,14 @@ void FileRequests::take(Now now, BytesView routing_id, const Client& client, wir
   if (!request)
     return gathered_.add(routing_id, declined(call, wire::AnswerStatus::malformed, request.error().message));
   if (!gathered_.has_room()) return retry("too many requests are queued on this node");
-  if (!placement_.directory() || !placement_.current()) return retry("this node is still catching up with the cluster");
-  if (!setting())
-    return retry("the file store needs feature level 3. If a node runs an older release, upgrade the cluster");
+  if (!setting()) {
+    const auto* directory = replicas_.find(kDirectoryGroup);
+    if (!directory || !directory->serves() || !placement_.current() ||
+        directory->replica->level() >= files::kFilesSince)
+      return retry("this node is still catching up with the cluster");
+    return respond(routing_id, call.id,
+                   file_refusal(Problem::not_found, "the cluster has no file store until all its nodes are upgraded"));
+  }
 
   const Digest digest = digest_of(call.body);
   std::size_t of_client = 0;
@@ -254,7 +273,7 @@ void FileRequests::take(Now now, BytesView routing_id, const Client& client, wir
     return;
   }
 
-  Decision decision(*this, now, *setting(), effects);
+  Decision decision(*this, now, client, *setting(), effects);
   std::visit(decision, *request);
   if (!decision.wait.empty()) return retry(std::move(decision.wait));
   if (!decision.store) return respond(routing_id, call.id, std::move(decision.response));
@@ -287,8 +306,8 @@ void FileRequests::respond(BytesView routing_id, std::uint64_t call, Bytes body)
   gathered_.add(routing_id, std::move(answer));
 }
 
-std::optional<wire::Answer> FileRequests::check_receipts(Now now, const wire::Call& call,
-                                                         const std::vector<files::Receipt>& receipts) {
+std::optional<wire::Answer> FileRequests::check_receipts(Now now, const wire::Call& call) {
+  const auto receipts = access::receipts_in(wire::claimed_kind(call.body).value_or(0), call.body);
   const auto is_valid = [this](const auto& one) { return setting() && has_valid_seal(*setting(), "receipt", one); };
   if (std::ranges::all_of(receipts, is_valid)) return {};
   if (!placement_.caught_up(now.at))

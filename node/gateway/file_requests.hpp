@@ -4,14 +4,17 @@
 
 #include <map>
 #include <optional>
-#include <vector>
 
 #include "common/wire/stored_file.hpp"
 #include "node/gateway/clients.hpp"
 #include "node/gateway/gathered.hpp"
+#include "node/gateway/guard.hpp"
 #include "node/host/placement.hpp"
 
 namespace gavel::gateway {
+
+/// The receipt that a gateway issues under this secret of the store.
+files::Receipt sealed_receipt(BytesView secret, const files::Hash& hash, WallTime expires);
 
 class FileRequests {
  public:
@@ -19,17 +22,16 @@ class FileRequests {
   static constexpr std::size_t kMaxTasks = 64;
   static constexpr std::size_t kMaxTasksOfClient = 8;
 
-  FileRequests(const host::NodeSetup& setup, const host::Replicas& replicas, host::Placement& placement,
+  FileRequests(const host::NodeSetup& setup, const host::Replicas& replicas, host::Placement& placement, Guard& guard,
                Gathered& gathered)
-      : setup_(setup), replicas_(replicas), placement_(placement), gathered_(gathered) {}
+      : setup_(setup), replicas_(replicas), placement_(placement), guard_(guard), gathered_(gathered) {}
 
   static bool is_request(const wire::Call& call);
   /// Responds to a request that the guard has allowed, now or later.
   void take(Now now, BytesView routing_id, const Client& client, wire::Call& call, host::NodeEffects& effects);
   void on_result(Now now, host::FileResult result);
   /// The response to a command if one of its receipts was not issued for this cluster's store.
-  std::optional<wire::Answer> check_receipts(Now now, const wire::Call& call,
-                                             const std::vector<files::Receipt>& receipts);
+  std::optional<wire::Answer> check_receipts(Now now, const wire::Call& call);
   void run(Now now, host::NodeEffects& effects);
 
  private:
@@ -54,6 +56,7 @@ class FileRequests {
   const host::NodeSetup& setup_;
   const host::Replicas& replicas_;
   host::Placement& placement_;
+  Guard& guard_;
   Gathered& gathered_;
   std::map<std::uint64_t, Task> tasks_;
   std::uint64_t last_task_ = 0;

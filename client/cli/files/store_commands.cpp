@@ -188,6 +188,11 @@ void move_store(Context& context, const StoreChoice& choice) {
       command.secret = bus::random_bytes(files::kSecretBytes);
     else if (setting.current->id != command.current.id)
       command.former = setting.current;
+    else if (setting.current->address != wanted.address)
+      fail_with(Exit::rejected,
+                harmless(wanted.address) +
+                    " is the current store under another address, or a copy of it. If it has all the files, run gavel "
+                    "files use. Otherwise, delete its file gavel-store and repeat the move");
     setting = set_store(context, command);
   }
 
@@ -203,7 +208,8 @@ void move_store(Context& context, const StoreChoice& choice) {
       const auto got = worker.get_any(entries[i].hash, append, FileClient::Store::former);
       if (got) return worker.restore(contents);
       if (!is_bad_file(got.error())) return got;
-      std::cerr << "gavel: cannot copy file " + files::to_hex(entries[i].hash) + ": " + got.error().message + "\n";
+      const char* problem = got.error().kind == ErrorKind::not_found ? "missing" : "corrupt";
+      std::cerr << "gavel: cannot copy file " + files::to_hex(entries[i].hash) + ": it is " + problem + "\n";
       ++bad;
       return {};
     });
@@ -213,8 +219,9 @@ void move_store(Context& context, const StoreChoice& choice) {
                                     "gavel files use " +
                                     harmless(wanted.address));
     set_store(context, {setting.revision, *setting.current});
-    text = "copied " + files_and_size(entries.size(), bytes_of_all(entries)) + "; " + text + "\nYou can delete " +
-           harmless(setting.former->address);
+    text = "copied " + files_and_size(entries.size(), bytes_of_all(entries)) + "; " + text;
+    if (!(wanted.address + "/").starts_with(setting.former->address + "/"))
+      text += "\nIf gavel files verify succeeds, you can delete " + harmless(setting.former->address);
   }
   context.output().record({{"location", wanted.address}, {"copied", entries.size()}, {"bytes", bytes_of_all(entries)}},
                           text);

@@ -1,0 +1,212 @@
+"""The file store on real nodes: in the default directory, on one machine of several, and in SeaweedFS."""
+
+import concurrent.futures
+import hashlib
+import json
+import os
+import pathlib
+import random
+import shlex
+import shutil
+import subprocess
+import time
+from typing import Any
+
+import seaweedfs
+from client import Client
+from examples_test import commands
+from harness import ROOT, ClusterTest
+from local_cluster import LocalCluster, Node
+from processes import wait_until
+
+USAGE, REJECTED, UNAVAILABLE = 2, 3, 5
+PAGE = "tools/docs/how-to/store-photographs.md"
+SIZES = 3  # The files that make up one photograph.
+
+
+class FileStoreTest(ClusterTest):
+    LANE = "patient"
+    NODES = 3
+    RECORDS = False
+
+    def gavel(self, line: str, code: int = 0, client: Client | None = None) -> str:
+        got, output, errors = (client or self.client).run("--timeout", 20, *shlex.split(line), timeout=120)
+        self.say(f"$ gavel {line}\n{(output + errors)[:700]}")
+        self.assertEqual(got, code)
+        return output + errors
+
+    def status(self) -> Any:
+        return json.loads(self.client.run("--timeout", 20, "-o", "json", "files", "status", timeout=120)[1])
+
+    def add_lot(self, lot: int, client: Client | None = None) -> None:
+        """The photograph is noise. That of lot 1 is so large that it needs several pieces in each direction."""
+        noise, picture = self.directory / "noise.pgm", self.directory / f"{lot}.jpg"
+        height = 700 if lot == 1 else 20
+        noise.write_bytes(b"P5 1100 %d 255\n" % height + random.Random(lot).randbytes(1100 * height))
+        subprocess.run(["vips", "copy", noise, picture], check=True, timeout=60)
+        self.gavel(f"lot add winter/{lot} --title Lamp --start 10 --picture {picture}", client=client)
+
+    def download(self, lot: int, code: int = 0, client: Client | None = None) -> str:
+        """Returns the hash of the lot's photograph, or the error."""
+        file = self.directory / "download.jpg"
+        file.unlink(missing_ok=True)
+        text = self.gavel(f"lot picture winter/{lot} {file}", code, client)
+        return text if code else hashlib.sha256(file.read_bytes()).hexdigest()
+
+    def wait_for_findings(self, *codes: str) -> None:
+        """Until `health` reports exactly these of the file store's findings."""
+        def reported() -> bool:
+            text = self.client.run("-o", "json", "health")[1]
+            return bool(text) and {code for code in ("file_store_unreadable", "file_store_local") if code in text} == set(codes)
+        wait_until(f"health reports {codes or 'nothing'} about the file store", reported, 60, interval=0.3)
+
+
+def stored_files(store: str | pathlib.Path) -> dict[str, pathlib.Path]:
+    return {path.name: path for path in pathlib.Path(store).glob("files/*/*")}
+
+
+class Directory(FileStoreTest):
+    def make_cluster(self) -> LocalCluster:
+        """Each node has its own working directory, so a path below /proc/self/cwd is like a disk of its own."""
+        def own_directory(node: Node) -> list[str]:
+            (self.directory / f"machine-{node.number}").mkdir(exist_ok=True)
+            return ["env", "-C", str(self.directory / f"machine-{node.number}")]
+        return LocalCluster(self.directory, tied=True, options=self.OPTIONS, prefix=own_directory)
+
+    def test_directory(self) -> None:
+        """photographs need no set-up, outlive the first node, are cleaned and moved, and health reports a store on one machine"""
+        first, second, third = self.cluster.nodes
+        self.assertIsNone(self.status()["location"])
+        self.gavel("sale add winter Winter --draft")
+        self.add_lot(1, self.cluster.client([third]))
+        store = pathlib.Path(self.status()["location"])
+        self.assertEqual(store.parent, self.cluster.directory / "n1-files")
+        self.kill(first)
+        self.add_lot(2)
+        photograph = self.download(1)
+        self.assertIn(photograph, stored_files(store))
+        self.restart(first)
+        self.wait_for_findings()
+
+        self.clean(store)
+        self.find_damage(stored_files(store)[photograph])
+
+        self.gavel("files move /proc/self/cwd/photos --on n2")
+        self.assertEqual(stored_files(self.directory / "machine-2/photos").keys(), stored_files(store).keys())
+        shutil.rmtree(store)
+        self.assertEqual([node["readable"] for node in self.status()["nodes"]], [False, True, False])
+        self.assertEqual(self.download(1, client=self.cluster.client([third])), photograph)
+        self.add_lot(3, self.cluster.client([first]))
+        self.wait_for_findings("file_store_local")
+
+        self.kill(second)
+        self.wait_for_findings("file_store_unreadable")
+        self.assertIn("cannot use the file store", self.download(1, UNAVAILABLE))
+        self.assertIn("gavel files use", self.gavel(f"files move {self.directory}/rescued", UNAVAILABLE))
+        shutil.copytree(self.directory / "machine-2/photos", self.directory / "rescued")
+        self.gavel(f"files use {self.directory}/rescued")
+        self.assertIn("6 of 6", self.gavel("files verify"))
+        self.wait_for_findings()
+
+    def clean(self, store: pathlib.Path) -> None:
+        """Removes the photograph of lot 2. That of lot 1 is as old, and only a draft uses it."""
+        self.gavel("lot photos winter/2 --remove 1")
+        self.assertIn("3 unused but uploaded within the last hour", self.gavel("files clean"))
+        for path in stored_files(store).values():
+            os.utime(path, (time.time() - 7200,) * 2)
+        self.assertIn("would remove 3 files", self.gavel("files clean --dry-run"))
+        self.assertEqual(len(stored_files(store)), 2 * SIZES)
+        self.gavel("cluster settings --accounts required")  # The operator has no login, and no longer sees the draft.
+        self.assertIn("removed 3 files", self.gavel("files clean"))
+        self.assertEqual(len(stored_files(store)), SIZES)
+        self.assertIn("3 of 3", self.gavel("files verify"))
+        self.gavel("cluster settings --accounts free")
+
+    def find_damage(self, file: pathlib.Path) -> None:
+        """Also leaves a move unfinished, and repeats it."""
+        intact = file.read_bytes()
+        file.unlink()
+        self.assertIn(f"missing: {file.name}", self.gavel("files verify", REJECTED))
+        self.gavel(f"lot photos winter/1 {self.directory}/1.jpg")
+        self.assertEqual(file.read_bytes(), intact)
+        file.write_bytes(intact[:-1] + b"?")
+        self.assertIn(f"corrupt: {file.name}", self.gavel("files verify", REJECTED))
+        self.assertIn("is corrupt", self.download(1, 1))
+        self.assertIn("1 file could not be copied", self.gavel(f"files move {self.directory}/halfway", REJECTED))
+        self.assertIn("still moving", self.gavel(f"files move {self.directory}/elsewhere", REJECTED))
+        self.assertIn("while they are moving", self.gavel("files clean", REJECTED))
+        file.write_bytes(intact)
+        self.assertEqual(self.download(1), file.name)
+        self.assertIn("copied 1 file", self.gavel(f"files move {self.directory}/halfway"))
+        shutil.copytree(self.directory / "halfway", self.directory / "copy")
+        self.assertIn("or a copy of it", self.gavel(f"files move {self.directory}/copy", REJECTED))
+        self.assertNotIn("delete", self.gavel(f"files move {self.directory}/halfway/inside"))
+        self.gavel(f"files move {file.parents[2]}")
+
+
+class S3(FileStoreTest):
+    def make_cluster(self) -> LocalCluster:
+        self.service = seaweedfs.SeaweedFS(seaweedfs.install(ROOT / "build" / "seaweedfs"), self.directory)
+        self.addCleanup(self.service.kill)
+        self.proxy = seaweedfs.StoreProxy(self.service.port)
+        self.addCleanup(self.proxy.close)
+        options = (*self.OPTIONS, "--s3-credentials", str(self.directory / "s3.env"))
+        return LocalCluster(self.directory, tied=True, options=options, prefix=lambda node: ["env", "no_proxy=127.0.0.1"])
+
+    def set_secret(self, secret: str) -> None:
+        (self.directory / "s3.env").write_text(f"AWS_ACCESS_KEY_ID={seaweedfs.ACCESS_KEY}\nAWS_SECRET_ACCESS_KEY={secret}\n")
+
+    def test_seaweedfs(self) -> None:
+        """photographs move to SeaweedFS and back, bids continue while it hangs, and its credentials reach no log"""
+        url = f"{self.proxy.url}/photos/gavel"
+        self.gavel("sale add winter Winter")
+        self.add_lot(1)
+        photograph, directory = self.download(1), self.status()["location"]
+        self.service.wait_until_ready()
+
+        self.assertIn("must not contain credentials", self.gavel(f"files move {url.replace('//', '//key:secret@')}", USAGE))
+        self.assertIn("cannot read the S3 credentials", self.gavel(f"files move {url}", UNAVAILABLE))
+        self.set_secret("wrong")
+        self.assertIn("HTTP 403", self.gavel(f"files move {url}", UNAVAILABLE))
+        self.set_secret(seaweedfs.SECRET_KEY)
+        for line in commands(PAGE, "Move the files to S3"):
+            self.gavel(line.removeprefix("gavel ").replace("https://s3.example.com/photos", url))
+        shutil.rmtree(directory)
+        self.assertEqual(self.download(1), photograph)
+        self.add_lot(2)
+        self.assertTrue(self.service.put("photos/gavel/files/00/other-[1000-2000]"))  # More than one page of a listing.
+        self.assertEqual(self.status()["files"], 2 * SIZES)
+
+        self.bid_while_the_store_hangs()
+        self.set_secret("revoked")
+        self.wait_for_findings("file_store_unreadable")
+        self.set_secret(seaweedfs.SECRET_KEY)
+
+        self.gavel("lot photos winter/2 --remove 1")
+        self.assertIn("removed 0 files", self.gavel("files clean"))
+        self.proxy.seconds_ahead = 7200
+        self.assertIn("removed 3 files", "".join(self.gavel(line.removeprefix("gavel ")) for line in commands(PAGE, "Remove unused files")))
+        self.proxy.seconds_ahead = 0
+        self.assertIn("copied 3 files", self.gavel(f"files move {directory}"))
+        self.assertEqual(self.download(1), photograph)
+        self.wait_for_findings()
+
+        for node in self.cluster.nodes:
+            for file in (node.log, *(path for path in node.data.rglob("*") if path.is_file())):
+                contents = file.read_bytes()
+                for secret in (seaweedfs.ACCESS_KEY.encode(), seaweedfs.SECRET_KEY.encode()):
+                    self.assertFalse(secret in contents, file)
+
+    def bid_while_the_store_hangs(self) -> None:
+        auction = self.auction()
+        self.proxy.gate.clear()
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            waiting = pool.submit(self.gavel, "files verify")
+            try:
+                self.assertTrue(self.proxy.held.wait(30))
+                load = self.load(auction, count=1)
+                self.assertFalse(waiting.done())
+            finally:
+                self.proxy.gate.set()
+            self.assertIn("6 of 6", waiting.result())
+        self.assert_nothing_lost(auction, load)
