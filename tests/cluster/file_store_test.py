@@ -127,6 +127,7 @@ class Directory(FileStoreTest):
         intact = file.read_bytes()
         file.unlink()
         self.assertIn(f"missing: {file.name}", self.gavel("files verify", REJECTED))
+        self.gavel("lot photos winter/1 --remove 1")
         self.gavel(f"lot photos winter/1 {self.directory}/1.jpg")
         self.assertEqual(file.read_bytes(), intact)
         file.write_bytes(intact[:-1] + b"?")
