@@ -63,7 +63,6 @@ constexpr PermissionTable all_permissions() {
 
   // A permit is given only for a file that its owner shows (gateway/file_requests.cpp).
   table.allow<everybody, files::AskPermit, files::ReadFile>("reading");
-  table.allow<house, files::AskStaffPermit>("reading a draft's files");
   table.allow_without_subject<seller, files::PutPiece, files::FinishPut>("uploading a file");
   table.allow<operators, directory::AskFileStore, files::CheckStore, files::ListFiles, files::AskFilesUsed,
               files::AskFileOwners, files::ExportFile, files::RestoreFilePiece, files::FinishRestore>(

@@ -223,6 +223,8 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
     if (auto refusal = guard_.check(now, client, call, effects))
       return decline_access(now, routing_id, client, call.group, *std::move(refusal));
   if (!passed_here && FileRequests::is_request(call)) return files_.take(now, routing_id, client, call, effects);
+  if (!passed_here)
+    if (auto refusal = files_.check_receipts(now, call)) return answer(routing_id, *std::move(refusal));
   const auto reach = placement_.reach(now, call.group, effects);
   if (passed_here && (reach != host::Placement::Reach::here || ends_))
     return answer(routing_id,

@@ -165,7 +165,7 @@ class Gateway {
   LogIns log_ins_;
   Guard guard_;
   Desk desk_;
-  FileRequests files_{setup_, replicas_, placement_, gathered_};
+  FileRequests files_{setup_, replicas_, placement_, guard_, gathered_};
   bool hashing_fails_ = false;  ///< The last password failed, and the log says so already.
   bool ends_ = false;           ///< the node does
   TimePoint led_ = kLongAgo;    ///< when it last heard the directory's leader

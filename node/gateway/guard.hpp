@@ -41,6 +41,11 @@ class Guard {
   /// Of a call to a group, which may be rewritten.
   std::optional<wire::Answer> check(Now now, Client& client, wire::Call& call, host::NodeEffects& effects);
 
+  struct Staff {
+    bool yes = false;
+    std::string_view doubt = {};  ///< Why this is not known yet; empty if it is.
+  };
+  Staff is_staff(Now now, const Client& client, host::NodeEffects& effects);
   bool is_draft(GroupId group) const;
   /// Whether the group is a draft sale that the client may not see, or whose login cannot be checked now.
   bool hides_draft(Now now, const Client& client, GroupId group, host::NodeEffects& effects);
@@ -63,11 +68,6 @@ class Guard {
   bool knows_rules(TimePoint at);
 
   // Draft sales (guard_drafts.cpp).
-  struct Staff {
-    bool yes = false;
-    std::string_view doubt = {};  ///< Why this is not known yet; empty if it is.
-  };
-  Staff is_staff(Now now, const Client& client, host::NodeEffects& effects);
   std::optional<wire::Answer> check_draft(Now now, const Client& client, const wire::Call& call,
                                           host::NodeEffects& effects);
   /// Tells the directory whether its answer may include drafts.

@@ -88,7 +88,7 @@ MAY_INCLUDE = {
     TOOLS: [ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, ORDER, STORE, CORE, PRINT, REMOTE, BUS, KEYS],
     "tests/sim": NODE + [CORE, SIM, TOOLS],
     "tests/trace": NODE + [CORE, SIM, "tests/sim"],
-    "tests/property": NODE + [CORE, SIM, "tests"],
+    "tests/property": NODE + [FILE_STORE, CORE, SIM, "tests"],
     "tests": EVERYTHING + [FILE_STORE, FILE_CLIENT, "tests/sim"],
 }
 

@@ -22,17 +22,17 @@ bool alike(const char* one, const char* other) { return look_alike(likeness_of(o
 TEST_CASE("the table of permissions knows each message that a client can send") {
   wire::for_each_message([]<class Message>(std::string_view family, wire::Form, std::type_identity<Message>) {
     if constexpr (wire::Kinded<Message>) {
-      const bool sent = family == "from-client" || family == "desk-request" || family.ends_with("-command") ||
-                        family.ends_with("-question");
+      const bool sent = family == "from-client" || family == "desk-request" || family == "files-request" ||
+                        family.ends_with("-command") || family.ends_with("-question");
       if (sent == permission_for(Message::kKind).deed.empty()) FAIL_CHECK(Message::kKind);
     }
   });
   CHECK(permission_for(4711).least == Least::operators);
 }
 
-TEST_CASE("each message that an ordinary account sends names its subject, but for a like") {
+TEST_CASE("each message that an ordinary account sends names its subject, but for a like and an upload") {
   wire::for_each_message([]<class Message>(std::string_view, wire::Form, std::type_identity<Message>) {
-    if constexpr (wire::Kinded<Message> && !std::same_as<Message, likes::Like>) {
+    if constexpr (wire::Kinded<Message> && !wire::kIsOneOf<Message, likes::Like, files::PutPiece, files::FinishPut>) {
       const Permission& permission = permission_for(Message::kKind);
       const bool is_ordinary = permission.least >= Least::guest && permission.least <= Least::seller;
       if (is_ordinary && !permission.names_caller && !permission.name && !permission.speaker)
@@ -180,7 +180,8 @@ TEST_CASE("the house keeps the public rooms, bidders talk there as themselves, a
   const auto who = claiming("boss");
   for (Visitor* one : {&ann, &gus, &boss})
     CHECK(room_verdict(house.tell(*one, house.lobby, chat::Enter{"lobby", who})) == chat::Verdict::done);
-  CHECK_THAT(forbidden(house.tell(gus, house.lobby, chat::Say{"lobby", who, "hello"})), Contains("gus has the role guest"));
+  CHECK_THAT(forbidden(house.tell(gus, house.lobby, chat::Say{"lobby", who, "hello"})),
+             Contains("gus has the role guest"));
   CHECK_THAT(forbidden(house.tell(ann, house.lobby, chat::SetRules{"lobby", who, {}})), Contains("role house"));
   CHECK_THAT(forbidden(house.tell(ann, house.lot, chat::Appoint{"", who, "ann"})), Contains("role house"));
   CHECK(room_verdict(house.tell(ann, house.lobby, chat::Mute{"lobby", who, "gus", 1h})) ==

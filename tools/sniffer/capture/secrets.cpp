@@ -14,7 +14,8 @@ namespace {
 /// does not say whether a lot is sealed.
 using WithSecretAmounts =
     std::variant<sale::Bid, sale::PutLot, sale::Import, sale::Mine, sale::Bids, sale::Catalogue, sale::Receipt>;
-using WithSecretBytes = std::variant<directory::AddSale, sale::BidReply, sale::AskReceipt, sale::Receipt>;
+using WithSecretBytes = std::variant<directory::AddSale, sale::BidReply, sale::AskReceipt, sale::Receipt,
+                                     directory::SetFileStore, sale::SetPhotos, sale::SetPresentation>;
 
 constexpr int kMostNesting = 3;  // a request in a batch in a frame that the tap has copied
 

@@ -57,7 +57,7 @@ constexpr Listing kListings[]{
     {"directory::SetFileStore", "revision"}, {"files::Piece", "offset"}, {"files::Whole", "size"},
     {"files::Owner", "group"}, {"files::PutPiece", "piece"}, {"files::FinishPut", "whole"},
     {"files::RestoreFilePiece", "piece"}, {"files::FinishRestore", "whole"}, {"files::AskPermit", "owner"},
-    {"files::AskStaffPermit", "owner"}, {"files::ReadFile", "offset former"}, {"files::ExportFile", "offset former"},
+    {"files::ReadFile", "offset former"}, {"files::ExportFile", "offset former"},
     {"files::ListFiles", "former"}, {"files::RemoveFile", ""}, {"files::PrepareStore", "take_over"},
     {"files::CheckStore", "former"}, {"files::AskFilesUsed", "group slot"}, {"files::AskFileOwners", "slot"},
     // Bid, PutLot and Import list no numbers, because without_secrets() replaces all of theirs with 0.
