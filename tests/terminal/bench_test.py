@@ -156,6 +156,12 @@ class Bench(BenchTest):
         for row in found["ratios"]:
             self.assertGreater(row["value"], 0, row)
 
+    def test_losing_a_failure_domain_loses_nothing(self):
+        found = self.ask("failover", "--domains", 3, "--delay", "20ms", "--lots", 5, "--runs", 1, "--rate", 50)
+        self.assertEqual((found["summary"][0]["lost"], found["summary"][0]["doubled"]), (0, 0))
+        self.assertRegex(found["runs"][0]["killed"], "^site-[123]$")
+        self.assertGreater(found["runs"][0]["gap_ms"], 40)  # A bid needs a round trip between two domains.
+
     def test_failover_loses_nothing(self):
         found = self.ask("failover", "--runs", 2, "--rate", 500)
         self.assertEqual(len(found["runs"]), 2)

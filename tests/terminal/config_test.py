@@ -101,6 +101,16 @@ class Configuration(unittest.TestCase):
                            ("retain-closed", "7200"), ("fault-sync-delay", "500")):
             self.assertEqual(settings[key][0], value, key)
 
+    def test_the_failure_domain_comes_from_a_flag_the_environment_or_the_file(self):
+        text = 'failure-domain = "paris"\nround-trip = "0.2s"\n'
+        self.assertEqual([self.check(text)[key][0] for key in ("failure-domain", "round-trip")], ['"paris"', "200"])
+        self.assertEqual(self.check(text, GAVEL_FAILURE_DOMAIN="oslo")["failure-domain"][0], '"oslo"')
+        self.assertEqual(self.check(text, "--failure-domain", "rome", GAVEL_FAILURE_DOMAIN="oslo")["failure-domain"], ('"rome"', "flag"))
+        for wrong in ("", "zone a", "a" * 64):
+            done = self.run_node("--data-dir", "nowhere", "--check-config", "--failure-domain", wrong)
+            self.assertEqual(done.returncode, 2, wrong)
+            self.assertIn("1 to 63 letters", done.stderr)
+
     def test_a_duration_without_a_unit_keeps_its_released_meaning(self):
         settings = self.check("retain-closed = 90\n", "--heartbeat", "010", GAVEL_REPLACE_AFTER="0.5")
         self.assertEqual([settings[key][0] for key in ("heartbeat", "replace-after", "retain-closed")], ["10", "0.5", "90"])
