@@ -46,8 +46,9 @@ class ThreeZones(SaleTest):
         """every group keeps serving while each of three zones is cut off in turn, and its replicas move back afterwards"""
         self.assertEqual([row["failure_domain"] for row in self.data("cluster nodes")], [zone_of(n) for n in range(1, 7)])
         self.assertRegex(self.typed("cluster nodes"), r"DOMAIN\n.*zone-a\n")
-        for line in ("sale add winter Winter --replicas 3", "lot add winter/1 --title Clock --start 50", "sale register winter --accept --as ann",
-                     "sale register winter --accept --as bob", "sale start winter --duration 1h"):
+        for line in ("sale add winter Winter --replicas 3", "lot add winter/1 --title Clock --start 50",
+                     "sale register winter --accept --as ann", "sale register winter --accept --as bob",
+                     "sale start winter --duration 1h"):
             self.typed(line)
         self.wait_for_spread({"winter": [1, 1, 1]})
         self.typed("cluster settings --replicas 3")

@@ -27,6 +27,17 @@ TEST_CASE("a node that was not started for it takes no faults") {
   CHECK(faults.summary().empty());
 }
 
+TEST_CASE("a delay does not apply to the nodes that are listed as undelayed") {
+  Faults faults(true, 1);
+  NodeEffects effects;
+  auto distant = faults_of({}, 0, 70ms, {});
+  distant.undelayed = {Uid{7}};
+  REQUIRE(faults.apply(distant, effects).empty());
+  CHECK_FALSE(faults.hears(at(1s), {8}, "from far away", false));
+  CHECK(faults.hears(at(1s), {7}, "from the same site", false));
+  CHECK(faults.take_due(at(1070ms)).value().frame == "from far away");
+}
+
 TEST_CASE("faults that make no sense are refused, and the former ones stay") {
   Faults faults(true, 1);
   NodeEffects effects;
