@@ -14,3 +14,4 @@ gavel_link_mutants(property_sale common/sale node/sale)
 gavel_add_test(property_access LABEL property LIBRARIES gavel_host
                SOURCES access_cases.cpp access_model.cpp ../unit/host_cluster.cpp ../unit/host_small_world.cpp)
 gavel_link_mutants(property_access node/services node/access node/gateway)
+gavel_add_test(property_spread LABEL property SOURCES spread_test.cpp LIBRARIES gavel_directory)

@@ -10,7 +10,7 @@
 #include "common/bus/processors.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/log_levels.hpp"
-#include "common/wire/services/placement.hpp"
+#include "common/wire/services/directory.hpp"
 #include "node/process/node_name.hpp"
 
 namespace gavel::node {
