@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { execSync } from 'node:child_process';
 import axe from 'axe-core';
 import { chromium } from 'playwright-core';
-import { password, patience } from './house.js';
+import { password, patience, until } from './house.js';
 
 /** @typedef {import('playwright-core').Page} Page */
 
@@ -48,24 +48,45 @@ export async function logIn(page, name, typed = password) {
   await page.keyboard.press('Enter');
 }
 
+/** Opens a lot of the sale that is on the page, as a link of version 1.0.0 does. @param {Page} page @param {string} lot */
+export async function goToLot(page, lot) {
+  await page.evaluate(lot => location.hash = `#lot-${lot}`, lot);
+  await shows(page, '#name .fig', RegExp(` ${lot}\\b`));
+}
+
+/** Types an amount, if one is given, then reviews and confirms the bid. @param {Page} page @param {string} [typed] */
+export async function placeBid(page, typed) {
+  if (typed) await page.fill('#amount', typed);
+  await page.click('#review');
+  await read(page, '#confirm:visible #yes', /\d/);
+  await page.click('#yes');
+  await page.locator('#confirm').waitFor({ state: 'hidden' });
+}
+
+/** Waits until the catalogue shows exactly these lots. @param {Page} page @param {string[]} lots */
+export async function showsLots(page, lots) {
+  const shown = () => page.locator('.card').evaluateAll(cards => cards.map(card => card.dataset.lot));
+  await until(async () => String(await shown()) === String(lots)).catch(async () => assert.deepEqual(await shown(), lots));
+}
+
+/** The sizes and themes of every check, and those that are added when screenshots are saved. */
+const settings = [['dark', phone.viewport], ['light', laptop.viewport]];
+const forScreenshots = [['light', { width: 390, height: 844 }], ['dark', { width: 390, height: 844 }], ['dark', laptop.viewport]];
+
 /**
- * It fits 320 pixels in the dark and a laptop in the light, keeps WCAG's AA as far as axe can tell, and has had no error.
+ * Checks that the page fits a small phone and a laptop, that axe-core finds nothing with any of its rules, and that no script failed.
  * @param {Page} page @param {string} name
  */
 export async function look(page, name) {
   const before = page.viewportSize();
   await page.evaluate(axe.source);
-  for (const [colorScheme, { viewport }] of [['dark', phone], ['light', laptop]]) {
+  for (const [colorScheme, viewport] of process.env.PICTURES ? [...forScreenshots, ...settings] : settings) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize(viewport);
-    const { violations } = await page.evaluate(() => window.axe.run({ preload: false, runOnly: ['wcag2a', 'wcag2aa', 'wcag21aa'] }));
-    if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/${name}-${viewport.width}.png`, fullPage: name === 'house' });
+    const { violations } = await page.evaluate(() => window.axe.run({ preload: false, iframes: false, resultTypes: ['violations'] }));
+    if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/${name}-${viewport.width}-${colorScheme}.png`, fullPage: name === 'house' });
     assert.deepEqual(violations.map(({ id, nodes }) => `${name}: ${id} at ${nodes[0].html}`), []);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), viewport.width, `${name} fits ${viewport.width} pixels`);
-  }
-  if (process.env.PICTURES) {
-    await page.setViewportSize({ width: 390, height: 844 });
-    await page.screenshot({ path: `${process.env.PICTURES}/${name}-390.png`, fullPage: ['house', 'details'].includes(name) });
   }
   await page.setViewportSize(before);
   assert.deepEqual(page.errors, []);

@@ -14,7 +14,7 @@ await inHouse({ nodes: 5 }, async (house, claim) => {
   const open = await browserFor(house);
   const page = await open(`${url}/house`);
   const strike = async (node, fault) => {
-    await page.check(`#pick-${node}`);
+    await page.selectOption('#pick', node);
     await press(page, fault);
   };
   let leader = '';

@@ -88,10 +88,10 @@ export class House {
     return JSON.parse((await run).stdout);
   }
 
-  /** @param {string[]} options */
+  /** With $PAGES, a directory, the server reads the pages from there, so that a change needs no build. @param {string[]} options */
   async web(...options) {
     const server = this.start('gavel-web', ...options.includes('--listen') ? [] : ['--listen', '127.0.0.1:0'],
-      ...this.key('web.key'), ...this.key('ops.key', '--operator-key'), ...options);
+      ...this.key('web.key'), ...this.key('ops.key', '--operator-key'), ...process.env.PAGES ? ['--pages', process.env.PAGES] : [], ...options);
     server.url = await until(() => server.said.match(/serves (https?:\/\/[^\s/]+)/)?.[1]);
     return server;
   }

@@ -1,30 +1,26 @@
 // The pages show lot details, price-only histories, private offers, chat names and invoice balances as the API reports them.
 import assert from 'node:assert/strict';
-import { browserFor, logIn, look, press, read, shows } from './browser.js';
+import { browserFor, goToLot, logIn, look, press, read, shows } from './browser.js';
 import { eur, inHouse } from './house.js';
 
 /** What the page receives in place of the node's data, so that each case is exact. */
-const details = { maker: 'John Arnold & Son', category: 'Marine instruments', fair_value: 45000, marks: '*†' };
 const restores = [{ series: 'R7K2', time: 1, invoices: 0 }];
 const declined = { time: 1, amount: 1, method: 'service', state: 'declined', reference: '', reason: 'the card has expired' };
 let credited = 0;
 
 function rewrite(path, body) {
-  if (body.lots?.[1]?.title) Object.assign(body.lots[1], details);
   if (body.sale?.terms) body.sale.restores = restores;
   for (const view of Object.values(body.views ?? {})) if (view.offered_to) view.price.minor = 0;
   for (const line of Object.values(body.lines ?? {})) line.who = line.text === 'Welcome' ? 'Guest 1A2B' : 'Paddle 2';
-  if (path.endsWith('/lots/1')) body.lot.terms.condition = 'Runs well.\nThe case is scratched.';
-  if (path.endsWith('/lots/1/bids')) {
-    const bid = (ordinal, paddle, amount) => ({ ordinal, paddle, amount, time: 1, maximum: false });
-    Object.assign(body, { at_prices: true, bids: [bid(1, 1, 0), bid(2, 2, 10000), bid(3, 1, 16000)], outbid: [3] });
-  }
+  if (path.endsWith('/lots/1/history') && body.rows.length) body.rows.at(-1).amount = 0;
   for (const invoice of body.invoices ?? []) Object.assign(invoice, { credited, payments: [declined] });
   return JSON.stringify(body);
 }
 
 await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await house.sale('winter', 2);
+  await house.gavel('lot correct winter/1 --fair-value 450 --marks *† --maker', 'John Arnold & Son', '--category', 'Marine instruments',
+    '--condition', 'Runs well.\nThe case is scratched.');
   await house.gavel('sale start winter --for 1h');
   const { url } = await house.web();
   const api = '/api/sales/winter';
@@ -46,36 +42,35 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await logIn(page, 'ann');
   await shows(page, '#me', 'Paddle 1');
 
-  await claim('a lot shows the details that it has, and search finds its maker', async () => {
-    await shows(page, '#details', /^MakerJohn Arnold & SonCategoryMarine instrumentsConditionRuns well.\sThe case is scratched.Fair market value€450$/);
+  await claim('a lot shows the details that it has', async () => {
+    await shows(page, '#details', /^Estimate€200–300CategoryMarine instrumentsFair market value€450$/);
+    await shows(page, '#condition', /^Runs well.\sThe case is scratched.$/);
+    await shows(page, '#maker', 'John Arnold & Son');
     await shows(page, '#name', '1*†');
-    await page.fill('#q', 'arnold');
-    assert.deepEqual(await page.locator('.row .no').allInnerTexts(), ['1']);
-    await page.fill('#q', '');
   });
 
   await claim('the history puts the leader first, marks a bid that was outbid at once, and shows no private amount', async () => {
-    await shows(page, '#at-prices', 'price after that bid');
-    assert.deepEqual(await page.locator('#bids li').evaluateAll(rows => rows.map(row => [...row.querySelectorAll('span, b')].map(part => part.textContent))),
-      [['€160', 'Paddle 2'], ['€160', 'You', 'Outbid by an earlier maximum bid'], ['€100', 'Paddle 2'], ['', 'You']]);
+    await shows(page, '#bids-note', 'price after that bid');
+    assert.deepEqual(await page.locator('#bids tr').evaluateAll(rows => rows.map(row => [row.cells[0].textContent, row.cells[1].textContent])),
+      [['€160', 'Paddle 2Automatic bid'], ['€150', 'You, paddle 1Outbid by an earlier maximum bid'], ['–', 'Paddle 2']]);
     await look(page, 'details');
   });
 
   await claim('a second-chance offer shows the price from the bidder’s own data', async () => {
-    await page.click('#row-2');
-    await page.locator('#details[hidden]').waitFor({ state: 'attached' });
+    await goToLot(page, '2');
+    await page.locator('#examined[hidden]').waitFor({ state: 'attached' });
     await house.gavel('lot end winter/2 --reason test');
     await office.command(`${api}/intervene`, { lot: '2', action: 'offer_next', until: Date.now() + 3600000, reason: 'not paid' });
     await read(page, '#question', 'offers you this lot for €150');
     await shows(page, '#price', '€150');
     await look(page, 'offer');
-    await press(page, 'Accept');
+    await press(page, 'Accept €150');
     await shows(page, '#standing', 'Won');
   });
 
   await claim('an invoice shows its series and why a payment was declined', async () => {
     await house.gavel('sale bill winter');
-    await page.click('#me a');
+    await page.goto(`${url}/sales/winter/results`);
     for (const text of ['Invoice winter-R7K2-0001', 'Reason: the card has expired']) await shows(page, '.invoice', text);
     await look(page, 'declined');
   });
@@ -91,10 +86,11 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await ben.command(`${api}/room/enter`);
     await ben.command(`${api}/room/say`, { text: 'Hello' });
     await page.context().clearCookies();
-    await page.goto(`${url}/sales/winter`);
+    await page.goto(`${url}/sales/winter/lots/1`);
     await press(page, 'Log in');
     await logIn(page, 'office');
-    await shows(page, '#me', 'Clerk’s desk');
+    await shows(page, '#me', 'Account');
+    await page.click('#h-talk');
     await page.fill('#text', 'Welcome');
     await press(page, 'Send');
     await shows(page, '#talk', /^Paddle 2 Hello Mute for a dayGuest 1A2B Welcome $/);

@@ -1,6 +1,6 @@
 // A tap or key never bids or buys for an amount that the person did not see.
 import assert from 'node:assert/strict';
-import { browserFor, logIn, look, read, shows } from './browser.js';
+import { browserFor, goToLot, logIn, look, placeBid, read, shows } from './browser.js';
 import { eur, inHouse, until } from './house.js';
 
 /**
@@ -33,12 +33,13 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await house.sale('timed', 5);
   await house.gavel('lot add timed/B --title Clock --start 100 --buy-now 250');
   await house.gavel('sale start timed --for 1h');
-  await house.sale('live', 3);
+  await house.sale('live', 6);
   await house.gavel('sale start live --live');
   const { url } = await house.web();
   const open = await browserFor(house);
   const office = await house.client(url, 'office');
   const [ann, ben] = [await house.client(url, 'ann', 'timed'), await house.client(url, 'ben', 'timed')];
+  await house.client(url, 'ann', 'live');
   await house.client(url, 'ben', 'live');
   const rivalBids = (lot, euros, fields) => ben.command(`/api/sales/${lot.replace('/', '/lots/')}/bids`, { amount: eur(euros), ...fields });
   const book = async lot => (await office.get(`/api/sales/${lot.replace('/', '/lots/')}/book`)).bids.map(bid => bid.amount / 100);
@@ -47,72 +48,80 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await page.click('#me button');
   await logIn(page, 'ann');
   await shows(page, '#me', 'Paddle 1');
-  const goTo = async lot => {
-    await page.evaluate(lot => location.hash = `#lot-${lot}`, lot);
-    await read(page, '#name .fig', lot);
+  const sellLive = async lot => {
+    await office.command('/api/sales/live/desk', { call: 'pass' }).catch(error => assert.equal(error.verdict, 'refused'));
+    await office.command('/api/sales/live/desk', { call: 'next', lot });
   };
 
-  await claim('the main button shows and bids the typed amount', async () => {
-    await goTo('1');
-    await page.fill('#amount', '12x');
-    await page.click('#next');
-    await page.fill('#amount', '150');
-    const label = await page.textContent('#next');
-    await page.click('#next');
-    await shows(page, '#standing', /\w/);
-    assert.deepEqual([await book('timed/1'), label], [[150], 'Bid up to €150']);
+  await claim('an invalid amount is explained and left as typed, and the button shows and bids a valid one', async () => {
+    await goToLot(page, '1');
+    for (const [typed, problem] of [['12x', 'Enter an amount such as €100.'], ['99', '€99 is below the minimum bid of €100.']]) {
+      await page.fill('#amount', typed);
+      await page.click('#review');
+      await shows(page, '#hint.error', problem);
+      assert.equal(await page.inputValue('#amount'), typed);
+    }
+    await page.fill('#amount', '153');
+    const label = await page.textContent('#review');
+    await placeBid(page);
+    assert.deepEqual([await book('timed/1'), label], [[153], 'Review bid €153']);
   });
 
-  await claim('a tap just after the price has changed bids nothing, and a later one bids the new price', async () => {
-    await goTo('2');
-    const acted = await actAfterChange(page, '#next', '€210', { target: '#next' });
-    await rivalBids('timed/2', 200);
-    await acted();
-    assert.deepEqual(await book('timed/2'), [200]);
-    await read(page, '#wrong', 'nothing was sent');
-    await page.click('#next');
-    await shows(page, '#price', '€210');
-  });
-
-  await claim('a press that began before the price changed bids nothing', async () => {
-    await goTo('3');
-    await page.hover('#next', { position: { x: 10, y: 10 } });
-    await page.mouse.down();
-    await rivalBids('timed/3', 200);
-    await read(page, '#next', '€210');
-    await page.mouse.up();
-    await page.waitForTimeout(500);
-    assert.deepEqual(await book('timed/3'), [200]);
-  });
-
-  await claim('the second half of a double tap neither bids on another lot nor confirms a question', async () => {
-    let acted = await actAfterChange(page, '#name', 'sextant', { target: '#next' });
-    await goTo('4');
-    await acted();
-    assert.deepEqual(await book('timed/4'), []);
-    acted = await actAfterChange(page, '#question', '€900', { target: '#yes' });
+  await claim('the second half of a double tap does not confirm a bid', async () => {
+    await goToLot(page, '4');
+    const acted = await actAfterChange(page, '#yes', '€900', { target: '#yes' });
     await page.fill('#amount', '900');
-    await page.click('#max');
+    await page.click('#review');
     await acted();
     assert.deepEqual(await book('timed/4'), []);
   });
 
   await claim('a maximum bid that reaches the buy-now price buys only after confirmation', async () => {
-    await goTo('B');
+    await goToLot(page, 'B');
     await page.fill('#amount', '260');
-    await page.click('#max');
-    await page.waitForTimeout(500);
+    await page.click('#review');
+    await read(page, '#warning', 'You buy this lot immediately for €250');
     assert.deepEqual(await book('timed/B'), []);
-    await read(page, '#question', 'You buy this lot immediately for €250');
     await look(page, 'buy-now');
     await page.click('#yes');
     await shows(page, '#standing', 'Won');
   });
 
+  await claim('on the live lot, a tap just after the price has changed bids nothing, and a later one bids the new price', async () => {
+    await sellLive('4');
+    await page.goto(`${url}/sales/live/lots/4`);
+    await shows(page, '#me', 'Paddle 1');
+    await read(page, '#review', 'Bid €100');
+    const acted = await actAfterChange(page, '#review', '€210', { target: '#review' });
+    await rivalBids('live/4', 200);
+    await acted();
+    assert.deepEqual(await book('live/4'), [200]);
+    await read(page, '#wrong', 'nothing was sent');
+    await page.click('#review');
+    await shows(page, '#price', '€210');
+  });
+
+  await claim('a tap just after the page has followed the auctioneer bids nothing', async () => {
+    const acted = await actAfterChange(page, '#name', 'telescope', { target: '#review' });
+    await sellLive('5');
+    await acted();
+    assert.deepEqual(await book('live/5'), []);
+  });
+
+  await claim('a press that began before the price changed bids nothing', async () => {
+    await page.hover('#review');
+    await page.mouse.down();
+    await rivalBids('live/5', 200);
+    await read(page, '#review', '€210');
+    await page.mouse.up();
+    await page.waitForTimeout(500);
+    assert.deepEqual(await book('live/5'), [200]);
+  });
+
   await claim('the shop shows the order and its total before it buys', async () => {
     await office.command('/api/shop/items', { name: 'Brass lamp', category: 'lamps', price: eur(25), units: 5 });
     await page.goto(`${url}/shop`);
-    await shows(page, '#me', 'ann');
+    await shows(page, '#me', 'Account');
     for (const total of ['€25.00', '€50.00']) {
       await page.click('#items button');
       await shows(page, '#total', total);
@@ -131,8 +140,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await logIn(page, 'office');
   await shows(page, '#me', 'office');
   const openLot = async lot => {
-    await office.command('/api/sales/live/desk', { call: 'pass' }).catch(error => assert.equal(error.verdict, 'refused'));
-    await office.command('/api/sales/live/desk', { call: 'next', lot });
+    await sellLive(lot);
     await read(page, 'body:not(:has(dialog)) #no', lot);
   };
 

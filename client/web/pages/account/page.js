@@ -1,6 +1,6 @@
 // The visitor's account: bids, watchlist and invoices across all sales.
 import { Card } from '../all/card.js';
-import { lotUrl, saleUrl } from '../all/config.js';
+import { lotUrl } from '../all/config.js';
 import { $, arrange, el, fill, link, set } from '../all/dom.js';
 import { setTitle, startPage } from '../all/frame.js';
 import { hasEnded, isCountingDown, nameOf, priceLabel, priceText, standingOf, timeOrState } from '../all/lots.js';
@@ -68,9 +68,10 @@ function sectionOf(sale) {
   const section = partOf(sale.sale, () => el('div', el('h3.group'), el('p.cap'), el('ul.mine')));
   const [heading, about, list] = section.children;
   const amount = (/** @type {number} */ minor) => money({ minor, currency: sale.currency });
-  fill(heading, link('a', sale.title, saleUrl(sale.sale)));
+  fill(heading, sale.title);
   if (!sale.available) fill(about, el('span.st.out', t('Temporarily unavailable')));
-  else fill(about, `${t('Paddle {0}', sale.paddle)}. `, sale.limit > 0 && t('Your bids use {0} of your {1} bidding limit.', amount(sale.committed), amount(sale.limit)));
+  else fill(about, `${t('Paddle {0}', sale.paddle)}. `, sale.limit > 0 && !sale.lots.every(own => hasEnded(own.view))
+    && t('Your bids use {0} of your {1} bidding limit.', amount(sale.committed), amount(sale.limit)));
   arrange(list, sale.lots.toSorted((a, b) => urgency.indexOf(a.fate) - urgency.indexOf(b.fate)).map(own => rowOf(sale, own)));
   return section;
 }
@@ -86,8 +87,8 @@ function drawWatchlist() {
 }
 
 function draw() {
-  const isOver = (/** @type {Sale} */ sale) => Number(sale.lots.every(own => hasEnded(own.view)));
-  const shown = sales.filter(sale => sale.lots.length > 0 || !sale.available).sort((a, b) => isOver(a) - isOver(b));
+  const rank = (/** @type {Sale} */ sale) => Math.min(urgency.length, ...sale.lots.map(own => urgency.indexOf(own.fate)));
+  const shown = sales.filter(sale => sale.lots.length > 0 || !sale.available).sort((a, b) => rank(a) - rank(b));
   const due = invoices.all().find(({ invoice }) => openOf(invoice) > 0);
   arrange($('sales'), shown.map(sectionOf));
   $('no-bids').hidden = shown.length > 0;
@@ -114,6 +115,11 @@ async function read(all) {
   $('own').hidden = !account.me;
 }
 
+function markTab() {
+  for (const tab of /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll('.tabs a')))
+    set(tab, { 'aria-current': tab.hash === (location.hash || '#bids') && 'true' });
+}
+
 const refresh = () => account.me && !document.hidden && read($('own').hidden).catch(complain);
 
 watchlist.onchange = invoices.onchange = draw;
@@ -123,13 +129,15 @@ startPage(async () => {
   invoices.forget();
   $('own').hidden = true;
   $('anonymous').hidden = Boolean(account.me);
-  fill($('who'), account.me?.account);
+  fill($('who'), account.me && t('Logged in as {0}', account.me.account));
   fill($('leave'), account.me && accountButton());
   if (!account.me) return;
   await read(true).catch(complain);
   document.getElementById(location.hash.slice(1))?.scrollIntoView();
 });
 setTitle(t('Your account'));
+markTab();
+addEventListener('hashchange', markTab);
 $('enter').onclick = () => logIn();
 $('create').onclick = () => logIn(true);
 setInterval(() => $('own').hidden || document.hidden || draw(), 1000);

@@ -129,8 +129,13 @@ export const zonedTime = new Intl.DateTimeFormat(locale, zoned).format;
 const zonedDate = new Intl.DateTimeFormat(locale, { weekday: 'short', day: 'numeric', month: 'short', ...zoned }).format;
 export const weekday = new Intl.DateTimeFormat(locale, { weekday: 'short', day: 'numeric', month: 'short' }).format;
 
-/** Returns an opening or closing time with the visitor's time zone. @param {number} when @param {number} now */
+/** Returns a time with the visitor's time zone. @param {number} when @param {number} now */
 export const deadline = (when, now) => isSameDay(when, now) ? t('Today, {0}', zonedTime(when)) : zonedDate(when);
+
+/** @param {number} when @param {number} now */
+export const opensAt = (when, now) => isSameDay(when, now) ? t('Opens today at {0}', zonedTime(when)) : t('Opens {0}', zonedDate(when));
+/** @param {number} when @param {number} now */
+export const closesFrom = (when, now) => isSameDay(when, now) ? t('Lots close today from {0}', zonedTime(when)) : t('Lots close from {0}', zonedDate(when));
 
 /** Returns the time left in its two largest units, such as "2 h 14 min". @param {number} ms */
 export function countdown(ms) {

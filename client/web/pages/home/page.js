@@ -4,7 +4,7 @@ import { $, el, fill, link, set } from '../all/dom.js';
 import { offerClusterPage, startPage } from '../all/frame.js';
 import { photoAt, show } from '../all/photos.js';
 import { complain, gavel } from '../all/site.js';
-import { countdown, day, deadline, money, number, t, weekday, zonedTime } from '../all/words.js';
+import { closesFrom, countdown, day, money, number, opensAt, t, weekday, zonedTime } from '../all/words.js';
 
 /** @typedef {import('../all/words.js').Api['SaleBrief']} Sale */
 
@@ -34,8 +34,8 @@ function statusOf(sale) {
 
 /** @param {Sale} sale */
 function scheduleOf(sale) {
-  if (isRunning(sale)) return sale.closes > 0 && t('Lots close from: {0}', deadline(sale.closes, now()));
-  return sale.start > 0 && t('Opens: {0}', deadline(sale.start, now()));
+  if (isRunning(sale)) return sale.closes > 0 && closesFrom(sale.closes, now());
+  return sale.start > 0 && opensAt(sale.start, now());
 }
 
 function drawCountdown() {
@@ -81,10 +81,10 @@ async function drawSales() {
   drawCountdown();
   fill($('h-sales'), others.some(isRunning) ? t('More sales') : t('Upcoming sales'));
   fill($('sales'), ...others.map(upcomingEntry));
-  fill($('ended'), ...ended.map(pastEntry));
+  fill($('ended'), ...ended.map(pastEntry), !ended.length && el('li.empty', t('Results appear here when a sale has ended.')));
   $('hero').hidden = !featured;
   $('upcoming').hidden = !others.length;
-  $('past').hidden = !ended.length;
+  $('past').hidden = false;
   $('none').hidden = current.length > 0;
   set($('estimate'), { href: `mailto:${config.house.email}` });
   $('sell').hidden = !config.house.email;

@@ -279,8 +279,10 @@ export function drawBid(shown) {
   const isOffered = now.offered !== undefined;
   const isOver = !now.takesBids && !isPaused(lotOf(lot));
   if (isOver && isEditing() && !sending.has(lot)) {
+    // If a bid was sent, the message about its outcome stays.
+    const outcome = $('wrong').textContent;
     reset();
-    say(t('Bidding on this lot has closed. Your bid was not placed.'));
+    say(outcome || t('Bidding on this lot has closed. The amount that you entered was not bid.'));
     staysUntil = performance.now() + readingTime;
   }
   // A message about an earlier phase is stale once the lot reopens or is offered to the visitor.

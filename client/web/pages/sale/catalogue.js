@@ -5,7 +5,7 @@ import { hasEnded, isSealed } from '../all/lots.js';
 import { api, board, id, now, priceOf, views } from '../all/sale.js';
 import { complain, gavel, isStaff, loggedIn } from '../all/site.js';
 import { isWatched } from '../all/watchlist.js';
-import { deadline, number, t } from '../all/words.js';
+import { closesFrom, number, opensAt, t } from '../all/words.js';
 import { drawGrid } from './grid.js';
 import { fateAt, mine, premiumRates, register, showTerms, softClose } from './mine.js';
 import { route } from './route.js';
@@ -19,6 +19,8 @@ let matches;
 let sorted = { source: /** @type {string[] | undefined} */ (undefined), sort: '', lots: /** @type {string[]} */ ([]) };
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let typing;
+/** The matches while the search that the address names is in flight. @type {string[]} */
+const pending = [];
 
 /** @type {Record<string, (view: Api['LotView']) => unknown>} */
 const filters = {
@@ -81,7 +83,7 @@ export function readChoices() {
   }
   route.query = location.search;
   if (chosen.q === previous) return;
-  matches = [];
+  matches = pending;
   void search();
 }
 
@@ -98,8 +100,8 @@ function schedule(all) {
   const firstEnd = remaining.reduce((first, view) => Math.min(first, view.end || Infinity), Infinity);
   if (!remaining.length) return all.length > 0 && t('This sale has ended.');
   if (!start) return t('The date of this sale will be announced.');
-  if (firstEnd === Infinity) return start > now() ? t('Live sale. Starts: {0}.', deadline(start, now())) : t('Live sale.');
-  return `${start > now() ? `${t('Opens: {0}.', deadline(start, now()))} ` : ''}${t('Lots close from: {0}.', deadline(firstEnd, now()))}`;
+  return [firstEnd === Infinity && t('Live sale'), start > now() && opensAt(start, now()), firstEnd < Infinity && closesFrom(firstEnd, now())]
+    .filter(Boolean).map(sentence => `${sentence}.`).join(' ');
 }
 
 /** @param {Api['LotView'][]} all */
@@ -148,7 +150,7 @@ export function drawCatalogue(changed) {
   drawCategories(found);
   fill($('count'), lots.length === 1 ? t('1 lot') : t('{0} lots', number(lots.length)));
   fill($('none'), ...board.order.length ? [t('No lots match.'), ' ', button('button.link', t('Clear filters'), clearChoices)] : [t('The catalogue is not online yet.')]);
-  $('none').hidden = lots.length > 0;
+  $('none').hidden = lots.length > 0 || matches === pending;
   drawGrid(lots);
 }
 

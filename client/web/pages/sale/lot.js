@@ -6,7 +6,7 @@ import { picturesOf } from '../all/photos.js';
 import { amount, api, atTheDesk, board, currency, id, lotOf, priceOf, reserveOf } from '../all/sale.js';
 import { complain, gavel } from '../all/site.js';
 import { isWatched, toggleWatched } from '../all/watchlist.js';
-import { bareAmount, deadline, moment, number, t } from '../all/words.js';
+import { bareAmount, deadline, moment, number, opensAt, t } from '../all/words.js';
 import { drawBid, leaveBid } from './bid.js';
 import { drawGallery } from './gallery.js';
 import { drawHistory } from './history.js';
@@ -48,7 +48,7 @@ function drawScale({ terms, view }) {
   const label = (/** @type {number} */ i) => bareAmount({ minor: first + i * step, currency });
   const ticks = Array.from({ length: 5 * steps + 1 }, (_, i) => at(first + i * step / 5));
   const middle = shareOf((low + (high || low)) / 2);
-  const [side, position] = middle < 0.35 ? ['.start', 0] : middle > 0.65 ? ['.end', 1] : ['', middle];
+  const [side, position] = middle < 0.25 ? ['.start', 0] : middle > 0.75 ? ['.end', 1] : ['', middle];
   set($('scale'), { 'aria-label': estimate(terms) });
   fill($('scale'), svg('svg', { class: 'ticks' }, ...ticks.map((x, i) => svg('line', { x1: x, x2: x, y2: i % 5 ? 5 : 9 }))),
     set(el('span.span'), { '--at': at(low), '--to': at(high || low) }),
@@ -63,10 +63,10 @@ function timing(lot) {
   const { view, now } = lot;
   if (view.state === 'planned' && board.sale.start && !view.end) {
     const before = atTheDesk().next.findIndex(other => other.number === view.number);
-    if (board.sale.start > now) return [t('Live sale'), timeOrState(lot), deadline(board.sale.start, now)];
+    if (board.sale.start > now) return [t('Live sale'), timeOrState(lot), opensAt(board.sale.start, now)];
     if (before >= 0) return [t('Comes up'), before ? t('In {0} lots', number(before + 1)) : t('Next'), ''];
   }
-  if (view.state === 'planned') return ['', timeOrState(lot), view.start > 0 && t('Opens: {0}', deadline(view.start, now))];
+  if (view.state === 'planned') return ['', timeOrState(lot), view.start > 0 && opensAt(view.start, now)];
   return [isCountingDown(lot) && t('Closes in'), timeOrState(lot), view.end > 0 && !isPaused(lot) && deadline(view.end, now)];
 }
 
