@@ -75,15 +75,15 @@ const forScreenshots = [['light', { width: 390, height: 844 }], ['dark', { width
 
 /**
  * Checks that the page fits a small phone and a laptop, that axe-core finds nothing with any of its rules, and that no script failed.
- * @param {Page} page @param {string} name
+ * @param {Page} page @param {string} name @param {object} [axeOptions]
  */
-export async function look(page, name) {
+export async function look(page, name, axeOptions = {}) {
   const before = page.viewportSize();
   await page.evaluate(axe.source);
   for (const [colorScheme, viewport] of process.env.PICTURES ? [...forScreenshots, ...settings] : settings) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize(viewport);
-    const { violations } = await page.evaluate(() => window.axe.run({ preload: false, iframes: false, resultTypes: ['violations'] }));
+    const { violations } = await page.evaluate(options => window.axe.run({ preload: false, iframes: false, resultTypes: ['violations'], ...options }), axeOptions);
     if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/${name}-${viewport.width}-${colorScheme}.png`, fullPage: name === 'house' });
     assert.deepEqual(violations.map(({ id, nodes }) => `${name}: ${id} at ${nodes[0].html}`), []);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), viewport.width, `${name} fits ${viewport.width} pixels`);

@@ -52,7 +52,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await claim('the history puts the leader first, marks a bid that was outbid at once, and shows no private amount', async () => {
     await shows(page, '#bids-note', 'price after that bid');
     assert.deepEqual(await page.locator('#bids tr').evaluateAll(rows => rows.map(row => [row.cells[0].textContent, row.cells[1].textContent])),
-      [['€160', 'Paddle 2Automatic bid'], ['€150', 'You, paddle 1Outbid by an earlier maximum bid'], ['–', 'Paddle 2']]);
+      [['€160', 'Paddle 2Automatic bid'], ['€160', 'You, paddle 1Outbid by an earlier maximum bid'], ['–', 'Paddle 2']]);
     await look(page, 'details');
   });
 

@@ -75,7 +75,8 @@ await inHouse({}, async (house, claim) => {
     }
     await both('#price', '180');
     await shows(ben, '#standing', /Überboten Ihr höchstes Gebot war 170/);
-    assert.equal((await house.gavel('history winter/1')).length, 9);
+    const { bids } = await cy.get('/api/sales/winter/lots/1/bids');
+    assert.deepEqual(bids.map(bid => [bid.paddle, bid.amount / 100]), Array.from({ length: 9 }, (_, i) => [2 + i % 2, 100 + 10 * i]));
     await look(ben, 'lot-german');
   });
 

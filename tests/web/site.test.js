@@ -32,6 +32,8 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await house.gavel(`sale set live --reason test --video ${video} --title`, 'Evening sale');
   await house.gavel('sale start live --live');
   await house.gavel('sale add spring --draft', 'Spring sale');
+  await house.gavel('lot add spring/1 --title Sundial --start 50');
+  await house.gavel('lot photos spring/1 back.png');
   const origin = (await house.web('--base-path', '/auction')).url;
   const url = `${origin}/auction`;
   const [office, ann] = [await house.client(url, 'office'), await house.client(url, 'ann', 'winter')];
@@ -178,6 +180,10 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await press(page, 'Log in');
     await logIn(page, 'office');
     await shows(page, '#draft', 'Only staff can see this sale');
+    await showsPicture(page, '.card img', '/small');
+    await page.click('.card a');
+    await shows(page, '#name', 'Sundial');
+    assert.equal(await page.isVisible('#bid'), false);
     await page.goto(`${url}/`);
     await shows(page, '#sales li', 'DraftSpring sale');
   });

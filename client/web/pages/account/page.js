@@ -104,7 +104,7 @@ const viewOf = ({ sale, title, currency, restores }) => /** @type {Api['SaleView
 /** Invoices are read once for every sale, and then only where one is expected or unpaid. @param {boolean} all */
 async function read(all) {
   const reading = ++readings;
-  const [bids] = await Promise.all([gavel.get('/api/account/bids'), readWatchlist()]);
+  const [bids] = await Promise.all([gavel.get('/api/account/bids'), readWatchlist().catch(complain)]);
   if (reading !== readings) return;
   sales = bids.sales;
   clockOffset = bids.now - performance.now();

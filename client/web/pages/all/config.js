@@ -1,8 +1,7 @@
 // What the server writes into every page: the site's sub-path, the auction house's profile and the available languages.
 
 /**
- * @typedef {{name: string, tagline: string, colour: string, logo: string, address: string, email: string, phone: string, pages: string[]}} HouseProfile
- * @type {{base: string, house: HouseProfile, languages: string[], sale?: string, page?: string, missing?: string}}
+ * @type {{base: string, house: import('./words.js').Api['HouseProfile'], languages: string[], sale?: string, page?: string, missing?: string}}
  */
 export const config = JSON.parse(document.getElementById('data')?.textContent ?? '');
 

@@ -55,7 +55,7 @@ export function showPaddle(number) {
 function drawFooter() {
   /** @param {string} title @param {(HTMLElement | false | '')[]} links */
   const column = (title, links) => links.some(Boolean) && el('div', el('h2', title), el('ul', ...links.map(one => one && el('li', one))));
-  const page = (/** @type {string} */ name, /** @type {string} */ label) => house.pages.includes(name) && link('a', label, url(`/${name}`));
+  const page = (/** @type {'legal' | 'privacy'} */ name, /** @type {string} */ label) => house.pages.includes(name) && link('a', label, url(`/${name}`));
   fill($('contact'), el('div.wrap',
     el('div.cols', brand(),
       house.address && el('div', el('h2', t('Visit')), el('address.lines', house.address)),

@@ -4,7 +4,7 @@ import { account, complain, gavel, loggedIn } from './site.js';
 /** @import { Api } from './words.js' */
 
 export const watchlist = {
-  /** @type {{sale: string, lot: string, terms: Api['LotTerms'], view: Api['LotView']}[]} */
+  /** @type {Api['Watchlist']['lots']} */
   lots: [],
   onchange: () => {},
 };

@@ -68,7 +68,7 @@ const pastEntry = sale => el('li', set(el('a', coverOf('img.thumb', sale),
 
 async function drawSales() {
   const reading = ++readings;
-  /** @type {{sales: Sale[], now: number}} */
+  /** @type {import('../all/words.js').Api['SaleList']} */
   const { sales, now: clusterTime } = await gavel.get('/api/sales');
   if (reading !== readings) return;
   clockOffset = clusterTime - performance.now();

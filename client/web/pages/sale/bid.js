@@ -7,7 +7,7 @@ import { amount, api, board, currency, lotOf, priceOf } from '../all/sale.js';
 import { explain, gavel, logIn, verdictOf } from '../all/site.js';
 import { bareAmount, number, rate, readAmount, signOf, t } from '../all/words.js';
 import { costsOf } from './costs.js';
-import { fateAt, mine, offeredPrice, premiumRates, readMine, register, showTerms } from './mine.js';
+import { fateAt, mine, offeredPrice, premiumRates, readMine, register, showTerms, standingAt } from './mine.js';
 
 /** The confirmation warns about a bid of this many times the minimum, unless the sale has a lower factor. */
 const highFactor = 3;
@@ -182,7 +182,7 @@ function drawEntry(now) {
   fill($('sign'), signOf(currency));
   fill($('label'), label);
   fill($('help'), help);
-  fill($('current'), ...terms.kind === 'dutch' ? [] : [`${priceLabel(lotOf(lot))} `, el('b', amount(priceOf(view)))]);
+  fill($('current'), ...terms.kind === 'dutch' ? [] : [standingAt(view), ` ${priceLabel(lotOf(lot))} `, el('b', amount(priceOf(view)))]);
   fill($('increment'), isEnglish && step && t('Bid increment {0}', amount(step)));
   const isWrong = Boolean(problem) && submitted;
   const asksForMore = holds && !field.value && now.highest > 0 && (isEnglish ? problemWith(1, now) : t('Your bid is {0}.', amount(now.highest)));
@@ -308,11 +308,11 @@ field.onfocus = () => field.select();
 field.onblur = () => {
   if (field.value.trim() === '') typed = false;
 };
-field.onkeydown = event => {
+field.addEventListener('keydown', event => {
   if (event.key !== 'Enter') return;
   event.preventDefault();
   if (!event.repeat) void submit(event);
-};
+});
 $('review').onclick = submit;
 $('bid').onsubmit = event => event.preventDefault();
 $('bid').onkeydown = (/** @type {KeyboardEvent} */ event) => !(event.repeat && event.key === 'Enter');

@@ -6,7 +6,7 @@ import { gavel } from '../all/site.js';
 import { moment, t } from '../all/words.js';
 import { mine } from './mine.js';
 
-/** @typedef {{time: number, paddle: number, amount: number, outbid: boolean, automatic: boolean}} Row */
+/** @typedef {import('../all/words.js').Api['BidHistory']['rows'][number]} Row */
 
 const [fewRows, mostRows] = [6, 1000];
 /** The least time between two requests in milliseconds, so that a bidding war does not flood the server. */

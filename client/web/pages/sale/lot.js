@@ -6,7 +6,7 @@ import { picturesOf } from '../all/photos.js';
 import { amount, api, atTheDesk, board, currency, id, lotOf, priceOf, reserveOf } from '../all/sale.js';
 import { complain, gavel } from '../all/site.js';
 import { isWatched, toggleWatched } from '../all/watchlist.js';
-import { bareAmount, deadline, moment, number, opensAt, t } from '../all/words.js';
+import { bareAmount, deadline, language, moment, number, opensAt, t } from '../all/words.js';
 import { drawBid, leaveBid } from './bid.js';
 import { drawGallery } from './gallery.js';
 import { drawHistory } from './history.js';
@@ -20,7 +20,7 @@ export { isBidding } from './bid.js';
 
 /** The story has what the board leaves out: the description, the condition report, the notes and all photographs. */
 let read = { lot: '', state: '', revision: 0, story: /** @type {Api['Story'] | undefined} */ (undefined) };
-/** The server's table of lot fields defines the details. @type {{key: keyof Api['LotTerms'], money: boolean, label: {en: string}}[]} */
+/** The server's table of lot fields defines the details. @type {{key: keyof Api['LotTerms'], money: boolean, label: Record<string, string>}[]} */
 let fields = [];
 
 /** @param {string} lot @param {string} state describes the lot, apart from its bids */
@@ -43,16 +43,13 @@ function drawScale({ terms, view }) {
   const step = Math.ceil(roundStep(Math.max(Math.max(...values) - Math.min(...values), low / 2) / 3));
   const first = Math.floor(Math.min(...values) / step) * step;
   const steps = Math.floor((Math.max(...values) - first) / step) + 1;
-  const shareOf = (/** @type {number} */ value) => (value - first) / (steps * step);
-  const at = (/** @type {number} */ value) => percent(shareOf(value));
+  const at = (/** @type {number} */ value) => percent((value - first) / (steps * step));
   const label = (/** @type {number} */ i) => bareAmount({ minor: first + i * step, currency });
   const ticks = Array.from({ length: 5 * steps + 1 }, (_, i) => at(first + i * step / 5));
-  const middle = shareOf((low + (high || low)) / 2);
-  const [side, position] = middle < 0.25 ? ['.start', 0] : middle > 0.75 ? ['.end', 1] : ['', middle];
   set($('scale'), { 'aria-label': estimate(terms) });
   fill($('scale'), svg('svg', { class: 'ticks' }, ...ticks.map((x, i) => svg('line', { x1: x, x2: x, y2: i % 5 ? 5 : 9 }))),
     set(el('span.span'), { '--at': at(low), '--to': at(high || low) }),
-    set(el(`span.lbl.up${side}`, estimate(terms)), { '--at': percent(position) }),
+    set(el('span.lbl.up', estimate(terms)), { '--at': at((low + (high || low)) / 2) }),
     set(el('span.needle'), { '--at': at(priceOf(view)) }),
     ...Array.from({ length: steps + 1 }, (_, i) => (i % steps === 0 || label(steps).length < 8) &&
       set(el(`span.lbl${i === 0 ? '.start' : i === steps ? '.end' : ''}`, label(i)), { '--at': at(first + i * step) })));
@@ -114,7 +111,7 @@ function drawDescription(terms) {
   const { description = '', condition = '' } = read.story?.lot.terms ?? {};
   const details = fields.filter(({ key }) => !['maker', 'condition'].includes(key)).map(({ key, money, label }) => {
     const value = terms[key] || read.story?.lot.terms[key];
-    return [t(label.en), !value ? '' : money ? amount(Number(value)) : String(value)];
+    return [label[language] ?? t(label.en), !value ? '' : money ? amount(Number(value)) : String(value)];
   });
   const rows = [[t('Estimate'), estimateRange(terms)], ...details].filter(([, value]) => value);
   fill($('description'), description).hidden = !description;

@@ -18,10 +18,12 @@ let lotPage;
 const unseen = new Set();
 let catalogueScroll = 0;
 let lastLot = '';
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let pendingDraw;
 
 function drawOutbid() {
   for (const lot of unseen) if (lot === currentLot() || fateAt(board.views[lot]) !== 'outbid') unseen.delete(lot);
-  const links = [...unseen].flatMap(lot => [' ', link('a', t('Lot {0}', lot), lotUrl(id, lot))]);
+  const links = [...unseen].flatMap(lot => [' ', link('a.tap', t('Lot {0}', lot), lotUrl(id, lot))]);
   fill($('outbid'), ...unseen.size ? [el('span.st.out', t('Outbid')), ...links] : []);
 }
 
@@ -43,6 +45,17 @@ function draw(changed = true) {
   if (exists) lotPage?.drawLot(lot);
   else lotPage?.leaveLot();
 }
+
+/** A redraw of the catalogue looks at every lot, so a burst of bids shares one. */
+function drawSoon() {
+  pendingDraw ??= setTimeout(() => {
+    pendingDraw = undefined;
+    draw();
+  }, 200);
+}
+
+/** Bidding works without the watchlist, so a failure to read it is not reported. A failure to change it is. */
+const refreshWatchlist = () => adoptLocalWatchlist(id).finally(readWatchlist).catch(() => {});
 
 route.onchange = cause => {
   const lot = currentLot();
@@ -67,10 +80,10 @@ mine.onoutbid = lots => {
   drawOutbid();
 };
 // Another device may have changed the watchlist or raised a maximum bid, and no event announces either.
-document.addEventListener('visibilitychange', () => !document.hidden && account.me && Promise.all([readMine(), readWatchlist()]).catch(complain));
+document.addEventListener('visibilitychange', () => !document.hidden && account.me && Promise.all([readMine(), refreshWatchlist()]));
 
 startPage(async () => {
-  await Promise.all([readMine(), adoptLocalWatchlist(id).finally(readWatchlist).catch(complain)]);
+  await Promise.all([readMine(), refreshWatchlist()]);
   if (location.hash !== '#register') return;
   history.replaceState(null, '', location.pathname);
   void register();
@@ -81,7 +94,8 @@ if (!currentLot()) readChoices();
 follow(changes => {
   if (changes?.available && account.me) void readMine();  // The connection is back after a break.
   noticeChanges(changes?.views ?? {});
-  draw(Boolean(changes) || !$('count').textContent);
+  if (changes && !currentLot()) drawSoon();
+  else draw(!$('count').textContent);
 });
 import('./lot.js').then(loaded => {
   lotPage = loaded;
