@@ -214,12 +214,13 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await page.routeWebSocket(/winter/, () => {});
     await page.goto(`${url}/sales/winter`);
     await shows(page, '#count', '5,000 lots');
-    const height = await page.evaluate(() => document.documentElement.scrollHeight);
+    const gridHeight = () => page.locator('#lots').evaluate(grid => grid.offsetHeight);
+    const height = await gridHeight();
     for (const share of [0.5, 1]) {
-      await page.evaluate(top => scrollTo(0, top), share * height - 1600);
+      await page.evaluate(top => scrollTo(0, top), share * height - 800);
       await until(() => page.evaluate(() => document.elementFromPoint(60, 400)?.closest('.card') ?? document.elementFromPoint(60, 440)?.closest('.card')));
       assert.ok(await page.locator('.card').count() <= 20);
-      assert.ok(Math.abs(await page.evaluate(() => document.documentElement.scrollHeight) - height) <= 2, 'the page keeps its height');
+      assert.ok(Math.abs(await gridHeight() - height) <= 2, `the grid keeps its height of ${height}`);
     }
     const last = page.locator('[aria-posinset="5000"] a');
     await last.scrollIntoViewIfNeeded();

@@ -17,7 +17,8 @@ let cards = new Map();
 /** Returns the number of columns, and the distance between two rows in pixels. */
 function measure() {
   const style = getComputedStyle(list);
-  const height = list.firstElementChild?.getBoundingClientRect().height ?? 0;
+  // A bounding rectangle loses precision far down a page, and the error would multiply by thousands of rows.
+  const height = list.firstElementChild ? parseFloat(getComputedStyle(list.firstElementChild).height) : 0;
   return { columns: style.gridTemplateColumns.split(' ').length, pitch: height + parseFloat(style.rowGap) };
 }
 
