@@ -83,7 +83,7 @@ export class House {
   /** As an operator. @param {string} line @param {string[]} words those with spaces */
   async gavel(line, ...words) {
     const run = promisify(execFile)(`${programs}/gavel`, ['-o', 'json', '--timeout', '15', ...this.key?.('ops.key') ?? [], ...line.split(' '), ...words],
-      { cwd: this.directory, env: this.env });
+      { cwd: this.directory, env: this.env, maxBuffer: 64 << 20 });
     run.child.stdin.on('error', () => {}).end(`${password}\n`);
     return JSON.parse((await run).stdout);
   }
