@@ -1,5 +1,6 @@
 """Opens the sample sale of tools/docs/sample on a local cluster, with accounts to try it."""
 
+import shutil
 import subprocess
 
 from client import Client, ClientError
@@ -7,7 +8,8 @@ from local_cluster import ROOT
 from processes import plain_environment
 
 SALE = "sample"
-CATALOGUE = ROOT / "tools/docs/sample/lots.csv"
+SAMPLE = ROOT / "tools/docs/sample"
+CATALOGUE = SAMPLE / "lots.csv"
 PASSWORD = "going-twice"
 ROLES = {"ann": "bidder", "ben": "bidder", "office": "house"}
 
@@ -19,9 +21,20 @@ def add_account(client: Client, name: str, role: str) -> None:
         raise ClientError(done.returncode, done.stderr)
 
 
+def set_profile(client: Client) -> None:
+    client.ask("cluster", "profile", "--name", "Lindqvist & Moor", "--tagline", "Auctioneers since 1921", "--colour", "#1c3236",
+               "--address", "Musterkai 12\n20457 Hamburg, Germany\nMon to Fri, 10:00 to 18:00", "--email", "office@example.com",
+               "--phone", "+49 40 66969 000", "--legal", SAMPLE / "legal.txt", "--privacy", SAMPLE / "privacy.txt")
+
+
 def create(client: Client) -> None:
     for name, role in ROLES.items():
         add_account(client, name, role)
-    client.ask("sale", "add", SALE, "Art and antiques", "--soft-close", "2m", "--premium", "25", "--tax", "19", "--commission", "15")
-    client.ask("sale", "import", SALE, CATALOGUE)
+    set_profile(client)
+    client.ask("sale", "add", SALE, "Art and antiques", "--soft-close", "2m", "--premium", "25", "--tax", "19", "--commission", "15",
+               "--summary", "Clocks, paintings and instruments from two collections, in twelve lots.")
+    client.ask("sale", "import", SALE, CATALOGUE, timeout=120)
+    if shutil.which("vips"):  # Without it, each lot gets one picture, and the rest of the sample works.
+        client.ask("cluster", "profile", "--logo", SAMPLE / "logo.png")
+        client.ask("sale", "set", SALE, "--cover", SAMPLE / "cover.jpg")
     client.ask("sale", "start", SALE, "--duration", "2h", "--every", "1m")
