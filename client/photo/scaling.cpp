@@ -179,6 +179,7 @@ bool can_scale() { return find_program("vips") && find_program("vipsheader"); }
 
 Result<Bytes> hash_of_original(const fs::path& file, const std::string& name) {
   std::error_code error;
+  if (fs::is_directory(file, error)) return fail(name + ": this is a directory; name the files in it");
   if (!fs::is_regular_file(file, error)) return fail(ErrorCode::not_found, name + ": there is no such file");
   const auto size = fs::file_size(file, error);
   if (!error && size > kMaxFileBytes)

@@ -70,6 +70,8 @@ class Guard {
   // Draft sales (guard_drafts.cpp).
   std::optional<wire::Answer> check_draft(Now now, const Client& client, const wire::Call& call,
                                           host::NodeEffects& effects);
+  std::optional<wire::Answer> check_placement_query(Now now, const Client& client, const wire::Call& call,
+                                                    host::NodeEffects& effects);
   /// Tells the directory whether its answer may include drafts.
   std::optional<wire::Answer> check_sales_query(Now now, const Client& client, wire::Call& call,
                                                 host::NodeEffects& effects);

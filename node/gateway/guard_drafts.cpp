@@ -38,11 +38,31 @@ bool Guard::hides_draft(Now now, const Client& client, GroupId group, host::Node
 
 std::optional<wire::Answer> Guard::check_draft(Now now, const Client& client, const wire::Call& call,
                                                host::NodeEffects& effects) {
+  if (call.group == kDirectoryGroup) return check_placement_query(now, client, call, effects);
   if (!is_draft(call.group) || cluster::broken(cluster::Mistake::answers_for_drafts)) return {};
+  // These only show that the group orders. A backup and a clean-up of files need them, and may run without a login.
+  if (call.kind == wire::CallKind::mark || (call.kind == wire::CallKind::query && call.body.empty())) return {};
   const Staff staff = is_staff(now, client, effects);
   if (staff.yes) return {};
   if (!staff.doubt.empty()) return wait(call, staff.doubt);
   return declined(call, wire::AnswerStatus::unknown_group, "group " + print(call.group) + " does not exist");
+}
+
+/// The placement names each sale that has its own number of replicas.
+std::optional<wire::Answer> Guard::check_placement_query(Now now, const Client& client, const wire::Call& call,
+                                                         host::NodeEffects& effects) {
+  const auto* directory = placement_.directory();
+  if (!directory || wire::claimed_kind(call.body) != directory::AskPlacement::kKind) return {};
+  const DirectoryState& state = directory->state();
+  directory::PlacementNow shown{state.placement};
+  const auto hidden =
+      std::erase_if(shown.placement.sales, [&](const auto& one) { return state.drafts.contains(one.sale); });
+  if (hidden == 0 || is_staff(now, client, effects).yes) return {};
+  wire::Answer answer;
+  answer.id = call.id;
+  answer.slot = replicas_.find(kDirectoryGroup)->replica->commit();
+  answer.body = wire::encode_as<directory::Answer>(shown);
+  return answer;
 }
 
 std::optional<wire::Answer> Guard::check_sales_query(Now now, const Client& client, wire::Call& call,

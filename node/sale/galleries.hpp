@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "common/base/rope.hpp"
-#include "common/wire/services/photo.hpp"
+#include "common/wire/sale/records.hpp"
 #include "node/sale/notice_board.hpp"
 #include "node/services/records.hpp"
 

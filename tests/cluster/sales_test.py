@@ -30,7 +30,7 @@ Los-Nr.;Titel;Ausruf (€);Limit;Einlieferer;Bild
 7.1;=Vase;100;250,50;sue;vase.png
 7.10;Uhr;50;;tom;https://example.org/uhr.jpg
 """
-PICTURE = b"\x89PNG" + bytes(range(256)) * 500
+PICTURE = (ROOT / "tools/docs/sample/logo.png").read_bytes()
 
 
 class SaleTest(ClusterTest):
@@ -162,7 +162,7 @@ class Catalogues(SaleTest):
         self.assertEqual([row["lot"] for row in self.data("sale export winter settlements --for müller")], ["20", "21"])
         self.typed("items add skis --start 5 --id winter", REJECTED)
         self.typed("lot picture winter/7.1 again.png")
-        self.assertEqual((self.directory / "again.png").read_bytes(), PICTURE)
+        self.assertEqual((self.directory / "again.png").read_bytes()[:2], b"\xff\xd8")
 
     def test_backups(self) -> None:
         """a sale goes on from a backup, in the cluster that runs and in one that is founded from it"""

@@ -12,6 +12,6 @@ gavel_add_test(property_sale LABEL property SOURCES sale_model.cpp sale_play.cpp
 gavel_link_mutants(property_sale common/sale node/sale)
 # Who may do what, on whole nodes with mistakes that can be switched on.
 gavel_add_test(property_access LABEL property LIBRARIES gavel_host
-               SOURCES access_cases.cpp access_model.cpp ../unit/host_cluster.cpp ../unit/host_small_world.cpp)
+               SOURCES access_cases.cpp access_drafts.cpp access_model.cpp ../unit/host_cluster.cpp ../unit/host_small_world.cpp)
 gavel_link_mutants(property_access node/services node/access node/gateway)
 gavel_add_test(property_spread LABEL property SOURCES spread_test.cpp LIBRARIES gavel_directory)

@@ -80,6 +80,7 @@ X(first_sealed_counts)
 X(never_credits)
 X(rewrites_invoices)
 X(charges_twice)
+X(needs_no_receipt)
 #undef X
 
 TEST_CASE("no checker fires where no mistake is made") {

@@ -123,7 +123,13 @@ SaleRow lot_row(const std::string& sale, const sale::LotView& lot, const std::st
 }
 
 SaleRow lot_row(const std::string& sale, const sale::LotEntry& lot, WallTime now) {
-  return lot_row(sale, view_at(lot, now), lot.terms.title).fields(lot.terms, office::kListed);
+  return lot_row(sale, view_at(lot, now), lot.terms.title)
+      .fields(lot.terms, office::kListed)
+      .text("picture", first_picture(lot));
+}
+
+std::string first_picture(const sale::LotEntry& lot) {
+  return lot.terms.picture.empty() && !lot.photos.empty() ? lot.photos.front().name : lot.terms.picture;
 }
 
 sale::LotView view_at(const sale::LotEntry& lot, WallTime now) {

@@ -29,6 +29,8 @@ Row restore_rows(const sale::SaleView& view);
 SaleRow lot_row(const std::string& sale, const sale::LotView& lot, const std::string& title = {});
 /// With what everybody may know of its terms.
 SaleRow lot_row(const std::string& sale, const sale::LotEntry& lot, WallTime now);
+/// The name or URL of the picture that the lot shows first; empty if it has none.
+std::string first_picture(const sale::LotEntry& lot);
 
 /// A falling price as it is by now.
 sale::LotView view_at(const sale::LotEntry& lot, WallTime now);

@@ -129,9 +129,9 @@ void show_of_sale(Context& context, const std::string& typed, bool ended, const 
   const auto& terms = story.lot.terms;
   std::string text = describe_lot(opened.id(), view_at(story.lot, now));
   if (ended && !has_ended(story.lot.view.state)) fail_with(Exit::not_found, "no result yet for " + text);
-  Row all = lot_row(opened.id(), story.lot, now).fields(terms, office::kShown).row;
+  Row all =
+      lot_row(opened.id(), story.lot, now).fields(terms, office::kShown).text("picture", first_picture(story.lot)).row;
   all["photos"] = photo_rows(story.lot.photos);
-  if (terms.picture.empty() && !story.lot.photos.empty()) all["picture"] = story.lot.photos.front().name;
   if (!ended) {
     if (opened.view.paused != WallTime{}) text += "; the sale is paused";
     constexpr const char* kOrder =

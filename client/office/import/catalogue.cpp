@@ -317,7 +317,25 @@ class CatalogueReader {
     return read;
   }
 
-  /// A cell has one URL, or file names with semicolons, vertical bars or line breaks between them.
+  bool has_photo_named(const sale::LotTerms& lot, const std::string& name) const {
+    const auto known = present_.find(sale::lot_key(lot.number));
+    return known != present_.end() && std::ranges::count(known->second->photos, name, &Photo::name) > 0;
+  }
+
+  /// Whether the cell names photographs that the lot has, and nothing new. A client that cannot scale pictures must
+  /// not store them a second time.
+  bool has_all_pictures(const sale::LotTerms& lot, const std::string& cell) const {
+    bool has_photo = false;
+    for (const std::string& path : split_at(cell, ";|")) {
+      const std::string name = tidied(path.substr(path.find_last_of("/\\") + 1), ' ');
+      if (name == lot.picture) continue;
+      if (!has_photo_named(lot, name)) return false;
+      has_photo = true;
+    }
+    return has_photo;
+  }
+
+  /// A cell has one URL, or file names with semicolons, vertical bars, line breaks or commas between them.
   Result<void> read_photos(const Line& line, const ImportColumn& column, CatalogueLine& out) {
     const std::string text = tidied(line.cells[column.index].text, '\n');
     if (text == "-" && &column != out_.column_for("picture")) return {};
@@ -326,8 +344,10 @@ class CatalogueReader {
       reading_.warnings.push_back("a lot can have only one picture URL, so " + column.label() + " is skipped");
       return {};
     }
-    const auto known = present_.find(sale::lot_key(out.lot.number));
-    for (std::string path : file_.find_photo(text) ? std::vector{text} : split_at(text, ";|\n")) {
+    // A comma can be part of a name, so it separates names only if nothing else does.
+    const bool is_one = file_.find_photo(text) || text == out.lot.picture || has_photo_named(out.lot, text);
+    const char* const separators = text.find_first_of(";|\n") == std::string::npos ? "," : ";|\n";
+    for (std::string path : is_one ? std::vector{text} : split_at(text, separators)) {
       std::ranges::replace(path = tidied(path, ' '), '\\', '/');
       if (path.empty()) continue;
       auto found = file_.find_photo(path);
@@ -336,7 +356,7 @@ class CatalogueReader {
         out.photos.push_back(path);
       else if (name == out.lot.picture)
         out.sets_picture = true;
-      else if (known != present_.end() && std::ranges::count(known->second->photos, name, &Photo::name) > 0)
+      else if (has_photo_named(out.lot, name))
         continue;  // The sale has it already.
       else if (column.match == Match::words)
         reading_.warnings.push_back(found.error().message + "; the picture is skipped");
@@ -354,7 +374,9 @@ class CatalogueReader {
       if (!column.field || column.field->key.starts_with("lot") || text_at(line, &column).empty()) continue;
       if (no_buy_now && column.field->key == "buy_now") continue;
       const sale::LotTerms so_far = out.lot;
-      const bool lists_photos = file_.find_photo && column.field->type == FieldType::picture;
+      const bool is_picture = column.field->type == FieldType::picture;
+      const bool lists_photos = is_picture && file_.find_photo;
+      if (is_picture && !lists_photos && has_all_pictures(out.lot, text_at(line, &column))) continue;
       if (auto read = lists_photos ? read_photos(line, column, out) : read_cell(line, column, out.lot); !read)
         add_to_list(out.words, (column.header.empty() ? column.label() : column.header) + ": " + read.error().message,
                     "; ");

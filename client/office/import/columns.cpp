@@ -123,7 +123,9 @@ void recognize_further_picture(ImportColumn& column) {
   std::erase_if(header, [](char c) { return (c >= '0' && c <= '9') || c == '#'; });
   const LotField* picture = find_field("picture");
   if (recognize_column(tidied(header, ' ')).field != picture &&
-      !is_among(bare_word(header), "pictures images photos photographs bilder fotos"))
+      !is_among(
+          bare_word(header),
+          "pictures images photos photographs bilder fotos extraimages additionalimages extraphotos additionalphotos"))
     return;
   column.field = picture;
   column.match = Match::words;

@@ -67,6 +67,9 @@ void ClusterSale::tick() {
     renamed.letterhead = kLaterLetterhead;
     steps_ = {sale::Intervene{{}, sale::Action::end, {}, "it is late"}, sale::IssueInvoices{},
               sale::SetTerms{renamed, 0, "a new owner"}, sale::IssueInvoices{}};
+    // Nothing is uploaded here, so the sale must refuse the photograph.
+    const PhotoFile file{Bytes(files::kHashBytes, 'f'), 1000, 400, 300};
+    steps_.emplace_back(sale::SetPhotos{"1", {{file.hash, "front.jpg", "image/jpeg", file, file, file}}});
   }
 }
 

@@ -74,6 +74,8 @@ void check_money(const sale::SaleBook& book, const PaymentHouse::Journal& journa
 void check_sale_book(const sale::SaleBook& book, const std::vector<AnsweredBid>& answered,
                      const PaymentHouse::Journal& journal) {
   check_answered(book, answered);
+  if (book.galleries().photos() > 0)
+    throw Violation(Invariant::durability, "a lot refers to a file that is not stored");
   for (sale::LotIndex i = 0; i < book.size(); ++i) {
     const sale::Lot& lot = book.lot(i);
     check_buyer(lot);

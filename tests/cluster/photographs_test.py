@@ -1,0 +1,191 @@
+"""Photographs, drafts, the house's profile and watchlists on real processes, with the real vips."""
+
+import json
+import pathlib
+import shlex
+import shutil
+import signal
+import subprocess
+from collections.abc import Callable
+
+from harness import ROOT
+from processes import plain_environment, wait_until
+from sales_test import NOT_FOUND, REJECTED, USAGE, SaleTest
+import upgrade_test
+from upgrade_test import MixedCluster, released
+
+SAMPLE = ROOT / "tools/docs/sample"
+NOT_AUTHORIZED, INTERRUPTED = 7, 130
+
+
+class PhotographTest(SaleTest):
+    def picture(self, name: str, width: int) -> pathlib.Path:
+        """Writes a small picture. Its width tells it from the others."""
+        path = self.directory / name
+        path.parent.mkdir(exist_ok=True)
+        subprocess.run(["vips", "black", path, str(width), "20"], check=True, timeout=60)
+        return path
+
+    def photos(self, lot: str) -> list[tuple[str, int]]:
+        return [(row["name"], row["width"]) for row in self.data(f"lot photos {lot}")]
+
+    def run_with(self, line: str, code: int = 0, text: str = "", program: str = "", **environment: str) -> str:
+        command = self.command(line)
+        done = subprocess.run([program or command[0], *command[1:]], input=text, capture_output=True, text=True, timeout=90, check=False,
+                              cwd=self.directory, env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state"), **environment})
+        self.say(f"$ gavel {line}\n{done.stdout[:1500]}{done.stderr}")
+        self.assertEqual(done.returncode, code)
+        return done.stdout + done.stderr
+
+
+class Photographs(PhotographTest):
+    def test_import(self) -> None:
+        """photographs come from columns and file names, a broken file is named while the rest continue, and an import resumes"""
+        for width, name in enumerate(("front.jpg", "back.png", "12A.jpg", "12A-2.webp", "12a_3.tif", "IMG_7.jpg"), 21):
+            self.picture(f"photos/{name}", width)
+        (self.directory / "photos/13.jpg").write_bytes((SAMPLE / "clock.jpg").read_bytes()[:9000])
+        (self.directory / "lots.csv").write_text("Lot,Title,Start,Picture,Picture 2\n1,Vase,10,front.jpg,back.png\n13,Clock,10,,\n12A,Lamp,10,,\n")
+        self.typed("sale add winter Winter")
+        self.assertIn("with 6 picture files; nothing was imported", self.typed("sale import winter lots.csv --pictures photos --dry-run"))
+        said = self.typed("sale import winter lots.csv --pictures photos", REJECTED)
+        for words in ("imported: 3 new", "photos/13.jpg: the picture is corrupt or incomplete", "skipped 1 file: IMG_7.jpg", "5 added, 0 unchanged, 1 failed"):
+            self.assertIn(words, said)
+        self.assertEqual(self.photos("winter/1"), [("front.jpg", 21), ("back.png", 22)])
+        self.assertEqual(self.photos("winter/12A"), [("12A.jpg", 23), ("12A-2.webp", 24), ("12a_3.tif", 25)])
+
+        self.picture("photos/13.jpg", 30)
+        self.picture("photos/12A-2.webp", 31)
+        self.interrupt_at_second_file("sale photos winter photos", lambda: ("12A-2.webp", 31) in self.photos("winter/12A"))
+        self.assertEqual(self.data("sale photos winter photos"), {"sale": "winter", "added": 1, "unchanged": 3, "failed": 0})
+        self.assertEqual([width for _, width in self.photos("winter/12A")], [23, 31, 25])
+
+        self.assertEqual([row["picture"] for row in self.data("lot list winter")], ["front.jpg", "12A.jpg", "13.jpg"])
+        self.typed("sale export winter catalogue exported.csv")
+        self.assertIn("0 new, 0 changed, 3 unchanged; nothing was imported", self.typed("sale import winter exported.csv"))
+        self.typed("sale export winter catalogue printed.html")
+        self.assertEqual((self.directory / "printed.html").read_text().count("data:image"), 3)
+        self.edit_by_hand()
+        self.kill(self.cluster.node(self.client.wait_for_leader("winter")))
+        self.assertEqual([width for _, width in self.photos("winter/1")], [26, 23])
+
+    def interrupt_at_second_file(self, line: str, first_is_saved: Callable[[], bool]) -> None:
+        """Runs an import whose vips waits for ever on 13.jpg, and presses Ctrl-C."""
+        stalling = self.directory / "bin/vips"
+        stalling.parent.mkdir()
+        stalling.write_text(f'#!/bin/sh\ncase $(readlink original) in */13.jpg) exec sleep 80;; esac\nexec {shlex.quote(str(shutil.which("vips")))} "$@"\n')
+        stalling.chmod(0o755)
+        scratch = self.directory / "scratch"
+        scratch.mkdir()
+        environment = plain_environment()
+        environment.update(PATH=f"{stalling.parent}:{environment['PATH']}", TMPDIR=str(scratch))
+        with subprocess.Popen(self.command(line), cwd=self.directory, env=environment, stderr=subprocess.PIPE, text=True) as running:
+            try:
+                wait_until("the first lot is saved", first_is_saved, 60, 0.2)
+            finally:
+                running.send_signal(signal.SIGINT)
+            self.assertIn("1 added, 2 unchanged so far. Run the command again", running.communicate(timeout=30)[1])
+        self.assertEqual(running.returncode, INTERRUPTED)
+        self.assertEqual(list(scratch.iterdir()), [])
+
+    def edit_by_hand(self) -> None:
+        self.typed("sale start winter --duration 1h")
+        self.assertIn("nothing.jpg: there is no such file", self.typed("lot photos winter/1 nothing.jpg photos/12A.jpg --first 2", REJECTED))
+        self.assertEqual([width for _, width in self.photos("winter/1")], [22, 21, 23])
+        self.assertIn("from 1 to 3", self.typed("lot photos winter/1 --remove 4", USAGE))
+        self.assertIn("--reason", self.typed("lot photos winter/1 --remove 2", USAGE))
+        self.typed("lot photos winter/1 --remove 2 --reason 'another vase'")
+        self.typed("lot correct winter/1 --picture photos/IMG_7.jpg --reason sharper")
+        shown = self.data("lot show winter/1")
+        self.assertEqual((shown["picture"], shown["notes"][0]["reason"]), ("IMG_7.jpg", "another vase"))
+        self.typed("lot picture winter/1 saved.jpg --photo 2")
+        self.assertIn("23x20", subprocess.check_output(["vipsheader", self.directory / "saved.jpg"], text=True))
+        self.typed("lot picture winter/1 saved.jpg --photo 3", NOT_FOUND)
+
+    def test_house(self) -> None:
+        """a draft and its photographs are hidden from bidders and from clients of 1.0.0, and profile, watchlist and shop pictures work"""
+        old = str(released.programs(self.directory / "released", released.FORMAT_2) / "gavel")
+        for name, role in (("office", "house"), ("ann", "seller")):
+            self.run_with(f"account add {name} --role {role}", text="going-twice\n")
+            self.run_with(f"login {name}", text="going-twice\n")
+        self.picture("logo.png", 40)
+        self.picture("vase.jpg", 41)
+        self.typed("cluster settings --accounts required")
+        self.typed("--as office sale add winter Winter --draft --cover vase.jpg --summary 'Clocks and vases' --video https://video.example/1")
+        self.typed("--as office lot add winter/1 --title Vase --start 10 --picture vase.jpg")
+        self.assertIn("https://", self.typed("--as office sale set winter --video http://video.example", USAGE))
+        listed = self.data("--as office sale list")[0]
+        self.assertEqual([listed[key] for key in ("state", "summary", "cover")], ["draft", "Clocks and vases", "vase.jpg"])
+        self.typed("--as office lot picture winter/1 saved.jpg")
+        self.assertIn("Vase", self.run_with("--as office show winter", program=old))
+        for line in ("sale show winter", "lot picture winter/1 saved.jpg", "sale register winter --accept", "sale publish winter",
+                     "sale watchlist --add winter/1", "room show winter"):
+            self.typed(f"--as ann {line}", NOT_FOUND)
+        self.run_with("--as ann show winter", NOT_FOUND, program=old)
+        for program in ("", old):
+            for line in ("sale list --all", "status", "rooms"):
+                self.assertNotIn("winter", self.run_with(f"--as ann {line}", program=program))
+        self.typed("--as ann cluster backup --to backup.gavel")
+        self.assertEqual(self.data("sale show winter --file backup.gavel")["cover"], "vase.jpg")
+        self.assertIn("published", self.typed("--as office sale publish winter"))
+        self.typed("--as ann sale watchlist --add winter/01")
+        self.assertIn("Vase", self.run_with("--as ann show winter", program=old))
+
+        other_device = {"XDG_STATE_HOME": str(self.directory / "phone")}
+        self.run_with("login ann", text="going-twice\n", **other_device)
+        self.assertEqual([(row["sale"], row["lot"]) for row in json.loads(self.run_with("-o json sale watchlist", **other_device))], [("winter", "1")])
+        self.assertEqual(self.data("--as office sale watchlist"), [])
+        self.assertEqual(self.data("--as ann sale watchlist --remove winter/01"), [])
+
+        self.assertIn("invalid colour", self.typed("--as office cluster profile --name Moor --colour green", USAGE))
+        self.typed(f"--as office cluster profile --name Moor --colour 1c3236 --logo logo.png --privacy {SAMPLE / 'privacy.txt'}")
+        profile = self.data("--as ann cluster profile")
+        self.assertEqual([profile[key] for key in ("name", "colour", "logo", "legal")], ["Moor", "#1c3236", "logo.png", None])
+        self.assertEqual(profile["privacy"], (SAMPLE / "privacy.txt").read_text().strip())
+
+        self.typed("--as ann shop add Vase --category Vases --price 25")
+        self.typed("--as ann shop photos 1 vase.jpg logo.png")
+        self.typed("--as office shop photos 1 --remove 1", NOT_AUTHORIZED)
+        self.assertEqual([row["name"] for row in self.data("--as ann shop photos 1 --first 2")], ["logo.png", "vase.jpg"])
+        self.typed("--as ann lot photos winter/1 logo.png", NOT_AUTHORIZED)
+
+
+class ReleasedPictures(PhotographTest, upgrade_test.MixedClusterTest):
+    NODES = 1
+
+    def make_cluster(self) -> MixedCluster:
+        return MixedCluster(self.directory, self.OPTIONS, released.FORMAT_2)
+
+    def test_upgrade(self) -> None:
+        """pictures of 1.0.0 are stored and read as before on a released node, after its upgrade, and without vips"""
+        old = str(self.cluster.released / "gavel")
+        vase, lamp = self.picture("vase.png", 21), self.picture("lamp.png", 22)
+        (self.directory / "lots.csv").write_text("Lot,Title,Start,Picture\n1,Vase,10,vase.png\n")
+
+        def check_stored_as_is(lot: str, original: pathlib.Path) -> None:
+            for program in ("", old):
+                self.run_with(f"lot picture {lot} saved", program=program)
+                self.assertEqual((self.directory / "saved").read_bytes(), original.read_bytes())
+
+        self.typed("sale add winter Winter")
+        self.assertIn("stored as they are", self.typed("sale import winter lots.csv"))
+        check_stored_as_is("winter/1", vase)
+        for line in ("lot photos winter/1 lamp.png", "sale add spring Spring --draft", "sale add spring Spring --summary Soon",
+                     "sale set winter --video https://video.example", "cluster profile --name Moor"):
+            self.assertIn("upgrade", self.typed(line, REJECTED))
+        self.assertEqual([row["sale"] for row in self.data("sale list")], ["winter"])
+
+        self.upgrade(self.cluster.nodes[0])
+        wait_until("all groups are at level 3", lambda: {row["level"] for row in self.client.status()["groups"]} == {3}, 30, 0.2)
+        self.assertIn("0 added, 1 unchanged", self.typed("sale import winter lots.csv"))
+        self.typed("lot photos winter/1 lamp.png")
+        check_stored_as_is("winter/1", vase)
+
+        self.assertIn("libvips-tools", self.run_with("lot photos winter/1 vase.png", REJECTED, PATH="/nonexistent"))
+        self.assertIn("libvips-tools", self.run_with("lot add winter/2 --title Lamp --start 10 --picture lamp.png", PATH="/nonexistent"))
+        check_stored_as_is("winter/2", lamp)
+        self.run_with("lot correct winter/1 --picture lamp.png", program=old)
+        check_stored_as_is("winter/1", lamp)
+
+        self.typed("sale import winter lots.csv")
+        self.assertEqual(self.data("lot show winter/1")["picture"], "lamp.png")
+        self.assertEqual(self.photos("winter/1"), [("lamp.png", 22), ("vase.png", 21)])
