@@ -31,8 +31,9 @@ class PhotographTest(SaleTest):
 
     def run_with(self, line: str, code: int = 0, text: str = "", program: str = "", **environment: str) -> str:
         command = self.command(line)
+        environment.setdefault("XDG_STATE_HOME", str(self.directory / "state"))
         done = subprocess.run([program or command[0], *command[1:]], input=text, capture_output=True, text=True, timeout=90, check=False,
-                              cwd=self.directory, env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state"), **environment})
+                              cwd=self.directory, env={**plain_environment(), **environment})
         self.say(f"$ gavel {line}\n{done.stdout[:1500]}{done.stderr}")
         self.assertEqual(done.returncode, code)
         return done.stdout + done.stderr
@@ -44,11 +45,13 @@ class Photographs(PhotographTest):
         for width, name in enumerate(("front.jpg", "back.png", "12A.jpg", "12A-2.webp", "12a_3.tif", "IMG_7.jpg"), 21):
             self.picture(f"photos/{name}", width)
         (self.directory / "photos/13.jpg").write_bytes((SAMPLE / "clock.jpg").read_bytes()[:9000])
-        (self.directory / "lots.csv").write_text("Lot,Title,Start,Picture,Picture 2\n1,Vase,10,front.jpg,back.png\n13,Clock,10,,\n12A,Lamp,10,,\n")
+        (self.directory / "lots.csv").write_text("Lot,Title,Start,Picture,Picture 2\n1,Vase,10,front.jpg,back.png\n"
+                                                 "13,Clock,10,,\n12A,Lamp,10,,\n")
         self.typed("sale add winter Winter")
         self.assertIn("with 6 picture files; nothing was imported", self.typed("sale import winter lots.csv --pictures photos --dry-run"))
         said = self.typed("sale import winter lots.csv --pictures photos", REJECTED)
-        for words in ("imported: 3 new", "photos/13.jpg: the picture is corrupt or incomplete", "skipped 1 file: IMG_7.jpg", "5 added, 0 unchanged, 1 failed"):
+        for words in ("imported: 3 new", "photos/13.jpg: the picture is corrupt or incomplete", "skipped 1 file: IMG_7.jpg",
+                      "5 added, 0 unchanged, 1 failed"):
             self.assertIn(words, said)
         self.assertEqual(self.photos("winter/1"), [("front.jpg", 21), ("back.png", 22)])
         self.assertEqual(self.photos("winter/12A"), [("12A.jpg", 23), ("12A-2.webp", 24), ("12a_3.tif", 25)])
@@ -72,7 +75,8 @@ class Photographs(PhotographTest):
         """Runs an import whose vips waits for ever on 13.jpg, and presses Ctrl-C."""
         stalling = self.directory / "bin/vips"
         stalling.parent.mkdir()
-        stalling.write_text(f'#!/bin/sh\ncase $(readlink original) in */13.jpg) exec sleep 80;; esac\nexec {shlex.quote(str(shutil.which("vips")))} "$@"\n')
+        stalling.write_text(f'#!/bin/sh\ncase $(readlink original) in */13.jpg) exec sleep 80;; esac\n'
+                            f'exec {shlex.quote(str(shutil.which("vips")))} "$@"\n')
         stalling.chmod(0o755)
         scratch = self.directory / "scratch"
         scratch.mkdir()
@@ -89,7 +93,8 @@ class Photographs(PhotographTest):
 
     def edit_by_hand(self) -> None:
         self.typed("sale start winter --duration 1h")
-        self.assertIn("nothing.jpg: there is no such file", self.typed("lot photos winter/1 nothing.jpg photos/12A.jpg --first 2", REJECTED))
+        said = self.typed("lot photos winter/1 nothing.jpg photos/12A.jpg --first 2", REJECTED)
+        self.assertIn("nothing.jpg: there is no such file", said)
         self.assertEqual([width for _, width in self.photos("winter/1")], [22, 21, 23])
         self.assertIn("from 1 to 3", self.typed("lot photos winter/1 --remove 4", USAGE))
         self.assertIn("--reason", self.typed("lot photos winter/1 --remove 2", USAGE))
@@ -110,7 +115,8 @@ class Photographs(PhotographTest):
         self.picture("logo.png", 40)
         self.picture("vase.jpg", 41)
         self.typed("cluster settings --accounts required")
-        self.typed("--as office sale add winter Winter --draft --cover vase.jpg --summary 'Clocks and vases' --video https://video.example/1")
+        self.typed("--as office sale add winter Winter --draft --cover vase.jpg --summary 'Clocks and vases'")
+        self.assertIn("video.example", self.typed("--as office sale set winter --video https://video.example/1"))
         self.typed("--as office lot add winter/1 --title Vase --start 10 --picture vase.jpg")
         self.assertIn("https://", self.typed("--as office sale set winter --video http://video.example", USAGE))
         listed = self.data("--as office sale list")[0]
@@ -132,7 +138,8 @@ class Photographs(PhotographTest):
 
         other_device = {"XDG_STATE_HOME": str(self.directory / "phone")}
         self.run_with("login ann", text="going-twice\n", **other_device)
-        self.assertEqual([(row["sale"], row["lot"]) for row in json.loads(self.run_with("-o json sale watchlist", **other_device))], [("winter", "1")])
+        watched = json.loads(self.run_with("-o json sale watchlist", **other_device))
+        self.assertEqual([(row["sale"], row["lot"]) for row in watched], [("winter", "1")])
         self.assertEqual(self.data("--as office sale watchlist"), [])
         self.assertEqual(self.data("--as ann sale watchlist --remove winter/01"), [])
 

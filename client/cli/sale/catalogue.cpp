@@ -349,7 +349,7 @@ void put_lot(Context& context, const TypedWords& typed, bool adds) {
     // The option replaces the picture that the lot shows first, which may be a photograph.
     const Photos present = adds ? Photos() : known->lots[0].photos;
     const bool drops_first = !had_picture && !present.empty();
-    if (!photos && drops_first) photos = {lot.number};
+    if (!photos && drops_first) photos = sale::SetPhotos{lot.number};
     if (photos) {
       photos->photos.insert(photos->photos.end(), present.begin() + (drops_first ? 1 : 0), present.end());
       photos->reason = adds ? "" : typed["--reason"];

@@ -79,11 +79,11 @@ std::string text_in_file(const TypedWords& typed, const char* option) {
 void add_profile_command(args::Command& cluster, Context& context) {
   SaleCommand(cluster, context, run_profile, "profile",
               "Show or change the auction house's public profile; the value 'none' clears a field",
-              "cluster profile\ncluster profile --name \"Lindqvist & Moor\" --colour 1f4d3a --logo logo.png\n"
+              "cluster profile\ncluster profile --name \"Moor Auctions\" --colour 1f4d3a --logo logo.png\n"
               "cluster profile --legal legal.txt --privacy privacy.txt")
       .takes("--name TEXT", "Set the name in the header and the title of every page")
       .takes("--tagline TEXT", "Set the line below the name")
-      .takes("--colour RRGGBB", "Set the colour of buttons and links, as six hexadecimal digits")
+      .takes("--colour RRGGBB", "Set the colour of the banner and the footer, as six hexadecimal digits")
       .takes("--logo FILE", "Set the logo from a picture file. A PNG keeps its transparency")
       .takes("--address TEXT", "Set the postal address, which may have several lines")
       .takes("--email ADDRESS", "Set the contact email address")
