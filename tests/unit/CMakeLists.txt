@@ -25,6 +25,8 @@ gavel_add_test(unit_shop LABEL unit SOURCES ${shop_tests} LIBRARIES gavel_shop)
 gavel_add_test(unit_market LABEL unit SOURCES market_backup_test.cpp market_size_test.cpp LIBRARIES gavel_host)
 gavel_add_test(unit_import LABEL unit SOURCES import_test.cpp office_books_test.cpp LIBRARIES gavel_books xlsxwriter zip)
 target_compile_definitions(unit_import PRIVATE GAVEL_CATALOGUES="${CMAKE_CURRENT_SOURCE_DIR}/catalogues")
+gavel_add_test(unit_catalogue LABEL unit SOURCES catalogue_state_test.cpp catalogue_import_test.cpp photo_scaling_test.cpp
+               LIBRARIES gavel_sale_service gavel_directory gavel_shop gavel_books gavel_photo)
 file(GLOB sale_tests CONFIGURE_DEPENDS sale_*.cpp)
 gavel_add_test(unit_sale LABEL unit SOURCES ${sale_tests} LIBRARIES gavel_sale_service gavel_directory gavel_books gavel_print xlsxwriter)
 gavel_add_test(unit_files LABEL unit LIBRARIES gavel_file_store gavel_store gavel_host
