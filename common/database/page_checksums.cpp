@@ -107,10 +107,15 @@ struct PageChecksums::Vfs {
     return (inner(file)->pMethods->*Method)(inner(file), arguments...);
   };
 
-  /// Version 2 has no memory-mapped reads, which would bypass the checks.
+  /// Refuses memory-mapped reads, which would bypass the checks.
+  static int fetch(sqlite3_file* /*file*/, sqlite3_int64 /*offset*/, int /*size*/, void** page) {
+    *page = nullptr;
+    return SQLITE_OK;
+  }
+
   static const sqlite3_io_methods* methods() {
     using Methods = sqlite3_io_methods;
-    static const Methods kMethods = {2,
+    static const Methods kMethods = {3,
                                      kPass<&Methods::xClose>,
                                      read,
                                      write,
@@ -127,8 +132,8 @@ struct PageChecksums::Vfs {
                                      kPass<&Methods::xShmLock>,
                                      kPass<&Methods::xShmBarrier>,
                                      kPass<&Methods::xShmUnmap>,
-                                     nullptr,
-                                     nullptr};
+                                     fetch,
+                                     kPass<&Methods::xUnfetch>};
     return &kMethods;
   }
 
@@ -193,10 +198,15 @@ int PageChecksums::record(sqlite3* connection) {
 }
 
 std::size_t PageChecksums::scrub(sqlite3* connection, std::uint64_t number) {
+  // The file is longer than the table of checksums after another program has run a checkpoint.
+  auto* const database = Vfs::file_of(connection, false);
+  sqlite3_int64 size = 0;
+  if (database == nullptr || database->pMethods->xFileSize(database, &size) != SQLITE_OK) return 0;
   Position position{false, number};
   {
     const std::lock_guard lock(mutex_);
-    if (number >= pages_.size()) position = {true, number - pages_.size()};
+    const auto pages = std::max<std::uint64_t>(pages_.size(), static_cast<std::uint64_t>(size / page_size_));
+    if (number >= pages) position = {true, number - pages};
     if (position.in_wal && position.index >= committed_frames_) return 0;
   }
   auto* const file = Vfs::file_of(connection, position.in_wal);

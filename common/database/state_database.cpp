@@ -460,9 +460,11 @@ void StateDatabase::forget(Slot slot) {
   forget_ = slot;
 }
 
-std::shared_ptr<const order::StateCopy> StateDatabase::copy() {
+std::shared_ptr<const order::StateCopy> StateDatabase::copy() { return place_.slot < held_ ? nullptr : copy_ahead(); }
+
+std::shared_ptr<const order::StateCopy> StateDatabase::copy_ahead() {
   settle();
-  if (!database_ || failed() || place_.slot < held_) return nullptr;  // the file is ahead of the log
+  if (!database_ || failed()) return nullptr;
   const auto to = fs::path(directory_) / (name_ + kCopy + "." + std::to_string(++copies_));
   auto copy = copy_out(path(number_), checksums_, options_.rows_match, to.string(), copier_);
   last_copy_ = copy;

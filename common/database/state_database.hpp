@@ -80,6 +80,7 @@ class StateDatabase final : public order::StateFile {
   bool kept() const override;
   void forget(Slot slot) override;
   std::shared_ptr<const order::StateCopy> copy() override;
+  std::shared_ptr<const order::StateCopy> copy_ahead() override;
   void receive(std::uint64_t offset, BytesView piece) override;
   std::optional<Digest> received() override;
 

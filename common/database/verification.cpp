@@ -36,12 +36,29 @@ Result<Place> verify_answers(SQLite::Database& database) {
   return reached;
 }
 
+/// Decodes every entry of every index, and throws if one is malformed. SQLite's integrity check only searches for the
+/// entries, and its comparisons overlook some corrupt record headers.
+void decode_indexes(SQLite::Database& database) {
+  SQLite::Statement scans(database, R"(
+    SELECT printf('SELECT %s FROM "%w" INDEXED BY "%w" %s',
+                  (SELECT group_concat(printf('max(typeof("%w"))', part.name))
+                   FROM pragma_index_xinfo(schema.name) AS part WHERE part.name IS NOT NULL),
+                  tbl_name, name, iif(instr(sql, ' WHERE '), substr(sql, instr(sql, ' WHERE ')), ''))
+    FROM sqlite_schema AS schema WHERE type = 'index' AND sql IS NOT NULL)");
+  while (scans.executeStep()) {
+    const int result = database.tryExec(scans.getColumn(0).getString());
+    // SQLITE_ERROR means that no query can scan this index, which only an index from another program causes.
+    if (result != SQLITE_ERROR) database.check(result);
+  }
+}
+
 Result<Place> verify_contents(SQLite::Database& database, const RowCheck& rows_match) {
   // Without this, SQLite reads the quoted name of a missing column as a string.
   sqlite3_db_config(database.getHandle(), SQLITE_DBCONFIG_DQS_DML, 0, nullptr);
   database.exec("PRAGMA cell_size_check=ON");
   const auto structure = database.execAndGet("PRAGMA integrity_check(1)").getString();
   if (structure != "ok") return corrupt("it fails SQLite's integrity check: " + printable(structure));
+  decode_indexes(database);
   database.exec("PRAGMA cell_size_check=OFF");
   if (rows_match && !rows_match(database)) return corrupt("its rows do not match their digest");
   return verify_answers(database);

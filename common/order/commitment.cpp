@@ -108,7 +108,8 @@ void Commitment::mark_if_idle() {
   if (!compares_by_time() || core_.log.blank() || core_.diverged || broken(Mistake::idle_uncompared)) return;
   if (std::exchange(idle_at_, core_.commit) != core_.commit) idle_since_ = core_.now.at;
   if (core_.now.at - idle_since_ < core_.options.digest_period) return;
-  if (core_.commit && !core_.applier.marks().contains(core_.commit)) core_.applier.mark(core_.commit);
+  idle_since_ = core_.now.at;
+  if (core_.commit) core_.applier.mark(core_.commit);
 }
 
 bool Commitment::compare(const wire::Ack& ack) {

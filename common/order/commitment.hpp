@@ -19,7 +19,7 @@ class Commitment {
   void compact();
   /// Compares a peer's digest with this replica's. Returns true if that shows this replica to have diverged.
   bool compare(const wire::Ack& ack);
-  /// Records a digest once the group has been idle for Options::digest_period. Idle replicas are at the same index.
+  /// Records a digest after each Options::digest_period without a commit. Idle replicas are at the same index.
   void mark_if_idle();
 
  private:

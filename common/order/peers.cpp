@@ -43,7 +43,13 @@ bool Peers::beat(const wire::Member& from, const wire::Beat& beat, TimePoint now
 bool Peers::ack(Uid from, const wire::Ack& ack) {
   auto& known = peers_[from].ack;
   if (ack.term < known.term) return false;
-  if (ack.term == known.term && ack.durable <= known.durable && ack.applied <= known.applied) return false;
+  if (ack.term == known.term && ack.durable <= known.durable && ack.applied <= known.applied) {
+    if (ack.digest_slot >= known.digest_slot) {  // In an idle group, the digest is all that changes.
+      known.digest_slot = ack.digest_slot;
+      known.digest = ack.digest;
+    }
+    return false;
+  }
   const auto durable = ack.term == known.term ? std::max(ack.durable, known.durable) : ack.durable;
   known = ack;
   known.durable = durable;  // what was durable in a term stays so, though a restarted member says less at first

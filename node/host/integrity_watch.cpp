@@ -21,12 +21,22 @@ std::string blocked_wal_text(const IntegrityCounts::Database& database) {
 
 }  // namespace
 
+IntegrityWatch::IntegrityWatch(const NodeSetup& setup, Replicas& replicas, Counters& counters, NameOf name_of)
+    : setup_(setup),
+      replicas_(replicas),
+      counts_(counters.metrics.integrity),
+      name_of_(std::move(name_of)),
+      rejoining_(setup.log_was_corrupt) {
+  if (rejoining_) ++counts_.log_corruptions;
+}
+
 void IntegrityWatch::run(Now now, NodeEffects& effects) {
   for (const auto& [group, hosted] : replicas_.in_upkeep()) {
     watch_replica(now, hosted, effects);
     watch_database(now, hosted, effects);
   }
   watch_log(now, effects);
+  if (rejoining_) watch_rejoining(now, effects);
   std::erase_if(counts_.databases, [this](const auto& entry) { return replicas_.find(entry.first) == nullptr; });
   std::erase_if(repairs_, [&](const auto& entry) { return now.at - entry.second.at > kRepairReportedFor; });
 }
@@ -65,7 +75,8 @@ void IntegrityWatch::watch_log(Now now, NodeEffects& effects) {
   if (!setup_.log_scrubber) return;
   const auto status = setup_.log_scrubber->status();
   counts_.log_bytes_scrubbed = status.scrubbed_bytes;
-  if (std::exchange(counts_.log_corruptions, status.corruptions) != status.corruptions) {
+  if (std::exchange(scrubber_findings_, status.corruptions) != status.corruptions) {
+    ++counts_.log_corruptions;
     log_corruption_ = status.corruption;
     effects.notes.push_back(
         warning(log_corruption_ + "; rewriting the log from memory", wire::finding::kReplicaCorrupt));
@@ -75,9 +86,16 @@ void IntegrityWatch::watch_log(Now now, NodeEffects& effects) {
   }
 }
 
+void IntegrityWatch::watch_rejoining(Now now, NodeEffects& effects) {
+  const auto* metadata = replicas_.find(kDirectoryGroup);
+  if (metadata == nullptr || !metadata->replica->config().is_member(setup_.self.uid)) return;
+  rejoining_ = false;
+  note_repair(now, {}, "the log was corrupt at startup, so this node has joined again under a new uid", effects);
+}
+
 void IntegrityWatch::note_repair(Now now, GroupId group, const std::string& text, NodeEffects& effects) {
   ++(group ? counts_.replica_repairs : counts_.log_repairs);
-  repairs_[group] = {now.at, text + ". No data was lost. Check this node's disk and memory"};
+  repairs_[group] = {now.at, text + ". Check this node's disk and memory"};
   effects.notes.push_back(warning(repairs_[group].text, wire::finding::kCorruptionRepaired));
 }
 

@@ -17,8 +17,7 @@ class IntegrityWatch {
  public:
   using NameOf = std::function<std::string(GroupId)>;
 
-  IntegrityWatch(const NodeSetup& setup, Replicas& replicas, Counters& counters, NameOf name_of)
-      : setup_(setup), replicas_(replicas), counts_(counters.metrics.integrity), name_of_(std::move(name_of)) {}
+  IntegrityWatch(const NodeSetup& setup, Replicas& replicas, Counters& counters, NameOf name_of);
 
   void run(Now now, NodeEffects& effects);
   void add_alarms(std::vector<wire::Alarm>& alarms) const;
@@ -32,6 +31,7 @@ class IntegrityWatch {
   void watch_replica(Now now, const Hosted& hosted, NodeEffects& effects);
   void watch_database(Now now, const Hosted& hosted, NodeEffects& effects);
   void watch_log(Now now, NodeEffects& effects);
+  void watch_rejoining(Now now, NodeEffects& effects);
   /// Group 0 stands for the node's log.
   void note_repair(Now now, GroupId group, const std::string& text, NodeEffects& effects);
   std::string label_of(GroupId group) const;
@@ -42,7 +42,9 @@ class IntegrityWatch {
   NameOf name_of_;
   std::map<GroupId, Repair> repairs_;  ///< The latest repair of each group, while it is recent.
   std::set<std::uint64_t> rebuilt_;    ///< The replicas, by Hosted::life, whose rebuilt database was reported.
-  std::string log_corruption_;         ///< Empty unless the log is being repaired.
+  bool rejoining_;                     ///< The node has set a corrupt log aside, and is not a member again yet.
+  std::uint64_t scrubber_findings_ = 0;
+  std::string log_corruption_;  ///< Empty unless the log is being repaired.
 };
 
 }  // namespace gavel::host

@@ -103,7 +103,7 @@ class ChangedByHand(ClusterTest):
     NODES = 3
 
     def test_row(self):
-        """a row that somebody changes in one node's database is found by `gavel verify`, which names the node"""
+        """a row that somebody changes in one node's database is found and repaired, and no other node is blamed"""
         visitor = Visitor(self, self.cluster.nodes[0])
         products, customers = open_shop(visitor)
         selma = log_in(visitor, customers, b"selma")
@@ -117,9 +117,15 @@ class ChangedByHand(ClusterTest):
             with sqlite3.connect(database_of(changed, products)) as database:
                 return database.execute("UPDATE items SET price = price - 1").rowcount == 1
         wait_until("the row is there to be changed", has_lamp, 10)
-        code, _, errors = self.client.run("verify", "shop/products")
-        self.say(errors.strip())
-        self.assertEqual(code, 1)
-        self.assertIn(f"{changed.name}: ITS ROWS WERE CHANGED", errors)
-        self.assertNotIn(f"{self.cluster.nodes[2].name}:", errors)
-        self.assertEqual(self.client.run("verify", "shop/customers")[0], 0)
+
+        def repaired():
+            self.client.run("verify", "shop/products")
+            return "corruption_repaired" in changed.log.read_text()
+        wait_until("the node has repaired its database", repaired, 60)
+        self.assertIn("has found corruption", changed.log.read_text())
+        self.assertNotIn("corrupt", self.cluster.nodes[2].log.read_text())
+        with sqlite3.connect(f"file:{database_of(changed, products)}?mode=ro", uri=True) as database:
+            self.assertEqual(database.execute("SELECT price FROM items").fetchall(), [(250,)])
+        for group in ("shop/products", "shop/customers"):
+            code, _, errors = self.client.run("verify", group)
+            self.assertEqual(code, 0, errors)

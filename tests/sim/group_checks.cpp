@@ -10,6 +10,15 @@
 namespace gavel::sim {
 namespace {
 Digest digest_of_entry(const wire::Entry& entry) { return digest_of(wire::encode(entry)); }
+
+void check_silent_while_repairing(SimNode& node, const order::Effects& effects, bool installed) {
+  const auto is_result = [](const order::Answered& answer) { return answer.status == wire::AnswerStatus::ok; };
+  if (node.before.repairing && !installed &&
+      (!effects.events.empty() || std::ranges::any_of(effects.answers, is_result)))
+    throw Violation(Invariant::total_order, show(node.uid) + " serves a state that it knows to be corrupt");
+  node.before.repairing = node.replica->retakes_state();
+  node.before.corrupt = node.ledger->is_corrupt();
+}
 }  // namespace
 
 void GroupChecks::booted(SimNode& node) {
@@ -151,6 +160,9 @@ void GroupChecks::follow_commit(SimNode& node, Slot installed, Found& found) {
   auto& log = node.before.log;
   const auto commit =
       node.observer || node.memory_only ? std::min(node.replica->commit(), log.last()) : node.replica->commit();
+  const bool corrupt = node.before.corrupt || node.ledger->is_corrupt();
+  // A corrupt replica may be sent an older state, and then applies the rest of its log again.
+  if (node.before.repairing && corrupt && installed) node.before.commit = std::min(node.before.commit, installed);
   if (commit < node.before.commit) throw Violation(Invariant::contract, show(node.uid) + " takes a commit back");
   if (commit > log.last())
     throw Violation(Invariant::contract, show(node.uid) + " commits slot " + print(commit) + " beyond its log");
@@ -163,12 +175,12 @@ void GroupChecks::follow_commit(SimNode& node, Slot installed, Found& found) {
     if (slot <= installed) continue;
     const auto commands = executed_at(node, slot);
     total_order.executed(node.uid, slot, commands);
-    follow_mark(node, slot);
+    if (!corrupt) follow_mark(node, slot);
     if (known) continue;
     for (const auto& command : commands)
       if (command.session) exactly_once.executed(command.command, slot, command.reply);
   }
-  if (commit != node.before.commit && commit == node.replica->commit())
+  if (!corrupt && commit != node.before.commit && commit == node.replica->commit())
     total_order.state(node.uid, commit, node.replica->machine().digest());
   node.before.commit = commit;
 }
@@ -187,6 +199,7 @@ Found GroupChecks::stepped(SimNode& node, const order::Effects& effects) {
                                              " and wrote one up to slot " + print(node.before.log.last()));
   found.own_entries = std::exchange(appended_, {});
   follow_commit(node, installed_, found);
+  check_silent_while_repairing(node, effects, installed);
   for (const auto& event : effects.events) total_order.happened(node.uid, event.slot, event.index, event.event.body);
   const auto leads = node.replica->leads() ? node.replica->promised() : wire::Term{};
   if (leads && leads != node.before.led) {

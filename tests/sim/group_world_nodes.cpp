@@ -28,6 +28,7 @@ void GroupWorld::boot(SimNode& node) {
         std::make_unique<FiledLedger>(node.observer ? node.seen : node.file, &node.executions, wild, node.index == 1);
   else
     ledger = std::make_unique<Ledger>(&node.executions, wild);
+  node.ledger = ledger.get();
   node.replica = std::make_unique<order::Replica>(setup, node.observer ? order::Recovered{} : node.disk.read(),
                                                   std::move(ledger), now_at(node));
   checks.booted(node);

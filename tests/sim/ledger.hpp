@@ -28,7 +28,11 @@ class Ledger : public order::StateMachine {
   Bytes query(BytesView question) const override;
   Rope snapshot() const override;
   Result<void> restore(BytesView snapshot) override;
-  Digest digest() const override { return digest_; }
+  Digest digest() const override { return Digest{digest_.value ^ (deadline_ & kFlippedBit)}; }
+
+  /// Flips a bit of the state. It shows in the digest and travels in snapshots, but changes no reply to a command.
+  void corrupt() { deadline_ |= kFlippedBit; }
+  bool is_corrupt() const { return (deadline_ & kFlippedBit) != 0; }
 
  protected:
   /// Whoever watches hears nothing of what was executed at that slot.
@@ -37,6 +41,8 @@ class Ledger : public order::StateMachine {
   }
 
  private:
+  static constexpr std::uint64_t kFlippedBit = std::uint64_t{1} << 62U;
+
   Executions* watch_;
   bool wild_;
   std::uint64_t total_ = 0;

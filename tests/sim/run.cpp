@@ -6,6 +6,7 @@
 
 #include "tests/sim/abandoned.hpp"
 #include "tests/sim/aimed_faults.hpp"
+#include "tests/sim/divergence.hpp"
 #include "tests/sim/fault_injector.hpp"
 #include "tests/sim/group_world.hpp"
 #include "tests/sim/outage.hpp"
@@ -75,6 +76,9 @@ void play(GroupWorld& world, const RunOptions& options, Statistics& statistics) 
   sit_out_outage(world, kMaxNodes, world.living());
   heal(world, options.faults);
   live(world, statistics);
+  if (!draws_divergence(world, options)) return;
+  diverge_and_repair(world, [&world] { come_to_rest(world, kLivenessBound, 100ms); });
+  world.check_end();
 }
 
 void play_abandoned(GroupWorld& world, const Random& alike, Statistics& statistics) {

@@ -21,6 +21,8 @@ struct Remembered {
   Slot commit;
   wire::Term led;  ///< the term it led in, if it led
   wire::Config config;
+  bool repairing = false;  ///< It had stopped serving until it has fetched the state again.
+  bool corrupt = false;
 };
 
 /// What a data directory holds: the group's log, and what the node knows of its own lives.
@@ -44,6 +46,7 @@ struct SimNode {
   std::uint32_t rank = 0;
   Incarnation incarnation;
   std::unique_ptr<order::Replica> replica;
+  Ledger* ledger = nullptr;  ///< The replica's state machine, while the node is up.
 
   // Of a node that asks when it starts again.
   std::uint64_t starts = 0;

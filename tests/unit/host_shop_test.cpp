@@ -156,9 +156,9 @@ TEST_CASE("a count of its rows finds the one that was changed in a replica's dat
     for (int tries = 0; tries < 1000; ++tries) {
       const auto answer = wire::decode_any<rows::Answer>(
           shop.world.node(uid).replica(shop.products)->machine().query(wire::encode_any(question)));
-      const auto& now = std::get<rows::RowsNow>(answer.value());
-      CHECK(now.trouble.empty());
-      if (now.done) return now.kept == now.counted;
+      if (!answer) return false;  // The replica has stopped serving.
+      const auto& now = std::get<rows::RowsNow>(*answer);
+      if (now.done) return now.trouble.empty() && now.kept == now.counted;
       std::this_thread::sleep_for(std::chrono::milliseconds(10));
     }
     throw std::runtime_error("it counts for ever");
@@ -168,6 +168,8 @@ TEST_CASE("a count of its rows finds the one that was changed in a replica's dat
   CHECK(SQLite::Database(file, SQLite::OPEN_READWRITE).exec("UPDATE items SET price = price - 1") == 1);
   CHECK(holds(1));
   CHECK_FALSE(holds(2));
+  shop.world.run(100ms);
+  CHECK(shop.world.node(2).counters().metrics.integrity.replica_corruptions == 1);
 }
 
 TEST_CASE("a cluster goes on from an archive that names databases, without them, and says so") {

@@ -180,12 +180,14 @@ Costs costs_at(std::uint64_t items) {
   Costs costs;
   Catalogue::Machine machine;
   Digest digest;
-  costs.restart = least_of(5, [&] {
+  costs.restart = least_of(2, [&] {
     machine.reset();
     machine = machine_in(here.path());
     REQUIRE(machine->restore(snapshot));
     digest = machine->digest();
   });
+  // A restart verifies every row and index entry.
+  CHECK(costs.restart.processor < 0.05 * static_cast<double>(items));
   // What the node's log begins with when it is cut.
   costs.snapshot = least_of(20, [&] { REQUIRE(*machine->snapshot().joined() == snapshot); });
   costs.digest = least_of(20, [&] { REQUIRE(machine->digest() == digest); });
@@ -219,7 +221,6 @@ Costs costs_at(std::uint64_t items) {
 void check(const Costs& costs) {
   CHECK(costs.snapshot.processor < 5);
   CHECK(costs.begun.processor < 50);
-  CHECK(costs.restart.processor < 50);
   CHECK(costs.digest.processor < 5);
 }
 
@@ -241,19 +242,19 @@ TEST_CASE("things that are loaded are the same rows as things that are registere
   CHECK(loader.digest() == service.digest());
 }
 
-TEST_CASE("10,000 items make no snapshot, restart or digest slow") {
+TEST_CASE("10,000 items make no snapshot or digest slow, and a restart verifies them quickly") {
   const Costs costs = costs_at(10'000);
   check(costs);
   CHECK(costs.search.processor < 10);
 }
 
-TEST_CASE("a million items make no snapshot, restart or digest slow", "[.million]") {
+TEST_CASE("a million items make no snapshot or digest slow, and a restart verifies them quickly", "[.million]") {
   const Costs costs = costs_at(1'000'000);
   check(costs);
   CHECK(costs.search.processor < 10);
 }
 
-TEST_CASE("ten million items make no snapshot, restart or digest slow", "[.ten-million]") {
+TEST_CASE("ten million items make no snapshot or digest slow, and a restart verifies them quickly", "[.ten-million]") {
   check(costs_at(10'000'000));
 }
 

@@ -203,6 +203,7 @@ Result<void> open_durable(DataDirectory& directory, const Settings& settings) {
                 "\nThe node cannot safely continue under its uid. Start it with --if-damaged rejoin: it then moves the "
                 "log aside, joins as a new node and fetches the data from the other nodes.");
   if (auto aside = set_log_aside(directory, damage); !aside) return aside;
+  directory.log_was_corrupt = true;
   if (auto renewed = give_up_uid(directory); !renewed) return renewed;
   return recover_into(directory, false);
 }

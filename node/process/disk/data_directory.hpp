@@ -55,7 +55,8 @@ struct DataDirectory {
   void take_back();
 
   std::string path;
-  bool is_new = false;  ///< nobody was here before this start
+  bool is_new = false;           ///< nobody was here before this start
+  bool log_was_corrupt = false;  ///< This start has set a corrupt log aside.
 };
 
 }  // namespace gavel::node
