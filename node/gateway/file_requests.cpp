@@ -191,8 +191,7 @@ class FileRequests::Decision {
     using Reach = host::Placement::Reach;
     const auto reach = requests_.placement_.reach(now_, group, effects_);
     const auto* hosted = reach == Reach::here ? requests_.replicas_.find(group) : nullptr;
-    if (hosted && !hosted->replica->blank() && hosted->machine().has_state() && hosted->replica->commit() >= at_least)
-      return &hosted->machine();
+    if (hosted && hosted->serves() && hosted->replica->commit() >= at_least) return &hosted->machine();
     if (reach == Reach::elsewhere)
       refuse(Problem::unreachable, "this node has no replica of the group");
     else if (reach == Reach::unknown)

@@ -82,6 +82,7 @@ struct NodeSetup {
   Duration scrub_interval{};  ///< The pause between two passes that verify a database. 0 turns them off.
   /// Null if the log is not scrubbed.
   std::shared_ptr<const store::LogScrubber> log_scrubber;
+  bool log_was_corrupt = false;  ///< This start has set a corrupt log aside.
 
   /// For the machine of a group that this node keeps.
   MachineSetup machine_of(GroupId group) const { return {group, data_directory, scrub_interval}; }

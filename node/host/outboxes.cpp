@@ -10,7 +10,7 @@ namespace gavel::host {
 namespace {
 
 bool delivers_jobs(const Hosted& hosted) {
-  return !hosted.observer && leads_surely(*hosted.replica) && hosted.machine().has_state();
+  return !hosted.observer && leads_surely(*hosted.replica) && hosted.serves();
 }
 
 }  // namespace
@@ -95,7 +95,7 @@ void Outboxes::take_turn(Now now, GroupId group, const Led& led, NodeEffects& ef
   const auto find = [&](ServiceKind service) { return replica_of(service, *leader, *directory); };
   const auto query = [&find](ServiceKind service, BytesView question) {
     const auto* hosted = find(service);
-    return hosted && !hosted->observer && hosted->machine().has_state() ? hosted->machine().query(question) : Bytes();
+    return hosted && !hosted->observer && hosted->serves() ? hosted->machine().query(question) : Bytes();
   };
   outbox::Turn turn{now.at,
                     {leader->replica->level(), leader->replica->time(now), directory->auctions(), query},

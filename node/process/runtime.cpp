@@ -84,6 +84,9 @@ Result<void> Runtime::open_bus(const Whereabouts& place) {
   options.listen = to_text(place.listen);
   options.advertise = place.advertise;
   options.preferred_port = former_port(directory_.card_file(), options.self);
+  // At the same address, the new uid takes over the replicas of the old one instead of being added to them.
+  if (directory_.log_was_corrupt)
+    options.preferred_port = former_port(directory_.card_file(), directory_.retired.back());
   options.most_client_connections = shares.client_connections;
   options.most_mesh_connections = shares.mesh_connections;
   options.most_peers = shares.peers;
@@ -153,6 +156,7 @@ host::NodeSetup Runtime::setup() const {
   const Duration usual_round_trip = settings_.failure_domain.empty() ? Duration{} : host::kRoundTripBetweenDomains;
   out.options = host::allowing_round_trip(out.options, settings_.round_trip.value_or(usual_round_trip));
   out.options.digest_period = 1s;
+  out.log_was_corrupt = directory_.log_was_corrupt;
   out.scrub_interval = settings_.scrub_interval;
   if (out.scrub_interval > Duration{}) out.log_scrubber = directory_.store->start_scrubbing(out.scrub_interval);
   out.log_level = log_level_of(settings_.log_level).value_or(LogLevel::info);

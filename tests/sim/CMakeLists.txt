@@ -1,7 +1,7 @@
 # The simulator is a library, used by the program gavel-sim (tools/sim) and by the tests here. It comes twice: with
 # production code as it is, and with one in which a mistake can be switched on, for proving that the checkers fire.
 add_library(gavel_simulator_parts OBJECT
-  abandoned.cpp aimed_faults.cpp clients.cpp disk.cpp fault_injector.cpp faults.cpp group_checks.cpp group_world.cpp group_world_end.cpp
+  abandoned.cpp aimed_faults.cpp clients.cpp disk.cpp divergence.cpp fault_injector.cpp faults.cpp group_checks.cpp group_world.cpp group_world_end.cpp
   group_world_nodes.cpp group_world_return.cpp group_world_step.cpp ledger.cpp ledger_file.cpp membership_faults.cpp network.cpp partial_partition.cpp plan.cpp run.cpp scenario.cpp
   statistics.cpp cluster/cluster_moments.cpp
   checkers/boundedness.cpp checkers/durability.cpp checkers/election_safety.cpp checkers/exactly_once.cpp

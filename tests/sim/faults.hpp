@@ -47,7 +47,8 @@ namespace gavel::sim {
   X(outage, "a cut of tens of seconds")                                                                 \
   X(domain_loss, "all nodes of a failure domain killed or cut off at once")                             \
   X(replicas, "another number of replicas chosen by the operator")                                      \
-  X(old_copy, "a node put back on an older copy of its disk")
+  X(old_copy, "a node put back on an older copy of its disk")                                           \
+  X(diverged, "a replica whose state is corrupt and differs from the others'")
 
 enum class Fault : std::uint8_t {
 #define X(name, text) name,
