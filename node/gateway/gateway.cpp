@@ -602,13 +602,14 @@ Watches::Push Gateway::pusher(Now now, host::NodeEffects& effects) {
     // This is checked for each event, because a client can watch a group before it exists, and a login can end.
     if (const auto* pushed = std::get_if<wire::Pushed>(&message); pushed && guard_.is_draft(pushed->group)) {
       const auto* client = clients_.find(routing_id);
-      if (!client || guard_.hides_draft(now, *client, pushed->group, effects)) return;
+      if (!client || guard_.hides_draft(now, *client, pushed->group, effects)) return false;
     }
     ++(std::holds_alternative<wire::Pushed>(message) ? counters_.pushes : counters_.push_gaps);
     // First what it asked for, then what came of it.
     gathered_.take_answers(routing_id,
                            [&](BytesView id, const wire::ToClient& answers) { send(id, answers, effects); });
     send(routing_id, message, effects);
+    return true;
   };
 }
 

@@ -68,6 +68,9 @@ class Guard {
   bool knows_rules(TimePoint at);
 
   // Draft sales (guard_drafts.cpp).
+  /// After a restart, a sale can serve before the metadata that says whether it is a draft. It counts as one until
+  /// then.
+  bool is_unlisted_sale(GroupId group) const;
   std::optional<wire::Answer> check_draft(Now now, const Client& client, const wire::Call& call,
                                           host::NodeEffects& effects);
   std::optional<wire::Answer> check_placement_query(Now now, const Client& client, const wire::Call& call,

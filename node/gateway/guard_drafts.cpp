@@ -2,6 +2,7 @@
 // whose metadata is behind can only hide a sale for too long.
 #include "common/base/print.hpp"
 #include "common/wire/family.hpp"
+#include "common/wire/sale/messages.hpp"
 #include "node/gateway/calls.hpp"
 #include "node/gateway/guard.hpp"
 #include "node/host/node_setup.hpp"
@@ -24,7 +25,16 @@ Guard::Staff Guard::is_staff(Now now, const Client& client, host::NodeEffects& e
   return {access::objection_to({access::Least::house, {}}, sender, rules).empty()};
 }
 
+bool Guard::is_unlisted_sale(GroupId group) const {
+  const auto* directory = placement_.directory();
+  if (directory && sale_of(directory->state(), group)) return false;
+  const auto* hosted = replicas_.find(group);
+  return hosted && hosted->serves() && hosted->machine().kind() == static_cast<std::uint16_t>(ServiceKind::sale) &&
+         hosted->replica->level() >= directory::PublishSale::kSince;
+}
+
 bool Guard::is_draft(GroupId group) const {
+  if (is_unlisted_sale(group)) return true;
   const auto* directory = placement_.directory();
   if (!directory || directory->state().drafts.empty()) return false;
   const auto* sale = sale_of(directory->state(), group);
@@ -42,8 +52,12 @@ std::optional<wire::Answer> Guard::check_draft(Now now, const Client& client, co
   if (!is_draft(call.group) || cluster::broken(cluster::Mistake::answers_for_drafts)) return {};
   // These only show that the group orders. A backup and a clean-up of files need them, and may run without a login.
   if (call.kind == wire::CallKind::mark || (call.kind == wire::CallKind::query && call.body.empty())) return {};
+  const bool unlisted = is_unlisted_sale(call.group);
+  // Bids must not wait for the metadata group, and no lot of a draft is open.
+  if (unlisted && (call.kind == wire::CallKind::open || wire::claimed_kind(call.body) == sale::Bid::kKind)) return {};
   const Staff staff = is_staff(now, client, effects);
   if (staff.yes) return {};
+  if (unlisted) return wait(call, "this node has not received the list of sales yet");
   if (!staff.doubt.empty()) return wait(call, staff.doubt);
   return declined(call, wire::AnswerStatus::unknown_group, "group " + print(call.group) + " does not exist");
 }

@@ -147,7 +147,9 @@ bool Watches::pump(const Topic& topic, const Bytes& routing_id, Seen& seen, Slot
   std::size_t pushed = 0;
   for (const auto* event = history.next(topic.name, seen.place); event; event = history.next(topic.name, seen.place)) {
     if (pushed++ == kAtOnce) return false;
-    push(routing_id, wire::Pushed{topic.group, event->place.slot, event->place.index, event->body, topic.name});
+    // The next event, or the client's next Watch, tries a withheld event again.
+    if (!push(routing_id, wire::Pushed{topic.group, event->place.slot, event->place.index, event->body, topic.name}))
+      return true;
     seen.place = event->place;
   }
   seen.caught_up = true;

@@ -30,7 +30,8 @@ class Watches {
     Bytes name;
     auto operator<=>(const Topic&) const = default;
   };
-  using Push = std::function<void(const Bytes& routing_id, const wire::ToClient& message)>;
+  /// Returns false if the client may not have the event now. The watch then stays before that event.
+  using Push = std::function<bool(const Bytes& routing_id, const wire::ToClient& message)>;
 
   /// Replaces the client's earlier watch of the topic. False: it watches too many.
   bool watch(BytesView routing_id, const Topic& topic, host::EventPlace after, std::size_t most = kMostOfOne);

@@ -233,9 +233,10 @@ struct Heard {
     return [this](const Bytes& routing_id, const wire::ToClient& message) {
       if (const auto* gap = std::get_if<wire::PushedGap>(&message)) gaps.push_back(*gap);
       const auto* event = std::get_if<wire::Pushed>(&message);
-      if (event == nullptr) return;
+      if (event == nullptr) return true;
       pushed.push_back(*event);
       by_client.emplace_back(routing_id, event->body);
+      return true;
     };
   }
   static std::function<const host::EventHistory*(GroupId)> from(const host::EventHistory& history) {
@@ -341,6 +342,18 @@ TEST_CASE(
   watches.pump({}, {5}, history, heard.push());
   CHECK(heard.gaps.empty());
   CHECK(heard.bodies("ann") == std::vector<Bytes>{"hello", "again"});
+}
+
+TEST_CASE("an event that is withheld from a watcher is pushed later") {
+  host::EventHistory history({});
+  Watches watches;
+  Heard heard;
+  REQUIRE(watches.watch("ann", {{5}, {}}, {}));
+  history.append({{1}, 1}, {"first"});
+  watches.pump({}, {5}, history, [](const Bytes&, const wire::ToClient&) { return false; });
+  history.append({{2}, 1}, {"second"});
+  watches.pump({}, {5}, history, heard.push());
+  CHECK(heard.bodies("ann") == std::vector<Bytes>{"first", "second"});
 }
 
 TEST_CASE("what goes before it could be pushed is a gap, in its own topic alone") {

@@ -247,7 +247,9 @@ void verify_store(Context& context) {
   const std::size_t bad = result["missing"].size() + result["corrupt"].size();
   context.output().record(
       result, text + "intact: " + std::to_string(used.size() - bad) + " of " + plural(used.size(), "file") + " in use");
-  if (bad > 0) fail_with(Exit::rejected, "upload those photographs again, or restore the files from a backup");
+  if (bad > 0)
+    fail_with(Exit::rejected,
+              "restore the files from a backup, or remove those photographs from their lots and add them again");
 }
 
 void clean_store(Context& context, bool dry_run) {

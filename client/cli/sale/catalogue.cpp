@@ -308,7 +308,7 @@ std::optional<sale::SetPhotos> picture_as_photo(Context& context, const TypedWor
   }
   // Release 1.0.0 accepted any small file that begins like a picture.
   const auto bytes = sheet::read_file(file, sale::kMaxPicture);
-  if (!bytes || sale::picture_type(*bytes).empty())
+  if (photo.error().code != ErrorCode::corrupt || !bytes || sale::picture_type(*bytes).empty())
     fail_with(Exit::usage, "--picture: " + harmless(photo.error().message));
   std::cerr << "gavel: " << harmless(photo.error().message) << ". The file is stored as it is\n";
   return std::nullopt;

@@ -8,6 +8,7 @@
 #include "client/web/photos/workers.hpp"
 #include "client/web/reader.hpp"
 #include "client/web/storefront/profile.hpp"
+#include "common/bus/clock.hpp"
 #include "common/wire/shop/products.hpp"
 
 namespace gavel::web {
@@ -17,6 +18,8 @@ constexpr std::size_t kDownloadThreads = 4;
 constexpr std::size_t kMostDownloads = 1'024;
 /// A photograph that was removed from its owner may be served for this long.
 constexpr Duration kOwnershipAge = 1min;
+/// A browser has only six connections, so pictures from a store that hangs would keep its bids waiting.
+constexpr Duration kLongestStall = 3s;
 
 Response photo_not_found() {
   return refusal(404, "not_found", "photograph not found; use the hash of a photograph, and small, medium or large");
@@ -25,7 +28,11 @@ Response photo_not_found() {
 class Downloads {
  public:
   Downloads(Loop& loop, Link& link, cli::Settings settings, std::size_t cache_bytes)
-      : link_(link), settings_(std::move(settings)), cache_(cache_bytes), workers_(loop, kDownloadThreads) {}
+      : link_(link),
+        settings_(std::move(settings)),
+        cache_(cache_bytes),
+        stall_timer_(loop, [this] { check_stall(); }),
+        workers_(loop, kDownloadThreads) {}
 
   void of_sale(const Reader& reader, const Fields& named, const Visit& visit) {
     const auto finder = [](const client::Outcome& outcome, const Bytes& /*hash*/) -> std::optional<Photo> {
@@ -96,9 +103,12 @@ class Downloads {
     if (const SharedBytes cached = cache_.find(hash)) return loaded(cached, {});
     if (waiting_.size() >= kMostDownloads && !waiting_.contains(hash))
       return loaded({}, {cli::ErrorKind::unavailable, "too many files are being read; retry in a moment"});
-    auto& waiting = waiting_[hash];
-    waiting.push_back(std::move(loaded));
-    if (waiting.size() > 1) return;
+    if (waiting_.empty()) progress_at_ = bus::steady_now();
+    if (is_stalled()) return loaded({}, stall_error());
+    stall_timer_.within(kLongestStall);
+    const auto [waiting, is_new] = waiting_.try_emplace(hash);
+    waiting->second.push_back(std::move(loaded));
+    if (!is_new) return;
     const auto download = std::make_shared<Download>();
     workers_.run(
         [this, download, hash, owner, staff] {
@@ -110,15 +120,34 @@ class Downloads {
         },
         [this, download, hash] {
           if (download->content) cache_.add(hash, download->content);
+          if (download->content || download->error.kind != cli::ErrorKind::unavailable)
+            progress_at_ = bus::steady_now();
           const auto all = waiting_.extract(hash);
           for (const Loaded& one : all.mapped()) one(download->content, download->error);
         });
+  }
+
+  static cli::ClusterError stall_error() {
+    return {cli::ErrorKind::unavailable, "the file store does not respond; retry in a moment"};
+  }
+
+  bool is_stalled() const { return bus::steady_now() >= progress_at_ + kLongestStall; }
+
+  /// Fails the waiting requests if no download has finished for a while. The downloads continue, and fill the cache.
+  void check_stall() {
+    if (waiting_.empty()) return;
+    if (!is_stalled()) return stall_timer_.within(progress_at_ + kLongestStall - bus::steady_now());
+    std::vector<Loaded> failed;
+    for (auto& [hash, waiting] : waiting_) std::ranges::move(std::exchange(waiting, {}), std::back_inserter(failed));
+    for (const Loaded& one : failed) one({}, stall_error());
   }
 
   Link& link_;
   const cli::Settings settings_;
   FileCache cache_;
   std::map<Bytes, std::vector<Loaded>> waiting_;
+  TimePoint progress_at_ = kLongAgo;  ///< When the store last responded, or downloads began.
+  Timer stall_timer_;
   Workers workers_;
 };
 
