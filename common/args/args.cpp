@@ -44,7 +44,7 @@ Validator& Validator::description(string_view text) { return shown = text, *this
 
 template <class T>
 Range::Range(T least, T most) : Validator(validator_of(CLI::Range(least, most))) {
-  check = [in_range = check, bounds = short_number(least) + " to " + short_number(most)](string& value) {
+  check = [in_range = check, bounds = short_number(least) + " to " + short_number(most)](const string& value) {
     return in_range(value).empty() ? string() : "'" + value + "' is not a number from " + bounds;
   };
 }
