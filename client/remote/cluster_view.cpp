@@ -4,6 +4,7 @@
 #include <set>
 
 #include "client/remote/auction_ids.hpp"
+#include "client/remote/placement.hpp"
 #include "common/wire/standstill.hpp"
 
 namespace gavel::cli {
@@ -212,6 +213,10 @@ ClusterResult<void> read_directory(Cluster& cluster, std::vector<directory::Node
   const auto sales = cluster.sales_near();
   if (!sales) return fail(sales.error());
   for (const auto& sale : *sales) sight.sales[sale.group] = sale;
+  if (cluster.connection().client().level() < directory::kPlacementSince) return {};
+  auto placement = placement_near(cluster);
+  if (!placement) return fail(placement.error());
+  sight.placement = *std::move(placement);
   return {};
 }
 

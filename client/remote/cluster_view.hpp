@@ -9,6 +9,7 @@
 
 #include "client/remote/group_view.hpp"
 #include "client/remote/node_answers.hpp"
+#include "common/wire/services/placement.hpp"
 
 namespace gavel::cli {
 
@@ -26,6 +27,7 @@ struct Sight {
   std::map<GroupId, directory::Sale> sales = {};
   /// Running nodes that `nodes` does not list, because the cluster has not admitted them.
   std::vector<NodeAnswer> joining = {};
+  directory::Placement placement = {};
 
   /// At least one node answered.
   bool any_answer() const;

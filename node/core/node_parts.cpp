@@ -387,6 +387,7 @@ std::vector<wire::Alarm> Node::Parts::current_alarms(Now now) const {
   for (const GroupId group : group_standstills.groups()) add(finding::kStalled, wire::standstill_alarm(name_of(group)));
   mesh.add_alarms(now.at, out);
   restart_check.add_alarms(now.at, out);
+  integrity_watch.add_alarms(out);
   if (setup.more_alarms) setup.more_alarms(out);
   outboxes.add_alarms(out);
   add(finding::kClockOffset, clock.trouble());

@@ -26,7 +26,7 @@ CutOff why_cut_off(Now now, const NodeSetup& setup, const Replicas& replicas, co
   const bool restored = wire::went_on_from_backup({}, hosted->replica->last());
   if (auto words = restored ? std::string() : mesh.kept_out(now.at); !words.empty()) return {std::move(words), true};
   const auto* directory = service_in<DirectoryService>(hosted->replica->machine());
-  return {no_quorum_message(kMetadataGroupLabel, voters.size(), down, directory, mesh)};
+  return {no_quorum_message(now.at, kMetadataGroupLabel, voters.size(), down, directory, mesh)};
 }
 
 std::string why_not_joined(Now now, const NodeSetup& setup, const Replicas& replicas, const Mesh& mesh) {
@@ -38,9 +38,10 @@ std::string why_not_joined(Now now, const NodeSetup& setup, const Replicas& repl
   for (const auto& [uid, peer] : mesh.peers())
     if (peer.member && is_heard(now, mesh, uid)) heard += (heard.empty() ? "" : ", ") + peer.name;
   if (heard.empty()) return joining;
-  return joining + ": it can reach " + heard +
-         ", but they have no leader to admit it. It has no data, so it cannot restore their quorum; run `gavel health` "
-         "for the next step";
+  return joining + ": it receives messages from " + heard +
+         ", but no leader has admitted it. Either the cluster has no quorum, or it cannot reach this node; to find "
+         "out, "
+         "run `gavel health` against one of its members";
 }
 
 }  // namespace gavel::host

@@ -35,13 +35,21 @@ std::string enumerate_names(const std::vector<std::string>& names, const std::st
 
 }  // namespace
 
-std::string no_quorum_message(const std::string& group, std::size_t voters, const std::vector<Uid>& down,
+std::string no_quorum_message(TimePoint now, const std::string& group, std::size_t voters, const std::vector<Uid>& down,
                               const DirectoryService* directory, const Mesh& mesh) {
   const std::size_t up = voters - down.size();
   const std::size_t needed = voters / 2 + 1 - up;
-  const std::string text = group + " has no quorum: " + std::to_string(up) + " of " + std::to_string(voters) +
-                           (up == 1 ? " replicas is up; start " : " replicas are up; start ");
+  const std::string state = group + " has no quorum: " + std::to_string(up) + " of " + std::to_string(voters) +
+                            (up == 1 ? " replicas is up; " : " replicas are up; ");
   const auto names = known_names(down, directory, mesh);
+  // A node that has lost its data runs under a new uid. Telling the operator to start it would not help.
+  std::vector<std::string> empty;
+  for (const auto* peer : mesh.joining(now))
+    if (names.size() < down.size() || std::ranges::binary_search(names, peer->name)) empty.push_back(peer->name);
+  std::ranges::sort(empty);
+  if (!empty.empty())
+    return state + enumerate_names(empty, "and") + " started without data and cannot vote; run `gavel health`";
+  const std::string text = state + "start ";
   if (names.size() < down.size()) return text + "at least " + std::to_string(needed) + " of the nodes that are down";
   if (needed == 1) return text + enumerate_names(names, "or");
   return text + (needed < names.size() ? std::to_string(needed) + " of " : "") + enumerate_names(names, "and");
@@ -96,7 +104,7 @@ std::string Unavailability::no_quorum_among(Now now, GroupId group, const std::v
   std::vector<Uid> down;
   std::ranges::copy_if(voters, std::back_inserter(down), [&](Uid uid) { return is_down(now, uid); });
   if (down.empty() || 2 * down.size() < voters.size()) return {};
-  const auto words = no_quorum_message(label_of(group), voters.size(), down, placement_.directory(), mesh_);
+  const auto words = no_quorum_message(now.at, label_of(group), voters.size(), down, placement_.directory(), mesh_);
   if (std::ranges::find(down, setup_.self.uid) != down.end())
     return words + " (the disk of " + setup_.name + " has failed: free space or repair it first)";
   return std::ranges::all_of(down, [this](Uid uid) { return has_exited(uid); }) ? words

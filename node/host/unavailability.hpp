@@ -36,7 +36,7 @@ class Unavailability {
 };
 
 /// "sale winter has no quorum: 2 of 4 replicas are up; start n3 or n4". `down` is at least half of the voters.
-std::string no_quorum_message(const std::string& group, std::size_t voters, const std::vector<Uid>& down,
+std::string no_quorum_message(TimePoint now, const std::string& group, std::size_t voters, const std::vector<Uid>& down,
                               const DirectoryService* directory, const Mesh& mesh);
 inline constexpr const char* kMetadataGroupLabel = "the cluster's metadata group";
 

@@ -10,6 +10,7 @@
 #include "common/base/print.hpp"
 #include "common/base/version.hpp"
 #include "common/bus/interfaces.hpp"
+#include "common/wire/finding_codes.hpp"
 #include "common/wire/key_messages.hpp"
 #include "common/wire/limits.hpp"
 #include "node/core/services.hpp"
@@ -215,6 +216,7 @@ host::NodeSetup Runtime::setup() const {
   out.more_alarms = [this](std::vector<wire::Alarm>& alarms) {
     lookout_.add_alarms(alarms);
     if (disk_watch_) disk_watch_->add_alarms(alarms);
+    if (!files_.problem().empty()) alarms.push_back({wire::finding::kFileStoreUnreadable, files_.problem()});
     if (node_) payments_.add_alarms(alarms, *node_);
   };
   return out;
@@ -277,7 +279,8 @@ void Runtime::look_around() {
   if (disk_watch_ && !storage_failed_) look_at_disk(now);
   if (const auto* known = node_->directory())
     if (const auto news = files_.watch(now.at, known->state().file_store))
-      files_.problem().empty() ? log_.info(*news) : log_.warn(*news);
+      files_.problem().empty() ? log_.info(*news)
+                               : log_.warn(wire::with_code(*news, wire::finding::kFileStoreUnreadable));
   if (lookout_.is_alone(now.at))
     if (auto objection = proofs_.ask_seeds(seeds_.gateways(bus_->endpoints().client)); !objection.why.empty())
       lookout_.on_objection(now.at, objection.node, std::move(objection.why));

@@ -40,12 +40,13 @@ class PaymentFailures(sales_test.SaleTest):
 
     def refund_alarms(self) -> list[str]:
         _, output, _ = self.client.run("health", "-o", "table")
-        return [line for line in output.splitlines() if "refund of payment" in line]
+        return [line for line in output.splitlines() if "[refund_failed]" in line]
 
-    def wait_for_alarm(self, key: str) -> None:
+    def wait_for_alarm(self, key: str, subject: str) -> None:
         alarms = wait_until("health reports the refund", self.refund_alarms, 60, interval=0.5)
         self.say(alarms[0])
-        self.assertIn(f"refund of payment {key} failed: the merchant's balance is too low", alarms[0])
+        self.assertIn(f"payment for {subject}: the payment service reports \"the merchant's balance is too low", alarms[0])
+        self.assertIn(f"the key {key}.", alarms[0])
         self.assertEqual(self.payment.journal(), {key: "approved"})
 
     def test_failing_refund(self) -> None:
@@ -61,11 +62,11 @@ class PaymentFailures(sales_test.SaleTest):
         self.payment.kill()
         self.typed("sale paid winter-0001 --by cash")  # This cancels the charge, whose answer was lost.
         self.restart_payment("--outage", "refunds")
-        self.wait_for_alarm(key)
+        self.wait_for_alarm(key, "invoice winter-0001")
         leader = self.leader("winter")
         self.kill(leader)
         self.restart(leader)
-        self.wait_for_alarm(key)
+        self.wait_for_alarm(key, "invoice winter-0001")
         self.assertEqual(self.data("sale invoices winter")[0]["state"], "being paid")
 
         self.clear_faults()
@@ -121,7 +122,7 @@ class PaymentFailures(sales_test.SaleTest):
         paying = subprocess.Popen(self.command(f"buyer pay {auction} --as ada"), env=self.environment(), stdin=subprocess.DEVNULL)
         self.addCleanup(paying.wait)
         self.addCleanup(paying.kill)
-        self.wait_for_alarm(f"auction:{auction}#1")
+        self.wait_for_alarm(f"auction:{auction}#1", "shop purchase 1")
         self.clear_faults()
         self.assertEqual(paying.wait(90), 0)
         self.assertEqual(self.refund_alarms(), [])

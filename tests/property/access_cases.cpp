@@ -93,9 +93,10 @@ TEST_CASE("the seller is the seller under another spelling, and under an alias")
 TEST_CASE("only the operators' key operates a cluster with a key") {
   GuardedHouse house;
   auto boss = house.visit(1, 'a', house.account("boss", AccountRole::house));
-  for (const auto& message : std::vector<wire::FromClient>{
-           wire::SetLogLevel{1, "trace"}, wire::SetFaults{}, wire::ClientsQuery{}, wire::BackupQuery{},
-           wire::TransferLead{}, wire::RestorePiece{1, {}, false, 0, 0, {}, std::make_shared<const Bytes>()}}) {
+  for (const auto& message :
+       std::vector<wire::FromClient>{wire::SetLogLevel{1, "trace"}, wire::SetFaults{}, wire::ClientsQuery{},
+                                     wire::BackupQuery{}, wire::SyncTime{}, wire::TransferLead{},
+                                     wire::RestorePiece{1, {}, false, 0, 0, {}, std::make_shared<const Bytes>()}}) {
     house.send(boss, message);
     CHECK_THAT(forbidden(house.world.next<wire::Answer>(boss.routing_id).value()), Contains("operators' key"));
   }

@@ -46,13 +46,13 @@ TEST_CASE("terminal: a group that has whom it wants has nothing to say") {
 TEST_CASE("terminal: healing is told step by step") {
   const auto auction = served_by({{1}, {3}, {4}, {5}});
   const auto begun = word({{1}, {2}, {3}, {4}});
-  CHECK(healing(auction, &begun, kNodes) == Lines{"n5 replaces n2: about to be added"});
+  CHECK(healing(auction, &begun, kNodes) == Lines{"moving a replica from n2 to n5: waiting for the leader to add it"});
   const auto learning = word({{1}, {2}, {3}, {4}}, {{5}});
-  CHECK(healing(auction, &learning, kNodes) == Lines{"n5 replaces n2: catching up, 63 %"});
+  CHECK(healing(auction, &learning, kNodes) == Lines{"moving a replica from n2 to n5: copying the data, 63 %"});
   const auto promoted = word({{1}, {2}, {3}, {4}, {5}});
-  CHECK(healing(auction, &promoted, kNodes) == Lines{"n2 is leaving the group"});
+  CHECK(healing(auction, &promoted, kNodes) == Lines{"removing the replica on n2"});
   const auto growing = word({{1}, {3}, {4}}, {{5}});
-  CHECK(healing(auction, &growing, kNodes) == Lines{"n5 joins: catching up, 63 %"});
+  CHECK(healing(auction, &growing, kNodes) == Lines{"adding a replica on n5: copying the data, 63 %"});
 }
 
 TEST_CASE("terminal: a seat that nobody can take is named, and so is a group without a leader") {

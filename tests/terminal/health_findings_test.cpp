@@ -23,6 +23,7 @@ struct SmallCluster {
       NodeAnswer one;
       one.node.uid = {i};
       one.node.name = "n" + std::to_string(i);
+      one.node.endpoints.client = "tcp://10.0.0." + std::to_string(i) + ":7400";
       one.node.slots = 4;
       one.node.used = i == 1 ? 0 : 1;
       one.report.emplace();
@@ -77,6 +78,19 @@ struct SmallCluster {
     std::vector<std::string> all;
     for (const auto& finding : findings()) all.push_back(finding.kind);
     return all;
+  }
+  std::vector<std::string> codes() const {
+    std::vector<std::string> all;
+    for (const auto& finding : findings()) all.push_back(finding.code);
+    return all;
+  }
+  void set_clock(std::uint64_t uid, Duration offset) {
+    auto& report = *node(uid).report;
+    report.level = 3;
+    report.time = WallTime{1};
+    report.clock_offset = offset;
+    report.coded_alarms.clear();
+    if (offset != Duration{}) report.coded_alarms.push_back({"clock_offset", "this node's system clock is off"});
   }
   std::string summary() const { return summary_of(sight, groups_in(sight), findings()); }
 };
@@ -158,13 +172,14 @@ TEST_CASE("terminal: a group without a quorum names the nodes that would restore
       if (one.kind == "no_majority" && one.group == "lot-7") return one.what;
     return std::string();
   };
+  const std::string otherwise = ". If their data is permanently gone, run: gavel cluster recover lot-7";
   cluster.dies(3);
   cluster.dies(4);
-  CHECK(finding() == "has no quorum: 2 of 4 replicas are up; start n3 or n4");
+  CHECK(finding() == "has no quorum: 2 of 4 replicas are up; start n3 or n4" + otherwise);
   cluster.said(5, kLot).members[0].heard = false;
-  CHECK(finding() == "has no quorum: 1 of 4 replicas is up; start or reconnect 2 of n2, n3, n4");
+  CHECK(finding() == "has no quorum: 1 of 4 replicas is up; start or reconnect 2 of n2, n3, n4" + otherwise);
   cluster.dies(5);
-  CHECK(finding() == "has no quorum: 1 of 4 replicas is up; start 2 of n3, n4, n5");
+  CHECK(finding() == "has no quorum: 1 of 4 replicas is up; start 2 of n3, n4, n5" + otherwise);
 }
 
 TEST_CASE("terminal: a group that is led and answers nobody is broken, whatever its members say of themselves") {
@@ -271,6 +286,81 @@ TEST_CASE("terminal: mixed versions, draining and a group that could be larger a
   cluster.sight.auctions[kLot].members = {{2}, {3}, {5}};
   for (const std::uint64_t uid : {2, 3, 4, 5}) cluster.said(uid, kLot).config.voters = {{2}, {3}, {5}};
   CHECK(cluster.kinds() == Kinds{"smaller"});
+}
+
+TEST_CASE("terminal: health advises remove only when it would succeed") {
+  SmallCluster cluster;
+  const auto lose = [&](std::uint64_t uid) {
+    cluster.dies(uid);
+    cluster.node(uid).node.life = directory::Life::lost;
+  };
+  lose(1);
+  CHECK(cluster.findings().front().what.ends_with("run: gavel cluster remove 1"));
+  lose(3);
+  CHECK(cluster.findings().at(1).what.ends_with("run: gavel cluster remove 3 --shrink"));
+  lose(4);
+  for (const Finding& one : cluster.findings()) {
+    CHECK_THAT(one.what, !Catch::Contains("remove"));
+    CHECK_THAT(one.what, !Catch::Contains("add a node"));
+  }
+}
+
+TEST_CASE("terminal: health never advises starting a node that is running") {
+  SmallCluster cluster;
+  cluster.dies(3);
+  cluster.dies(4);
+  SECTION("the nodes hang") {
+    cluster.node(3).hung = cluster.node(4).hung = true;
+    CHECK(cluster.codes() == Kinds{"no_quorum", "node_hung", "node_hung"});
+  }
+  SECTION("the nodes have lost their data") {
+    for (const std::uint64_t uid : {3, 4}) {
+      NodeAnswer& empty = cluster.sight.joining.emplace_back();
+      empty.node.name = cluster.node(uid).node.name;
+      empty.node.endpoints.client = "tcp://10.0.0.9:7400";
+      empty.report.emplace().former_uids = {Uid{uid}};
+    }
+    CHECK(cluster.codes() == Kinds{"quorum_lost", "node_replaced", "node_replaced"});
+    CHECK(cluster.findings().front().what.ends_with("run: gavel cluster recover lot-7"));
+  }
+  for (const Finding& one : cluster.findings()) CHECK_THAT(one.what, !Catch::Contains(" start "));
+}
+
+TEST_CASE("terminal: a minority of clocks is wrong, but a majority that agrees shows that the cluster's time is") {
+  SmallCluster cluster;
+  for (std::uint64_t uid = 1; uid <= 5; ++uid) cluster.set_clock(uid, uid <= 2 ? 300s : 0s);
+  CHECK(cluster.codes() == Kinds{"clock_offset", "clock_offset"});
+  cluster.set_clock(3, 300s);
+  cluster.set_clock(4, -1h);
+  CHECK(cluster.codes() == Kinds{"clock_offset", "cluster_time_offset"});
+  CHECK(cluster.findings().front().node == "n4");
+  CHECK_THAT(cluster.findings().back().what, Catch::Contains("300 s behind the system clocks of n1, n2, n3"));
+}
+
+TEST_CASE("terminal: an alarm keeps its code in JSON and in the table, and a notice leaves the cluster healthy") {
+  SmallCluster cluster;
+  cluster.node(1).report->coded_alarms = {{"of_a_newer_node", "it was repaired", "lot-7", true}};
+  CHECK(worst_of(cluster.findings()) == Health::healthy);
+  CHECK(findings_section(cluster.findings()).rows.at(0) == Row{{"health", "healthy"},
+                                                               {"finding", "alarm"},
+                                                               {"node", "n1"},
+                                                               {"group", "lot-7"},
+                                                               {"what", "it was repaired"},
+                                                               {"code", "of_a_newer_node"}});
+  CHECK(findings_table(cluster.findings()).rows.at(0)["what"] == "it was repaired [of_a_newer_node]");
+  cluster.node(2).report->alarms = {"an old node sends no code"};
+  CHECK(cluster.codes() == Kinds{"alarm", "of_a_newer_node"});
+}
+
+TEST_CASE("terminal: health reports failure domains and replica counts that cannot be met") {
+  SmallCluster cluster;
+  auto& placement = cluster.sight.placement;
+  placement.replicas = 7;
+  CHECK(cluster.codes() == Kinds{"too_few_replicas"});
+  placement.replicas = 0;
+  placement.domains = {{{2}, "a"}, {{3}, "a"}, {{4}, "b"}, {{5}, "c"}};
+  CHECK(cluster.codes() == Kinds{"no_failure_domain", "domain_risk"});
+  CHECK(cluster.findings().back().group == "lot-7");
 }
 
 TEST_CASE("terminal: when nobody answers that is the only finding") {

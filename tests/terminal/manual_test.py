@@ -86,6 +86,17 @@ class Manual(unittest.TestCase):
         pages = {str(page.relative_to(manual)) for page in manual.rglob("*.md") if page.name != "README.md"}
         self.assertEqual(pages - linked, set())
 
+    def test_the_troubleshooting_page_has_a_section_for_every_code_and_for_no_other(self) -> None:
+        codes = re.findall(r'(?m)^inline constexpr .* = "(.*)";', (ROOT / "common/wire/finding_codes.hpp").read_text())
+        sections = re.findall(r"(?m)^### `(.*)`\n\n[^#]", (ROOT / "tools/docs/how-to/troubleshooting.md").read_text())
+        self.assertIn("no_quorum", codes)
+        self.assertEqual(sorted(codes), sorted(set(sections)))
+
+    def test_alarms_take_their_codes_from_the_list(self) -> None:
+        sources = (path for folder in ("node", "client") for path in (ROOT / folder).rglob("*.[ch]pp"))
+        literal = re.compile(r'(alarms\.push_back\(|wire::Alarm)\s*\{\s*"')
+        self.assertEqual([str(path) for path in sources if literal.search(path.read_text())], [])
+
     def test_each_kind_of_mistake_is_found(self) -> None:
         text = "```\nmake upp && gavel sale ad\n```\n`gavel bid lot-7 5 --as ann --az`, [a](#limits), [b](#limit), [c](NO.md)"
         self.assertEqual(mistakes_in(ROOT / "README.md", text),

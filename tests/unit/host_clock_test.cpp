@@ -33,6 +33,12 @@ std::uint64_t directory_leader(SmallWorld& world) {
   return 0;
 }
 
+bool requests_sync(SmallWorld& world, std::uint64_t uid) {
+  world.client_sends(uid, "ops", wire::Hello{ClientId{77}, "ops"});
+  world.client_sends(uid, "ops", wire::SyncTime{1});
+  return world.next<wire::Operated>("ops").value().done;
+}
+
 }  // namespace
 
 TEST_CASE("one wrong clock moves nobody's time, whoever leads, and its node says that it is off") {
@@ -164,6 +170,55 @@ TEST_CASE("a majority's clocks draw the time: quickly while no auction is open, 
     CHECK(off(world, uid) > (open ? Duration(10ms) : Duration(25s)));
     CHECK(off(world, uid) < (open ? Duration(200ms) : Duration(35s)));
   }
+}
+
+TEST_CASE("an operator corrects the time to a majority's clocks while an auction is open, and it never runs back") {
+  SmallWorld world;
+  found_three(world);
+  start_auction(world, 1, 30min);
+  const Duration error = GENERATE(Duration(20s), Duration(-20s));
+  for (const std::uint64_t uid : {1U, 2U, 3U}) world.at(uid).off = error;
+  world.run(10s);
+  const auto keeper = directory_leader(world);
+  CHECK_FALSE(requests_sync(world, keeper % 3 + 1));
+  CHECK(std::chrono::abs(off(world, keeper)) < 100ms);
+  REQUIRE(requests_sync(world, keeper));
+  for (int second = 0; second < 50; ++second) {
+    const auto before = world.node(keeper).time(world.now().at);
+    world.run(1s);
+    CHECK(world.node(keeper).time(world.now().at) > before);
+  }
+  for (const std::uint64_t uid : {1U, 2U, 3U}) {
+    CHECK(std::chrono::abs(off(world, uid) - error) < 1s);
+    CHECK_FALSE(warns_of_its_clock(world, uid));
+  }
+  // The request does not apply to later changes.
+  for (const std::uint64_t uid : {1U, 2U, 3U}) world.at(uid).off = 1h;
+  world.run(20s);
+  CHECK(std::chrono::abs(off(world, keeper) - error) < 1s);
+}
+
+TEST_CASE("an operator's correction does not follow one wrong clock, even the leader's") {
+  SmallWorld world;
+  found_three(world);
+  const auto keeper = directory_leader(world);
+  world.at(keeper).off = 1h;
+  REQUIRE(requests_sync(world, keeper));
+  world.run(20s);
+  check_all_right(world);
+}
+
+TEST_CASE("an operator's correction closes an auction whose announced end has passed, and no other") {
+  SmallWorld world;
+  found_three(world);
+  const Duration length = GENERATE(Duration(1min), Duration(10min));
+  const auto lot = start_auction(world, 1, length);
+  for (const std::uint64_t uid : {1U, 2U, 3U}) world.at(uid).off = 5min;
+  world.run(10s);  // Leadership of the metadata group settles.
+  REQUIRE(requests_sync(world, directory_leader(world)));
+  world.run(10s);
+  CHECK(off(world, 1) > 4min);
+  CHECK(record_of(world, 1, lot.group).outcome.has_value() == (length < 5min));
 }
 
 TEST_CASE("an auction is open for as long as it was told, whatever its auctioneer's clock says") {

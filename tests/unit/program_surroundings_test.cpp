@@ -82,6 +82,8 @@ TEST_CASE("a node that is alone says where it listened in vain, and which flag h
   const auto alone = isolation({}, network);
   CHECK(says(alone, "UDP 10.0.0.255:7420"));
   CHECK(says(alone, "--join 10.0.0.1:7400"));
+  CHECK(says(alone, "respond to this node at 10.0.0.2:7400"));
+  CHECK(says(alone, "--advertise"));
   host::Company walled;
   walled.known = walled.heard = 1;
   walled.unreached = "n1 at 10.0.0.1:7400";

@@ -6,8 +6,10 @@
 
 #include "client/cli/cluster/health_clocks.hpp"
 #include "client/cli/cluster/health_quorum.hpp"
+#include "client/files/store_findings.hpp"
 #include "client/print/advice.hpp"
 #include "client/print/rows.hpp"
+#include "client/remote/placement.hpp"
 #include "common/base/print.hpp"
 #include "common/wire/doubt.hpp"
 #include "common/wire/finding_codes.hpp"
@@ -21,6 +23,13 @@ namespace finding = wire::finding;
 
 /// Auctions of which members can be had, the directory of which all nodes are, and what its voters serve besides.
 std::size_t members_possible(const Sight& sight, const GroupView& group) {
+  // With failure domains or a chosen number, only the metadata group knows how many replicas are right.
+  const bool labelled = !sight.placement.domains.empty();
+  if (group.has_voters_of_directory() && labelled) return sight.placement.voters.size();
+  if (labelled || sight.placement.replicas_of(group.title) != 0) {
+    if (group.sale != nullptr) return group.sale->members.size();
+    if (group.auction != nullptr) return group.auction->members.size();
+  }
   std::size_t count = 0;
   for (const NodeAnswer& one : sight.nodes) {
     const bool belongs = group.config.is_voter(one.node.uid);
@@ -78,6 +87,8 @@ class Search {
   void look_at_versions();
   void look_at_keys();
   void look_at_clocks();
+  void look_at_domains();
+  void look_at_file_store();
   std::vector<Finding> take();
 
  private:
@@ -97,8 +108,8 @@ class Search {
 
   const Sight& sight_;
   const std::vector<GroupView>& groups_;
-  /// Said once of the node, and not again in each of its groups.
-  std::set<Uid> gone_;
+  /// Any other node is reported once, and not again in each of its groups.
+  std::set<Uid> responding_;
   std::uint64_t most_lag_;
   std::optional<ClockAgreement> clocks_;
   std::vector<Finding> found_;
@@ -125,7 +136,14 @@ std::string Search::advice_for_lost(const directory::NodeRecord& node) const {
       titles.push_back(group.title);
   // Removing a node needs a quorum, and gives none back.
   if (!titles.empty()) return "see the advice for " + joined(titles);
-  return "run: gavel cluster remove " + hex(node.uid.value);
+  const std::string command = "gavel cluster remove " + hex(node.uid.value);
+  // The command refuses to shrink a group unless it is told to.
+  const bool still_assigned = std::ranges::any_of(groups_, [&](const GroupView& group) {
+    const auto* members = group.sale ? &group.sale->members : group.auction ? &group.auction->members : nullptr;
+    return !group.ended && members != nullptr && std::ranges::count(*members, node.uid) > 0;
+  });
+  if (!still_assigned || node.life != directory::Life::lost) return "run: " + command;
+  return "add a node to take over its replicas. To continue with fewer replicas, run: " + command + " --shrink";
 }
 
 void Search::look_at_absent(const NodeAnswer& one, const std::string& name) {
@@ -161,7 +179,7 @@ void Search::look_at(const NodeAnswer& one) {
   const auto& node = one.node;
   const std::string name = node.name.empty() ? node.endpoints.client : node.name;
   const bool up = node.life == directory::Life::up;
-  if (!one.report) gone_.insert(node.uid);
+  if (one.report) responding_.insert(node.uid);
   if (!up || !one.report) look_at_absent(one, name);
   // Without the metadata group there are no records, and `slots` is unknown.
   if (up && !node.version.empty() && node.slots == 0 && !has_alarm(one, finding::kDataDirectoryMissing))
@@ -199,7 +217,7 @@ void Search::look_at_clocks() {
 }
 
 void Search::look_at_member(const GroupView& group, const MemberView& member) {
-  if (gone_.contains(member.uid)) return;
+  if (!responding_.contains(member.uid)) return;
   if (!member.suspicion.empty())
     add(Health::degraded, "suspect", finding::kHeartbeatsMissing, member.name, group.title,
         "responds to clients, but its group receives no heartbeats from it" + what_helps(sight_, member));
@@ -243,6 +261,31 @@ void Search::look_at(const GroupView& group) {
         "has " + counted(group.config.voters.size(), "replica") + ", but the cluster has capacity for " +
             std::to_string(possible) + "; if no replica is added soon, read the log of its leader, " +
             leader_of(group));
+  const std::size_t chosen = group.sale || group.auction ? sight_.placement.replicas_of(group.title) : 0;
+  if (group.leader && group.healing.empty() && possible < chosen)
+    add(Health::degraded, "smaller", finding::kTooFewReplicas, "", group.title,
+        "has " + std::to_string(possible) + " of the " + std::to_string(chosen) +
+            " replicas that were chosen; add nodes, evenly across any failure domains, or choose a lower number");
+}
+
+void Search::look_at_domains() {
+  std::vector<directory::NodeRecord> records;
+  for (const NodeAnswer& one : sight_.nodes) records.push_back(one.node);
+  for (const std::string& name : unlabelled_nodes(sight_.placement, records))
+    add(Health::degraded, "alarm", finding::kNoFailureDomain, name, "",
+        "has no failure domain, so Gavel assumes that it fails independently; restart it with --failure-domain NAME");
+  for (const GroupView& group : groups_) {
+    if (group.ended || !group.has_majority()) continue;
+    if (const auto risk = domain_risk(sight_.placement, records, group.config.voters))
+      add(Health::degraded, "alarm", finding::kDomainRisk, "", group.title, risk->what + ": " + risk->why);
+  }
+}
+
+void Search::look_at_file_store() {
+  if (const auto what = store_unreadable(sight_.nodes))
+    add(Health::degraded, "alarm", finding::kFileStoreUnreadable, "", "", *what);
+  if (const auto what = store_on_one_machine(sight_.nodes))
+    add(Health::degraded, "alarm", finding::kFileStoreLocal, "", "", *what);
 }
 
 void Search::look_at_count(std::size_t expected) {
@@ -357,6 +400,8 @@ std::vector<Finding> findings_in(const Sight& sight, const std::vector<GroupView
   search.look_at_versions();
   search.look_at_keys();
   search.look_at_clocks();
+  search.look_at_domains();
+  search.look_at_file_store();
   return search.take();
 }
 

@@ -122,9 +122,11 @@ QuorumDiagnosis diagnose_quorum(const Sight& sight, const GroupView& group) {
   std::string what = "has no quorum: " + std::to_string(group.heard) + " of " + std::to_string(voters) +
                      (voters == 1 ? " replica" : " replicas") + (group.heard == 1 ? " is up; " : " are up; ");
   if (absent.names.size() < needed)
-    return {wire::finding::kQuorumLost,
-            what + joined(absent.lost) + (absent.lost.size() == 1 ? " has lost its" : " have lost their") +
-                " data and cannot vote. To continue from the best surviving replica, run: " + recover_command(group)};
+    return {wire::finding::kQuorumLost, what + joined(absent.lost) +
+                                            (absent.lost.size() == 1 ? " has lost its" : " have lost their") +
+                                            " data and cannot vote (a node keeps a corrupt log as log.damaged-N). To "
+                                            "continue from the best surviving replica, run: " +
+                                            recover_command(group)};
   what += advice_to_start(absent, needed);
   if (absent.running == absent.names.size()) return {wire::finding::kNoQuorum, what};
   if (const auto empty = empty_nodes(sight, absent); !empty.empty())

@@ -71,8 +71,9 @@ void sync_time(Context& context) {
   if (needed) {
     const bool forwards = reading.clocks.offset > Duration{};
     std::cerr << "gavel: " << harmless(reading.clocks.describe()) << '\n';
-    confirm(context, forwards ? "move it forward now? Every open lot then closes that much sooner."
-                              : "run it at half speed until it is right? That takes twice as long as the offset.");
+    confirm(context,
+            forwards ? "Lots whose announced closing time has passed will close immediately.\nmove the time forward?"
+                     : "This takes twice as long as the offset.\nrun the time at half speed until it is right?");
     correct_time(context, reading);
   }
   const auto offset = std::chrono::duration_cast<std::chrono::milliseconds>(reading.clocks.offset).count();
@@ -92,8 +93,9 @@ void add_sync_time_command(args::Command& cluster, Context& context) {
                              "  gavel cluster sync-time --yes\n\n"
                              "While an auction is open, the cluster follows a change of most system clocks\n"
                              "by only 3.6 seconds an hour. Run this command after you have corrected them.\n"
-                             "A time that is behind jumps forward. A time that is ahead runs at half speed\n"
-                             "until it is right, and the command waits for that.");
+                             "A time that is behind jumps forward, and lots whose announced closing time has\n"
+                             "passed close immediately. A time that is ahead runs at half speed until it is\n"
+                             "right, and the command waits for that.");
   command->callback(context.deferred([&context] { sync_time(context); }));
 }
 

@@ -1,0 +1,250 @@
+"""Each test causes a fault, checks the code that `gavel health` reports, and follows its advice to a healthy cluster."""
+
+import functools
+import json
+import os
+import pathlib
+import re
+import shutil
+import socket
+from typing import Any
+
+from harness import ClusterTest
+from faults import heal, inject
+from local_cluster import LocalCluster, Node
+from processes import wait_until
+
+Finding = dict[str, Any]
+PATIENCE = 60
+FAKETIME = "/usr/$LIB/faketime/libfaketime.so.1"
+
+
+class AdviceTest(ClusterTest):
+    LANE = "idle"
+    NODES = 3
+    RECORDS = False
+    OPTIONS = ("--hold-down", "60000", "--replace-after", "1")
+
+    def setUp(self) -> None:
+        self.addresses: dict[str, str] = {}
+        super().setUp()
+        self.addresses = {node.name: node.address() for node in self.cluster.nodes}
+        # A node without its data returns at its address, as it does on a real machine.
+        setattr(self.cluster, "listen_address", lambda node: self.addresses.get(node.name, "127.0.0.1"))
+
+    def findings(self, *through: Node) -> list[Finding]:
+        client = self.cluster.client(list(through) or [node for node in self.cluster.live() if node.address()])
+        return json.loads(client.run("-o", "json", "--timeout", "1", "health", timeout=PATIENCE)[1])["findings"]
+
+    def wait_for(self, code: str, *through: Node, **keys: str) -> Finding:
+        """Waits for a finding with this code that gives advice. `keys` are further values that it must have."""
+        def found() -> Finding | None:
+            findings = self.findings(*through)
+            setattr(found, "problem", json.dumps(findings, indent=1))
+            return next((one for one in findings if one["code"] == code and keys.items() <= one.items()), None)
+        finding = wait_until(f"health reports {code}", found, PATIENCE, interval=0.3)
+        self.say(f"{finding['node'] or finding['group'] or 'cluster'}: {finding['what']} [{code}]")
+        return finding
+
+    def follow(self, finding: Finding, **placeholders: object) -> None:
+        """Runs the last command that the finding names."""
+        words = [placeholders.get(word, word) for word in finding["what"].rpartition(": gavel ")[2].split()]
+        prompts = words[1] in ("recover", "remove", "sync-time")
+        code, output, errors = self.client.run(*words, *(["--yes"] if prompts else []), timeout=PATIENCE)
+        self.say(f"$ gavel {' '.join(map(str, words))}\n{output}{errors}")
+        self.assertEqual(code, 0)
+
+    def assert_healthy(self) -> None:
+        code, output, _ = self.client.run("health", "--wait", f"{PATIENCE}s", "--expect", len(self.cluster.live()), timeout=2 * PATIENCE)
+        self.assertEqual(code, 0, output)
+
+    def logs(self, node: Node, pattern: str) -> bool:
+        return re.search(pattern, node.log.read_text()) is not None
+
+    def bidders_of(self, auction: str) -> list[str]:
+        return [row["bidder"] for row in self.client.ask("history", auction)]
+
+
+class Disks(AdviceTest):
+    NODES = 5
+
+    def test_stalled_disks(self) -> None:
+        """health names a disk that hangs while idle or while it writes the log, and is content when the disks respond"""
+        idle, busy = self.cluster.node(2), self.cluster.node(3)
+        pipe = self.directory / "pipe"
+        os.mkfifo(pipe)
+        pipe = pipe.rename(idle.data / "probe")  # Opening a pipe that has no reader blocks, as a frozen file system does.
+        inject(busy, sync_delay=9000)
+        self.client.add_item("a lamp")
+        wait_until("the idle node notices without any request", lambda: "[disk_stalled]" in idle.log.read_text(), PATIENCE, interval=0.2)
+        self.assertIn(str(idle.data), self.wait_for("disk_stalled", node=idle.name)["what"])
+        self.wait_for("disk_stalled", node=busy.name)
+        heal(self.cluster)
+        reader = os.open(pipe, os.O_RDONLY | os.O_NONBLOCK)
+        self.addCleanup(os.close, reader)
+        pipe.unlink()
+        self.assert_healthy()
+
+
+class Nodes(AdviceTest):
+    def test_deleted_data_directory(self) -> None:
+        """a leader whose data directory is deleted stops leading, and health's advice replaces it without losing a bid"""
+        auction = self.auction()
+        self.client.ask("bid", auction, "11.00", "--as", "ann")
+        leader = self.leader(auction)
+        others = [node for node in self.cluster.nodes if node is not leader]
+        shutil.rmtree(leader.data, ignore_errors=True)
+        self.assertIn("restart the node", self.wait_for("data_directory_missing", node=leader.name)["what"])
+        self.assertRegex(self.client.run("health")[1], rf"(?m)^degraded +{leader.name} .*\[data_directory_missing\]$")
+        self.client.wait_for_leader(auction, PATIENCE, other_than=[leader.name])
+        self.cluster.client(others).ask("bid", auction, "12.00", "--as", "ben")
+        self.assertTrue(leader.process.end(PATIENCE))
+        self.restart(leader)
+        self.follow(self.wait_for("node_replaced", finding="node"))
+        self.assert_healthy()
+        self.assertEqual(self.bidders_of(auction), ["ann", "ben"])
+
+    def test_paused_drained_and_lost(self) -> None:
+        """health tells a paused node from a stopped one, and its commands for a drained and a lost node succeed"""
+        self.auction()
+        node, first = self.cluster.node(3), self.cluster.node(1)
+        self.pause(node)
+        self.assertNotIn("start the node", self.wait_for("node_hung", first, node=node.name)["what"])
+        self.resume(node)
+        self.assert_healthy()
+        self.client.ask("cluster", "drain", node.name, "--no-wait")
+        self.follow(self.wait_for("draining"))
+        self.kill(node)
+        self.wait_for("no_spare_node")
+        self.follow(self.wait_for("node_down", node=node.name))
+        self.assert_healthy()
+
+
+class LostData(AdviceTest):
+    def test_two_corrupt_logs(self) -> None:
+        """with two of three logs corrupt, health advises cluster recover through a survivor and an empty node, which restores every bid"""
+        auction = self.auction()
+        self.client.ask("bid", auction, "11.00", "--as", "annabelle")
+        self.client.ask("bid", auction, "12.00", "--as", "ben")
+        self.client.settled_replicas(auction, {"n1", "n2", "n3"})
+        self.kill(*self.cluster.nodes)
+        for node in self.cluster.nodes[1:]:
+            for segment in (node.data / "log").glob("segment-*"):
+                segment.write_bytes(segment.read_bytes().replace(b"annabelle", b"annabelme"))
+        self.restart(*self.cluster.nodes)
+        for node in self.cluster.nodes[:2]:
+            finding = self.wait_for("quorum_lost", node, group="directory", finding="no_majority")
+            self.assertIn("n2, n3 have lost their data", finding["what"])
+        self.assertNotRegex(" ".join(one["what"] for one in self.findings()), "[Ss]tart |remove")
+        survivor = self.cluster.client(self.cluster.nodes[:1])
+        wait_until("a client is told the same", lambda: "n2 and n3 started without data" in survivor.run("cluster", "nodes")[2], PATIENCE)
+        self.follow(finding)
+        self.assert_healthy()
+        self.assertEqual(self.bidders_of(auction), ["annabelle", "ben"])
+
+    def test_no_replica_survives(self) -> None:
+        """health advises a restore when no replica of an auction survives, and that brings it back"""
+        for name in ("n1", "n2"):
+            self.client.ask("cluster", "drain", name, "--no-wait")
+        auction = self.auction()
+        self.client.ask("bid", auction, "11.00", "--as", "ann")
+        backup = self.directory / "backup.gavel"
+        self.client.ask("cluster", "backup", "--to", backup)
+        only = self.cluster.node(3)
+        self.kill(only)
+        self.assertIn("start n3", self.wait_for("no_quorum", group=auction, finding="no_majority")["what"])
+        shutil.rmtree(only.data)
+        self.restart(only)
+        for name in ("n1", "n2"):
+            self.client.ask("cluster", "undrain", name)
+        self.follow(self.wait_for("replicas_lost", group=auction, finding="no_majority"), FILE=backup, NODE="n1")
+        self.follow(self.wait_for("node_replaced"))
+        self.assert_healthy()
+        self.assertEqual(self.bidders_of(auction), ["ann"])
+
+
+class Survivor(AdviceTest):
+    NODES = 1
+
+    def test_unsure_bids_of_a_sale(self) -> None:
+        """the data of a killed node counts the bids of a sale that it does not know to be committed"""
+        lots = self.directory / "lots.csv"
+        lots.write_text("lot,title,start\n1,A lamp,10\n2,A vase,10\n")
+        self.client.ask("sale", "add", "winter", "Winter sale")
+        self.client.ask("sale", "import", "winter", lots)
+        self.client.ask("sale", "start", "winter", "--duration", "1h")
+        self.client.ask("sale", "register", "winter", "--accept", "--as", "ann")
+        slots = [self.client.ask("bid", f"winter/{lot}", "10", "--as", "ann")["slot"] for lot in (1, 2)]
+        client, (node,) = self.client, self.cluster.nodes
+        self.kill(node)
+        row = next(row for row in client.ask("cluster", "verify", "--data-dir", node.data) if row["group"] == "winter")
+        self.say(f"bids at {slots}: {row}")
+        self.assertEqual(row["unsure"], sum(slot > row["committed"] for slot in slots))
+
+
+class Clocks(AdviceTest):
+    def make_cluster(self) -> LocalCluster:
+        self.clock = self.directory / "clock"
+        self.set_clocks(-300)
+        environment = ["env", f"LD_PRELOAD={FAKETIME}", f"FAKETIME_TIMESTAMP_FILE={self.clock}", "FAKETIME_NO_CACHE=1",
+                       "FAKETIME_DONT_FAKE_MONOTONIC=1"]
+        return LocalCluster(self.directory, tied=True, options=self.OPTIONS, prefix=lambda node: environment)
+
+    def set_clocks(self, seconds: int) -> None:
+        part = pathlib.Path(f"{self.clock}.part")
+        part.write_text(f"{seconds:+}\n", encoding="ascii")
+        part.replace(self.clock)
+
+    def test_all_clocks_corrected(self) -> None:
+        """when all clocks are corrected during an auction, health blames the cluster's time, and sync-time corrects it"""
+        auction = self.client.start_auction(self.client.add_item("a lamp"), 3600)["id"]
+        end = self.client.ask("show", auction)["end"]
+        self.assertEqual(self.client.ask("cluster", "sync-time")["corrected"], False)
+        self.set_clocks(0)
+        finding = self.wait_for("cluster_time_offset")
+        self.assertRegex(finding["what"], r"is (299|300|301) s behind the system clocks of n1, n2, n3")
+        self.assertEqual([one["code"] for one in self.findings() if "clock" in one["what"]], ["cluster_time_offset"])
+        self.follow(finding)
+        self.assert_healthy()
+        self.client.ask("bid", auction, "11.00", "--as", "ann")
+        self.assertEqual(self.client.ask("show", auction)["end"], end)
+
+
+class Addresses(AdviceTest):
+    NODES = 1
+
+    def closed_ports(self) -> str:
+        """Reserves three consecutive ports that refuse connections, and returns the address of the first."""
+        for _ in range(100):
+            sockets = [self.enterContext(socket.socket()) for _ in range(3)]
+            try:
+                sockets[0].bind(("127.0.0.1", 0))
+                port = sockets[0].getsockname()[1]
+                for offset in (1, 2):
+                    sockets[offset].bind(("127.0.0.1", port + offset))
+                return f"127.0.0.1:{port}"
+            except (OSError, OverflowError):
+                continue
+        self.fail("found no three consecutive free ports")
+
+    def test_unreachable_addresses(self) -> None:
+        """health and the logs name --advertise when nodes announce addresses that cannot be reached"""
+        first, wrong = self.cluster.node(1), self.closed_ports()
+        joiner = self.cluster.add_node(["--no-beacon", "--join", first.address(), "--advertise", wrong])
+        twin = self.cluster.add_node(["--no-beacon", "--join", first.address(), "--advertise", first.address()])
+        for advice in (rf"node n2, .*{wrong}.*restart it with --advertise", "node n3, because both nodes advertise .* with --advertise"):
+            wait_until(f"n1 logs '{advice}'", functools.partial(self.logs, first, advice), PATIENCE, interval=0.2)
+        self.wait_for("address_unreachable", first, finding="alarm")
+        self.kill(first, joiner, twin)
+
+        # Clients reach this node, but not at the address that it announces.
+        reached = self.cluster.client([first])
+        self.cluster.launch(first, ["--advertise", self.closed_ports()])
+        self.cluster.wait_serving([first])
+        pattern = re.compile(r"restart it with (--advertise [\d.:]+),.*\[address_unreachable\]")
+        option = wait_until("health reports the address", lambda: pattern.search(reached.run("health")[1]), PATIENCE)[1]
+        self.kill(first)
+        first.options += option.split()
+        joiner.options = twin.options = joiner.options[:3]
+        self.restart(first, joiner, twin)
+        self.assert_healthy()
