@@ -9,6 +9,7 @@
 
 #include "common/base/print.hpp"
 #include "common/wire/describe.hpp"
+#include "common/wire/finding_codes.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/core/integrity_metrics.hpp"
 #include "node/core/services.hpp"
@@ -294,7 +295,7 @@ std::string metrics(const Node& node, Now now, const Surroundings& around) {
   out.gauge("gavel_alarms", "Alarms that gavel status shows.");
   out.sample(static_cast<std::uint64_t>(overview.alarms.size()));
   out.gauge("gavel_alarm", "Alarms of this node, by code.");
-  std::map<std::string, std::uint64_t> alarms;
+  std::map<std::string, std::uint64_t> alarms{{wire::finding::kDiskFailed, 0}, {wire::finding::kDiskStalled, 0}};
   for (const auto& alarm : overview.coded_alarms)
     if (!alarm.notice) ++alarms[alarm.code];
   for (const auto& [code, count] : alarms) out.sample(count, {{"code", code}});

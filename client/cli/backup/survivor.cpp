@@ -136,10 +136,15 @@ std::string Survivor::auction_called(const std::string& typed) const {
 }
 
 std::size_t Survivor::unsure_bids(const UnpackedGroup& group) const {
-  if (!group.auction) return 0;
-  const auto& bids = group.auction->bids;
-  return static_cast<std::size_t>(
-      std::count_if(bids.begin(), bids.end(), [&](const auto& bid) { return bid.slot > committed.at(group.group); }));
+  const auto unsure_among = [&](const auto& bids) {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(bids, [&](const auto& bid) { return bid.slot > committed.at(group.group); }));
+  };
+  if (group.auction) return unsure_among(group.auction->bids);
+  std::size_t unsure = 0;
+  for (sale::LotIndex lot = 0; group.sale && lot < group.sale->book().size(); ++lot)
+    unsure += unsure_among(group.sale->book().lot(lot).offers());
+  return unsure;
 }
 
 Section section_of(const Survivor& survivor) {
@@ -150,7 +155,7 @@ Section section_of(const Survivor& survivor) {
     if (const auto file = one.database ? database_in(survivor.directory, one.group) : std::string(); !file.empty())
       all["what"] = "a database, which sqlite3 reads: " + file;
     all["committed"] = survivor.committed.at(one.group).value;
-    all["unsure"] = one.auction ? Row(survivor.unsure_bids(one)) : Row();
+    all["unsure"] = one.auction || one.sale ? Row(survivor.unsure_bids(one)) : Row();
     section.rows.push_back(std::move(all));
   }
   return section;
