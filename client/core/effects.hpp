@@ -112,6 +112,8 @@ struct Resync {
   /// The cluster was restored from a backup: what came after that was made is gone, in this group too. What stands in
   /// the state with a slot that was seen before has stayed; the rest is new, and so are all events from here on.
   bool restored = false;
+  /// Set with `restored` if only this group went back, because it was recovered from one replica.
+  bool recovered = false;
 };
 enum class NoteKind : std::uint8_t {
   connecting,

@@ -88,6 +88,7 @@ void ChatRoom::watch(Slot slot, const Bytes& topic) {
       place_.group, slot, client::kWholeSlot, topic,
       {[this](const client::Event& event) { on_event(event); },
        [this](const client::Resync& resync) {
+         recovered_ = resync.recovered;
          (resync.restored ? restored_ : resync.slot == wire::kNoMoreEvents ? group_gone_ : missed_) = true;
        }});
 }
@@ -139,8 +140,10 @@ ClusterResult<void> ChatRoom::go_on_restored() {
     return fail(ErrorKind::not_found, "the room " + place_.room + " is closed: its auction has ended and was archived");
   if (now->group != place_.group) outbox_.move_to(*now);
   place_ = *std::move(now);
-  hooks_.tell({{{"event", "restored"}, {"room", place_.room}},
-               harmless(place_.room) + " was restored from a backup; messages sent after the backup are lost"});
+  hooks_.tell(
+      {{{"event", "restored"}, {"room", place_.room}},
+       harmless(place_.room) + (recovered_ ? " was recovered after it lost its quorum; its last messages may be lost"
+                                           : " was restored from a backup; messages sent after the backup are lost")});
   group_gone_ = restored_ = missed_ = false;
   former_ = seen_;
   last_told_ = last_own_ = 0;

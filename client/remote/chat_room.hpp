@@ -88,9 +88,10 @@ class ChatRoom {
   std::uint64_t last_own_ = 0;
   bool missed_ = false;
   bool group_gone_ = false;
-  bool restored_ = false;  ///< the cluster: what is pushed waits until it is told so
-  Slot seen_;              ///< lines up to there have been told, or were said before one came
-  Slot former_;            ///< of those before a restoration
+  bool restored_ = false;   ///< the cluster: what is pushed waits until it is told so
+  bool recovered_ = false;  ///< Set with restored_ if the group was recovered from a replica.
+  Slot seen_;               ///< lines up to there have been told, or were said before one came
+  Slot former_;             ///< of those before a restoration
   TimePoint look_again_ = kLongAgo;
 
   TimePoint stay_at_ = kNever;

@@ -61,6 +61,7 @@ void Follower::watch(Followed& followed, Slot slot) {
                                                   const auto at = followed_.find(group);
                                                   if (at == followed_.end()) return;
                                                   auto& missed = at->second;
+                                                  missed.recovered = resync.recovered;
                                                   (resync.restored                      ? missed.restored
                                                    : resync.slot == wire::kNoMoreEvents ? missed.given_up
                                                                                         : missed.missed) = true;
@@ -117,7 +118,9 @@ void Follower::watch_directory(Slot slot, std::uint32_t index) {
          likes_opened_ = true;
          if (resync.restored && tells_directory_)
            tell_({{{"event", "restored"}},
-                  "the cluster was restored from a backup; changes made after the backup are lost"});
+                  resync.recovered
+                      ? "the metadata group was recovered after it lost its quorum; its last changes may be lost"
+                      : "the cluster was restored from a backup; changes made after the backup are lost"});
        }});
 }
 
@@ -180,7 +183,8 @@ ClusterResult<void> Follower::go_on_restored(GroupId from) {
       bids.begin());
   const auto lost = former.last_bid - std::min(former.last_bid, kept);
   tell_({{{"event", "restored"}, {"auction", now->id}, {"bids", kept}, {"lost", lost}},
-         harmless(now->id) + " was restored from a backup with " + plural(kept, "bid") + "; " +
+         harmless(now->id) + (former.recovered ? " was recovered with " : " was restored from a backup with ") +
+             plural(kept, "bid") + "; " +
              (lost == 0 ? "this client saw no later bids"
                         : plural(lost, "later bid") + (lost == 1 ? " is lost" : " are lost"))});
   auto entry = followed_.extract(from);

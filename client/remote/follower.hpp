@@ -51,8 +51,9 @@ class Follower {
     Slot seen;  ///< every bid up to there is counted in last_bid
     bool closed = false;
     bool missed = false;
-    bool given_up = false;  ///< its group: the auction goes on in another one
-    bool restored = false;  ///< with the cluster; what is pushed waits until it is told so
+    bool given_up = false;   ///< its group: the auction goes on in another one
+    bool restored = false;   ///< with the cluster; what is pushed waits until it is told so
+    bool recovered = false;  ///< It was recovered from a replica, and not restored from a backup.
     std::optional<std::uint64_t> watch;
     bool with_room_and_likes = true;
     std::unique_ptr<RoomAndLikes> room_and_likes;

@@ -6,6 +6,7 @@
 #include "common/wire/log_levels.hpp"
 #include "node/directory/directory_service.hpp"
 #include "node/host/node_setup.hpp"
+#include "node/services/records.hpp"
 
 namespace gavel::gateway {
 namespace {
@@ -24,6 +25,17 @@ std::string with_names(const DirectoryService* directory, std::string text) {
     if (const auto at = text.find(as_told); at != std::string::npos) text.replace(at, as_told.size(), node.name);
   }
   return text;
+}
+
+/// An older client calls a snapshot corrupt if it contains a field that was added since. A state that uses no newer
+/// feature has no such field, so release 1.0.0 can still back it up.
+bool is_readable_at(Level level, const host::Hosted& hosted, const host::Catalogue& services) {
+  if (level >= hosted.replica->level()) return true;
+  if (level == kFirstLevel) return false;
+  const auto& machine = hosted.machine();
+  if (machine.keeps_file()) return true;  // The client only passes the database on.
+  const RecordLevelScope scope(level);
+  return services.blank(machine.kind(), {})->restore(*machine.snapshot().joined()).has_value();
 }
 
 }  // namespace
@@ -63,7 +75,16 @@ wire::Operated Operations::on(Now /*now*/, BytesView /*asker*/, const wire::SetF
 }
 
 wire::BackupPiece Operations::backup(Now now, BytesView asker, Level level, const wire::BackupQuery& query) {
-  return backup_export_.piece(now, asker, query, level);
+  const auto* hosted = query.offset == 0 ? replicas_.find(query.group) : nullptr;
+  if (!hosted || !hosted->serves() || is_readable_at(level, *hosted, setup_.services))
+    return backup_export_.piece(now, asker, query);
+  wire::BackupPiece refusal;
+  refusal.id = query.id;
+  refusal.group = query.group;
+  refusal.bytes = share({});
+  refusal.message =
+      "this gavel program is too old to back up this cluster; upgrade it to the version that the nodes run";
+  return refusal;
 }
 
 wire::Operated Operations::on(Now now, BytesView /*asker*/, const wire::RecoverGroup& request,

@@ -10,14 +10,14 @@
 
 namespace gavel::host {
 
-wire::BackupPiece BackupExport::piece(Now now, BytesView client, const wire::BackupQuery& query, Level level) {
+wire::BackupPiece BackupExport::piece(Now now, BytesView client, const wire::BackupQuery& query) {
   run(now);
   wire::BackupPiece piece;
   piece.id = query.id;
   piece.group = query.group;
   piece.offset = query.offset;
   piece.bytes = share({});
-  if (query.offset == 0) piece.message = begin(now, client, query, level);
+  if (query.offset == 0) piece.message = begin(now, client, query);
   if (!piece.message.empty()) return piece;
   const auto at = exports_.find(Bytes(client));
   const bool known = at != exports_.end() && at->second.group == query.group;
@@ -55,16 +55,12 @@ void BackupExport::read_copy(const Export& from, wire::BackupPiece& piece) {
     piece.message = "cannot read the requested part of the database of group " + print(from.group);
 }
 
-std::string BackupExport::begin(Now now, BytesView client, const wire::BackupQuery& query, Level level) {
+std::string BackupExport::begin(Now now, BytesView client, const wire::BackupQuery& query) {
   const GroupId group = query.group;
   const auto* hosted = replicas_.find(group);
   if (!hosted) return "this node has no replica of group " + print(group);
   const auto& replica = *hosted->replica;
-  if (replica.blank() || replica.retakes_state() || !hosted->machine().has_state())
-    return "this node has no usable state of group " + print(group) + " yet";
-  // Release 0.1.0 would call the snapshot corrupt, because it cannot read the fields that were added since.
-  if (level == kFirstLevel && replica.level() > kFirstLevel)
-    return "this gavel program is too old to back up this cluster; upgrade it to the version that the nodes run";
+  if (!hosted->serves()) return "this node has no usable state of group " + print(group) + " yet";
   exports_.erase(Bytes(client));
   if (exports_.size() >= kMost)
     return "this node is busy with " + std::to_string(kMost) + " other backups; try again later";

@@ -17,8 +17,7 @@ class BackupExport {
 
   /// The piece that is asked for, or a message that says why there is none: the group does not live here, its state has
   /// not arrived, this client took too long, or too many others ask. `client` names its connection.
-  /// `level` is its feature level.
-  wire::BackupPiece piece(Now now, BytesView client, const wire::BackupQuery& query, Level level = kLevel);
+  wire::BackupPiece piece(Now now, BytesView client, const wire::BackupQuery& query);
   /// Forgets exports that nobody has asked about for a while.
   void run(Now now);
 
@@ -39,7 +38,7 @@ class BackupExport {
   static constexpr std::size_t kPieceBytes = 1U << 20U;
 
   /// Empty, or why there is no export.
-  std::string begin(Now now, BytesView client, const wire::BackupQuery& query, Level level);
+  std::string begin(Now now, BytesView client, const wire::BackupQuery& query);
   /// A piece of the copy; without bytes while that is being made.
   static void read_copy(const Export& from, wire::BackupPiece& piece);
 

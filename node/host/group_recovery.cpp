@@ -9,9 +9,9 @@
 #include "common/base/print.hpp"
 #include "common/hosting/records.hpp"
 #include "common/order/applier.hpp"
-#include "common/order/recovery.hpp"
 #include "common/wire/archive.hpp"
 #include "common/wire/codec.hpp"
+#include "common/wire/recovery.hpp"
 #include "node/directory/directory_service.hpp"
 #include "node/host/node_setup.hpp"
 #include "node/services/mistakes.hpp"
@@ -60,7 +60,7 @@ Rope marked_as_recovered(const NodeSetup& setup, GroupId group, const wire::Snap
 }  // namespace
 
 bool is_fenced(const order::Replica& replica) {
-  return !replica.blank() && order::recovered_since(replica.last_term(), replica.promised());
+  return !replica.blank() && wire::recovered_since(replica.last_term(), replica.promised());
 }
 
 // ---- the survivor -----------------------------------------------------------------------------------------------
@@ -68,7 +68,7 @@ bool is_fenced(const order::Replica& replica) {
 wire::Operated GroupRecovery::begin(Now now, const wire::RecoverGroup& request, NodeEffects& effects) {
   auto* hosted = replicas_.find(request.group);
   const bool finished = hosted && hosted->replica->last_term().uid == setup_.self.uid &&
-                        order::recovered_since(request.last_term, hosted->replica->last_term());
+                        wire::recovered_since(request.last_term, hosted->replica->last_term());
   if (finished || waiting_.contains(request.group)) return {request.id, true, {}};
   if (auto why = objection(now, request); !why.empty()) return {request.id, false, std::move(why)};
 
@@ -86,7 +86,7 @@ std::string GroupRecovery::objection(Now now, const wire::RecoverGroup& request)
   if (!hosted || hosted->replica->blank()) return "this node has no replica of the group";
   const auto& replica = *hosted->replica;
   if (replicas_.storage_failed()) return "this node's disk has failed; repair the disk and restart the node";
-  if (replica.retakes_state() || !hosted->machine().has_state()) return "this node's replica is corrupt";
+  if (!hosted->serves()) return "this node's replica is corrupt";
   if (replica.leader(now.at)) return "the group has a leader again, so it needs no recovery";
   if (replica.last_term() != request.last_term || replica.last() != request.last)
     return "this node's log has changed since the plan was made; run the command again";
@@ -120,8 +120,8 @@ void GroupRecovery::finish(Now now, GroupId group, NodeEffects& effects) {
   auto snapshot = replica.snapshot();
   const Slot last = snapshot.slot;
   snapshot.state = marked_as_recovered(setup_, group, snapshot, now.wall);
-  snapshot.slot = order::slot_of_recovery(last, now.wall - snapshot.stamp);
-  snapshot.term = {order::round_of_recovery(replica.promised(), now.wall), self};
+  snapshot.slot = wire::slot_of_recovery(last, now.wall - snapshot.stamp);
+  snapshot.term = {wire::round_of_recovery(replica.promised(), now.wall), self};
   snapshot.config = {{self}, {}};
   effects.notes.push_back({group,
                            {},
@@ -135,6 +135,8 @@ void GroupRecovery::finish(Now now, GroupId group, NodeEffects& effects) {
   recovered.promised = snapshot.term;
   recovered.snapshot = std::move(snapshot);
   replicas_.restart_from({now.at, served, now.sure}, group, std::move(recovered), {}, effects);
+  auto& restarted = *replicas_.find(group);
+  restarted.history.restart(restarted.replica->base());  // Watchers learn of the gap, and read the state again.
   restarted_.push_back(group);
 }
 
@@ -142,11 +144,11 @@ void GroupRecovery::finish(Now now, GroupId group, NodeEffects& effects) {
 
 bool GroupRecovery::admits(Now now, GroupId group, Uid from, const wire::OrderMessage& message, NodeEffects& effects) {
   const wire::Term term = highest_term_in(message);
-  if (term.round < order::kRecoveryRounds) return true;
+  if (term.round < wire::kRecoveryRounds) return true;
   if (const auto* beat = std::get_if<wire::Beat>(&message))
     fence(now, group, from, beat->promised, beat->last, effects);
   const auto* hosted = replicas_.find(group);
-  return !hosted || hosted->replica->blank() || !order::recovered_since(hosted->replica->promised(), term);
+  return !hosted || hosted->replica->blank() || !wire::recovered_since(hosted->replica->promised(), term);
 }
 
 void GroupRecovery::on_remembered(Now now, Uid from, const wire::Remembered& answer, NodeEffects& effects) {
@@ -157,8 +159,8 @@ void GroupRecovery::fence(Now now, GroupId group, Uid from, const wire::Term& te
   auto* hosted = replicas_.find(group);
   if (!hosted || hosted->replica->blank() || cluster::broken(cluster::Mistake::fences_nobody)) return;
   auto& replica = *hosted->replica;
-  const bool is_evidence = last.value >= order::kRecoverySlots && term.round < kImplausibleRound;
-  if (!is_evidence || !order::recovered_since(replica.promised(), term)) return;
+  const bool is_evidence = last.value >= wire::kRecoverySlots && term.round < kImplausibleRound;
+  if (!is_evidence || !wire::recovered_since(replica.promised(), term)) return;
   restarted_.push_back(group);
   if (hosted->observer) return replicas_.stop(group, effects);
 
@@ -181,7 +183,7 @@ void GroupRecovery::fence(Now now, GroupId group, Uid from, const wire::Term& te
 
   // The replica keeps its state until the snapshot arrives, in case the survivor fails first. It gets a snapshot only
   // if its log ends before the new history begins, which a history from a competing recovery may not do.
-  if (snapshot.slot.value + order::kRecoverySlots / 2 > last.value) snapshot.slot = Slot{1};
+  if (!wire::recovered_since(snapshot.slot, last)) snapshot.slot = Slot{1};
   snapshot.config = {{from}, {}};
   snapshot.view = {};
   order::Recovered recovered;

@@ -1,7 +1,7 @@
 // Recovers a group that has permanently lost its quorum, from this node's replica and without a restart.
 //
 // The survivor applies its whole log, because any entry may have been acknowledged. It then restarts its replica from
-// that state as the group's only voter, far ahead in terms and log indexes (common/order/recovery.hpp). This needs no
+// that state as the group's only voter, far ahead in terms and log indexes (common/wire/recovery.hpp). This needs no
 // other group, so it works for the metadata group too.
 //
 // Every other replica of the former history is fenced when it first hears of the new one: its node archives it, and

@@ -20,6 +20,22 @@ struct SnapshotHead {
 /// Appends one record: its length in 4 bytes, little end first, then its bytes (less than 4 GiB).
 void append_record(Bytes& out, BytesView record);
 
+/// Until the scope ends, this thread reads snapshots as a program of that feature level would: it refuses fields that
+/// were added later.
+class RecordLevelScope {
+ public:
+  explicit RecordLevelScope(Level level);
+  RecordLevelScope(const RecordLevelScope&) = delete;
+  RecordLevelScope& operator=(const RecordLevelScope&) = delete;
+  ~RecordLevelScope();
+
+  /// kLevel outside any scope.
+  static Level level();
+
+ private:
+  Level outer_;
+};
+
 /// Takes a snapshot apart, one record after the other.
 class RecordReader {
  public:
@@ -31,7 +47,7 @@ class RecordReader {
   Result<T> next_as() {
     const auto record = next();
     if (!record) return tl::unexpected<Error>(record.error());
-    return wire::decode<T>(*record);
+    return wire::decode_at<T>(*record, RecordLevelScope::level());
   }
   bool done() const { return rest_.empty(); }
 

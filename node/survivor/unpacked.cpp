@@ -26,6 +26,7 @@ Result<Digest> read_sale(BytesView machine, UnpackedGroup& out) {
   auto service = sale::SaleService::read(machine);
   if (!service) return tl::unexpected<Error>(service.error());
   out.sale = std::make_shared<sale::SaleService>(*std::move(service));
+  out.sale->for_each_file([&out](const files::Hash& hash) { out.files.push_back(hash); });
   return out.sale->digest();
 }
 
@@ -37,6 +38,8 @@ Result<Digest> read_directory(BytesView machine, UnpackedGroup& out) {
   for (const auto& [id, item] : service.items()) unpacked.items.push_back(item);
   for (const auto& [id, auction] : service.auctions()) unpacked.auctions.push_back(auction);
   for (const auto& [id, one] : service.state().sales) unpacked.sales.push_back(one);
+  unpacked.file_store = service.state().file_store;
+  service.for_each_file([&out](const files::Hash& hash) { out.files.push_back(hash); });
   unpacked.voters = service.voters_wanted();
   const auto asked = wire::decode_any<directory::Answer>(
       service.query(wire::encode_any(directory::Question(directory::AskStanding{}))));

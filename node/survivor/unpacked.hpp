@@ -25,6 +25,7 @@ struct UnpackedDirectory {
   std::vector<directory::StandingGroup> standing;
   std::vector<directory::Sale> sales = {};
   std::vector<Uid> voters = {};  ///< The nodes that should vote in the metadata group and the built-in groups.
+  files::Setting file_store = {};
 };
 struct UnpackedRooms {
   std::size_t rooms = 0;
@@ -52,6 +53,7 @@ struct UnpackedGroup {
   std::optional<UnpackedLikes> likes;
   std::optional<UnpackedDatabase> database;
   std::shared_ptr<const sale::SaleService> sale = {};
+  std::vector<files::Hash> files = {};  ///< The stored files that a sale or the metadata refers to.
 
   /// "directory", "lobby", "likes", "shop/products", "shop/customers", or the id of the auction or sale.
   std::string title() const;

@@ -65,7 +65,7 @@ void follow_count(Context& context, const std::string& typed) {
     auto telling = describe(count);
     if (restored) {
       telling.row["event"] = "restored";
-      telling.sentence += ": the cluster was restored from a backup, and later likes are lost";
+      telling.sentence += ": the cluster was restored from a backup or recovered, and later likes are lost";
     }
     output.line(telling.row, telling.sentence);
   });

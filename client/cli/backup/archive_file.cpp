@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
@@ -101,7 +102,11 @@ ArchiveFile::ArchiveFile(std::string file)
         write(bytes);
         return Result<void>();
       }) {
-  if (file_ == kStandardStream) return;
+  if (file_ == kStandardStream) {
+    // If the reader goes away, the command must still report it and remove its temporary copies.
+    std::signal(SIGPIPE, SIG_IGN);
+    return;
+  }
   temporary_ = file_ + ".new-" + std::to_string(::getpid());
   fd_ = ::open(temporary_.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0640);
   if (fd_ < 0) fail("cannot create " + temporary_);

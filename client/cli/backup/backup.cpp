@@ -4,6 +4,7 @@
 
 #include "client/cli/backup/archive_file.hpp"
 #include "client/cli/backup/live_backup.hpp"
+#include "client/cli/backup/stored_files.hpp"
 #include "client/cli/backup/survivor.hpp"
 #include "client/cli/backup/unpacked_group.hpp"
 #include "client/cli/commands.hpp"
@@ -27,16 +28,26 @@ std::string backup_written(const std::string& file) {
   return "backup written to " + file + "; for restore instructions, run: gavel cluster restore " + file;
 }
 
-void write_backup(const std::string& file, const wire::Archive& archive, const DatabaseCopies& databases) {
+void write_backup(const std::string& file, wire::Archive& archive, const DatabaseCopies& databases,
+                  const FileSource& files) {
   const auto has_database = [](const auto& group) { return group.database > 0; };
-  const bool extended = !archive.warnings.empty();
+  const bool extended = !archive.warnings.empty() || !files.empty();
   // Use the oldest format that can hold the backup, so that older programs read it too.
   if (!extended && std::ranges::none_of(archive.groups, has_database)) return write_archive(file, archive);
   ArchiveFile out(file);
   out.begin(archive.cluster, archive.made, extended);
   for (const auto& group : archive.groups)
     out.add(group, has_database(group) ? databases.at(group.group).get() : nullptr);
+  write_files(files, out, archive);
   out.finish(archive.warnings);
+}
+
+void finish_report(Output& output, const std::string& file, const wire::Archive& archive) {
+  if (archive.files > 0) output.text(files_in(archive) + " from the file store");
+  output.text(backup_written(file));
+  if (archive.warnings.empty()) return;
+  fail_with(Exit::no_quorum, "the backup is partial:\n  " + joined(archive.warnings, "\n  ") +
+                                 "\nKeep your last complete backup, and back up again when the cluster is healthy");
 }
 
 /// Tells the cluster about a complete backup, for its metrics. The backup is good even if this fails.
@@ -51,8 +62,8 @@ void record_backup(Cluster& cluster, const LiveBackup& backup) {
 
 void backup(Context& context, const BackupOptions& options) {
   const std::string file = place_for_archive(options.file);
-  const LiveBackup backup = copy_cluster(context.cluster(), options.groups, scratch_place_for(file));
-  write_backup(file, backup.archive, backup.databases);
+  LiveBackup backup = copy_cluster(context.cluster(), options.groups, scratch_place_for(file));
+  write_backup(file, backup.archive, backup.databases, files_of_cluster(context.settings, backup.groups));
 
   Section section = unpacked_section();
   for (const UnpackedGroup& one : backup.groups) {
@@ -61,10 +72,7 @@ void backup(Context& context, const BackupOptions& options) {
   }
   Output output = output_beside(context, file);
   output.list(section);
-  output.text(backup_written(options.file));
-  if (!backup.archive.warnings.empty())
-    fail_with(Exit::no_quorum, "the backup is partial:\n  " + joined(backup.archive.warnings, "\n  ") +
-                                   "\nKeep your last complete backup. Run `gavel health`, then back up again");
+  finish_report(output, options.file, backup.archive);
   if (options.groups.empty()) record_backup(context.cluster(), backup);
 }
 
@@ -120,8 +128,11 @@ void backup_survivor(Context& context, const BackupOptions& options) {
   auto survivor = read_survivor(options.data_dir, scratch_place_for(file));
   if (survivor.archive.cluster.empty()) survivor.archive.cluster = context.settings.cluster;
   const auto missing = survivor.missing_auctions();
+  const auto* known = survivor.directory_group();
+  const auto metadata = known != nullptr ? known->directory : std::nullopt;
   choose(survivor, options);
-  write_backup(file, survivor.archive, survivor.databases);
+  write_backup(file, survivor.archive, survivor.databases,
+               files_of_stopped_node(metadata ? &*metadata : nullptr, survivor.groups));
   Output output = output_beside(context, file);
   output.list(section_of(survivor));
   output.text(doubt());
@@ -134,7 +145,7 @@ void backup_survivor(Context& context, const BackupOptions& options) {
         std::cerr << "gavel: " << harmless(service.name)
                   << " is NOT in the backup: " << survivor.why_missing(service.group) << '\n';
   }
-  output.text(backup_written(options.file));
+  finish_report(output, options.file, survivor.archive);
 }
 
 }  // namespace

@@ -4,7 +4,7 @@
 #include <tuple>
 
 #include "client/remote/group_view.hpp"
-#include "common/order/recovery.hpp"
+#include "common/wire/recovery.hpp"
 
 namespace gavel::cli {
 
@@ -46,7 +46,7 @@ Voters voters_of(const std::vector<LiveReplica>& replicas, const std::vector<Uid
   const auto is_assigned = [&](Uid uid) { return std::ranges::find(assigned, uid) != assigned.end(); };
   const bool has_same_voters =
       std::ranges::all_of(best.config.learners, is_running) && std::ranges::all_of(voters.running, is_assigned);
-  const bool is_current_history = !order::recovered_since(best.last_term, best.promised);
+  const bool is_current_history = !wire::recovered_since(best.last_term, best.promised);
   voters.hold_everything = voters.running.size() >= voters.lost.size() && has_same_voters && is_current_history;
   return voters;
 }

@@ -9,7 +9,7 @@
 #include "client/print/rows.hpp"
 #include "client/remote/group_view.hpp"
 #include "common/bus/clock.hpp"
-#include "common/order/recovery.hpp"
+#include "common/wire/recovery.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -176,7 +176,7 @@ void carry_out(const Settings& settings, const Step& step) {
 
   const auto serves = [&](const wire::GroupStatus& status) {
     return status.group == step.group.id && status.leader && status.commit >= status.first &&
-           order::recovered_since(step.replica.last_term, status.last_term);
+           wire::recovered_since(step.replica.last_term, status.last_term);
   };
   const TimePoint deadline = bus::steady_now() + std::max(settings.timeout, kLeastPatience);
   while (bus::steady_now() < deadline) {

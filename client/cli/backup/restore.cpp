@@ -4,6 +4,7 @@
 #include <set>
 
 #include "client/cli/backup/archive_file.hpp"
+#include "client/cli/backup/stored_files.hpp"
 #include "client/cli/backup/unpacked_group.hpp"
 #include "client/cli/commands.hpp"
 #include "client/print/rows.hpp"
@@ -22,6 +23,7 @@ struct RestoreOptions {
   std::string file, to;
   std::vector<std::string> auctions;
   bool force = false;
+  bool files = false;
 };
 
 // ---- what there is to do --------------------------------------------------------------------------------------------
@@ -40,6 +42,10 @@ void explain(Context& context, const std::string& file) {
                         moment(archive.made));
   context.output().list(section);
   warn_if_partial(file, archive);
+  if (archive.files > 0)
+    context.output().text("\nThe backup contains " + files_in(archive) +
+                          " from the file store. To restore only those, run:\n\n  gavel cluster restore " + file +
+                          " --files");
   const auto holds = [&](const auto& what) { return std::any_of(all.begin(), all.end(), what); };
   if (holds([](const UnpackedGroup& one) { return one.sale || (one.auction && !one.auction->outcome); }))
     context.output().text(
@@ -245,7 +251,29 @@ void restore_one(Context& context, const Task& task, const RestoreOptions& optio
   context.output().record(all, text);
 }
 
+/// The store may have removed photographs that only the restored sales refer to.
+void restore_files_of(Context& context, const std::vector<Task>& tasks, const std::string& file) {
+  std::set<files::Hash> wanted;
+  for (const Task& task : tasks) wanted.insert(task.unpacked.files.begin(), task.unpacked.files.end());
+  if (wanted.empty()) return;
+  try {
+    const auto restored = restore_files(context.settings, file, wanted);
+    context.output().text("restored " + std::to_string(restored) + " of " + plural(wanted.size(), "file"));
+  } catch (const Failure& failure) {
+    fail_with(failure.code, "the sale is restored, but not all its photographs: " + failure.message +
+                                "\nTo finish, run: gavel cluster restore " + file + " --files");
+  }
+}
+
 void restore(Context& context, const RestoreOptions& options) {
+  if (options.files) {
+    if (!options.auctions.empty() || options.force || !options.to.empty())
+      fail_with(Exit::usage, "--files restores only the files of the file store; omit the other arguments");
+    const auto restored = restore_files(context.settings, options.file);
+    return context.output().record({{"files", restored}}, "restored " + plural(restored, "file"));
+  }
+  if (options.file == kStandardStream && !options.auctions.empty())
+    fail_with(Exit::usage, "cannot restore an auction or a sale from stdin; save the backup to a file first");
   if (options.auctions.empty()) {
     if (options.force || !options.to.empty())
       fail_with(Exit::usage,
@@ -259,6 +287,7 @@ void restore(Context& context, const RestoreOptions& options) {
     if (std::none_of(tasks.begin(), tasks.end(), [&](const Task& task) { return task.listed.id == id; }))
       tasks.push_back(task_for(context.cluster(), archive, options, id));
   for (const Task& task : tasks) restore_one(context, task, options);
+  restore_files_of(context, tasks, options.file);
 }
 
 }  // namespace
@@ -269,7 +298,8 @@ void add_restore_command(args::Command& app, Context& context) {
                                  "Examples:\n"
                                  "  gavel cluster restore backup.gavel         show contents and instructions\n"
                                  "  gavel cluster restore backup.gavel lot-7   restore lot-7 into the cluster\n"
-                                 "  gavel cluster restore backup.gavel lot-7 --to n3\n\n"
+                                 "  gavel cluster restore backup.gavel lot-7 --to n3\n"
+                                 "  gavel cluster restore backup.gavel --files restore the photographs\n\n"
                                  "Use this command when no replica of an auction or a sale has survived. If one\n"
                                  "has, `gavel cluster recover` loses less.\n"
                                  "The target node must run with --allow-restore. Bids that were acknowledged\n"
@@ -282,6 +312,7 @@ void add_restore_command(args::Command& app, Context& context) {
   use->add_option("--to", options->to, "Restore onto this node (default: a surviving member, or the least busy node)")
       ->type_name("NODE");
   use->add_flag("--force", options->force, "Restore even if the group still has a leader");
+  use->add_flag("--files", options->files, "Restore only the files of the file store, such as photographs");
   use->callback(context.deferred([&context, options] { restore(context, *options); }));
 }
 

@@ -5,6 +5,7 @@
 #include <set>
 #include <sstream>
 
+#include "client/cli/backup/stored_files.hpp"
 #include "client/cli/backup/survivor.hpp"
 #include "client/print/rows.hpp"
 #include "client/remote/auction_ids.hpp"
@@ -121,10 +122,11 @@ Section unpacked_section() {
 
 void verify_file(Context& context, const std::string& file) {
   DatabaseChecks databases;
-  const auto archive = read_archive(file, [&](const auto& group, std::uint64_t offset, BytesView piece) {
+  const auto take_piece = [&](const wire::ArchivedGroup& group, std::uint64_t offset, BytesView piece) {
     databases.take(group, offset, piece);
     return Result<void>();
-  });
+  };
+  const auto archive = read_archive(file, take_piece, check_file);
   Section section = unpacked_section();
   section.columns.push_back({"verdict", "VERDICT"});
   std::string wrong;
@@ -140,6 +142,7 @@ void verify_file(Context& context, const std::string& file) {
   }
   context.output().list(section);
   if (!wrong.empty()) fail_with(Exit::internal, file + " failed verification: " + wrong + "; use another backup");
+  if (archive.files > 0) context.output().text(files_in(archive) + " from the file store, all intact");
   context.output().text(file + " is intact: cluster " + harmless(archive.cluster) + ", created " +
                         moment(archive.made));
   warn_if_partial(file, archive);

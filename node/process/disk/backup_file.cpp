@@ -15,6 +15,7 @@
 #include "common/wire/codec.hpp"
 #include "common/wire/services/kinds.hpp"
 #include "node/core/database_check.hpp"
+#include "node/files/default_store.hpp"
 #include "node/host/database_machine.hpp"
 #include "node/shop/rejoined.hpp"
 
@@ -114,6 +115,33 @@ class Databases {
   bool keeps_ = false;
 };
 
+/// The files of the file store on their way from a backup to the default store.
+class StoredFiles {
+ public:
+  StoredFiles(std::string directory, const std::function<void(const std::string&)>& tell)
+      : directory_(std::move(directory)), tell_(tell) {}
+
+  Result<void> take(BytesView hash, BytesView contents) {
+    if (directory_.empty()) return fail("contains photographs, which need a disk; remove --durability memory");
+    if (files::Contents::of(contents).sha256 != hash)
+      return fail(ErrorCode::corrupt, "is corrupt: file " + files::to_hex(Bytes(hash)) + " does not match its hash");
+    if (auto imported = files::import_file(directory_, contents); !imported)
+      return fail(ErrorCode::io, "cannot restore the backup's files: " + imported.error().message);
+    ++count_;
+    if (const auto now = std::chrono::steady_clock::now(); now - told_ >= kTellAgain) {
+      told_ = now;
+      tell_("restoring the file store: " + std::to_string(count_) + " files so far");
+    }
+    return {};
+  }
+
+ private:
+  std::string directory_;
+  const std::function<void(const std::string&)>& tell_;
+  std::uint64_t count_ = 0;
+  std::chrono::steady_clock::time_point told_ = std::chrono::steady_clock::now();
+};
+
 /// An I/O error names its own file, which may be in the data directory. Any other error is about the backup.
 tl::unexpected<Error> about_backup(const std::string& path, const Error& error) {
   return fail(error.code, error.code == ErrorCode::io ? error.message : path + ": " + error.message);
@@ -126,6 +154,7 @@ Result<wire::Archive> read_backup(const std::string& path, const std::string& di
   const auto file = store::File::open_to_read(path);
   if (!file) return tl::unexpected<Error>(file.error());
   Databases databases(directory, tell);
+  StoredFiles stored_files(directory, tell);
   std::uint64_t at = 0;
   auto archive = wire::read_archive(
       [&file, &at](std::size_t most) {
@@ -135,9 +164,12 @@ Result<wire::Archive> read_backup(const std::string& path, const std::string& di
       },
       [&databases](const auto& group, std::uint64_t offset, BytesView piece) {
         return databases.take(group, offset, piece);
-      });
+      },
+      [&](BytesView hash, BytesView contents) { return stored_files.take(hash, contents); });
   if (!archive) return about_backup(path, archive.error());
   if (auto finished = databases.finish(*archive); !finished) return about_backup(path, finished.error());
+  if (archive->files > 0)
+    tell("restored " + std::to_string(archive->files) + " files to " + files::default_store_path(directory));
   for (const std::string& warning : archive->warnings) tell("the backup is partial: " + warning);
   return archive;
 }
