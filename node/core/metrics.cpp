@@ -112,7 +112,7 @@ void write_groups(Exposition& out, const Node& node, Now now) {
 void write_backups(Exposition& out, const Node& node, Now now) {
   const auto* directory = node.directory();
   const WallTime last = directory ? directory->state().last_backup : WallTime{};
-  if (last == WallTime{}) return;
+  // Without a backup, the time is 0 and the age is decades, so that an alert on the age fires.
   out.gauge("gavel_backup_last_success_timestamp_seconds", "When the last complete, verified backup finished.");
   out.sample(static_cast<std::uint64_t>(last.micros / 1'000'000));
   out.gauge("gavel_backup_age_seconds", "Time since the last complete, verified backup finished.");

@@ -45,10 +45,10 @@ class RecoveryTest(SaleTest):
             return sum(row["verdict"] == "agrees" and row["role"] in ("leader", "follower") for row in rows) >= count
         wait_until(f"{count} voters of {group} agree", agree, 60, interval=0.3)
 
-    def backup_age(self) -> float | None:
+    def has_recent_backup(self) -> bool:
         with urllib.request.urlopen(self.cluster.live()[0].card()["metrics"], timeout=10) as response:
-            age = re.search(r"^gavel_backup_age_seconds (\S+)$", response.read().decode(), re.MULTILINE)
-        return float(age[1]) if age else None
+            age, = re.findall(r"^gavel_backup_age_seconds (\S+)$", response.read().decode(), re.MULTILINE)
+        return float(age) < 600
 
 
 class LostSale(RecoveryTest):
@@ -73,7 +73,7 @@ class LostSale(RecoveryTest):
         self.assertIn("winter is uncertain", partial)
         self.assertNotIn("directory is uncertain", partial)
         self.assertIn("winter is uncertain", self.typed("cluster verify --file partial.gavel"))
-        self.assertIsNone(self.backup_age())
+        self.assertFalse(self.has_recent_backup())
         plan, = self.data("cluster recover winter --dry-run")
         self.assertEqual((plan["may_lose"], plan["recovered"], sorted(plan["lost_voters"])),
                          (False, False, sorted(node.name for node in lost)))
@@ -151,7 +151,6 @@ class LostCluster(RecoveryTest):
         self.assertIn("Lantern", found)
 
 
-
 def enter(test: SaleTest, name: str) -> None:
     """Creates an account and logs in."""
     for command in ("account create", "login"):
@@ -209,10 +208,10 @@ class Backups(RecoveryTest):
         self.old_backup(released.FORMAT_2, works=False)
         node = self.cluster.nodes[0]
         stored = sorted(pathlib.Path(f"{node.data}-files").glob("*/files/*/*"))
-        self.assertIsNone(self.backup_age())
+        self.assertFalse(self.has_recent_backup())
         piped = subprocess.run(self.command("cluster backup --to -"), capture_output=True, timeout=90, check=True)
         self.assertIn(f"{len(stored)} file", piped.stderr.decode())
-        self.assertLess(wait_until("the metric appears", lambda: [self.backup_age()] if self.backup_age() is not None else None, 20)[0], 60)
+        wait_until("the metric shows the backup", self.has_recent_backup, 20)
         subprocess.run(self.command("cluster verify --file -"), input=piped.stdout, timeout=90, check=True)
         backup = self.directory / "backup.gavel"
         backup.write_bytes(piped.stdout)

@@ -63,7 +63,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "the cluster is close to its client capacity"}
       - alert: GavelBackupOld
-        expr: min(gavel_backup_age_seconds) > 26 * 3600 or absent(gavel_backup_age_seconds)
+        expr: min(gavel_backup_age_seconds) > 26 * 3600
         for: 1h
         labels: {severity: warning}
         annotations: {summary: "there is no complete backup from the last 26 hours; see journalctl -u gavel-backup"}
