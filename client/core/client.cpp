@@ -6,6 +6,7 @@
 #include "common/wire/archive.hpp"
 #include "common/wire/limits.hpp"
 #include "common/wire/msgpack.hpp"
+#include "common/wire/recovery.hpp"
 #include "common/wire/unavailable.hpp"
 
 namespace gavel::client {
@@ -775,7 +776,8 @@ void Client::on(TimePoint now, const wire::PushedGap& gap) {
   if (!watches_.accept(gap)) return;
   const bool restored = seen && gap.slot != wire::kNoMoreEvents && wire::went_on_from_backup(seen, gap.slot);
   if (restored) leave_cluster();  // the gateway does not know its identity yet, or the former cluster had none
-  effects_.emplace_back(Resync{gap.group, gap.slot, gap.topic, restored});
+  const bool recovered = seen && gap.slot != wire::kNoMoreEvents && !restored && wire::recovered_since(seen, gap.slot);
+  effects_.emplace_back(Resync{gap.group, gap.slot, gap.topic, restored || recovered, recovered});
   watches_.refresh(now, options_.watch_refresh, [this](const wire::Watch& watch) { send(watch); });
 }
 

@@ -115,7 +115,7 @@ bool is_sound(const DirectoryState& state, const directory::Sale& one) {
                          sale_of(state, one.group) == &one && !auction_of(state, one.group) &&
                          !standing_of(state, one.group);
   return own_group && is_item_id(one.id) && !state.items.contains(one.id) && has_sound_seats(one) &&
-         (one.archived || sale::read_terms(one.terms));
+         (one.archived || sale::read_terms(one.terms, RecordLevelScope::level()));
 }
 
 /// The lists are in order, and name only nodes and sales that exist.

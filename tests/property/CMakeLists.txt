@@ -15,3 +15,7 @@ gavel_add_test(property_access LABEL property LIBRARIES gavel_host
                SOURCES access_cases.cpp access_drafts.cpp access_model.cpp ../unit/host_cluster.cpp ../unit/host_small_world.cpp)
 gavel_link_mutants(property_access node/services node/access node/gateway)
 gavel_add_test(property_spread LABEL property SOURCES spread_test.cpp LIBRARIES gavel_directory)
+# Drawn recoveries of a lost quorum, on whole nodes with bugs that can be injected.
+gavel_add_test(property_recovery LABEL sim LIBRARIES gavel_host
+               SOURCES recovery_model.cpp ../unit/host_cluster.cpp ../unit/host_small_world.cpp)
+gavel_link_mutants(property_recovery node/services node/host)

@@ -93,8 +93,8 @@ void tell_audit(Context& context, const OpenedSale& opened, Row all, const Secti
   all[section.name] = section.rows;
   all["restores"] = restore_rows(opened.view);
   for (const sale::Restore& restore : opened.view.restores)
-    text += "\nthe sale was restored from a backup at " + moment(restore.time) +
-            "; the record has no bids from between the backup and the restore";
+    text += "\nthe sale was restored from a backup or recovered at " + moment(restore.time) +
+            "; any bids that were lost then are not in the record";
   context.output().record(all, text);
 }
 
