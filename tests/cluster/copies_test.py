@@ -154,7 +154,7 @@ class PutBackWhole(ClusterTest):
         self.cluster.launch(stray)
         wait_until("a node ends", lambda: len(self.cluster.live()) < 3, 20)
         self.assertEqual(self.cluster.live(), others)
-        self.assertIn("that its data does not record", stray.log_tail(2))
+        self.assertIn("after this data was written", stray.log_tail(2))
         self.joins_anew(stray)
         self.bids(load, 5)
         self.assert_nothing_lost(auction, load)

@@ -105,7 +105,7 @@ class Commands(unittest.TestCase):
         self.assertIn("EUR", self.gavel("bid", "refused", "30 USD", "--as", "bob", code=3))
         self.assertIn("own item", self.gavel("bid", "refused", "30", "--as", "sue", code=3))
         self.assertIn("already", self.gavel("items", "add", "Another", "--start", "1", "--id", "refused", code=3))
-        self.assertIn("not on offer", self.gavel("start", "refused", code=3))
+        self.assertIn("is already running", self.gavel("start", "refused", code=3))
 
     def test_who_leads_and_bids_again_is_asked_at_a_terminal_and_told_elsewhere(self):
         self.start("twice")

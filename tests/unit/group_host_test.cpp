@@ -376,7 +376,7 @@ TEST_CASE("after a whole group was put back, a member on its abandoned data take
   } else {
     REQUIRE(members.until([&] { return !members.failure.empty(); }));
     CHECK(members.has_failed(0));
-    CHECK_THAT(members.failure, Catch::Contains("that its data does not record"));
+    CHECK_THAT(members.failure, Catch::Contains("after this data was written"));
   }
   members.kill(0);
   CHECK(members.list(1) == "a,b,c,d");

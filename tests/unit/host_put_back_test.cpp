@@ -87,7 +87,7 @@ TEST_CASE("a node on abandoned data ends, if the others know a life of it in the
   cluster.world.run(5s);
   CHECK(cluster.serves());
   REQUIRE(cluster.world.at(1).exit);
-  CHECK_THAT(cluster.world.at(1).exit->reason, Catch::Contains("that its data does not record"));
+  CHECK_THAT(cluster.world.at(1).exit->reason, Catch::Contains("after this data was written"));
 }
 
 TEST_CASE("when all start together and one is on abandoned data, both sides wait for the operator") {

@@ -119,7 +119,7 @@ TEST_CASE("the voters are those of the newest log that a node was told of") {
 TEST_CASE("data are an old copy if somebody knows a later life, promise or ack") {
   Return node;
   CHECK(node.hear(2, {}, {{kGroup, term(3, 2), Slot{2}, {}, {}, {}}}).empty());
-  CHECK(node.hear(3, life(7, 6)).find("start number 7") != std::string::npos);
+  CHECK(node.hear(3, life(7, 6)).find("(start 7)") != std::string::npos);
   CHECK_FALSE(node.is_in(1h));
   CHECK(node.hear(3, {}, {{kGroup, term(3, 3), {}, {}, {}, {}}}).find("vote in term 3.3") != std::string::npos);
   CHECK(node.hear(3, {}, {{kGroup, term(3, 2), Slot{3}, {}, {}, {}}}).find("log index 3") != std::string::npos);
@@ -206,7 +206,7 @@ TEST_CASE("a node that takes part ends on a late objection only when the one who
   CHECK(node.admission.objections(kStart + 1min).empty());
   const wire::Remembered nothing{kReturning.incarnation, {}, false, {}, true};
   SECTION("even if that has forgotten it meanwhile") {
-    CHECK_THAT(node.admission.hear(kStart, {Uid{3}, life(1)}, nothing), Catch::Contains("start number 7"));
+    CHECK_THAT(node.admission.hear(kStart, {Uid{3}, life(1)}, nothing), Catch::Contains("(start 7)"));
     CHECK(node.admission.is_overtaken());
   }
   SECTION("but not if that was started again, on other data") {
@@ -246,7 +246,7 @@ TEST_CASE("a copy is found out by a member that gets a beat of the later life on
   beats(kReturning.incarnation);
   CHECK(objection_to(node.admission.follow_up(kStart + 1s).value()).empty());
   beats(life(8, 6));
-  CHECK(objection_to(node.admission.follow_up(kStart + 2s).value()).find("start number 8") != std::string::npos);
+  CHECK(objection_to(node.admission.follow_up(kStart + 2s).value()).find("(start 8)") != std::string::npos);
 }
 
 TEST_CASE("a node that was let in does not end for a lower life, nor on the word of one who hears no leader") {
