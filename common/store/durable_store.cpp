@@ -143,21 +143,28 @@ bool DurableStore::retires() const {
 }
 
 /// Makes archives of those that are to be retired; a group whose archive cannot be kept stays.
-void DurableStore::retire_all() {
+/// Fails if a later operation would replace that group's log, which is then the only copy of its data.
+Result<void> DurableStore::retire_all() {
   std::vector<Operation> operations;
   operations.swap(written_);
+  std::map<GroupId, Error> not_archived;
   for (auto& operation : operations) {
+    if (const auto kept = not_archived.find(operation.group); kept != not_archived.end())
+      return tl::unexpected(kept->second);
     if (operation.kind != Operation::Kind::retire) {
       written_.push_back(std::move(operation));
       continue;
     }
     const auto kept = write_archive(archive_directory(directory_), operation.name, *operation.bytes.joined());
-    if (kept)
+    if (kept) {
       written_.push_back({Operation::Kind::remove, operation.group, {}, false, {}});
-    else
-      notes_.push_back("the log of " + operation.name +
-                       " is kept because its archive cannot be written: " + kept.error().message);
+      continue;
+    }
+    not_archived.emplace(operation.group, kept.error());
+    notes_.push_back("the log of " + operation.name +
+                     " is kept because its archive cannot be written: " + kept.error().message);
   }
+  return {};
 }
 
 std::uint64_t DurableStore::bytes_to_write() const {
@@ -199,7 +206,7 @@ Result<void> DurableStore::begin_round() {
 /// One write, one sync; of what was begun, if something was.
 Result<void> DurableStore::write_round() {
   if (!round_) {
-    if (retires()) retire_all();
+    if (auto retired = retires() ? retire_all() : Result<void>(); !retired) return retired;
     if (written_.empty()) return {};
     if (auto begun = begin_round(); !begun) return begun;
   }

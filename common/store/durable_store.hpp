@@ -74,7 +74,7 @@ class DurableStore final : public LogStore {
   Result<MarkFile> open_mark(bool without_segments);
   Result<Image> load();
   bool retires() const;
-  void retire_all();
+  Result<void> retire_all();
   std::uint64_t bytes_to_write() const;
   std::uint64_t floor() const;
   bool one_write_will_do() const;

@@ -13,6 +13,7 @@
 #include "common/wire/codec.hpp"
 #include "common/wire/recovery.hpp"
 #include "node/directory/directory_service.hpp"
+#include "node/host/database_machine.hpp"
 #include "node/host/node_setup.hpp"
 #include "node/services/mistakes.hpp"
 
@@ -37,17 +38,21 @@ wire::Term highest_term_in(const wire::OrderMessage& any) {
 /// Keeps the service from reusing anything that it may have issued in the entries that are lost, such as invoice
 /// numbers and group numbers. The group also moves to this program's feature level: an older program could not be
 /// fenced, so it must not take part again.
-Rope marked_as_recovered(const NodeSetup& setup, GroupId group, const wire::SnapshotRecord& snapshot, WallTime now) {
+Rope marked_as_recovered(const NodeSetup& setup, const Hosted& hosted, const wire::SnapshotRecord& snapshot,
+                         WallTime now) {
   auto state = wire::decode<order::AppliedState>(*snapshot.state.joined());
   GAVEL_CHECK(state, "a replica can read its own snapshot");
   state->level = std::max(state->level, setup.level);
-  if (group == kDirectoryGroup) {
+  if (hosted.group == kDirectoryGroup) {
     DirectoryService directory;
     const auto read = directory.restore(*state->machine.joined());
     GAVEL_CHECK(read, "the metadata group can read its own snapshot");
     directory.skip_group_numbers();
     state->machine = directory.snapshot();
-  } else if (!setup.services.keeps_files(static_cast<ServiceKind>(snapshot.service))) {
+  } else if (const auto* shop = dynamic_cast<const DatabaseMachine*>(&hosted.machine())) {
+    // After a crash, the database can hold committed entries that the log lacks. The group continues after them.
+    if (const auto last = database::place_in(shop->condition().path)) state->machine = wire::encode(*last);
+  } else {
     const auto machine = setup.services.blank(snapshot.service, {});
     const auto read = machine->restore(*state->machine.joined());
     GAVEL_CHECK(read, "a service can read its own snapshot");
@@ -119,7 +124,7 @@ void GroupRecovery::finish(Now now, GroupId group, NodeEffects& effects) {
   const Uid self = setup_.self.uid;
   auto snapshot = replica.snapshot();
   const Slot last = snapshot.slot;
-  snapshot.state = marked_as_recovered(setup_, group, snapshot, now.wall);
+  snapshot.state = marked_as_recovered(setup_, *replicas_.find(group), snapshot, now.wall);
   snapshot.slot = wire::slot_of_recovery(last, now.wall - snapshot.stamp);
   snapshot.term = {wire::round_of_recovery(replica.promised(), now.wall), self};
   snapshot.config = {{self}, {}};

@@ -69,7 +69,11 @@ class LostSale(RecoveryTest):
         processes = [node.process.pid for node in self.cluster.live()]
 
         self.assertIn("--yes", self.typed("cluster recover winter", USAGE))
+        earlier = self.directory / "partial.gavel"
+        earlier.write_text("an earlier backup")
         partial = self.typed("cluster backup --to partial.gavel --timeout 2", NO_QUORUM)
+        self.assertEqual(earlier.read_text(), "an earlier backup")
+        earlier.with_name("partial.gavel.partial").replace(earlier)
         self.assertIn("winter is uncertain", partial)
         self.assertNotIn("directory is uncertain", partial)
         self.assertIn("winter is uncertain", self.typed("cluster verify --file partial.gavel"))

@@ -72,6 +72,24 @@ TEST_CASE("a group whose archive cannot be kept stays, and the store goes on") {
   CHECK(kept->contains(GroupId{6}));
 }
 
+TEST_CASE("a log whose archive cannot be written is not replaced by what follows it") {
+  const Directory scratch;
+  const auto log = scratch.path() + "/log";
+  std::ofstream(scratch.path() + "/archive") << "a file in the place of the directory";
+  {
+    DurableStore store(log);
+    REQUIRE(store.recover());
+    REQUIRE((store.write(some_group(5)) && store.sync()));
+    const std::vector<Operation> replacement{retire(5, "lot-7.gavel", "state"),
+                                             {Operation::Kind::remove, GroupId{5}, {}, false, {}}};
+    REQUIRE(store.write(replacement));
+    CHECK_FALSE(store.sync());
+  }
+  const auto kept = DurableStore(log).recover();
+  REQUIRE(kept);
+  CHECK(kept->contains(GroupId{5}));
+}
+
 TEST_CASE("an archive is written anew as a whole, and leaves no scraps") {
   const Directory scratch;
   REQUIRE(write_archive(scratch.path() + "/archive", "lot-7.gavel", std::string(100'000, 'a')));

@@ -145,9 +145,13 @@ void ArchiveFile::add(const wire::ArchivedGroup& group, const order::StateCopy* 
   }
 }
 
-void ArchiveFile::finish(const std::vector<std::string>& warnings) {
+bool ArchiveFile::finish(const std::vector<std::string>& warnings) {
   check(writer_.end(warnings));
+  std::error_code ignored;
+  const bool renamed = !warnings.empty() && !temporary_.empty() && std::filesystem::exists(file_, ignored);
+  if (renamed) file_ += kPartialSuffix;
   finish_with({});
+  return !renamed;
 }
 
 void ArchiveFile::finish_with(BytesView whole) {

@@ -15,6 +15,7 @@ namespace gavel::cli {
 
 /// In place of a file's name, this stands for the standard input or output.
 inline constexpr std::string_view kStandardStream = "-";
+inline constexpr const char* kPartialSuffix = ".partial";
 
 /// Throws Failure: not_found if there is no such file, internal if it is damaged, usage if it is none.
 wire::Archive read_archive(const std::string& file, const wire::TakePiece& take_piece = {},
@@ -43,7 +44,9 @@ class ArchiveFile {
   /// `database` is null unless the group has one.
   void add(const wire::ArchivedGroup& group, const order::StateCopy* database);
   void add_file(BytesView hash, BytesView contents) { check(writer_.add_file(hash, contents)); }
-  void finish(const std::vector<std::string>& warnings);
+  /// A backup with warnings never replaces a file, which may be the last complete backup. This returns false if the
+  /// backup was therefore written under its name with kPartialSuffix.
+  bool finish(const std::vector<std::string>& warnings);
   /// With all of it at once, instead of what is written above.
   void finish_with(BytesView whole);
 

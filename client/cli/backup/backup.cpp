@@ -28,18 +28,22 @@ std::string backup_written(const std::string& file) {
   return "backup written to " + file + "; for restore instructions, run: gavel cluster restore " + file;
 }
 
-void write_backup(const std::string& file, wire::Archive& archive, const DatabaseCopies& databases,
+/// Returns false if the backup got another name. See ArchiveFile::finish.
+bool write_backup(const std::string& file, wire::Archive& archive, const DatabaseCopies& databases,
                   const FileSource& files) {
   const auto has_database = [](const auto& group) { return group.database > 0; };
   const bool extended = !archive.warnings.empty() || !files.empty();
   // Use the oldest format that can hold the backup, so that older programs read it too.
-  if (!extended && std::ranges::none_of(archive.groups, has_database)) return write_archive(file, archive);
+  if (!extended && std::ranges::none_of(archive.groups, has_database)) {
+    write_archive(file, archive);
+    return true;
+  }
   ArchiveFile out(file);
   out.begin(archive.cluster, archive.made, extended);
   for (const auto& group : archive.groups)
     out.add(group, has_database(group) ? databases.at(group.group).get() : nullptr);
   write_files(files, out, archive);
-  out.finish(archive.warnings);
+  return out.finish(archive.warnings);
 }
 
 void finish_report(Output& output, const std::string& file, const wire::Archive& archive) {
@@ -63,7 +67,8 @@ void record_backup(Cluster& cluster, const LiveBackup& backup) {
 void backup(Context& context, const BackupOptions& options) {
   const std::string file = place_for_archive(options.file);
   LiveBackup backup = copy_cluster(context.cluster(), options.groups, scratch_place_for(file));
-  write_backup(file, backup.archive, backup.databases, files_of_cluster(context.settings, backup.groups));
+  const bool as_named =
+      write_backup(file, backup.archive, backup.databases, files_of_cluster(context.settings, backup.groups));
 
   Section section = unpacked_section();
   for (const UnpackedGroup& one : backup.groups) {
@@ -72,7 +77,7 @@ void backup(Context& context, const BackupOptions& options) {
   }
   Output output = output_beside(context, file);
   output.list(section);
-  finish_report(output, options.file, backup.archive);
+  finish_report(output, as_named ? options.file : file + kPartialSuffix, backup.archive);
   if (options.groups.empty()) record_backup(context.cluster(), backup);
 }
 
@@ -131,8 +136,8 @@ void backup_survivor(Context& context, const BackupOptions& options) {
   const auto* known = survivor.directory_group();
   const auto metadata = known != nullptr ? known->directory : std::nullopt;
   choose(survivor, options);
-  write_backup(file, survivor.archive, survivor.databases,
-               files_of_stopped_node(metadata ? &*metadata : nullptr, survivor.groups));
+  const bool as_named = write_backup(file, survivor.archive, survivor.databases,
+                                     files_of_stopped_node(metadata ? &*metadata : nullptr, survivor.groups));
   Output output = output_beside(context, file);
   output.list(section_of(survivor));
   output.text(doubt());
@@ -145,7 +150,7 @@ void backup_survivor(Context& context, const BackupOptions& options) {
         std::cerr << "gavel: " << harmless(service.name)
                   << " is NOT in the backup: " << survivor.why_missing(service.group) << '\n';
   }
-  finish_report(output, options.file, survivor.archive);
+  finish_report(output, as_named ? options.file : file + kPartialSuffix, survivor.archive);
 }
 
 }  // namespace
@@ -163,8 +168,9 @@ void add_backup_commands(args::Command& app, Context& context) {
                                   "likes, accounts, the shop and photographs. Each database copy is verified.\n"
                                   "A group without a quorum is copied from its best running replica. If no node\n"
                                   "runs, use --data-dir to back up what one stopped node has.\n"
-                                  "Exit code 5: the backup is partial or was not written. The message names each\n"
-                                  "group that is uncertain or missing.");
+                                  "Exit code 5: the backup of a running cluster is partial or was not written. The\n"
+                                  "message names each group that is uncertain or missing. A partial backup never\n"
+                                  "replaces FILE: it is written to FILE.partial instead.");
   auto* options = app.keep<BackupOptions>();
   make->add_option("GROUP", options->groups,
                    "Back up only these: auction or sale IDs, directory, lobby, likes, shop/products, shop/customers");

@@ -76,6 +76,8 @@ FileSource files_of_cluster(const Settings& settings, const std::vector<Unpacked
   };
   if (!needs_whole_store(groups) || std::ranges::any_of(groups, has_no_store)) return source;
 
+  // The groups of the shop and archived sales name files too. One without a quorum has been reported already.
+  if (const auto used = client->used()) source.required.insert(used->begin(), used->end());
   // Files move from the former store to the current one, so this order misses none.
   for (const auto store : {FileClient::Store::former, FileClient::Store::current}) {
     const auto entries = client->list(store);
