@@ -44,7 +44,7 @@ class BadInput(ClusterTest):
         self.refused(EXIT_NOT_FOUND, ["lot-999"], "start", "lot-999")
         self.refused(REJECTED, ["too low"], "--as", "ann", "bid", auction, "0.01")
         self.refused(REJECTED, ["own item"], "--as", "the-seller", "bid", auction, "999.00")
-        self.refused(REJECTED, ["on offer"], "start", auction)
+        self.refused(REJECTED, ["already running"], "start", auction)
         self.bids(load, 10)
         self.assert_nothing_lost(auction, load)
 
