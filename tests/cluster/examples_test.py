@@ -91,10 +91,15 @@ class Examples(ManualTest):
     def test_metrics(self) -> None:
         """the metrics of the manual, with their types, are those that a node tells"""
         self.load(self.auction())
+        self.cluster.client(self.cluster.nodes[:1]).ask("shop", "search", "lamps")  # This creates a database.
+        wait_until("n1 has a database", lambda: "gavel_database_wal_bytes" in self.metrics(), 20)
         rows = re.findall(r"(?m)^\| (`gavel_.*?) \| (\w+) \|", (ROOT / "tools/docs/reference/monitoring.md").read_text())
         documented = {name: kind for names, kind in rows for name in re.findall(r"`(\w+)", names)}
+        self.assertEqual(dict(re.findall(r"(?m)^# TYPE (\w+) (\w+)", self.metrics())), documented)
+
+    def metrics(self) -> str:
         with urllib.request.urlopen(self.cluster.nodes[0].card()["metrics"], timeout=20) as answer:
-            self.assertEqual(dict(re.findall(r"(?m)^# TYPE (\w+) (\w+)", answer.read().decode())), documented)
+            return str(answer.read().decode())
 
 
 class Shop(ManualTest):
