@@ -18,7 +18,7 @@ sys.path.insert(0, str(ROOT / "tests" / "released"))
 import released  # noqa: E402
 
 CORRUPT, USAGE, REJECTED, NOT_FOUND, NO_QUORUM = 1, 2, 3, 4, 5
-PHOTOGRAPH = ROOT / "tools/docs/sample/vase.png"
+PHOTOGRAPH = ROOT / "tools/docs/sample/vase.jpg"
 
 
 class RecoveryTest(SaleTest):
