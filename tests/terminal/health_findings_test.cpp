@@ -305,6 +305,46 @@ TEST_CASE("terminal: health advises remove only when it would succeed") {
   }
 }
 
+TEST_CASE("terminal: health advises removing the old ID of a node that has rejoined at another address") {
+  SmallCluster cluster;
+  cluster.dies(3);
+  cluster.node(1).node.name = "n3";
+  const auto advice = [&] { return cluster.findings().at(0).what; };
+  CHECK_THAT(advice(), Catch::EndsWith("Once its old ID is marked down, remove it with: gavel cluster remove 3"));
+  cluster.node(3).node.life = directory::Life::down;
+  CHECK_THAT(advice(),
+             Catch::EndsWith("n3 has rejoined with a new ID. Remove its old ID with: gavel cluster remove 3"));
+  CHECK_THAT(advice(), Catch::Contains("unless two machines share that name"));
+  cluster.node(1).node.used = cluster.node(1).node.slots;
+  CHECK_THAT(advice(), Catch::EndsWith("gavel cluster remove 3 --shrink"));
+}
+
+TEST_CASE("terminal: health advises no new node and reports no move for the old ID of a running node") {
+  SmallCluster cluster;
+  cluster.dies(3);
+  cluster.node(3).node.life = directory::Life::lost;
+  cluster.node(1).node.name = "n3";
+  for (const std::uint64_t uid : {2, 4, 5}) cluster.said(uid, kLot) = SmallCluster::word(kLot, uid, {1, 2, 4, 5});
+  cluster.node(1).report->groups.push_back(SmallCluster::word(kLot, 1, {1, 2, 4, 5}));
+  CHECK(cluster.codes() == Kinds{"node_down", "no_spare_node"});
+  for (const Finding& one : cluster.findings()) {
+    CHECK_THAT(one.what, Catch::EndsWith("gavel cluster remove 3 --shrink"));
+    CHECK_THAT(one.what, !Catch::Contains("add a node"));
+  }
+}
+
+TEST_CASE("terminal: health first advises a backup if half of the running nodes have lost their data directories") {
+  SmallCluster cluster;
+  for (const std::uint64_t uid : {2, 3})
+    cluster.node(uid).report->coded_alarms.push_back({"data_directory_missing", "restart the node"});
+  CHECK(worst_of(cluster.findings()) == Health::degraded);
+  cluster.dies(1);
+  const Finding first = cluster.findings().at(0);
+  CHECK(first.health == Health::broken);
+  CHECK_THAT(first.what, Catch::StartsWith("do not restart n2, n3"));
+  CHECK_THAT(first.what, Catch::EndsWith("gavel cluster backup --to rescue.gavel"));
+}
+
 TEST_CASE("terminal: health never advises starting a node that is running") {
   SmallCluster cluster;
   cluster.dies(3);
@@ -312,6 +352,17 @@ TEST_CASE("terminal: health never advises starting a node that is running") {
   SECTION("the nodes hang") {
     cluster.node(3).hung = cluster.node(4).hung = true;
     CHECK(cluster.codes() == Kinds{"no_quorum", "node_hung", "node_hung"});
+  }
+  SECTION("the nodes have restarted empty at other addresses") {
+    for (const std::uint64_t uid : {3, 4}) {
+      NodeAnswer& empty = cluster.sight.joining.emplace_back();
+      empty.node.name = cluster.node(uid).node.name;
+      empty.node.endpoints.client = "tcp://10.0.0.9:7400";
+      empty.report.emplace();
+    }
+    CHECK(cluster.findings().front().what ==
+          "has no quorum: 2 of 4 replicas are up; n3, n4 restarted without their data and cannot vote. Restore their "
+          "data directories, or run: gavel cluster recover lot-7");
   }
   SECTION("the nodes have lost their data") {
     for (const std::uint64_t uid : {3, 4}) {

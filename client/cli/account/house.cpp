@@ -29,11 +29,10 @@ std::optional<shop::AccountRole> typed_role(const std::string& text) {
   return {};
 }
 
-/// Adds the chosen numbers of replicas to the settings. The text mentions them only if there is a choice.
-void describe_replicas(const directory::Placement& placement, bool changed, Row& all, std::string& text) {
+/// Adds the chosen numbers of replicas to the settings.
+void describe_replicas(const directory::Placement& placement, Row& all, std::string& text) {
   all["replicas"] = placement.replicas == 0 ? Row() : Row(placement.replicas);
   all["sale_replicas"] = Row::object();
-  if (!changed && placement.replicas == 0 && placement.sales.empty()) return;
   text += "\nreplicas  " + (placement.replicas == 0 ? "the default number" : std::to_string(placement.replicas)) +
           " for each auction and sale";
   for (const auto& [sale, replicas] : placement.sales) {
@@ -58,7 +57,7 @@ void house_rules(Context& context, const HouseOptions& options) {
   all.update(limit_row(rules.limit));
   std::string text = rules.accounts_required
                          ? "accounts  required: users must log in to bid, chat and like"
-                         : "accounts  free: authentication is off, and the other settings apply only in the web UI";
+                         : "accounts  free: authentication is off, so bidders and limit apply only in the web UI";
   text += rules.bidders_approved ? "\nbidders   approved: an account is a guest until an admin gives it a role"
                                  : "\nbidders   everybody: every account may bid";
   text += "\nlimit     " +
@@ -68,7 +67,7 @@ void house_rules(Context& context, const HouseOptions& options) {
           ", unless an account has its own";
   all["zone"] = rules.zone.empty() ? Row() : Row(rules.zone);
   if (!rules.zone.empty()) text += "\nzone      " + harmless(rules.zone);
-  describe_replicas(need(placement_now(context.cluster())), !options.replicas.empty(), all, text);
+  describe_replicas(need(placement_now(context.cluster())), all, text);
   context.output().record(all, text);
 }
 

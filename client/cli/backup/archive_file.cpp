@@ -12,6 +12,7 @@
 #include <filesystem>
 #include <fstream>
 #include <iostream>
+#include <string_view>
 #include <utility>
 
 #include "client/print/failure.hpp"
@@ -19,6 +20,8 @@
 
 namespace gavel::cli {
 namespace {
+
+constexpr std::string_view kGzipMagic = "\x1f\x8b";
 
 /// Separates a path that leads to no readable file from a machine that lacks resources or fails.
 bool is_about_path(int cause) {
@@ -50,15 +53,20 @@ wire::Archive read_archive(const std::string& file, const wire::TakePiece& take_
     fail_with(is_about_path(cause) ? Exit::not_found : Exit::internal,
               "cannot read '" + file + "': " + std::strerror(cause));
   }
+  Bytes magic;
   const auto read = [&](std::size_t most) {
     if (interrupted()) fail_with(Exit::interrupted, "");
     Bytes next(most, '\0');
     in.read(next.data(), static_cast<std::streamsize>(most));
     if (in.bad()) fail_with(Exit::internal, "cannot read '" + file + "': " + std::strerror(errno));
     next.resize(static_cast<std::size_t>(in.gcount()));
+    magic.append(next, 0, kGzipMagic.size() - magic.size());
     return Result<Bytes>(std::move(next));
   };
   auto archive = wire::read_archive(read, take_piece, take_file);
+  if (!archive && magic == kGzipMagic)
+    fail_with(Exit::internal, (file == kStandardStream ? "the standard input" : file) +
+                                  " is gzip-compressed; decompress it with gunzip, then retry");
   if (!archive) fail_with(Exit::internal, file + ": " + archive.error().message);
   return *std::move(archive);
 }

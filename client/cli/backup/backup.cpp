@@ -48,7 +48,7 @@ bool write_backup(const std::string& file, wire::Archive& archive, const Databas
 
 void finish_report(Output& output, const std::string& file, const wire::Archive& archive) {
   if (archive.files > 0) output.text(files_in(archive) + " from the file store");
-  output.text(backup_written(file));
+  output.text((archive.warnings.empty() ? "" : "partial ") + backup_written(file));
   if (archive.warnings.empty()) return;
   fail_with(Exit::no_quorum, "the backup is partial:\n  " + joined(archive.warnings, "\n  ") +
                                  "\nKeep your last complete backup, and back up again when the cluster is healthy");
@@ -170,7 +170,7 @@ void add_backup_commands(args::Command& app, Context& context) {
                                   "runs, use --data-dir to back up what one stopped node has.\n"
                                   "Exit code 5: the backup of a running cluster is partial or was not written. The\n"
                                   "message names each group that is uncertain or missing. A partial backup never\n"
-                                  "replaces FILE: it is written to FILE.partial instead.");
+                                  "replaces a file: if FILE exists, the backup is written to FILE.partial.");
   auto* options = app.keep<BackupOptions>();
   make->add_option("GROUP", options->groups,
                    "Back up only these: auction or sale IDs, directory, lobby, likes, shop/products, shop/customers");

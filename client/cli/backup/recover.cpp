@@ -156,9 +156,15 @@ std::string consequences(const std::vector<Step>& steps) {
     text += "\nNo acknowledged request is lost: every quorum included a node that is still running.";
   else
     text +=
-        "\nThe lost voters were a quorum by themselves. Bids and other requests that they acknowledged after\n"
-        "LAST ENTRY are lost. If you can start them again, do that instead. Otherwise keep them switched off\n"
-        "until the recovery has finished.";
+        "\nThe lost voters could commit without the survivors, so requests after LAST ENTRY may be lost.\n"
+        "If you can start them again with their data, do that instead. Otherwise keep any that may still\n"
+        "have their data switched off until the recovery has finished.";
+  if (std::ranges::any_of(steps, [](const Step& step) {
+        return !step.voters.hold_everything && step.replica.last > step.replica.commit;
+      }))
+    text +=
+        "\nLAST ENTRY includes UNCONFIRMED entries, which a survivor may have added after the failure.\n"
+        "The loss may therefore begin earlier than LAST ENTRY.";
   if (std::ranges::any_of(steps, [](const Step& step) { return step.replica.last > step.replica.commit; }))
     text += "\nUNCONFIRMED log entries take effect, because they may have been acknowledged.";
   return text;

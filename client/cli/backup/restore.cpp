@@ -28,20 +28,23 @@ struct RestoreOptions {
 
 // ---- what there is to do --------------------------------------------------------------------------------------------
 
-void explain(Context& context, const std::string& file) {
-  const auto archive = read_archive(file);
+void explain(Context& context, const std::string& source) {
+  const auto archive = read_archive(source);
   Section section = unpacked_section();
   std::vector<UnpackedGroup> all;
   for (const auto& group : archive.groups) {
     const auto parts = take_apart(group);
-    if (!parts) fail_with(Exit::internal, file + ": " + parts.error().message);
+    if (!parts) fail_with(Exit::internal, source + ": " + parts.error().message);
     section.rows.push_back(row(*parts));
     all.push_back(*parts);
   }
-  context.output().text(file + ": backup of cluster " + harmless(archive.cluster) + ", created " +
-                        moment(archive.made));
+  const bool piped = source == kStandardStream;
+  context.output().text((piped ? "standard input" : source) + ": backup of cluster " + harmless(archive.cluster) +
+                        ", created " + moment(archive.made));
   context.output().list(section);
-  warn_if_partial(file, archive);
+  warn_if_partial(source, archive);
+  const std::string file = piped ? "backup.gavel" : source;
+  if (piped) context.output().text("\nSave the stream to a file first. The commands below call it " + file + ".");
   if (archive.files > 0)
     context.output().text("\nThe backup contains " + files_in(archive) +
                           " from the file store. To restore only those, run:\n\n  gavel cluster restore " + file +

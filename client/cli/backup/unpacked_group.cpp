@@ -143,14 +143,14 @@ void verify_file(Context& context, const std::string& file) {
   context.output().list(section);
   if (!wrong.empty()) fail_with(Exit::internal, file + " failed verification: " + wrong + "; use another backup");
   if (archive.files > 0) context.output().text(files_in(archive) + " from the file store, all intact");
-  context.output().text(file + " is intact: cluster " + harmless(archive.cluster) + ", created " +
-                        moment(archive.made));
+  context.output().text((file == kStandardStream ? "the backup" : file) + " is intact: cluster " +
+                        harmless(archive.cluster) + ", created " + moment(archive.made));
   warn_if_partial(file, archive);
 }
 
 void warn_if_partial(const std::string& file, const wire::Archive& archive) {
   if (archive.warnings.empty()) return;
-  std::cerr << "gavel: " << file << " is a partial backup:\n";
+  std::cerr << "gavel: " << (file == kStandardStream ? "this" : file) << " is a partial backup:\n";
   for (const std::string& warning : archive.warnings) std::cerr << "  " << harmless(warning) << '\n';
 }
 

@@ -75,6 +75,11 @@ bool has_alarm(const NodeAnswer& one, std::string_view code) {
 
 std::string without_scheme(const std::string& endpoint) { return endpoint.substr(endpoint.rfind('/') + 1); }
 
+/// Null unless the group is an auction or a sale.
+const std::vector<Uid>* assigned_nodes(const GroupView& group) {
+  return group.sale ? &group.sale->members : group.auction ? &group.auction->members : nullptr;
+}
+
 class Search {
  public:
   Search(const Sight& sight, const std::vector<GroupView>& groups, std::uint64_t most_lag)
@@ -82,6 +87,7 @@ class Search {
 
   void look_at(const NodeAnswer& one);
   void look_at(const GroupView& group);
+  void look_at_data_directories();
   void look_at_count(std::size_t expected);
   void look_at_links();
   void look_at_versions();
@@ -99,6 +105,13 @@ class Search {
   void look_at_absent(const NodeAnswer& one, const std::string& name);
   /// What to do about a node that will not return.
   std::string advice_for_lost(const directory::NodeRecord& node) const;
+  /// The same for the old ID of a node that runs under a new one, so that no further node is needed.
+  std::string advice_for_old_id(const directory::NodeRecord& node) const;
+  /// The groups that must regain their quorum before the node can be removed.
+  std::vector<std::string> groups_blocking_removal(Uid node) const;
+  /// Returns the running node with the same name and another ID, or null.
+  const NodeAnswer* namesake_of(const directory::NodeRecord& node) const;
+  void look_at_healing(const GroupView& group);
   void look_at_member(const GroupView& group, const MemberView& member);
   std::string seats_of(Uid node) const;
   /// Which of two nodes with one name is meant, as after a rejoin; else empty.
@@ -122,24 +135,51 @@ std::string Search::seats_of(Uid node) const {
   return titles.empty() ? "" : " (member of " + joined(titles) + ")";
 }
 
+const NodeAnswer* Search::namesake_of(const directory::NodeRecord& node) const {
+  if (!node.uid || node.name.empty()) return nullptr;
+  for (const auto* list : {&sight_.nodes, &sight_.joining})
+    for (const NodeAnswer& other : *list)
+      if (other.report && other.node.uid != node.uid && other.node.name == node.name) return &other;
+  return nullptr;
+}
+
 std::string Search::told_from_namesake(const directory::NodeRecord& node) const {
-  const bool shares = std::ranges::any_of(sight_.nodes, [&](const NodeAnswer& other) {
-    return other.node.uid != node.uid && other.node.name == node.name && other.report;
+  return namesake_of(node) ? "; its ID is " + print(node.uid) + ", and a running node has the same name" : "";
+}
+
+std::vector<std::string> Search::groups_blocking_removal(Uid node) const {
+  // Removing a node needs a quorum, and gives none back.
+  std::vector<std::string> titles;
+  for (const GroupView& group : groups_)
+    if (!group.ended && !group.has_majority() && (group.id == kDirectoryGroup || group.config.is_voter(node)))
+      titles.push_back(group.title);
+  return titles;
+}
+
+std::string Search::advice_for_old_id(const directory::NodeRecord& node) const {
+  if (const auto titles = groups_blocking_removal(node.uid); !titles.empty())
+    return "See the advice for " + joined(titles);
+  // The command requires --shrink if no other node can take over one of the replicas.
+  const bool shrinks = std::ranges::any_of(groups_, [&](const GroupView& group) {
+    const auto* members = assigned_nodes(group);
+    if (group.ended || members == nullptr || std::ranges::count(*members, node.uid) == 0) return false;
+    return node.life == directory::Life::lost || std::ranges::none_of(sight_.nodes, [&](const NodeAnswer& other) {
+             return other.node.is_fit() && std::ranges::count(*members, other.node.uid) == 0 &&
+                    (group.sale != nullptr || other.node.used < other.node.slots);
+           });
   });
-  return shares && node.uid ? "; its ID is " + print(node.uid) + ", and a running node has the same name" : "";
+  return std::string(node.life == directory::Life::up ? "Once its old ID is marked down, remove it"
+                                                      : "Remove its old ID") +
+         " with: gavel cluster remove " + hex(node.uid.value) + (shrinks ? " --shrink" : "");
 }
 
 std::string Search::advice_for_lost(const directory::NodeRecord& node) const {
-  std::vector<std::string> titles;
-  for (const GroupView& group : groups_)
-    if (!group.ended && !group.has_majority() && (group.id == kDirectoryGroup || group.config.is_voter(node.uid)))
-      titles.push_back(group.title);
-  // Removing a node needs a quorum, and gives none back.
-  if (!titles.empty()) return "see the advice for " + joined(titles);
+  if (const auto titles = groups_blocking_removal(node.uid); !titles.empty())
+    return "see the advice for " + joined(titles);
   const std::string command = "gavel cluster remove " + hex(node.uid.value);
   // The command refuses to shrink a group unless it is told to.
   const bool still_assigned = std::ranges::any_of(groups_, [&](const GroupView& group) {
-    const auto* members = group.sale ? &group.sale->members : group.auction ? &group.auction->members : nullptr;
+    const auto* members = assigned_nodes(group);
     return !group.ended && members != nullptr && std::ranges::count(*members, node.uid) > 0;
   });
   if (!still_assigned || node.life != directory::Life::lost) return "run: " + command;
@@ -161,12 +201,16 @@ void Search::look_at_absent(const NodeAnswer& one, const std::string& name) {
            "responds to clients, but is marked " + what.substr(std::string_view("is ").size()) +
                "; if this persists, check the network between it and the leader of the directory group");
   else if (successor_of(sight_, node.uid) != nullptr)
-    report(finding::kNodeReplaced, what + "; a node without its data has taken its place; " + advice_for_lost(node));
+    report(finding::kNodeReplaced, what + "; a node without its data has taken its place. " + advice_for_old_id(node));
   else if (one.hung)
     report(finding::kNodeHung,
            what +
                "; it accepts connections, so its process is running but blocked or paused. Check whether its disk "
                "is frozen, and read its log");
+  else if (const auto* namesake = namesake_of(node))
+    report(finding::kNodeDown, what + "; unless two machines share that name, " + name +
+                                   (is_joining(*namesake) ? " has restarted" : " has rejoined") + " with a new ID. " +
+                                   advice_for_old_id(node));
   else if (up)
     report(finding::kNodeDown, what + "; check that the node is running and that this machine can reach it");
   else if (node.life != directory::Life::lost)
@@ -232,6 +276,37 @@ void Search::look_at_member(const GroupView& group, const MemberView& member) {
         "has not written the last " + log_entries(*member.durable_lag) + " to disk; if the lag grows, check its disk");
 }
 
+void Search::look_at_healing(const GroupView& group) {
+  const auto* members = assigned_nodes(group);
+  if (members == nullptr) return;
+  // Names can be ambiguous, so the steps are matched to nodes by position. healing() lists one step for each member
+  // that needs a replacement, and then one for each member that is not a voter yet. A removed node is null.
+  std::vector<const NodeAnswer*> subjects;
+  std::vector<const NodeAnswer*> targets;
+  for (const Uid uid : *members) {
+    const auto at = std::ranges::find_if(sight_.nodes, [&](const NodeAnswer& one) { return one.node.uid == uid; });
+    const NodeAnswer* one = at == sight_.nodes.end() ? nullptr : &*at;
+    if (one == nullptr || one->node.life == directory::Life::lost || one->node.draining) subjects.push_back(one);
+    if (group.word != nullptr && !group.word->config.is_voter(uid)) targets.push_back(one);
+  }
+  subjects.insert(subjects.end(), targets.begin(), targets.end());
+  for (std::size_t i = 0; i < group.healing.size(); ++i) {
+    const std::string& step = group.healing[i];
+    if (step == kNoLeaderStep) continue;
+    const NodeAnswer* one = i < subjects.size() ? subjects[i] : nullptr;
+    const bool gone = one != nullptr && !one->report && one->node.life != directory::Life::up;
+    if (!step.starts_with(kNoSpareNodeStep)) {
+      if (!gone) add(Health::degraded, "healing", finding::kReplicaMoving, "", group.title, step);
+      continue;
+    }
+    const bool rejoined = gone && (namesake_of(one->node) || successor_of(sight_, one->node.uid));
+    add(Health::degraded, "healing", finding::kNoSpareNode, "", group.title,
+        rejoined ? "is still assigned to " + one->node.name + ", which now runs with a new ID. " +
+                       advice_for_old_id(one->node)
+                 : step);
+  }
+}
+
 void Search::look_at(const GroupView& group) {
   if (group.ended) return;
   if (!group.has_majority()) {
@@ -251,10 +326,7 @@ void Search::look_at(const GroupView& group) {
   for (const MemberView& member : group.members)
     if (member.is_voter) look_at_member(group, member);
   if (!group.has_majority()) return;  // No replica can move, so adding a node would not help.
-  for (const std::string& step : group.healing)
-    if (step != kNoLeaderStep)
-      add(Health::degraded, "healing",
-          step.starts_with(kNoSpareNodeStep) ? finding::kNoSpareNode : finding::kReplicaMoving, "", group.title, step);
+  look_at_healing(group);
   const std::size_t possible = members_possible(sight_, group);
   if (group.leader && group.healing.empty() && group.config.voters.size() < possible)
     add(Health::degraded, "smaller", finding::kTooFewReplicas, "", group.title,
@@ -286,6 +358,20 @@ void Search::look_at_file_store() {
     add(Health::degraded, "alarm", finding::kFileStoreUnreadable, "", "", *what);
   if (const auto what = store_on_one_machine(sight_.nodes))
     add(Health::degraded, "alarm", finding::kFileStoreLocal, "", "", *what);
+}
+
+void Search::look_at_data_directories() {
+  std::vector<std::string> names;
+  std::size_t running = 0;
+  for (const NodeAnswer& one : sight_.nodes) {
+    if (one.report) ++running;
+    if (has_alarm(one, finding::kDataDirectoryMissing)) names.push_back(one.node.name);
+  }
+  if (names.empty() || 2 * names.size() < running) return;
+  add(Health::broken, "alarm", finding::kDataDirectoryMissing, "", "",
+      "do not restart " + joined(names) +
+          " yet, even if other findings advise it: half or more of the running nodes have lost their data directories, "
+          "so the only copy of the data may be in memory. First run: gavel cluster backup --to rescue.gavel");
 }
 
 void Search::look_at_count(std::size_t expected) {
@@ -393,6 +479,7 @@ std::vector<Finding> findings_in(const Sight& sight, const std::vector<GroupView
                                  std::size_t nodes_expected) {
   if (!sight.any_answer()) return {{Health::broken, "no_answer", "", "", kNobodyAnswers, finding::kNoResponse}};
   Search search(sight, groups, most_lag);
+  search.look_at_data_directories();  // This finding must come first, because it overrides the advice of others.
   for (const NodeAnswer& one : sight.nodes) search.look_at(one);
   for (const GroupView& group : groups) search.look_at(group);
   search.look_at_count(nodes_expected);

@@ -27,7 +27,16 @@ struct AbsentVoters {
   std::size_t running = 0;         ///< How many of `names` are running.
   std::size_t hung = 0;            ///< How many of `names` accept connections but do not respond.
   std::vector<std::string> lost;   ///< Those that run without their data.
+  /// Those whose name now belongs to a running node with another ID. Their data directories may still exist.
+  std::vector<std::string> restarted;
 };
+
+bool has_running_namesake(const Sight& sight, const MemberView& member) {
+  const auto is_namesake = [&](const NodeAnswer& one) {
+    return one.report && one.node.uid != member.uid && one.node.name == member.name;
+  };
+  return std::ranges::any_of(sight.nodes, is_namesake) || std::ranges::any_of(sight.joining, is_namesake);
+}
 
 AbsentVoters absent_voters(const Sight& sight, const GroupView& group) {
   AbsentVoters absent;
@@ -38,11 +47,16 @@ AbsentVoters absent_voters(const Sight& sight, const GroupView& group) {
       continue;
     }
     const auto* node = node_with(sight, member.uid);
+    if ((node == nullptr || (!node->report && !node->hung)) && has_running_namesake(sight, member)) {
+      absent.restarted.push_back(member.name);
+      continue;
+    }
     absent.names.push_back(member.name);
     if (node != nullptr && node->report) ++absent.running;
     if (node != nullptr && node->hung) ++absent.hung;
   }
   std::ranges::sort(absent.lost);
+  std::ranges::sort(absent.restarted);
   return absent;
 }
 
@@ -121,12 +135,20 @@ QuorumDiagnosis diagnose_quorum(const Sight& sight, const GroupView& group) {
   const AbsentVoters absent = absent_voters(sight, group);
   std::string what = "has no quorum: " + std::to_string(group.heard) + " of " + std::to_string(voters) +
                      (voters == 1 ? " replica" : " replicas") + (group.heard == 1 ? " is up; " : " are up; ");
-  if (absent.names.size() < needed)
+  if (absent.names.size() + absent.restarted.size() < needed)
     return {wire::finding::kQuorumLost, what + joined(absent.lost) +
                                             (absent.lost.size() == 1 ? " has lost its" : " have lost their") +
                                             " data and cannot vote (a node keeps a corrupt log as log.damaged-N). To "
                                             "continue from the best surviving replica, run: " +
                                             recover_command(group)};
+  if (absent.names.size() < needed) {
+    what += joined(absent.restarted) +
+            (absent.restarted.size() == 1
+                 ? " restarted without its data and cannot vote. Restore its data directory"
+                 : " restarted without their data and cannot vote. Restore their data directories");
+    if (!absent.names.empty()) what += " and " + advice_to_start(absent, absent.names.size());
+    return {wire::finding::kNoQuorum, what + ", or run: " + recover_command(group)};
+  }
   what += advice_to_start(absent, needed);
   if (absent.running == absent.names.size()) return {wire::finding::kNoQuorum, what};
   if (const auto empty = empty_nodes(sight, absent); !empty.empty())

@@ -108,10 +108,19 @@ void undrain(Context& context, const std::string& text) {
 
 void remove(Context& context, const std::string& text, bool shrink) {
   Cluster& cluster = context.cluster();
-  const auto node = find_node(need(cluster.nodes_now()), text);
+  const auto nodes = need(cluster.nodes_now());
+  std::vector<std::string> candidates;
+  for (const auto& one : nodes)
+    if (one.name == text) candidates.push_back(gavel::print(one.uid) + " (" + state_of(one) + ")");
+  if (candidates.size() > 1)
+    fail_with(Exit::not_found, std::to_string(candidates.size()) + " nodes are named '" + harmless(text) +
+                                   "'; specify one by its uid: " + joined(candidates));
+  const auto node = find_node(nodes, text);
   need(cluster.remove(node.uid, shrink));
+  const bool shares_name = std::ranges::count(nodes, node.name, &directory::NodeRecord::name) > 1;
+  const std::string id = shares_name ? " (ID " + gavel::print(node.uid) + ")" : "";
   context.output().record({{"node", node.name}, {"uid", gavel::print(node.uid)}, {"removed", true}},
-                          harmless(node.name) + " was removed from the cluster");
+                          harmless(node.name) + id + " was removed from the cluster");
 }
 
 // ---- transfer-leader ------------------------------------------------------------------------------------------------
