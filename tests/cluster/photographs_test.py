@@ -68,6 +68,7 @@ class Photographs(PhotographTest):
         self.typed("sale export winter catalogue printed.html")
         self.assertEqual((self.directory / "printed.html").read_text().count("data:image"), 3)
         self.edit_by_hand()
+        self.import_inexact_names()
         self.kill(self.cluster.node(self.client.wait_for_leader("winter")))
         self.assertEqual([width for _, width in self.photos("winter/1")], [26, 23])
 
@@ -105,6 +106,22 @@ class Photographs(PhotographTest):
         self.typed("lot picture winter/1 saved.jpg --photo 2")
         self.assertIn("23x20", subprocess.check_output(["vipsheader", self.directory / "saved.jpg"], text=True))
         self.typed("lot picture winter/1 saved.jpg --photo 3", NOT_FOUND)
+
+    def import_inexact_names(self) -> None:
+        for width, name in enumerate(("a.jpg", "b.jpg", "c.jpg", "e\u0301.jpg", "99.jpg"), 41):
+            self.picture(f"more/{name}", width)
+        (self.directory / "more/3.CR2").write_text("raw")
+        (self.directory / "more/old").mkdir()
+        (self.directory / "more.csv").write_text("Lot,Title,Start,Picture\n3,Jug,10,A.JPG|b|C:\\Photos\\c.jpg|\u00c9.jpg\n",
+                                                 encoding="utf-8")
+        self.typed("sale add spring Spring")
+        said = self.typed("sale import spring more.csv --pictures more")
+        for words in ("there is no lot 99", "the format CR2", "skipped the subdirectory more/old"):
+            self.assertIn(words, said)
+        self.assertEqual([width for _, width in self.photos("spring/3")], [41, 42, 43, 44])
+        (self.directory / "cut.jpg").write_bytes((SAMPLE / "clock.jpg").read_bytes()[:9000])
+        self.assertIn("corrupt or incomplete", self.typed("lot correct spring/3 --picture cut.jpg", REJECTED))
+        self.assertEqual(self.data("lot show spring/3")["picture"], "a.jpg")
 
     def test_house(self) -> None:
         """a draft and its photographs are hidden from bidders and from clients of 1.0.0, and profile, watchlist and shop pictures work"""

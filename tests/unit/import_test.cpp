@@ -369,6 +369,7 @@ TEST_CASE("HTML in a description becomes text, and other angle brackets stay") {
   CHECK(html_to_text("<p>A <b>fine</b> jug<BR />\n&pound;5 &amp; &#x2020;</p>") == "A fine jug\n£5 & †\n");
   for (const char* text : {"signed <unclear>", "a < b > c", "<a few chips>", "<i think>", "R&D; 5&6"})
     CHECK(html_to_text(text) == text);
+  CHECK(plan({"lot,title,start,description\n1,a,5,A jug<img src='jug.jpg'>"}).lines[0].lot.description == "A jug");
   sale::LotEntry present;
   present.terms = plan({"lot,title,start\n1,a,5"}).lines[0].lot;
   present.terms.description = "a<br>b";

@@ -16,7 +16,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await logIn(desk, 'office');
     await shows(desk, '#next', 'Bids: 1');
     await read(desk, '#main', 'Open lot 1');
-    await desk.keyboard.press(' ');
+    await desk.keyboard.press('n');
     await read(desk, '#asking', '€100');
     for (const [i, key] of [...' t t'].entries()) {
       await desk.keyboard.press(key);

@@ -146,7 +146,10 @@ await inHouse({}, async (house, claim) => {
 
   await claim('a picture is served as what its bytes are, whatever its name', async () => {
     writeFileSync(`${house.directory}/page.html`, 'GIF89a<script></script>');
-    await house.gavel('lot correct winter/8 --picture page.html --reason photographed');
+    // Only a client without vips stores a file as it is.
+    const { env } = house;
+    house.env = { ...env, PATH: '/nonexistent' };
+    await house.gavel('lot correct winter/8 --picture page.html --reason photographed').finally(() => { house.env = env; });
     const hash = await until(async () => (await ann.get(winter)).lots[8].picture_hash);
     const { headers } = await send(`${one.url}${winter}/pictures/${hash}`);
     assert.deepEqual([headers['content-type'], headers['x-content-type-options']], ['image/gif', 'nosniff']);

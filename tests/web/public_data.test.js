@@ -50,9 +50,9 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   });
 
   await claim('the history puts the leader first, marks a bid that was outbid at once, and shows no private amount', async () => {
-    await shows(page, '#bids-note', 'price after that bid');
+    await shows(page, '#bids-note', 'Maximum bids stay private');
     assert.deepEqual(await page.locator('#bids tr').evaluateAll(rows => rows.map(row => [row.cells[0].textContent, row.cells[1].textContent])),
-      [['€160', 'Paddle 2Automatic bid'], ['€160', 'You, paddle 1Outbid by an earlier maximum bid'], ['–', 'Paddle 2']]);
+      [['€160', 'Paddle 2Automatic bid'], ['Up to €160', 'You, paddle 1Outbid by an earlier maximum bid'], ['Private', 'Paddle 2']]);
     await look(page, 'details');
   });
 

@@ -55,7 +55,8 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
 
   await claim('an invalid amount is explained and left as typed, and the button shows and bids a valid one', async () => {
     await goToLot(page, '1');
-    for (const [typed, problem] of [['12x', 'Enter an amount such as €100.'], ['99', '€99 is below the minimum bid of €100.']]) {
+    for (const [typed, problem] of [['12x', 'Enter an amount such as €100.'], ['1400.555', 'too many decimal places'],
+      ['99', '€99 is below the minimum bid of €100.']]) {
       await page.fill('#amount', typed);
       await page.click('#review');
       await shows(page, '#hint.error', problem);

@@ -1,6 +1,7 @@
 // sale import; lot add, correct, picture.
 #include <array>
 #include <filesystem>
+#include <map>
 #include <set>
 
 #include "client/cli/sale/command.hpp"
@@ -96,6 +97,71 @@ Result<void> find_file(const std::filesystem::path& path) {
   return fail(ErrorCode::not_found, "cannot find the picture " + path.string());
 }
 
+/// Returns the name in lower case, with the accents of Latin letters as combining characters, as macOS stores them.
+std::string folded_name(std::string name) {
+  struct Accent {
+    std::string_view mark;
+    std::string_view bases;
+    std::string_view letters;  ///< For each base, the small and the capital letter, of two bytes each.
+  };
+  static constexpr std::array<Accent, 13> kAccents{{
+      {"\u0300", "aeiou", "àÀèÈìÌòÒùÙ"},
+      {"\u0301", "aeiouyclnrsz", "áÁéÉíÍóÓúÚýÝćĆĺĹńŃŕŔśŚźŹ"},
+      {"\u0302", "aeioucghjswy", "âÂêÊîÎôÔûÛĉĈĝĜĥĤĵĴŝŜŵŴŷŶ"},
+      {"\u0303", "anoiu", "ãÃñÑõÕĩĨũŨ"},
+      {"\u0304", "aeiou", "āĀēĒīĪōŌūŪ"},
+      {"\u0306", "aegiou", "ăĂĕĔğĞĭĬŏŎŭŬ"},
+      {"\u0307", "cegz", "ċĊėĖġĠżŻ"},
+      {"\u0308", "aeiouy", "äÄëËïÏöÖüÜÿŸ"},
+      {"\u030a", "au", "åÅůŮ"},
+      {"\u030b", "ou", "őŐűŰ"},
+      {"\u030c", "cdelnrstz", "čČďĎěĚľĽňŇřŘšŠťŤžŽ"},
+      {"\u0327", "cgklnrst", "çÇģĢķĶļĻņŅŗŖşŞţŢ"},
+      {"\u0328", "aeiu", "ąĄęĘįĮųŲ"},
+  }};
+  for (const Accent& accent : kAccents)
+    for (std::size_t i = 0; i < accent.letters.size(); i += 2) {
+      std::string decomposed(1, accent.bases[i / 4]);
+      decomposed += accent.mark;
+      sheet::replace_all(name, accent.letters.substr(i, 2), decomposed);
+    }
+  for (char& c : name)
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  return name;
+}
+
+/// Finds the files that a spreadsheet names. A path that does not exist stands for the only picture in the folder that
+/// has its base name, in any case and with or without the extension.
+class PictureFolder {
+ public:
+  /// Takes every path literally.
+  PictureFolder() = default;
+  explicit PictureFolder(std::filesystem::path folder) : folder_(std::move(folder)) {
+    std::error_code error;
+    for (std::filesystem::directory_iterator at(folder_.empty() ? std::filesystem::path(".") : folder_, error);
+         !error && at != std::filesystem::directory_iterator(); at.increment(error)) {
+      const std::filesystem::path name = at->path().filename();
+      const std::string extension = sheet::bare_word(name.extension().string());
+      if (!sheet::is_among(extension, "jpg jpeg jpe jfif png gif webp tif tiff heic heif")) continue;
+      names_.emplace(folded_name(name.string()), name.string());
+      names_.emplace(folded_name(name.stem().string()), name.string());
+    }
+  }
+
+  std::filesystem::path path_of(const std::string& written) const {
+    const std::size_t base = written.find_last_of("/\\") + 1;
+    // A list of paths must not be mistaken for its last one.
+    const bool is_list = written.find_first_of(",;|\n") < base;
+    if (is_list || find_file(folder_ / written)) return folder_ / written;
+    const std::string key = folded_name(written.substr(base));
+    return folder_ / (names_.count(key) == 1 ? names_.find(key)->second : written);
+  }
+
+ private:
+  std::filesystem::path folder_;
+  std::multimap<std::string, std::string> names_;
+};
+
 /// Tells the user why pictures go into the sale itself, as in release 1.0.0, and not into the file store.
 void warn_of_unscaled(const std::string& obstacle) {
   std::cerr << "gavel: pictures are stored as they are, with their metadata: one for each lot, of at most 2 MiB. To "
@@ -103,9 +169,9 @@ void warn_of_unscaled(const std::string& obstacle) {
             << obstacle << '\n';
 }
 
-office::PictureFinder pictures_in(const std::filesystem::path& folder) {
+office::PictureFinder pictures_in(const PictureFolder& folder) {
   return [folder](const std::string& name) -> Result<Bytes> {
-    const auto path = folder / name;
+    const auto path = folder.path_of(name);
     if (auto found = find_file(path); !found) return tl::unexpected(found.error());
     auto file = sheet::read_file(path, sale::kMaxPicture);
     if (!file) return fail(file.error().message + "; you can use a URL instead");
@@ -113,20 +179,21 @@ office::PictureFinder pictures_in(const std::filesystem::path& folder) {
   };
 }
 
-std::filesystem::path picture_folder(const TypedWords& typed) {
-  return typed.has("--pictures") ? std::filesystem::path(typed["--pictures"])
-                                 : std::filesystem::path(typed["FILE"]).parent_path();
+PictureFolder picture_folder(const TypedWords& typed) {
+  return PictureFolder(typed.has("--pictures") ? std::filesystem::path(typed["--pictures"])
+                                               : std::filesystem::path(typed["FILE"]).parent_path());
 }
 
 /// The files that the rows name, and then those in the directory of --pictures that are named after a lot.
 std::vector<LotFiles> photos_to_import(const TypedWords& typed, const office::Comparison& plan) {
+  const PictureFolder folder = picture_folder(typed);
   std::vector<LotFiles> wanted;
   std::vector<std::string> lots;
   for (const office::CatalogueLine& line : plan.lines) {
     lots.push_back(line.lot.number);
     if (line.photos.empty()) continue;
     wanted.push_back({.lot = line.lot.number, .replace_picture = !line.sets_picture});
-    for (const std::string& path : line.photos) wanted.back().files.push_back(picture_folder(typed) / path);
+    for (const std::string& path : line.photos) wanted.back().files.push_back(folder.path_of(path));
   }
   if (typed.has("--pictures") && std::filesystem::is_directory(typed["--pictures"]))
     add_files_by_name(typed["--pictures"], lots, wanted);
@@ -233,7 +300,9 @@ void import_catalogue(Context& context, const TypedWords& typed) {
         "--default-start", office::parse_default_start(typed["--default-start"], opened.currency(), file.decimal_mark));
   const std::string obstacle = obstacle_to_photos(context);
   if (obstacle.empty())
-    file.find_photo = [folder = picture_folder(typed)](const std::string& name) { return find_file(folder / name); };
+    file.find_photo = [folder = picture_folder(typed)](const std::string& name) {
+      return find_file(folder.path_of(name));
+    };
   const office::Comparison plan = plan_import(context, typed, opened, std::move(file));
   show_preview(context, plan, opened.currency());
   if (!obstacle.empty() && (typed.has("--pictures") || !plan.pictures.empty() ||
@@ -306,12 +375,10 @@ std::optional<sale::SetPhotos> picture_as_photo(Context& context, const TypedWor
     set.photos = {*photo};
     return set;
   }
-  // Release 1.0.0 accepted any small file that begins like a picture.
+  // As in release 1.0.0, a small file that is not a picture at all is a usage error.
   const auto bytes = sheet::read_file(file, sale::kMaxPicture);
-  if (photo.error().code != ErrorCode::corrupt || !bytes || sale::picture_type(*bytes).empty())
-    fail_with(Exit::usage, "--picture: " + harmless(photo.error().message));
-  std::cerr << "gavel: " << harmless(photo.error().message) << ". The file is stored as it is\n";
-  return std::nullopt;
+  const bool is_corrupt = photo.error().code == ErrorCode::corrupt && !(bytes && sale::picture_type(*bytes).empty());
+  fail_with(is_corrupt ? Exit::rejected : Exit::usage, "--picture: " + harmless(photo.error().message));
 }
 
 void put_lot(Context& context, const TypedWords& typed, bool adds) {
@@ -324,7 +391,7 @@ void put_lot(Context& context, const TypedWords& typed, bool adds) {
   lot.number = address.lot;
   lot.start_price.currency = opened.currency();
   if (!adds || known.error().kind != ErrorKind::not_found) lot = need(known).lots.at(0).terms;
-  office::Reading reading{opened.currency(), 0, pictures_in({})};
+  office::Reading reading{opened.currency(), 0, pictures_in(PictureFolder())};
   const bool had_picture = !lot.picture.empty();
   auto photos = picture_as_photo(context, typed, lot.number);
   bool any = false;

@@ -59,6 +59,9 @@ void change_lot_photos(Context& context, const TypedWords& typed) {
     counts = import_photos(context, opened,
                            {{.lot = address.lot, .files = {files.begin(), files.end()}, .append = true}}, {});
   list_photos(context, read().photos);
+  if (after.size() < before.photos.size() && context.output().for_people())
+    context.output().text(
+        "The next import adds a removed photograph again, unless you take its file out of the folder.");
   if (!before.terms.picture.empty())
     context.output().text(harmless("The picture " + before.terms.picture +
                                    " is shown first. To remove it, run: gavel lot correct " + typed["LOT"] +

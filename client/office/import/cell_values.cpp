@@ -168,6 +168,19 @@ Result<void> read_steps(const Cell& cell, LotTerms& lot, Reading& reading) {
 }
 
 /// Accepts only images, so that a catalogue cannot publish any other file of the user who imports it.
+/// Removes HTML image tags. They can be much longer than other tags, because they may contain the image.
+std::string without_images(std::string_view html) {
+  std::string out;
+  while (!html.empty()) {
+    const bool is_image = html.starts_with("<img ") || html.starts_with("<IMG ");
+    const std::size_t end = is_image ? html.find_first_of("<>", 1) : std::string_view::npos;
+    const bool is_tag = end != std::string_view::npos && html[end] == '>';
+    if (!is_tag) out += html.front();
+    html.remove_prefix(is_tag ? end + 1 : 1);
+  }
+  return out;
+}
+
 Result<void> read_picture(std::string path, LotTerms& lot, Reading& reading) {
   if (path.empty() || path.find("://") != std::string::npos) {
     lot.picture = path;
@@ -220,7 +233,7 @@ Result<void> read_field(const LotField& field, Cell cell, LotTerms& lot, Reading
     case FieldType::paragraphs:
       // Text that the lot already has stays as it is, so that an export is imported without changes.
       if (std::string& text = lot.*field.member.text; cell.text != text)
-        text = reading.converts_html ? tidied(sheet::html_to_text(cell.text), '\n') : cell.text;
+        text = reading.converts_html ? tidied(sheet::html_to_text(without_images(cell.text)), '\n') : cell.text;
       break;
     case FieldType::amount:
       return assign(lot.*field.member.amount, amount_in(cell, reading));

@@ -25,12 +25,14 @@ export class Card {
   draw(lot, standing) {
     const { sale, terms, view } = lot;
     const price = priceText(lot);
+    // "Starting bid" does not fit beside a price of seven digits.
+    const isCrowded = !view.bids && price.replace(/\D/g, '').length > 6;
     // The small size is sharp enough for a card, and a phone on a slow line must not fetch a larger one.
     show(this.#image, picturesOf(sale, terms)[0], '(min-width: 900px) 300px, 130px');
     set(fill(this.#link, ...nameOf(terms)), { href: lotUrl(sale, view.number) });
     fill(this.#estimate, estimate(terms));
     fill(this.#bid, view.bids > 0 && el('span.sr', `${priceLabel(lot)} `), el('span.price.fig', price || '–'), ' ',
-      price && el(standing ? 'span.small.quiet.wide' : 'span.small.quiet', bidCount(lot)));
+      price && el(isCrowded ? 'span.sr' : standing ? 'span.small.quiet.wide' : 'span.small.quiet', bidCount(lot)));
     fill(this.#closes, isCountingDown(lot) && `${t('Closes in')} `, el(endsSoon(lot) ? 'span.left.fig.soon' : 'span.left.fig', timeOrState(lot)));
     fill(this.#flag, standing);
     set(this.#save, {

@@ -149,7 +149,9 @@ function press(action, event) {
 const keys = [.../** @type {NodeListOf<HTMLButtonElement>} */ (document.querySelectorAll('[data-key]'))];
 for (const key of keys) key.onclick = event => press(key.id, event);
 addEventListener('keydown', event => {
-  const key = keys.find(one => one.dataset.key === event.key.toLowerCase());
+  // N opens the next lot, as it does at a terminal. Unlike Space, it never bids or resumes.
+  const opensNext = event.key.toLowerCase() === 'n' && board.sale && !board.sale.paused && !atTheDesk().live;
+  const key = keys.find(one => one.dataset.key === (opensNext ? ' ' : event.key.toLowerCase()));
   if (!key || document.querySelector('dialog[open]') || event.ctrlKey || event.metaKey || event.altKey) return;
   event.preventDefault();
   if (!event.repeat) press(key.id, event);

@@ -3,7 +3,7 @@ import { config, saleUrl } from '../all/config.js';
 import { $, el, fill, link, set } from '../all/dom.js';
 import { offerClusterPage, startPage } from '../all/frame.js';
 import { photoAt, show } from '../all/photos.js';
-import { complain, gavel } from '../all/site.js';
+import { account, complain, gavel } from '../all/site.js';
 import { closesFrom, countdown, day, money, number, opensAt, t, weekday, zonedTime } from '../all/words.js';
 
 /** @typedef {import('../all/words.js').Api['SaleBrief']} Sale */
@@ -53,7 +53,20 @@ function drawHero(sale) {
   fill($('featured'), sale.cover && coverOf('img', sale, '(min-width: 900px) 58vw, 100vw'), el('div.words',
     el('p', statusOf(sale)), set(el('h2.display', sale.title), { id: 'current' }), sale.description && el('p.lede.lines', sale.description),
     set(el('dl.when'), { id: 'when' }),
-    el('p.line', link('a.button.main', t('Browse {0}', lotCount(sale)), saleUrl(sale.sale)), link('a.button', t('Register to bid'), `${saleUrl(sale.sale)}#register`))));
+    el('p.line', link('a.button.main', t('Browse {0}', lotCount(sale)), saleUrl(sale.sale)),
+      set(link('a.button', t('Register to bid'), `${saleUrl(sale.sale)}#register`), { id: 'join' }))));
+}
+
+/** Offers registration only to a visitor who has no paddle in this sale. @param {Sale} sale @param {number} reading */
+async function drawRegistration(sale, reading) {
+  // If the request fails, the offer stays: registering twice does no harm.
+  const own = account.me && await gavel.get(`/api/sales/${sale.sale}/mine`).catch(() => null);
+  if (reading === readings) $('join').hidden = own?.paddle > 0;
+}
+
+/** Without past sales, the section appears only for a visitor who has followed the link to the results. */
+function drawPast() {
+  $('past').hidden = !$('ended').querySelector('a') && location.hash !== '#past';
 }
 
 /** @param {Sale} sale */
@@ -78,13 +91,14 @@ async function drawSales() {
   featured = current.find(sale => sale.available && !sale.draft && sale.lots > 0);
   const others = current.filter(sale => sale !== featured);
   if (featured) drawHero(featured);
+  if (featured) void drawRegistration(featured, reading);
   drawCountdown();
   fill($('h-sales'), others.some(isRunning) ? t('More sales') : t('Upcoming sales'));
   fill($('sales'), ...others.map(upcomingEntry));
   fill($('ended'), ...ended.map(pastEntry), !ended.length && el('li.empty', t('Results appear here when a sale has ended.')));
   $('hero').hidden = !featured;
   $('upcoming').hidden = !others.length;
-  $('past').hidden = false;
+  drawPast();
   $('none').hidden = current.length > 0;
   set($('estimate'), { href: `mailto:${config.house.email}` });
   $('sell').hidden = !config.house.email;
@@ -100,9 +114,14 @@ function refresh() {
 let isFirstAccount = true;
 startPage(() => {
   if (!isFirstAccount) refresh();
+  else if (featured) void drawRegistration(featured, readings);
   isFirstAccount = false;
   offerClusterPage().catch(complain);
 }, '/');
 drawSales().then(() => location.hash === '#past' && $('past').scrollIntoView(), complain);
+addEventListener('hashchange', () => {
+  drawPast();
+  if (location.hash === '#past') $('past').scrollIntoView();
+});
 setInterval(drawCountdown, 1000);
 document.addEventListener('visibilitychange', refresh);

@@ -95,8 +95,6 @@ export default {
   'Decline': 'Ablehnen',
   'Description': 'Beschreibung',
   'Draft': 'Entwurf',
-  'Each row shows the price after that bid. Maximum bids stay private.':
-    'Jede Zeile zeigt den Preis nach diesem Gebot. Maximalgebote bleiben vertraulich.',
   'Edit': 'Bearbeiten',
   'Edit bid': 'Gebot ändern',
   'Enlarged picture': 'Vergrößertes Bild',
@@ -157,6 +155,7 @@ export default {
   'Lowest price': 'Niedrigster Preis',
   'Main': 'Hauptmenü',
   'maximum bid': 'Maximalgebot',
+  'Maximum bids stay private.': 'Maximalgebote bleiben vertraulich.',
   'Minimum {0}.': 'Mindestens {0}.',
   'More sales': 'Weitere Auktionen',
   'Mute for a day': 'Einen Tag stummschalten',
@@ -226,6 +225,7 @@ export default {
   'Price': 'Preis',
   'Prices may be out of date. Reconnecting…': 'Die Preise sind möglicherweise veraltet. Verbindung wird wiederhergestellt…',
   'Privacy policy': 'Datenschutzerklärung',
+  'Private': 'Vertraulich',
   'Quantity': 'Menge',
   'Raise bid': 'Erhöhen',
   'Raise maximum': 'Erhöhen',
@@ -302,6 +302,7 @@ export default {
     'Der Dienst ist vorübergehend nicht erreichbar. Versuchen Sie es gleich noch einmal.',
   'The winner pays the second-highest bid.': 'Der Höchstbietende zahlt das zweithöchste Gebot.',
   'There are no sales at the moment.': 'Zurzeit gibt es keine Auktionen.',
+  'This amount has too many decimal places.': 'Dieser Betrag hat zu viele Nachkommastellen.',
   'This bid would exceed your bidding limit of {0}. Ask the auction house to raise it.':
     'Dieses Gebot würde Ihr Bietlimit von {0} überschreiten. Bitten Sie das Auktionshaus, es zu erhöhen.',
   'This button has just changed, so nothing was sent. Check the amount and try again.':
@@ -324,6 +325,7 @@ export default {
   'Total': 'Gesamt',
   'Undo': 'Rückgängig',
   'Up next': 'Als Nächstes',
+  'Up to': 'Bis zu',
   'Upcoming sales': 'Kommende Auktionen',
   'Uploading': 'Wird hochgeladen',
   'Use {0}': '{0} übernehmen',

@@ -86,6 +86,7 @@ async function send(what, fields) {
   const tell = (/** @type {string} */ words) => say(at === lot ? words : `${t('Lot {0}', at)}: ${words}`);
   const wasConfirmed = !$('confirm').hidden;
   sending.add(at);
+  if ($('notice').textContent?.includes(t('You are registered. Registering does not place a bid.'))) fill($('notice'));
   say('');
   mine.onchange();
   try {
@@ -173,7 +174,8 @@ function drawEntry(now) {
     if (document.activeElement === field) field.select();
   }
   const minor = readAmount(field.value, currency);
-  const problem = problemWith(minor, now);
+  const isTooPrecise = Number.isNaN(minor) && readAmount(field.value.replace(/[.,]\d{3,}\s*$/, ''), currency) > 0;
+  const problem = isTooPrecise ? `${t('This amount has too many decimal places.')} ${problemWith(minor, now)}` : problemWith(minor, now);
   const [label, help] = wordsFor(now);
   const steps = terms.steps?.length ? terms.steps : board.sale.terms.steps;
   const step = steps.findLast(row => row.from <= view.price.minor)?.step;

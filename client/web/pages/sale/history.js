@@ -31,10 +31,20 @@ async function read(history, state) {
   }, history.state === state ? interval : 5 * interval);
 }
 
+/**
+ * The row of a beaten bid has the price that beat it, and the bid may have been lower or equal. An amount of 0 is withheld, because it
+ * would reveal a reserve or a sealed bid.
+ * @param {Row} row
+ */
+function amountOf(row) {
+  if (!row.amount) return el('td.small.quiet', t('Private'));
+  return el('td', row.outbid && el('span.small.quiet', `${t('Up to')} `), el('span.fig', amount(row.amount)));
+}
+
 /** @param {Row} row */
 function rowOf(row) {
   const isOwn = row.paddle > 0 && row.paddle === mine.paddle;
-  return el('tr', el('td.fig', row.amount > 0 ? amount(row.amount) : '–'),
+  return el('tr', amountOf(row),
     el('td', isOwn ? el('b', t('You, paddle {0}', row.paddle)) : bidderOf(row.paddle),
       row.outbid && el('span.cap', t('Outbid by an earlier maximum bid')), row.automatic && el('span.cap', t('Automatic bid'))),
     el('td.num.small.quiet', moment(row.time, now())));
@@ -50,7 +60,7 @@ export function drawHistory(lot, revision) {
   fill($('bids'), ...shown.rows.map(rowOf));
   $('bid-table').hidden = !shown.rows.length;
   $('all-bids').hidden = !shown.more || shown.limit === mostRows;
-  if (view.bids) fill($('bids-note'), shown.at_prices && t('Each row shows the price after that bid. Maximum bids stay private.'));
+  if (view.bids) fill($('bids-note'), shown.at_prices && t('Maximum bids stay private.'));
   else fill($('bids-note'), isSealed(board.lots[lot]) && !hasEnded(view) ? t('Sealed bids') : t('No bids'));
 }
 

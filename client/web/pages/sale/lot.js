@@ -82,7 +82,8 @@ function drawPrice(lot) {
   const offered = offeredPrice(lot.view);
   const price = offered === undefined ? priceText(lot) : amount(offered);
   const [phase, left, ends] = timing(lot);
-  fill($('priced'), [priceLabel(lot), !hasEnded(lot.view) && reserveOf(lot.view)].filter(Boolean).join('. '));
+  const labels = [priceLabel(lot), !hasEnded(lot.view) && reserveOf(lot.view)].filter(Boolean);
+  fill($('priced'), labels.join('. ') + (labels.length > 1 ? '.' : ''));
   set(fill($('price'), price), { '--n': price.length || 1 });
   fill($('phase'), phase);
   fill($('left'), left).classList.toggle('soon', endsSoon(lot));
