@@ -21,7 +21,14 @@ class PaperProducts {
   std::vector<Purchase> purchases;  ///< the first has number 1
 
   products::Reply apply(WallTime now, const products::Command& command) {
-    return std::visit([&](const auto& one) { return on(now, one); }, command);
+    return std::visit(
+        [&]<class T>(const T& one) -> products::Reply {
+          if constexpr (std::same_as<T, products::SetItemPhotos>)
+            return products::Refused{Refusal::malformed, {}};  // The model draws none. unit_catalogue tests them.
+          else
+            return on(now, one);
+        },
+        command);
   }
   Purchase* find(const std::string& key) {
     const auto it = std::find_if(purchases.begin(), purchases.end(), [&](const Purchase& p) { return p.key == key; });
@@ -203,6 +210,8 @@ class PaperCustomers {
           if constexpr (std::same_as<T, customers::TakeAlias> || std::same_as<T, customers::SetRights> ||
                         std::same_as<T, customers::ReplacePassword>) {
             return no(Refusal::malformed);  // they are played in access_model.cpp, and not here
+          } else if constexpr (std::same_as<T, customers::WatchLot> || std::same_as<T, customers::UnwatchLot>) {
+            return no(Refusal::malformed);  // The model draws none. unit_catalogue tests them.
           } else if constexpr (requires { one.by; }) {
             const auto at = sessions.find(one.by.session);
             if (at == sessions.end() || at->second.account != one.by.account || at->second.until <= now)

@@ -229,7 +229,7 @@ class Bench(BenchTest):
         self.assertAlmostEqual(bids["ratio"], bids["today"] / bids["released"], delta=0.02)
         self.assertIn("--node-program", self.run_bench("released", code=2).stderr)
         self.assertIn("is it a gavel-node?", self.run_bench("released", "--node-program", "/bin/true", code=1).stderr)
-        self.assertIn("range 0 to 1000;", self.run_bench("released", "--node-program", node, "--at-least", "abc", code=2).stderr)
+        self.assertIn("from 0 to 1000;", self.run_bench("released", "--node-program", node, "--at-least", "abc", code=2).stderr)
         self.assertIn("--at-least", self.run_bench("released", "--node-program", node, "--at-least", "nan", code=2).stderr)
 
     def test_killed_its_nodes_die_with_it(self):
