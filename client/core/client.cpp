@@ -776,7 +776,9 @@ void Client::on(TimePoint now, const wire::PushedGap& gap) {
   if (!watches_.accept(gap)) return;
   const bool restored = seen && gap.slot != wire::kNoMoreEvents && wire::went_on_from_backup(seen, gap.slot);
   if (restored) leave_cluster();  // the gateway does not know its identity yet, or the former cluster had none
-  const bool recovered = seen && gap.slot != wire::kNoMoreEvents && !restored && wire::recovered_since(seen, gap.slot);
+  // A recovery skips one to two times kRecoverySlots. A longer gap that is no restore comes from a long absence.
+  const bool recovered =
+      seen && wire::recovered_since(seen, gap.slot) && gap.slot.value - seen.value < 3 * wire::kRecoverySlots;
   effects_.emplace_back(Resync{gap.group, gap.slot, gap.topic, restored || recovered, recovered});
   watches_.refresh(now, options_.watch_refresh, [this](const wire::Watch& watch) { send(watch); });
 }

@@ -614,7 +614,9 @@ Watches::Push Gateway::pusher(Now now, host::NodeEffects& effects) {
 }
 
 void Gateway::on_group_changed(Now now, GroupId group, host::NodeEffects& effects) {
-  if (auto* hosted = replicas_.find(group)) watches_.pump(now.at, group, hosted->history, pusher(now, effects));
+  // Creating a pusher allocates, and most groups have no watcher.
+  if (auto* hosted = replicas_.find(group))
+    watches_.pump(now.at, group, hosted->history, watches_.any_of(group) ? pusher(now, effects) : Watches::Push());
 }
 
 void Gateway::push(Now now, host::NodeEffects& effects) {

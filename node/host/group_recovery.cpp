@@ -49,7 +49,7 @@ Rope marked_as_recovered(const NodeSetup& setup, const Hosted& hosted, const wir
     GAVEL_CHECK(read, "the metadata group can read its own snapshot");
     directory.skip_group_numbers();
     state->machine = directory.snapshot();
-  } else if (const auto* shop = dynamic_cast<const DatabaseMachine*>(&hosted.machine())) {
+  } else if (const auto* shop = dynamic_cast<const DatabaseMachine*>(hosted.machine().inner())) {
     // After a crash, the database can hold committed entries that the log lacks. The group continues after them.
     if (const auto last = database::place_in(shop->condition().path)) state->machine = wire::encode(*last);
   } else {

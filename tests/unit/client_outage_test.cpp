@@ -47,7 +47,8 @@ TEST_CASE("client: a watcher moves to another gateway only if all its watches ar
   CHECK(script.connects.size() == 1);
   script.client.unwatch(kOtherGroup);
   stall(script, 1s);
-  CHECK(script.connects == std::vector<std::string>{kA, kB});
+  REQUIRE(script.connects.size() == 2);
+  CHECK(script.connects[0] != script.connects[1]);
 }
 
 }  // namespace

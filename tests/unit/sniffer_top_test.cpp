@@ -97,7 +97,7 @@ TEST_CASE("unknown kinds share one row, and so do nodes beyond a thousand") {
     Seen message = at(1000, kAck);
     message.from = Uid{1 + i};
     if (i % 2 == 0) {
-      message.kind = 1000 + i;
+      message.kind = 10000 + i;
       message.type = type_of(message.kind);
     }
     top->show(message);

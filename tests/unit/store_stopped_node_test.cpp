@@ -73,7 +73,7 @@ TEST_CASE("the directory of a node that runs is refused, with its process and wh
   const auto refusal = left.refusal();
   CHECK(refusal.why == Why::in_use);
   CHECK(refusal.message.find("process " + std::to_string(::getpid())) != std::string::npos);
-  CHECK(refusal.message.find("stop it first") != std::string::npos);
+  CHECK(refusal.message.find("stop the node") != std::string::npos);
 }
 
 TEST_CASE("a log is read although node.id is damaged, and nobody knows then whose it is") {

@@ -29,7 +29,11 @@ const std::vector<const Schema*>& all_schemas() {
 
 const Schema* schema_of_kind(std::uint64_t kind) { return kind < wire::kKindLimit ? all_schemas()[kind] : nullptr; }
 
-bool is_frame(std::uint64_t kind) { return wire::kServiceKinds.front().contains(kind); }
+bool is_frame(std::uint64_t kind) {
+  // The messages of the file store have numbers of the bus, but travel in calls like those of a service.
+  constexpr wire::KindRange kFileStore{1040, 1070};
+  return wire::kServiceKinds.front().contains(kind) && !kFileStore.contains(kind);
+}
 
 const Schema* schema_claimed_by(BytesView message) {
   const auto kind = wire::claimed_kind(message);
