@@ -208,10 +208,9 @@ class PaperCustomers {
     return std::visit(
         [&]<class T>(const T& one) -> customers::Reply {
           if constexpr (std::same_as<T, customers::TakeAlias> || std::same_as<T, customers::SetRights> ||
-                        std::same_as<T, customers::ReplacePassword>) {
-            return no(Refusal::malformed);  // they are played in access_model.cpp, and not here
-          } else if constexpr (std::same_as<T, customers::WatchLot> || std::same_as<T, customers::UnwatchLot>) {
-            return no(Refusal::malformed);  // The model draws none. unit_catalogue tests them.
+                        std::same_as<T, customers::ReplacePassword> || std::same_as<T, customers::WatchLot> ||
+                        std::same_as<T, customers::UnwatchLot>) {
+            return no(Refusal::malformed);  // access_model.cpp and catalogue_state_test.cpp cover these.
           } else if constexpr (requires { one.by; }) {
             const auto at = sessions.find(one.by.session);
             if (at == sessions.end() || at->second.account != one.by.account || at->second.until <= now)
