@@ -17,7 +17,8 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await shows(desk, '#next', 'Bids: 1');
     await read(desk, '#main', 'Open lot 1');
     await desk.keyboard.press('n');
-    await read(desk, '#asking', '€100');
+    await read(desk, '#main', 'Floor bid €100');
+    await shows(desk, '#asking', '€100');
     for (const [i, key] of [...' t t'].entries()) {
       await desk.keyboard.press(key);
       await shows(desk, '#bids li', `€${100 + 10 * i}`);
