@@ -1,4 +1,4 @@
-// How a group that an operator has recovered from one replica is told apart from its own past.
+// Distinguishes the history of a recovered group from its history before the recovery.
 //
 // A recovered group keeps its number, but continues far ahead of its former terms and log indexes. Terms that no
 // election could have reached identify the new history, so a former member needs no other evidence to step aside.

@@ -78,7 +78,7 @@ wire::Operated GroupRecovery::begin(Now now, const wire::RecoverGroup& request, 
   if (auto why = objection(now, request); !why.empty()) return {request.id, false, std::move(why)};
 
   auto& replica = *replicas_.find(request.group)->replica;
-  replica.hold();  // Nobody may hear that the rest of the log now counts as committed.
+  replica.hold();  // Other replicas must not learn that the rest of the log now counts as committed.
   if (!cluster::broken(cluster::Mistake::recovers_applied_only)) replica.apply_all(now);
   if (auto* file = replica.file()) file->keep();
   waiting_.emplace(request.group, replicas_.find(request.group)->life);

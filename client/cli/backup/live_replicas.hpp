@@ -17,7 +17,7 @@ struct LiveReplica {
 /// The usable replicas of a group, with the most recent log first. Among equals, the leader comes first, then voters.
 std::vector<LiveReplica> live_replicas(const std::vector<NodeAnswer>& nodes, GroupId group);
 
-/// Whether any node is the group's leader or hears one.
+/// Whether any node reports a leader for the group.
 bool has_leader(const std::vector<NodeAnswer>& nodes, GroupId group);
 
 /// The voters of a group, according to its most recent log.

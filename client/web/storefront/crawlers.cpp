@@ -1,4 +1,4 @@
-// sitemap.xml and robots.txt. They list only what the public sees, whoever requests them.
+// sitemap.xml and robots.txt. They list only public pages, even when staff request them.
 #include "client/web/files.hpp"
 #include "client/web/gather.hpp"
 #include "client/web/http/headers.hpp"
