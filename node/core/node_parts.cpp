@@ -76,8 +76,7 @@ void Node::Parts::on_opened(Now now, const wire::Opened& opened, NodeEffects& ef
     ++counters.refused_own_uid;
     return;
   }
-  if (opened.kind == wire::PassedCalls::kKind || opened.kind == wire::PassedAnswers::kKind)
-    return on_passed(now, opened, effects);
+  if (wire::is_passed(opened.kind)) return on_passed(now, opened, effects);
   if (!envelope.group) {
     const auto message = opened.body<wire::Discovery>();
     if (!message)
@@ -115,7 +114,12 @@ void Node::Parts::on_passed(Now now, const wire::Opened& opened, NodeEffects& ef
     ++counters.refused_strangers;
   } else {
     mesh.on_heard(now, from.uid, from.incarnation);
-    gateway.on_passed(now, from, *message, effects);
+    if (auto* job = std::get_if<wire::ForwardedJob>(&*message))
+      job_forwarding.on_job(now, from, std::move(*job));
+    else if (const auto* reply = std::get_if<wire::ForwardedJobReply>(&*message))
+      outboxes.on_forwarded_reply(now, *reply, effects);
+    else
+      gateway.on_passed(now, from, *message, effects);
   }
 }
 
@@ -261,9 +265,9 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
   for (const auto& [group, hosted] : replicas.in_upkeep()) {
     hosted.machine().write_out();
     if (hosted.replica->outlived())
-      leave_as_copy(
-          "this node's data is stale: the log of " + name_of(group) + " has entries from a later run of this node",
-          effects);
+      leave_as_copy("this node's data is stale: the log of " + name_of(group) +
+                        " has entries from this node that its data directory lacks",
+                    effects);
   }
   kept_up_until = leader_tasks.next_deadline(now, kUpkeep);
   upkeep_wakes_at = leader_tasks.next_deadline(now, kUpkeep + kUpkeep / 2);
@@ -307,7 +311,7 @@ void Node::Parts::leave_as_copy(std::string why, NodeEffects& effects) {
 void Node::Parts::leave_if_unwanted(const DirectoryService& directory, NodeEffects& effects) {
   if (registration.outdated(directory))
     return leave_as_copy("this node's data is stale, or another process is running on a copy of it: cluster " +
-                             setup.cluster + " has registered a later run of this node",
+                             setup.cluster + " has seen this node start more often than its data directory records",
                          effects);
   std::string why;
   const bool removed = registration.removed(directory);

@@ -41,7 +41,7 @@ struct Node::Parts {
         proposals(replicas, counters),
         registration(setup, replicas, proposals),
         leader_tasks(setup, replicas, mesh, proposals),
-        outboxes(setup, replicas, proposals, job_sources),
+        outboxes(setup, replicas, proposals, job_forwarding, job_sources),
         node_deaths(mesh),
         upgrades(setup, replicas, mesh, proposals),
         faults(setup.allow_faults, setup.seed ^ 0xfa0175),
@@ -101,6 +101,7 @@ struct Node::Parts {
   Proposals proposals;
   Registration registration;
   LeaderTasks leader_tasks;
+  JobForwarding job_forwarding{setup, replicas, proposals, counters};
   Outboxes outboxes;
   NodeDeaths node_deaths;
   Upgrades upgrades;

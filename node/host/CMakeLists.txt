@@ -3,8 +3,8 @@ gavel_library(gavel_host . ../access ../gateway ../core)
 add_library(gavel::host ALIAS gavel_host)
 
 # These sources do no work for a bid, or only a look-up. They are a second unit, which is optimized less.
-set(upkeep_names backup_export backup_import balancer catalogue cluster_clock cut_off desk exposition faults file_requests
-    database_check group_recovery group_restore group_standstills integrity_metrics integrity_watch leader_tasks listed_group mesh
+set(upkeep_names backup_export backup_import balancer catalogue cluster_clock cut_off default_store desk exposition faults
+    file_requests file_seals database_check group_recovery group_restore group_standstills integrity_metrics integrity_watch job_forwarding leader_tasks listed_group mesh
     metrics node_deaths operations outboxes passing placement registration
     rest_watch restart_check row_count services unavailability upgrades)
 list(JOIN upkeep_names "|" upkeep_names)

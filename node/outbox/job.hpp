@@ -18,6 +18,10 @@
 #include "common/wire/services/directory_records.hpp"
 #include "common/wire/services/kinds.hpp"
 
+namespace gavel {
+struct DirectoryState;
+}
+
 namespace gavel::outbox {
 
 /// The replicated state, as the leader's node has applied it.
@@ -27,6 +31,10 @@ struct View {
   const std::map<std::string, directory::Auction>& auctions;
   /// Queries the source's group, or a built-in group. The result is empty if this node has no replica of the group.
   std::function<Bytes(ServiceKind, BytesView question)> query;
+  const DirectoryState* directory = nullptr;  ///< Null only in tests that run a source without a node.
+
+  /// Whether the built-in group exists. A command would create it.
+  bool is_open(ServiceKind service) const;
 };
 
 struct Job;
@@ -45,11 +53,13 @@ struct Payment {
   std::function<std::string()> subject = {};
 };
 
-/// A command to the source's group, or to a built-in group of which the leader's node has a replica.
+/// A command to the source's group, or to another group. A built-in group is created if it does not exist yet.
 struct Command {
   ServiceKind to{};
   Bytes body;
   Then<BytesView> then = {};
+  GroupId group = {};     ///< If set, the sale or auction that receives the command.
+  bool question = false;  ///< The body is a linearizable read, and `then` receives its answer.
 };
 
 struct Job {

@@ -454,7 +454,7 @@ TEST_CASE("a node ends as an old copy when a batch of a later life of it is orde
     world.act(world.at(uid),
               [&](Node& node, NodeEffects& effects) { node.on_peer_frame(world.now(), frame, effects); });
   REQUIRE(world.run_until([&] { return world.at(1).exit.has_value(); }));
-  CHECK_THAT(world.at(1).exit->reason, Catch::Contains("has entries from a later run of this node"));
+  CHECK_THAT(world.at(1).exit->reason, Catch::Contains("that its data directory lacks"));
   CHECK_FALSE(world.at(2).exit.has_value());
   CHECK_FALSE(world.at(3).exit.has_value());
 }
@@ -494,7 +494,7 @@ TEST_CASE("a node that was let in goes on asking whether anybody knows a later l
     const Incarnation later{setup.self.incarnation.value + (std::uint64_t{1} << 24U)};
     deliver(2, wire::seal(wire::Envelope{setup.cluster, kDirectoryGroup, Uid{1}, later}, wire::Beat{}));
     REQUIRE(world.run_until([&] { return first.exit.has_value(); }, 5s));
-    CHECK_THAT(first.exit->reason, Catch::Contains("node n2 saw it start again (start "));
+    CHECK_THAT(first.exit->reason, Catch::Contains("node n2 saw this node restart"));
     CHECK_THAT(first.exit->reason, Catch::Contains("run `gavel cluster verify`"));
   }
   SECTION("but does not give way to a process that came after it") {
