@@ -1,7 +1,5 @@
 #include "node/gateway/file_requests.hpp"
 
-#include <sodium.h>
-
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -9,6 +7,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/file_messages.hpp"
 #include "node/access/file_receipts.hpp"
+#include "node/access/file_seals.hpp"
 #include "node/gateway/calls.hpp"
 #include "node/host/node_setup.hpp"
 
@@ -24,36 +23,13 @@ constexpr Duration kFileRetryPause = 20ms;
 constexpr std::size_t kHashesInPage = 8192;
 /// The same for a draft, an unknown group and an unknown file, so that it reveals nothing.
 constexpr const char* kNoSuchFile = "there is no such file";
-/// No call, login check or proposal of the host has this ID, so the reply is dropped.
-constexpr order::SubmitId kUnansweredProposal{std::uint64_t{1} << 61U};
 
 Bytes file_response(wire::MessageRef<files::Response> response) { return wire::encode_as(response); }
 Bytes file_refusal(Problem problem, std::string message) {
   return file_response(files::FileRefused{problem, std::move(message)});
 }
 
-/// `purpose` keeps a permit to read from passing as a receipt.
-Bytes file_seal(BytesView secret, std::string_view purpose, const files::Hash& hash, WallTime expires) {
-  const auto raw = [](BytesView bytes) { return reinterpret_cast<const unsigned char*>(bytes.data()); };
-  const Bytes text = std::string(purpose) + ' ' + std::to_string(expires.micros) + ' ' + hash;
-  Bytes seal(crypto_verify_16_BYTES, '\0');
-  crypto_generichash(reinterpret_cast<unsigned char*>(seal.data()), seal.size(), raw(text), text.size(), raw(secret),
-                     secret.size());
-  return seal;
-}
-
-template <class Sealed>
-bool has_valid_seal(const files::Setting& setting, std::string_view purpose, const Sealed& sealed) {
-  const Bytes expected = file_seal(setting.secret, purpose, sealed.hash, sealed.expires);
-  return setting.current && sealed.seal.size() == expected.size() &&
-         sodium_memcmp(sealed.seal.data(), expected.data(), expected.size()) == 0;
-}
-
 }  // namespace
-
-files::Receipt sealed_receipt(BytesView secret, const files::Hash& hash, WallTime expires) {
-  return {hash, expires, file_seal(secret, "receipt", hash, expires)};
-}
 
 /// Decides about one request. The first of `wait`, `store` and `response` that is set applies.
 class FileRequests::Decision {
@@ -75,11 +51,11 @@ class FileRequests::Decision {
     if (!store) return;
     // The lifetime starts before the write, so the file is never older than its receipt.
     const WallTime expires = now_.wall + files::kReceiptLifetime;
-    on_success = file_response(files::Stored{sealed_receipt(setting_.secret, finish.whole.hash, expires)});
+    on_success = file_response(files::Stored{access::sealed_receipt(setting_.secret, finish.whole.hash, expires)});
   }
   void operator()(const files::AskPermit& ask) { permit(ask.owner, ask.hash); }
   void operator()(const files::ReadFile& read) {
-    if (!has_valid_seal(setting_, "permit", read.permit) || read.permit.expires < now_.wall)
+    if (!access::has_valid_seal(setting_, read.permit) || read.permit.expires < now_.wall)
       return refuse(Problem::start_again, "the permit to read the file is invalid or has expired; ask for a new one");
     on_read(read.permit.hash, read.offset, read.former);
   }
@@ -158,9 +134,9 @@ class FileRequests::Decision {
     if (setting_.current) return true;
     if (!requests_.placement_.current())
       wait = "this node is still catching up with the cluster";
-    else if (!requests_.is_first_node())
+    else if (!requests_.default_store_.is_first_node())
       refuse(Problem::unreachable, "the first node has not set up the file store yet");
-    else if (!requests_.tried_to_adopt_ || requests_.set_up_task_ != 0 || requests_.to_propose_)
+    else if (requests_.default_store_.is_pending())
       wait = "this node is setting up the file store";
     else
       refuse(Problem::not_found, "the cluster has no files yet");
@@ -179,10 +155,10 @@ class FileRequests::Decision {
       wait = "this node has no contact with the metadata leader. Run: gavel health";
       return;
     }
-    if (!setting_.current && requests_.is_first_node()) {
-      response = std::exchange(requests_.set_up_failure_, {});
+    if (!setting_.current && requests_.default_store_.is_first_node()) {
+      response = requests_.default_store_.take_failure();
       if (!response.empty()) return;
-      requests_.set_up_default(host::FileTask::Kind::create_default, effects_);
+      requests_.default_store_.create(effects_);
     }
     use_store(false);
   }
@@ -212,7 +188,7 @@ class FileRequests::Decision {
     if (!machine) return;
     if (!machine->shows_file(owner.key, hash, staff.yes)) return refuse(Problem::not_found, kNoSuchFile);
     const WallTime expires = now_.wall + files::kPermitLifetime;
-    response = file_response(files::Permit{hash, expires, file_seal(setting_.secret, "permit", hash, expires)});
+    response = file_response(access::sealed_permit(setting_.secret, hash, expires));
   }
 
   FileRequests& requests_;
@@ -232,13 +208,6 @@ const files::Setting* FileRequests::setting() const {
   const bool ready =
       directory && directory->cluster() && replicas_.find(kDirectoryGroup)->replica->level() >= files::kFilesSince;
   return ready ? &directory->state().file_store : nullptr;
-}
-
-bool FileRequests::is_first_node() const {
-  const directory::NodeRecord* first = nullptr;
-  for (const auto& [uid, node] : placement_.directory()->nodes())
-    if (node.life == directory::Life::up && (!first || node.joined < first->joined)) first = &node;
-  return first && first->uid == setup_.self.uid;
 }
 
 void FileRequests::take(Now now, BytesView routing_id, const Client& client, wire::Call& call,
@@ -284,7 +253,7 @@ void FileRequests::take(Now now, BytesView routing_id, const Client& client, wir
 }
 
 void FileRequests::on_result(Now now, host::FileResult result) {
-  if (result.id == set_up_task_) return on_default_set_up(std::move(result.response));
+  if (result.id == DefaultStore::kTask) return default_store_.on_result(std::move(result.response));
   const auto found = tasks_.find(result.id);
   if (found == tasks_.end()) return;
   Task& task = found->second;
@@ -307,27 +276,13 @@ void FileRequests::respond(BytesView routing_id, std::uint64_t call, Bytes body)
 
 std::optional<wire::Answer> FileRequests::check_receipts(Now now, const wire::Call& call) {
   const auto receipts = access::receipts_in(wire::claimed_kind(call.body).value_or(0), call.body);
-  const auto is_valid = [this](const auto& one) { return setting() && has_valid_seal(*setting(), "receipt", one); };
+  const auto is_valid = [this](const auto& one) { return setting() && access::has_valid_seal(*setting(), one); };
   if (std::ranges::all_of(receipts, is_valid)) return {};
   if (!placement_.caught_up(now.at))
     return declined(call, wire::AnswerStatus::busy, "this node has not received the cluster settings yet",
                     kFileRetryPause);
   return declined(call, wire::AnswerStatus::forbidden,
                   "the request names a file that was not uploaded to this cluster's file store; upload it again");
-}
-
-void FileRequests::set_up_default(host::FileTask::Kind kind, host::NodeEffects& effects) {
-  if (set_up_task_ != 0 || to_propose_) return;
-  tried_to_adopt_ = true;
-  set_up_task_ = ++last_task_;
-  effects.file_tasks.push_back({set_up_task_, kind, placement_.directory()->cluster()});
-}
-
-void FileRequests::on_default_set_up(Bytes response) {
-  set_up_task_ = 0;
-  const wire::Decoded<files::Response> decoded(response);
-  if (const auto* prepared = decoded.get_if<files::Prepared>()) to_propose_ = prepared->location;
-  if (decoded.get_if<files::FileRefused>()) set_up_failure_ = std::move(response);
 }
 
 void FileRequests::run(Now now, host::NodeEffects& effects) {
@@ -338,22 +293,8 @@ void FileRequests::run(Now now, host::NodeEffects& effects) {
     respond(task.routing_id, *task.call, file_response(files::Working{}));
     task.call.reset();
   }
-
-  if ((tried_to_adopt_ && !to_propose_) || !setup_.draw_secret) return;
-  const auto* known = setting();
-  if (!known) return;
-  if (known->current) {
-    tried_to_adopt_ = true;
-    to_propose_.reset();
-  } else if (!to_propose_) {
-    if (is_first_node() && placement_.caught_up(now.at)) set_up_default(host::FileTask::Kind::adopt_default, effects);
-  } else if (now.at >= proposed_ + 1s) {
-    proposed_ = now.at;
-    const directory::SetFileStore command{known->revision, *to_propose_, {}, setup_.draw_secret()};
-    gathered_.add(
-        kDirectoryGroup,
-        {kUnansweredProposal, {wire::RequestKind::proposal, {}, {}, wire::encode_as<directory::Command>(command)}});
-  }
+  if (default_store_.has_work())
+    if (const auto* known = setting()) default_store_.run(now, *known, effects);
 }
 
 }  // namespace gavel::gateway

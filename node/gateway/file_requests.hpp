@@ -1,4 +1,4 @@
-// The gateway's part in the file store. It checks what a file belongs to, seals and verifies receipts and permits, and
+// The gateway's part in the file store. It checks what a file belongs to, issues receipts and permits, and
 // hands the work on the store to other threads as FileTasks. No request to a group ever waits for it.
 #pragma once
 
@@ -7,14 +7,12 @@
 
 #include "common/wire/stored_file.hpp"
 #include "node/gateway/clients.hpp"
+#include "node/gateway/default_store.hpp"
 #include "node/gateway/gathered.hpp"
 #include "node/gateway/guard.hpp"
 #include "node/host/placement.hpp"
 
 namespace gavel::gateway {
-
-/// The receipt that a gateway issues under this secret of the store.
-files::Receipt sealed_receipt(BytesView secret, const files::Hash& hash, WallTime expires);
 
 class FileRequests {
  public:
@@ -24,7 +22,11 @@ class FileRequests {
 
   FileRequests(const host::NodeSetup& setup, const host::Replicas& replicas, host::Placement& placement, Guard& guard,
                Gathered& gathered)
-      : setup_(setup), replicas_(replicas), placement_(placement), guard_(guard), gathered_(gathered) {}
+      : replicas_(replicas),
+        placement_(placement),
+        guard_(guard),
+        gathered_(gathered),
+        default_store_(setup, placement, gathered) {}
 
   static bool is_request(const wire::Call& call);
   /// Responds to a request that the guard has allowed, now or later.
@@ -48,24 +50,15 @@ class FileRequests {
 
   /// Null while the cluster's feature level is too low.
   const files::Setting* setting() const;
-  bool is_first_node() const;
-  void set_up_default(host::FileTask::Kind kind, host::NodeEffects& effects);
-  void on_default_set_up(Bytes response);
   void respond(BytesView routing_id, std::uint64_t call, Bytes body);
 
-  const host::NodeSetup& setup_;
   const host::Replicas& replicas_;
   host::Placement& placement_;
   Guard& guard_;
   Gathered& gathered_;
   std::map<std::uint64_t, Task> tasks_;
   std::uint64_t last_task_ = 0;
-
-  bool tried_to_adopt_ = false;
-  std::uint64_t set_up_task_ = 0;              ///< 0: none is in progress.
-  Bytes set_up_failure_;                       ///< For the next client that uploads.
-  std::optional<files::Location> to_propose_;  ///< Until the metadata group has a store.
-  TimePoint proposed_ = kLongAgo;
+  DefaultStore default_store_;
 };
 
 }  // namespace gavel::gateway

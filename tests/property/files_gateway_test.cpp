@@ -1,6 +1,7 @@
 // File requests on whole nodes in virtual time, with a real directory as their store.
 #include <deque>
 
+#include "node/access/file_seals.hpp"
 #include "node/files/task_runner.hpp"
 #include "node/gateway/file_requests.hpp"
 #include "tests/property/access_house.hpp"
@@ -139,7 +140,7 @@ TEST_CASE("a sale refers to a file only with a current receipt that the cluster 
   const Hash unknown(kHashBytes, 'x');
   for (const Receipt& wrong : {Receipt{unknown, receipt.expires, receipt.seal}, Receipt{unknown, receipt.expires, {}},
                                Receipt{receipt.hash, receipt.expires + 1h, receipt.seal},
-                               gateway::sealed_receipt(Bytes(kSecretBytes, 't'), unknown, receipt.expires)})
+                               access::sealed_receipt(Bytes(kSecretBytes, 't'), unknown, receipt.expires)})
     CHECK(house.set_cover(elsewhere, sale, wrong).status == wire::AnswerStatus::forbidden);
   CHECK(used().empty());
   house.reply<sale::Done>(house.set_cover(elsewhere, sale, receipt));
