@@ -49,6 +49,13 @@ class OpenToAll(MachinesTest):
         self.assertEqual(code, 7)
         self.assertIn("the node's own machine", message)
 
+        key, operator_key = self.machines.directory / "cluster.key", self.machines.directory / "ops.key"
+        client.ask("cluster", "keygen", key)
+        client.ask("cluster", "keygen", "--from", key, "--operator", operator_key)
+        self.machines.nodes[1].kill()
+        self.machines.start(1, "--listen", self.at(1), "--key", key)
+        self.assertEqual(client.ask("--key", operator_key, "health", "--wait", "20s", timeout=40)["findings"], [])
+
 
 class OneName(MachinesTest):
     def test_strangers(self) -> None:

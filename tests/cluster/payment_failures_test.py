@@ -73,6 +73,7 @@ class PaymentFailures(sales_test.SaleTest):
         wait_until("the alarm clears", lambda: not self.refund_alarms(), 60, interval=0.5)
         wait_until("the invoice is settled", lambda: self.data("sale invoices winter")[0]["state"] == "settled", 30, interval=0.5)
         self.assertEqual(self.payment.journal(), {key: "undone"})
+        self.client.ask("health", "--wait", "60s", timeout=90)
 
     def test_decline_reason(self) -> None:
         """a buyer sees why a payment was declined, also later and after the leader's death"""

@@ -192,7 +192,7 @@ class Backups(RecoveryTest):
         self.assertEqual((len(kept), kept[0], kept[2:]), (4, old[1], [old[2], partial]))
 
     def old_backup(self, samples: pathlib.Path, works: bool) -> None:
-        """A released client either writes a good backup, or is told that it is too old."""
+        """A released client either writes a good backup, or reports that it is too old."""
         old = released.programs(self.directory / samples.name, samples) / "gavel"
         done = subprocess.run([old, *self.command("backup --to old.gavel")[1:]], capture_output=True, text=True, timeout=90,
                               check=False, cwd=self.directory)

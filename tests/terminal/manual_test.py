@@ -92,6 +92,11 @@ class Manual(unittest.TestCase):
         self.assertIn("no_quorum", codes)
         self.assertEqual(sorted(codes), sorted(set(sections)))
 
+    def test_a_cluster_test_causes_every_code(self) -> None:
+        codes = re.findall(r'(?m)^inline constexpr .* = "(.*)";', (ROOT / "common/wire/finding_codes.hpp").read_text())
+        tests = "".join(path.read_text() for path in (ROOT / "tests/cluster").glob("*_test.py"))
+        self.assertEqual([code for code in codes if not re.search(rf'["\[]{code}\\?["\]]', tests)], [])
+
     def test_alarms_take_their_codes_from_the_list(self) -> None:
         sources = (path for folder in ("node", "client") for path in (ROOT / folder).rglob("*.[ch]pp"))
         literal = re.compile(r'(alarms\.push_back\(|wire::Alarm)\s*\{\s*"')

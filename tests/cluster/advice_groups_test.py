@@ -1,0 +1,84 @@
+"""Follows the advice for groups that are silent, stalled or without a leader, and for old nodes, until the cluster is healthy."""
+
+from advice_nodes_test import NodeAdviceTest
+from advice_test import PATIENCE
+from faults import heal, inject
+from upgrade_test import MixedCluster
+
+
+class Groups(NodeAdviceTest):
+    OPTIONS = ("--hold-down", "60000", "--replace-after", "600")
+
+    def test_broken_network(self) -> None:
+        """the advice for heartbeats_missing, no_leader and no_response leads to a healthy cluster"""
+        auction = self.auction_with_bid()
+        deaf = self.followers(auction)[0]
+        inject(deaf, blocked=[self.leader(auction).number])
+        self.assertIn("network", self.wait_for("heartbeats_missing", node=deaf.name)["what"])
+        heal(self.cluster)
+        self.assert_healthy()
+
+        # Each node receives only from the next one, so all of them see a quorum, but none can collect its votes.
+        nodes = list(self.cluster.nodes)
+        for node, blocked in zip(nodes, nodes[1:] + nodes[:1]):
+            inject(node, blocked=[blocked.number])
+        self.assertIn("check the network", self.wait_for("no_leader", group=auction)["what"])
+        heal(self.cluster)
+        self.assert_healthy()
+
+        self.kill(*nodes)
+        self.wait_for("no_response", *nodes)
+        self.restart(*nodes)
+        self.assert_healthy()
+
+    def test_stalled_group(self) -> None:
+        """the advice for stalled leads to a healthy cluster"""
+        auction = self.auction()
+        load = self.load(auction, count=1)
+        for node in self.cluster.nodes:
+            inject(node, sync_delay=6000)
+        self.assertIn("check the disks", self.wait_for("stalled", group=auction, finding="stalled")["what"])
+        heal(self.cluster)
+        self.assert_healthy()
+        self.assert_nothing_lost(auction, load, timeout=PATIENCE)
+
+    def test_new_replica_is_cut_off(self) -> None:
+        """the advice for replica_moving leads to a healthy cluster"""
+        target, *others = self.cluster.nodes
+        self.client.ask("cluster", "drain", target.name, "--no-wait")
+        auction = self.auction()
+        inject(target, blocked=[node.number for node in others])
+        self.cluster.client(others).ask("cluster", "undrain", target.name)
+        self.wait_for_advice("replica_moving", f"adding a replica on {target.name}", group=auction)
+        heal(self.cluster)
+        self.assert_healthy()
+        self.client.settled_replicas(auction, {"n1", "n2", "n3"})
+
+
+class OldNodes(NodeAdviceTest):
+    cluster: MixedCluster
+
+    def make_cluster(self) -> MixedCluster:
+        cluster = MixedCluster(self.directory, self.OPTIONS)
+        cluster.upgraded = {"n2", "n3"}
+        return cluster
+
+    def test_alarm_and_downgrade(self) -> None:
+        """the advice for alarm and version_too_old leads to a healthy cluster"""
+        old = self.cluster.node(1)
+        inject(old, delay=1)
+        self.assertIn("fault", self.wait_for("alarm", node=old.name)["what"])
+        heal(self.cluster)
+        self.client.ask("health", "--wait", f"{PATIENCE}s", "--upgrading", timeout=2 * PATIENCE)
+
+        self.stop(old)
+        self.cluster.upgraded.add(old.name)
+        self.restart(old)
+        self.assert_healthy()
+        self.client.ask("--timeout", PATIENCE, "sale", "add", "winter", "Winter", timeout=2 * PATIENCE)
+        joiner = self.cluster.add_node()
+        self.assertIn(f"node {joiner.name}", self.wait_for("version_too_old", old)["what"])
+        self.kill(joiner)
+        self.cluster.upgraded.add(joiner.name)
+        self.restart(joiner)
+        self.assert_healthy()
