@@ -93,8 +93,7 @@ FileReply FileLink::at_any_node(const std::function<FileReply()>& attempt) {
     connection_.reset();
   }
   FileReply reply = std::move(failure).value_or(FileReply{});
-  if (only_.empty() && reply.error)
-    reply.error->message = "cannot use the file store through any node: " + reply.error->message;
+  if (only_.empty() && reply.error) reply.error->message = "no node can use the file store: " + reply.error->message;
   return reply;
 }
 

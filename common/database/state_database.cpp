@@ -287,7 +287,7 @@ std::string StateDatabase::corruption() const {
   return checksums_ && checksums_->corrupt() ? path(number_) + ": " + checksums_->corruption() : std::string();
 }
 
-Condition StateDatabase::condition() const {
+DatabaseStatus StateDatabase::condition() const {
   const bool blocked = blocked_since_ && std::chrono::steady_clock::now() - *blocked_since_ >= options_.reader_patience;
   return {path(number_), log_bytes_, blocked && !failed(), scrubbed_bytes_, database_ ? rejected_ : std::string()};
 }

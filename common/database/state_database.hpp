@@ -31,8 +31,8 @@ struct DatabaseOptions {
   Duration reader_patience = 10s;  ///< A reader that blocks checkpoints for longer is reported.
 };
 
-/// What operators are told about a database.
-struct Condition {
+/// What the health findings and metrics report about a database.
+struct DatabaseStatus {
   std::string path;
   std::uint64_t wal_bytes = 0;
   bool wal_blocked = false;  ///< Another program's read transaction makes the write-ahead log grow.
@@ -61,7 +61,7 @@ class StateDatabase final : public order::StateFile {
   Place place() const { return place_; }
   /// For further connections to the open file. Null until it is open.
   const std::shared_ptr<PageChecksums>& checksums() const { return checksums_; }
-  Condition condition() const;
+  DatabaseStatus condition() const;
 
   /// The next command, in slot `slot`, is applied: what came of it before, if the file holds that.
   std::optional<Outcome> repeat(Slot slot);

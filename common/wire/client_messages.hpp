@@ -440,8 +440,8 @@ struct RestorePiece {
   GAVEL_FIELDS(id, group, force, size, offset, digest, bytes);
 };
 
-/// Makes this node's replica the only voter of a group that has permanently lost its quorum. The node refuses if it
-/// hears a leader, or if its log does not end where the operator saw it end. The response is Operated.
+/// Makes this node's replica the only voter of a group that has permanently lost its quorum. The node refuses if the
+/// group has a leader, or if its log does not end where the operator saw it end. The response is Operated.
 struct RecoverGroup {
   static constexpr std::uint64_t kKind = 1010;
   static constexpr Level kSince = 3;

@@ -43,7 +43,7 @@ bool rows_match(SQLite::Database& database) {
 
 class DatabaseMachine : public ServiceMachine {
  public:
-  virtual database::Condition condition() const = 0;
+  virtual database::DatabaseStatus condition() const = 0;
 };
 
 template <DatabaseService S>
@@ -98,7 +98,7 @@ class DatabaseMachineOf final : public DatabaseMachine {
   void write_out() const override { state_.settle(); }
   order::StateFile* file() override { return &state_; }
   bool keeps_file() const override { return true; }
-  database::Condition condition() const override { return state_.condition(); }
+  database::DatabaseStatus condition() const override { return state_.condition(); }
 
   bool has_state() const override { return service_.has_value() && !state_.failed(); }
   std::optional<WallTime> next_deadline() const override {

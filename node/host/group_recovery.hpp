@@ -4,8 +4,9 @@
 // that state as the group's only voter, far ahead in terms and log indexes (common/wire/recovery.hpp). This needs no
 // other group, so it works for the metadata group too.
 //
-// Every other replica of the former history is fenced when it first hears of the new one: its node archives it, and
-// restarts it as a non-member that waits for a snapshot. A fenced replica never votes in the former group again.
+// Every other replica of the former history is fenced when it first receives a message of the new one: its node
+// archives it, and restarts it as a non-member that waits for a snapshot. A fenced replica never votes in the former
+// group again.
 #pragma once
 
 #include <map>

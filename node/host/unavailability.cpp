@@ -52,7 +52,7 @@ std::string no_quorum_message(TimePoint now, const std::string& group, std::size
   const std::string text = state + "start ";
   if (names.size() < down.size()) return text + "at least " + std::to_string(needed) + " of the nodes that are down";
   if (needed == 1) return text + enumerate_names(names, "or");
-  return text + (needed < names.size() ? std::to_string(needed) + " of " : "") + enumerate_names(names, "and");
+  return text + (needed < names.size() ? "any " + std::to_string(needed) + " of " : "") + enumerate_names(names, "and");
 }
 
 std::string Unavailability::cause(Now now, GroupId group) const {

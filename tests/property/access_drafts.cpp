@@ -78,7 +78,7 @@ TEST_CASE("only staff reach a draft on any route, through a restart, until it is
       Visitor visitor = house.visit(node, 'a', caller);
       CHECK(house.routes_of(visitor) == public_routes);
     }
-    // A web server shares its own reads and watches with all visitors, whoever it claims to be.
+    // A web server shares its own reads and watches with all visitors, regardless of its own login.
     Visitor server = house.visit(node, 'w', house.clerk);
     wire::Hello hello{{999}, "web"};
     hello.for_visitors = true;

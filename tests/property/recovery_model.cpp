@@ -301,7 +301,7 @@ TEST_CASE("a node refuses to recover a group that has a leader, or whose log has
   CHECK_FALSE(wire::went_on_from_backup(request.last, base));
 }
 
-TEST_CASE("a watcher that had seen every event is told of the gap that a recovery leaves") {
+TEST_CASE("a watcher that had seen every event learns of the gap that a recovery leaves") {
   ThreeNodes three;
   auto& world = three.world;
   const Slot seen = world.node(1).replica(three.group)->commit();

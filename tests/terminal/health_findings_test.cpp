@@ -177,9 +177,9 @@ TEST_CASE("terminal: a group without a quorum names the nodes that would restore
   cluster.dies(4);
   CHECK(finding() == "has no quorum: 2 of 4 replicas are up; start n3 or n4" + otherwise);
   cluster.said(5, kLot).members[0].heard = false;
-  CHECK(finding() == "has no quorum: 1 of 4 replicas is up; start or reconnect 2 of n2, n3, n4" + otherwise);
+  CHECK(finding() == "has no quorum: 1 of 4 replicas is up; start or reconnect any 2 of n2, n3, n4" + otherwise);
   cluster.dies(5);
-  CHECK(finding() == "has no quorum: 1 of 4 replicas is up; start 2 of n3, n4, n5" + otherwise);
+  CHECK(finding() == "has no quorum: 1 of 4 replicas is up; start any 2 of n3, n4, n5" + otherwise);
 }
 
 TEST_CASE("terminal: a group that is led and answers nobody is broken, whatever its members say of themselves") {

@@ -341,7 +341,7 @@ TEST_CASE("a member that was let in asks those again who have answered, and ends
     (*in_its_place)->poll(kLongAgo, ear);
     return !members.failure.empty();
   }));
-  CHECK_THAT(members.failure, Catch::Contains("saw it start again (start "));
+  CHECK_THAT(members.failure, Catch::Contains("saw this node restart"));
 }
 
 TEST_CASE("after a whole group was put back, a member on its abandoned data takes no part, and the others go on") {

@@ -118,7 +118,7 @@ TEST_CASE("cause: an auction without a quorum is named, also where its state nev
   world.run(2s);
   for (const std::size_t i : {1U, 2U, 3U}) world.kill(auction.members[i].value);
   world.run(4s);
-  const auto cause = StartsWith("auction lot-7 has no quorum: 1 of 4 replicas is up; start 2 of n");
+  const auto cause = StartsWith("auction lot-7 has no quorum: 1 of 4 replicas is up; start any 2 of n");
   CHECK_THAT(cause_at(world, auction.members[0].value, auction.group), cause);
   CHECK_THAT(cause_at(world, outsider_to(auction.members), auction.group, wire::CallKind::local), cause);
 }

@@ -55,7 +55,8 @@ wire::Archive read_archive(const std::string& file, const wire::TakePiece& take_
   }
   Bytes magic;
   const auto read = [&](std::size_t most) {
-    if (interrupted()) fail_with(Exit::interrupted, "");
+    if (interrupted())
+      fail_with(Exit::interrupted, "interrupted before the backup was complete; run the command again");
     Bytes next(most, '\0');
     in.read(next.data(), static_cast<std::streamsize>(most));
     if (in.bad()) fail_with(Exit::internal, "cannot read '" + file + "': " + std::strerror(errno));

@@ -187,7 +187,8 @@ void carry_out(const Settings& settings, const Step& step) {
   const TimePoint deadline = bus::steady_now() + std::max(settings.timeout, kLeastPatience);
   while (bus::steady_now() < deadline) {
     if (const auto report = report_of(connection); report && std::ranges::any_of(report->groups, serves)) return;
-    if (interrupted()) fail_with(Exit::interrupted, "");
+    if (interrupted())
+      fail_with(Exit::interrupted, "interrupted while " + what + " elects a leader; to check it, run: gavel health");
     connection.turn(bus::steady_now() + 50ms);
   }
   fail_with(Exit::unknown, "outcome unknown: " + what +
@@ -200,7 +201,7 @@ Planner planner_for_settled(Cluster& cluster) {
   for (;;) {
     Planner planner(cluster);
     if (!planner.is_changing() || bus::steady_now() >= deadline) return planner;
-    if (interrupted()) fail_with(Exit::interrupted, "");
+    if (interrupted()) fail_with(Exit::interrupted, "interrupted; nothing was changed");
     cluster.connection().turn(bus::steady_now() + 250ms);
   }
 }

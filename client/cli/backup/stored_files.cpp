@@ -125,7 +125,8 @@ void write_files(const FileSource& source, ArchiveFile& out, wire::Archive& arch
   std::size_t missing = 0;
   std::string first_cause;
   for (const files::Hash& hash : all) {
-    if (interrupted()) fail_with(Exit::interrupted, "");
+    if (interrupted())
+      fail_with(Exit::interrupted, "interrupted before the backup was complete; run the command again");
     progress.show(tried++, " of " + std::to_string(all.size()));
     const auto contents = source.read(hash);
     if (contents) {

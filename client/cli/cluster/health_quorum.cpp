@@ -70,7 +70,7 @@ std::string advice_to_start(const AbsentVoters& absent, std::size_t needed) {
                            : absent.hung > 0       ? "start or repair "
                                                    : "start ";
   if (needed == 1 && count <= 2) return verb + joined(absent.names, " or ");
-  return verb + (needed < count ? std::to_string(needed) + " of " : "") + joined(absent.names);
+  return verb + (needed < count ? "any " + std::to_string(needed) + " of " : "") + joined(absent.names);
 }
 
 /// Without the metadata group, the names of other groups may be unknown. The command then finds the groups itself.

@@ -110,6 +110,9 @@ void add_sale(Context& context, const TypedWords& typed) {
   if (presentation) need(calls.tell(*presentation));
   Row all = sale_row(need(calls.view()), draft).row;
   all["served_by"] = need(context.cluster().names()).of(calls.listed().members);
+  if (const std::size_t placed = calls.listed().members.size(); placed < typed_replicas(typed))
+    std::cerr << "gavel: the sale has only " << placed << " of its " << typed_replicas(typed)
+              << " replicas, because the cluster has too few suitable nodes. It gets the others when you add nodes\n";
   context.output().record(all,
                           "added sale " + terms.sale + ", with replicas on " + cell(all["served_by"]) +
                               "\nnext, import its lots: gavel sale import " + terms.sale + " FILE" +

@@ -89,6 +89,24 @@ std::string convert_to_unit(std::string& text, Duration unit, bool allows_fracti
   return {};
 }
 
+/// "5ms", "10s" or "366d": the largest unit that gives a whole number.
+std::string typed_duration(Duration length) {
+  using Unit = std::pair<Duration, const char*>;
+  for (const auto& [unit, suffix] : {Unit{24h, "d"}, Unit{1h, "h"}, Unit{1min, "m"}, Unit{1s, "s"}})
+    if (length >= unit && length % unit == Duration{}) return std::to_string(length / unit) + suffix;
+  return length == Duration{} ? "0" : std::to_string(length / 1ms) + "ms";
+}
+
+/// Checks a duration that convert_to_unit has turned into a number of `unit`s.
+args::Validator duration_range(Duration least, Duration most, Duration unit) {
+  args::Validator range = args::Range(static_cast<double>(least / unit), static_cast<double>(most / unit));
+  const std::string bounds = "from " + typed_duration(least) + " to " + typed_duration(most);
+  range.check = [in_range = range.check, bounds](const std::string& value) {
+    return in_range(value).empty() ? std::string() : "the value must be a duration " + bounds;
+  };
+  return range.description(bounds);
+}
+
 /// Declares options, one after the other, in groups.
 class Declaration {
  public:
@@ -243,26 +261,26 @@ void declare_timing(Declaration& on, Typed& typed) {
   on.group("Timing (write durations with a unit, such as 60ms or 2s)");
   on.duration("--heartbeat", typed.heartbeat_ms, "Send heartbeats at this interval (bare number: milliseconds)", 1ms,
               "GAVEL_HEARTBEAT")
-      ->check(args::Range(5, 60'000));
+      ->check(duration_range(5ms, 1min, 1ms));
   on.duration("--suspect", typed.suspicion_ms,
               "Treat a node as down after this long without a heartbeat; at least three heartbeats (bare number: "
               "milliseconds)",
               1ms, "GAVEL_SUSPECT")
-      ->check(args::Range(15, 600'000));
+      ->check(duration_range(15ms, 10min, 1ms));
   on.duration("--hold-down", typed.hold_down_ms,
               "Wait this long before a higher-priority node takes over as leader (bare number: milliseconds)", 1ms,
               "GAVEL_HOLD_DOWN")
-      ->check(args::Range(0, 86'400'000));
+      ->check(duration_range(0s, 24h, 1ms));
   on.duration("--replace-after", typed.replace_after_s,
               "Replace the replicas of a node that is down for this long (bare number: seconds)", 1s,
               "GAVEL_REPLACE_AFTER")
-      ->check(args::Range(0.0, 86'400.0))
+      ->check(duration_range(0s, 24h, 1s))
       ->check(is_a_number);
   on.duration("--round-trip", typed.round_trip_ms,
               "Let elections allow for this round-trip time between nodes (default: 150ms with --failure-domain, "
               "otherwise 0; bare number: milliseconds)",
               1ms, "GAVEL_ROUND_TRIP")
-      ->check(args::Range(0, 10'000))
+      ->check(duration_range(0s, 10s, 1ms))
       ->default_str("");
   on.unset("150 with failure-domain, otherwise 0");
 }
@@ -284,14 +302,14 @@ void declare_disk(Declaration& on, Typed& typed) {
               "Pause this long between background checks of the log and the databases; 0 turns them off (bare number: "
               "seconds)",
               1s, "GAVEL_SCRUB_INTERVAL")
-      ->check(args::Range(0, 366 * 86'400));
+      ->check(duration_range(0s, 366 * 24h, 1s));
   on.duration("--retain-closed", typed.retain_closed_s,
               "Keep the logs of the 32 most recently closed auctions for this long (bare number: seconds)", 1s,
               "GAVEL_RETAIN_CLOSED")
-      ->check(args::Range(1, 366 * 86'400));
+      ->check(duration_range(1s, 366 * 24h, 1s));
   on.duration("--fault-sync-delay", typed.sync_delay_ms,
               "For tests, delay each disk sync by this long (bare number: milliseconds)", 1ms)
-      ->check(args::Range(0, 60'000));
+      ->check(duration_range(0s, 1min, 1ms));
 }
 
 void declare_surroundings(Declaration& on, Typed& typed) {
