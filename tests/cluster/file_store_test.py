@@ -181,6 +181,11 @@ class S3(FileStoreTest):
         self.assertTrue(self.service.put("photos/gavel/files/00/other-[1000-2000]"))  # More than one page of a listing.
         self.assertEqual(self.status()["files"], 2 * SIZES)
 
+        backup = self.directory / "all.gavel"
+        self.gavel(f"cluster backup --to {backup}")
+        self.assertIn((self.directory / "download.jpg").read_bytes(), backup.read_bytes())
+        self.gavel(f"cluster verify --file {backup}")
+
         self.bid_while_the_store_hangs()
         self.set_secret("revoked")
         self.wait_for_findings("file_store_unreadable")
