@@ -182,7 +182,8 @@ void Storage::run() {
       auto outcome = store_->idle();
       lock.lock();
       holder_ = Holder::nobody;
-      rested_ = true;
+      rested_ = !outcome || !store_->has_upkeep();
+      if (!rested_) ended_ = std::chrono::steady_clock::now();
       report(std::move(outcome), false);
       if (!waiting_.empty()) begin();
     }

@@ -7,6 +7,8 @@
 #include "node/auction/floor.hpp"
 #include "node/host/database_machine.hpp"
 #include "node/likes/likes_service.hpp"
+#include "node/people/jobs.hpp"
+#include "node/people/people_service.hpp"
 #include "node/rooms/rooms.hpp"
 #include "node/sale/invoice_jobs.hpp"
 #include "node/sale/sale_service.hpp"
@@ -98,12 +100,14 @@ Catalogue all_services() {
   out.add<LikesService>(ServiceKind::likes);
   out.add(ServiceKind::products, database_service<ProductsService>(ServiceKind::products));
   out.add(ServiceKind::customers, database_service<CustomersService>(ServiceKind::customers));
+  out.add(ServiceKind::people, database_service<people::PeopleService>(ServiceKind::people));
   return out;
 }
 
 outbox::Sources job_sources(const ServiceMachine& machine) {
   if (machine.kind() == static_cast<std::uint16_t>(ServiceKind::products))
     return shop::job_sources(access::likeness_of);
+  if (machine.kind() == static_cast<std::uint16_t>(ServiceKind::people)) return people::job_sources();
   if (const auto* service = service_in<sale::SaleService>(machine)) return sale::job_sources(*service);
   return {};
 }

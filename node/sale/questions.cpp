@@ -12,6 +12,7 @@
 #include "common/sale/public_fields.hpp"
 #include "common/sale/receipt.hpp"
 #include "common/text/text.hpp"
+#include "node/sale/obligations.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/sale/sale_service.hpp"
 
@@ -114,7 +115,7 @@ Answer answer(const SaleBook& book, const Query& reader, const AskSale& /*ask*/)
     ++view.lots[static_cast<std::size_t>(lot.state)];
     if (lot.state == State::sold) view.hammer += lot.price;
   }
-  view.bidders = book.bidders();
+  view.bidders = book.registered();
   if (record.live) view.live = book.lot(*record.live).terms().number;
   view.notices = book.notices().last();
   view.notes = record.notes;
@@ -307,12 +308,19 @@ Answer answer(const SaleBook& book, const Query& reader, const AskInvoices& ask)
   return page;
 }
 
+/// Clients find a paddle by its position in the list, so an unused paddle has an entry too, with an empty name.
 Answer answer(const SaleBook& book, const Query& /*reader*/, const AskBidders& ask) {
-  Bidders page{book.bidders(), {}};
+  Bidders page{book.registered(), {}};
   for (Paddle paddle = std::max<Paddle>(ask.from, 1); paddle <= book.bidders() && page.bidders.size() < kMaxPage;
-       ++paddle)
-    page.bidders.push_back({paddle, book.bidder(paddle).name, book.limit(paddle), book.bidder(paddle).accepted});
+       ++paddle) {
+    const Bidder& bidder = book.bidder(paddle);
+    page.bidders.push_back({paddle, bidder.name, book.limit(paddle), bidder.accepted, bidder.person});
+  }
   return page;
+}
+
+Answer answer(const SaleBook& book, const Query& /*reader*/, const AskObligations& ask) {
+  return obligations_in(book, ask);
 }
 
 /// Lines that 1.0.0 stored have account names, also in the notices of moderators.

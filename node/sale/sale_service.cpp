@@ -75,7 +75,7 @@ Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& 
   if (!bid.bidder.empty() && offer.paddle == 0)
     return {Verdict::not_registered,
             worded(released::kNotRegistered, "you must register for the sale before you can bid")};
-  if (!bid.bidder.empty() && is_seller(bid.bidder, lot.terms())) return {Verdict::own_item, {}};
+  if (!bid.bidder.empty() && is_seller(book.bidder(offer.paddle), lot.terms())) return {Verdict::own_item, {}};
   if (bid.amount.currency != book.terms().limit.currency)
     return {Verdict::wrong_currency, "the sale is in " + std::string(book.terms().limit.currency.code())};
   if (offer.amount > kMaxAmount)

@@ -11,6 +11,7 @@
 
 #include "common/base/group_view.hpp"
 #include "common/base/plain_text.hpp"
+#include "common/wire/people/person.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/sale/sale_book.hpp"
 #include "node/sale/sale_room.hpp"
@@ -122,6 +123,9 @@ std::string reason_required();
 inline bool is_seller(const std::string& bidder, const LotTerms& lot) {
   const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };
   return std::ranges::equal(bidder, lot.seller, {}, lower, lower);
+}
+inline bool is_seller(const Bidder& bidder, const LotTerms& lot) {
+  return is_seller(bidder.name, lot) || (bidder.person != 0 && bidder.person == people::id_in(lot.seller));
 }
 
 }  // namespace gavel::sale

@@ -92,8 +92,17 @@ MAY_INCLUDE = {
     "tests": EVERYTHING + [FILE_STORE, FILE_CLIENT, "tests/sim"],
 }
 
+# The people service and its messages.
+PEOPLE_MESSAGES, PEOPLE = "common/wire/people", "node/people"
+MAY_INCLUDE[PEOPLE_MESSAGES] = [BASE, WIRE, MESSAGES]
+MAY_INCLUDE[PEOPLE] = [OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, PEOPLE_MESSAGES, TEXT, SERVICES, SHOP,
+                       DIRECTORY]
+for layer, allowed in MAY_INCLUDE.items():
+    if layer != PEOPLE_MESSAGES and (MESSAGES in allowed or layer in (MESSAGES, SALE, OFFICE)):
+        MAY_INCLUDE[layer] = allowed + [PEOPLE_MESSAGES] + ([PEOPLE] if WHOLE in allowed else [])
+
 # A function of (state, now, event): no socket, no clock, no thread, no randomness of their own.
-PURE = [OUTBOX, BASE, OFFICE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, HOSTING, SERVICES, SALE_RULES, SALE, SHOP, ACCESS, HOST, GATEWAY, WHOLE,
+PURE = [PEOPLE, PEOPLE_MESSAGES, OUTBOX, BASE, OFFICE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, HOSTING, SERVICES, SALE_RULES, SALE, SHOP, ACCESS, HOST, GATEWAY, WHOLE,
         SALE_MESSAGES, SURVIVOR, CORE, TEXT, *SMALL_SERVICES]
 BANNED_IN_PURE = {
     "thread": (r"#\s*include\s*<(thread|mutex|shared_mutex|condition_variable|future|semaphore)>|\bsleep_(for|until)\b",

@@ -195,6 +195,7 @@ void add_commands(args::Command& app, Context& context) {
   add_sync_time_command(*app.find_subcommand("cluster"), context);
   add_recover_command(*app.find_subcommand("cluster"), context);
   add_site_commands(app, context);
+  add_person_commands(app, context);
 
   for (args::Command* command : app.subcommands())
     if (!is_in_overview(command->get_name())) command->hide();

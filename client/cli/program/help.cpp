@@ -38,6 +38,7 @@ constexpr auto kOverview = std::to_array<OverviewLine>({
     {"sale", "Run a sale of many lots, or take part in one", true},
     {"lot", "Show and manage the lots of a sale", true},
     {"account", "Manage accounts, roles and limits", true},
+    {"person", "Manage the records of bidders and consignors", true},
     {"room", "Chat, and moderate chat rooms", true},
     {"shop", "Buy and sell at fixed prices", true},
     {"cluster", "Inspect, maintain and back up the cluster", true},

@@ -11,6 +11,7 @@
 #include "common/wire/order_messages.hpp"
 #include "common/wire/passed_messages.hpp"
 #include "common/wire/payment.hpp"
+#include "common/wire/people/messages.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/auction.hpp"
 #include "common/wire/services/chat.hpp"
@@ -88,6 +89,10 @@ void for_each_family(Visit&& visit) {
   visit("sale-question", Form::service, std::type_identity<sale::Question>{});
   visit("sale-answer", Form::service, std::type_identity<sale::Answer>{});
   visit("sale-event", Form::service, std::type_identity<sale::Event>{});
+  visit("people-command", Form::service, std::type_identity<people::Command>{});
+  visit("people-reply", Form::service, std::type_identity<people::Reply>{});
+  visit("people-question", Form::service, std::type_identity<people::Question>{});
+  visit("people-answer", Form::service, std::type_identity<people::Answer>{});
   visit("files-request", Form::service, std::type_identity<files::Request>{});
   visit("files-response", Form::service, std::type_identity<files::Response>{});
 }

@@ -1,0 +1,179 @@
+// A deletion asks every group that could still need the person: first auctions and sales, then the shop and the
+// ledger. Obligations move only in that direction, so one that moves during the check is still found.
+#include <algorithm>
+#include <chrono>
+#include <functional>
+#include <map>
+#include <utility>
+
+#include "common/wire/ledger/messages.hpp"
+#include "common/wire/sale/messages.hpp"
+#include "common/wire/services/auction.hpp"
+#include "common/wire/shop/customers.hpp"
+#include "common/wire/shop/products.hpp"
+#include "node/directory/directory_state.hpp"
+#include "node/people/jobs.hpp"
+
+namespace gavel::people {
+namespace {
+
+/// Longer than a gateway caches a login, so that no gateway accepts the account's bids any more.
+constexpr Duration kFirstCheckAfter = std::chrono::seconds(3);
+constexpr Duration kLongestPause = std::chrono::minutes(5);
+
+/// What the deletion waits for, or an empty text if this group does not need the person. Nothing means that the
+/// response was not understood.
+using Obstacle = std::optional<std::string>;
+
+struct Check {
+  outbox::Command request;
+  std::function<Obstacle(const outbox::View& view, BytesView response)> read;
+};
+using Checks = std::vector<Check>;
+
+template <class T, class Family>
+std::optional<T> response_as(BytesView bytes) {
+  auto message = wire::decode_any<Family>(bytes);
+  auto* one = message ? std::get_if<T>(&*message) : nullptr;
+  return one ? std::optional(std::move(*one)) : std::nullopt;
+}
+
+outbox::Command question_to(ServiceKind service, GroupId group, Bytes body) {
+  outbox::Command request{service, std::move(body)};
+  request.group = group;
+  request.question = true;
+  return request;
+}
+
+std::vector<PersonId> ids_of(const Person& person) {
+  std::vector<PersonId> ids = person.merged_ids;
+  ids.push_back(person.id);
+  return ids;
+}
+
+Check check_sale(const Person& person, const directory::Sale& listed) {
+  const sale::Question ask = sale::AskObligations{ids_of(person), person.account};
+  return {question_to(ServiceKind::sale, listed.group, wire::encode_any(ask)),
+          [id = listed.id](const outbox::View& /*view*/, BytesView bytes) -> Obstacle {
+            const auto found = response_as<sale::Obligations, sale::Answer>(bytes);
+            if (!found) return {};
+            return found->what.empty() ? "" : found->what + " in sale " + id;
+          }};
+}
+
+/// A bid in a single auction is placed under the account's name or under one of its aliases.
+Check check_auction(const Person& person, const directory::Auction& listed) {
+  return {question_to(ServiceKind::auction, listed.group, wire::encode_any(auction::Question(auction::AskShow{}))),
+          [id = listed.id, account = person.account](const outbox::View& view, BytesView bytes) -> Obstacle {
+            const auto summary = response_as<auction::Summary, auction::Answer>(bytes);
+            if (!summary) return {};
+            if (summary->terms.seller == account) return "the end of auction " + id;
+            if (!summary->leading) return "";
+            const customers::Question ask = customers::AskHolder{summary->leading->bidder};
+            const auto holder = response_as<customers::Holder, customers::Answer>(
+                view.query(ServiceKind::customers, wire::encode_any(ask)));
+            if (!holder) return {};
+            return holder->account == account ? "an open bid in auction " + id : "";
+          }};
+}
+
+/// Purchases are listed newest first. An order from an auction stays unpaid for days, so all pages count.
+Check check_shop(const Person& person) {
+  const auto page_before = [account = person.account](std::uint64_t number) {
+    return wire::encode_any(products::Question(products::AskPurchases{{account, {}}, number}));
+  };
+  return {question_to(ServiceKind::products, {}, page_before(0)),
+          [page_before](const outbox::View& view, BytesView bytes) -> Obstacle {
+            auto page = response_as<products::Purchases, products::Answer>(bytes);
+            while (page) {
+              for (const shop::Purchase& purchase : page->purchases)
+                if (purchase.state < shop::PurchaseState::done)
+                  return "the payment of purchase " + std::to_string(purchase.number);
+              if (!page->next) return "";
+              page = response_as<products::Purchases, products::Answer>(
+                  view.query(ServiceKind::products, page_before(*page->next)));
+            }
+            return {};
+          }};
+}
+
+Check check_ledger(const Person& person) {
+  const ledger::Command ask = ledger::CheckUnpaid{ids_of(person), person.account};
+  return {{ServiceKind::ledger, wire::encode_any(ask)}, [](const outbox::View& /*view*/, BytesView bytes) -> Obstacle {
+            const auto unpaid = response_as<ledger::Unpaid, ledger::Reply>(bytes);
+            return unpaid ? Obstacle(unpaid->what) : std::nullopt;
+          }};
+}
+
+Checks checks_for(const Person& person, const DirectoryState& directory) {
+  Checks checks;
+  for (const auto& [id, listed] : directory.sales)
+    if (!listed.archived) checks.push_back(check_sale(person, listed));
+  if (!person.account.empty()) {
+    for (const std::string& id : directory.running) checks.push_back(check_auction(person, directory.auctions.at(id)));
+    if (directory.standing.contains("shop/products")) checks.push_back(check_shop(person));
+  }
+  if (directory.standing.contains("house/ledger")) checks.push_back(check_ledger(person));
+  return checks;
+}
+
+class DeletionJobs final : public outbox::Source {
+ public:
+  DeletionJobs() : Source({.interval = std::chrono::seconds(1)}) {}
+
+  bool list(const outbox::View& view, outbox::Jobs& due) override {
+    std::map<PersonId, Schedule> schedules;
+    for (const Person& person : due_work(view).value_or(DueWork{}).deletions) {
+      const auto known = schedules_.find(person.id);
+      const Schedule schedule = known != schedules_.end() ? known->second : Schedule{view.time + kFirstCheckAfter};
+      schedules[person.id] = schedule;
+      if (view.time >= schedule.next)
+        due.push_back(step(person, std::make_shared<const Checks>(checks_for(person, *view.directory)), 0));
+    }
+    schedules_ = std::move(schedules);
+    return true;
+  }
+
+ private:
+  struct Schedule {
+    WallTime next;
+    Duration pause = std::chrono::seconds(1);  ///< Doubles after each check that finds an obstacle.
+  };
+
+  static std::string key_of(const Person& person) { return "delete " + std::to_string(person.id); }
+
+  outbox::Job step(const Person& person, const std::shared_ptr<const Checks>& checks, std::size_t index) {
+    if (index == checks->size()) return result(person, "");
+    outbox::Command request = (*checks)[index].request;
+    request.then = [this, person, checks, index](const outbox::View& view, BytesView bytes, outbox::Jobs& next) {
+      const Obstacle obstacle = (*checks)[index].read(view, bytes);
+      if (!obstacle || (!obstacle->empty() && *obstacle == person.waits_for))
+        postpone(view, person.id);
+      else
+        next.push_back(obstacle->empty() ? step(person, checks, index + 1) : result(person, *obstacle));
+    };
+    return {key_of(person), std::move(request)};
+  }
+
+  outbox::Job result(const Person& person, const std::string& waits_for) {
+    const Command checked = DeletionChecked{person.id, person.revision, waits_for};
+    const auto then = [this, id = person.id](const outbox::View& view, BytesView /*reply*/, outbox::Jobs& /*next*/) {
+      postpone(view, id);
+    };
+    return {key_of(person), outbox::Command{ServiceKind::people, wire::encode_any(checked), then}};
+  }
+
+  void postpone(const outbox::View& view, PersonId id) {
+    Schedule& schedule = schedules_[id];
+    schedule.next = view.time + schedule.pause;
+    schedule.pause = std::min(2 * schedule.pause, kLongestPause);
+  }
+
+  std::map<PersonId, Schedule> schedules_;
+};
+
+}  // namespace
+
+std::unique_ptr<outbox::Source> deletion_jobs() { return std::make_unique<DeletionJobs>(); }
+
+}  // namespace gavel::people
