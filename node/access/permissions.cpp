@@ -103,6 +103,18 @@ constexpr PermissionTable all_permissions() {
               products::Expire, products::AskDue, customers::CreateAccount, customers::LogIn,
               customers::ReplacePassword, customers::RecordPurchase, customers::FeedbackCounted, customers::Sweep,
               customers::AskPassword, customers::AskUncounted, customers::AskHolder>("an internal message");
+
+  // People's details are never open to everybody, even where names are free.
+  table.allow_own<guest, &people::PutOwnDetails::account, &people::DeleteOwnAccount::account,
+                  &people::AskOwnPerson::account>("using an account");
+  table.allow<staff, people::PutPeople, people::ApprovePerson, people::AskPeople, people::AskListedPeople>(
+      "managing people");
+  table.allow<managers, people::LinkAccount, people::MergePeople, people::DeletePerson>(
+      "linking, merging or deleting people");
+  table.allow<everybody, customers::AskRegistrationRules>("reading");
+  table.allow<managers, customers::SetRegistrationRules>("changing the cluster settings");
+  table.allow<nodes, people::LookUpPeople, people::AccountUpdated, people::DeletionChecked, people::Sweep,
+              people::AskDueWork, customers::SetPerson, sale::AskObligations>("an internal message");
   return table;
 }
 

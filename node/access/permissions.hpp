@@ -33,6 +33,7 @@ struct Permission {
   /// The subject field of a message of this kind, if it has one (permission_table.hpp). Use name_in and speaker_in.
   std::string& (*name)(void* message) = nullptr;
   chat::Speaker& (*speaker)(void* message) = nullptr;
+  bool names_person = false;  ///< The field after the subject is the ID of the account's person.
 
   bool depends_on_rules() const { return least >= Least::guest && least <= Least::house; }
 };

@@ -262,6 +262,7 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
   }
   replicas.share_memory(now, effects);
   integrity_watch.run(now, effects);
+  erasure.run(now, effects);
   for (const auto& [group, hosted] : replicas.in_upkeep()) {
     hosted.machine().write_out();
     if (hosted.replica->outlived())

@@ -14,6 +14,7 @@
 #include "node/host/backup_export.hpp"
 #include "node/host/backup_import.hpp"
 #include "node/host/cluster_clock.hpp"
+#include "node/host/erasure.hpp"
 #include "node/host/faults.hpp"
 #include "node/host/group_recovery.hpp"
 #include "node/host/group_restore.hpp"
@@ -93,6 +94,7 @@ struct Node::Parts {
   Counters counters;
   Replicas replicas;
   RestWatch rest_watch{setup, replicas};
+  Erasure erasure{replicas};
   IntegrityWatch integrity_watch{setup, replicas, counters, [this](GroupId group) { return name_of(group); }};
   Mesh mesh;
   ClusterClock clock;

@@ -8,6 +8,7 @@
 
 #include "common/wire/file_messages.hpp"
 #include "common/wire/sale/messages.hpp"
+#include "node/access/people_access.hpp"
 #include "node/access/sale_attribution.hpp"
 #include "node/gateway/calls.hpp"
 #include "node/host/node_setup.hpp"
@@ -235,6 +236,7 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   const DirectoryState& state = directory ? directory->state() : kNoDirectory;
   const bool for_managers = permission.least == access::Least::managers;
   auto sender = sender_of(client);
+  sender.needs_account = sender.needs_account || access::is_own_person_message(kind);
   if (!sender.owns && !setup_.key_required && !client.visitor &&
       (for_managers || permission.least == access::Least::owners))
     sender.owns = setup_.client_is_local && setup_.client_is_local();

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "common/wire/codec.hpp"
+#include "common/wire/sale/obligations.hpp"
 #include "common/wire/sale/records.hpp"
 
 namespace gavel::sale {
@@ -97,7 +98,10 @@ struct Register {
   Money cover = {};                  ///< the limit of the bidder's account; 0: none
   /// Whoever logs in under that name is somebody else; nothing: as it is.
   std::optional<bool> without_account = {};
-  GAVEL_FIELDS(bidder, limit, cover, without_account);
+  std::uint64_t person = 0;  ///< If this person has a paddle under another name, the paddle gets the name `bidder`.
+  Paddle paddle = 0;         ///< 0 keeps the bidder's paddle, or assigns the lowest free one.
+  GAVEL_FIELDS(bidder, limit, cover, without_account, person, paddle);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : 6; }
 };
 /// When the lots that are still planned open and end: all open at `start` (0: now); the first ends at `end`, in the
 /// order of their numbers each `every` later than the one before. Without `end` they wait for the clerk.
@@ -236,7 +240,9 @@ struct Enrol {
   std::uint32_t revision = 0;  ///< of the terms that were read
   Money cover = {};            ///< the limit of the bidder's account, as the gateway says; 0: none
   bool vouched = false;
-  GAVEL_FIELDS(bidder, revision, cover, vouched);
+  std::uint64_t person = 0;  ///< The account's person, which the gateway fills in.
+  GAVEL_FIELDS(bidder, revision, cover, vouched, person);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : 5; }
 };
 /// Invoices for what is sold and not billed, and credit notes for what is billed and no longer sold so.
 struct IssueInvoices {
@@ -514,7 +520,8 @@ struct Query {
 };
 using Question =
     std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices, AskReceipt,
-                 AskBidders, AskCatalogue, AskBook, AskChain, Query, AskDescribedLots, AskListedLots, AskPhoto>;
+                 AskBidders, AskCatalogue, AskBook, AskChain, Query, AskDescribedLots, AskListedLots, AskPhoto,
+                 AskObligations>;
 
 // Answers.
 
@@ -649,7 +656,7 @@ struct PhotoFound {
   GAVEL_FIELDS(photo);
 };
 using Answer = std::variant<Refused, SaleView, Lots, Story, Bids, Mine, Bidders, Catalogue, Picture, Notices, Invoices,
-                            Receipt, Chain, PhotoFound>;
+                            Receipt, Chain, PhotoFound, Obligations>;
 
 }  // namespace gavel::sale
 

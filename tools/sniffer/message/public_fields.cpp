@@ -77,6 +77,13 @@ constexpr Listing kListings[]{
     {"directory::PublishSale", "sale"}, {"products::SetItemPhotos", "item append"},
     {"products::AskItemPhotos", "items"}, {"customers::WatchLot", ""}, {"customers::UnwatchLot", ""},
     {"customers::AskWatchlist", ""},
+    // Nothing about a person is shown.
+    {"people::PutPeople", ""}, {"people::LinkAccount", ""}, {"people::MergePeople", ""}, {"people::ApprovePerson", ""},
+    {"people::DeletePerson", ""}, {"people::PutOwnDetails", ""}, {"people::DeleteOwnAccount", ""},
+    {"people::LookUpPeople", ""}, {"people::AccountUpdated", ""}, {"people::DeletionChecked", ""},
+    {"people::AskPeople", ""}, {"people::AskListedPeople", ""}, {"people::AskOwnPerson", ""},
+    {"customers::SetPerson", ""}, {"customers::SetRegistrationRules", "email_required address_required"},
+    {"sale::AskObligations", ""},
 };
 // clang-format on
 
