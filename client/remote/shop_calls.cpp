@@ -17,10 +17,14 @@ ErrorKind error_of(shop::Refusal refusal) {
     case shop::Refusal::malformed:
       return ErrorKind::internal;
     case shop::Refusal::bad_field:
+    case shop::Refusal::password_too_short:
+    case shop::Refusal::password_too_common:
       return ErrorKind::misused;
     case shop::Refusal::no_session:
     case shop::Refusal::wrong_password:
     case shop::Refusal::wait:
+    case shop::Refusal::code_needed:
+    case shop::Refusal::wrong_code:
     case shop::Refusal::not_yours:
     case shop::Refusal::forbidden:
       return ErrorKind::not_allowed;
@@ -149,19 +153,6 @@ ClusterResult<void> ShopCalls::create(const std::string& name, const desk::Passw
   if (auto checked = check_password(password); !checked) return checked;
   return at_desk<customers::Done>(desk::Enrol{name, password}, {Remedy::see_login, harmless(name)})
       .map([](const auto& /*done*/) {});
-}
-
-ClusterResult<shop::Caller> ShopCalls::log_in(const std::string& name, const desk::Password& password,
-                                              const desk::Password& next) {
-  if (auto checked = check_password(password); !checked) {
-    checked.error().message = "that is not the password of " + harmless(name) + ": " + checked.error().message;
-    return fail(checked.error());
-  }
-  shop::SessionKey id{bus::random_bytes(shop::kSessionKeyBytes)};
-  return at_desk<customers::SessionNow>(desk::Enter{name, password, id, next}, {Remedy::see_login, harmless(name)})
-      .map([&](auto now) {
-        return shop::Caller{std::move(now.account), std::move(id)};
-      });
 }
 
 ClusterResult<std::uint32_t> ShopCalls::log_out(const shop::Caller& by, bool everywhere) {

@@ -41,9 +41,6 @@ class ShopCalls {
 
   // Accounts.
   ClusterResult<void> create(const std::string& name, const desk::Password& password);
-  /// The id of the session is drawn here. `next`: the password from now on, if it is to be another.
-  ClusterResult<shop::Caller> log_in(const std::string& name, const desk::Password& password,
-                                     const desk::Password& next = {});
   /// How many sessions ended.
   ClusterResult<std::uint32_t> log_out(const shop::Caller& by, bool everywhere);
   /// Says that the caller is there, and until when that counts.

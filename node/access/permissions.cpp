@@ -1,5 +1,6 @@
 #include "node/access/permissions.hpp"
 
+#include "common/wire/people/links.hpp"
 #include "common/wire/services/catalogue.hpp"
 #include "node/access/permission_table.hpp"
 #include "node/services/mistakes.hpp"
@@ -22,7 +23,18 @@ constexpr PermissionTable all_permissions() {
   table.allow_own<everybody, &chat::AskRoom::who, &chat::AskRooms::who>("reading");
   table.allow<everybody, products::AskItem, products::AskItems, products::AskItemsOf, products::Search,
               products::AskCategories, customers::AskRating>("reading");
-  table.allow<everybody, desk::Enrol, desk::Enter>("logging in");
+  table.allow<everybody, desk::Enrol, desk::Enter, desk::SignUp, desk::SignIn, desk::FinishReset,
+              customers::AskSignInPolicy, people::VerifyAddress, people::RequestReset>("logging in");
+  table.allow_own<guest, &desk::ChangePassword::by, &desk::EnableTotp::by, &desk::DisableTotp::by,
+                  &customers::AskLogins::by, &customers::RevokeLogin::by, &people::RequestVerification::account>(
+      "using an account");
+  table.allow<managers, customers::SetSignInPolicy>("changing the sign-in policy");
+  table.allow<owners, customers::ResetTotp>("removing a second factor");
+  table.allow<owners, people::IssueLink>("issuing a link");
+  table
+      .allow<nodes, customers::BeginLogin, customers::OpenAccount, customers::SetPassword, customers::SetPasswordByLink,
+             customers::SetTotp, customers::AskCredentials, people::AskAddressOwner, people::AskResetLink>(
+          "an internal message");
 
   table.allow_own<guest, &customers::LogOut::by, &customers::Stay::by, &customers::TakeAlias::by,
                   &customers::AskSession::by, &customers::AddToCart::by, &customers::RemoveFromCart::by,
@@ -55,10 +67,11 @@ constexpr PermissionTable all_permissions() {
   table.allow_own<guest, &sale::AskMine::bidder, &sale::AskNotices::bidder, &sale::AskInvoices::bidder,
                   &sale::AskReceipt::bidder, &sale::Pay::bidder>("using an account");
   table.allow_own<bidder, &sale::Enrol::bidder, &sale::Bid::bidder, &sale::Respond::bidder>("bidding");
-  table.allow_own<house, &sale::Register::bidder>("running a sale");
+  table.allow_own<clerk, &sale::Register::bidder>("running a sale");
+  table.allow<clerk, sale::Intervene, sale::Desk, sale::AskBidders, sale::AskCatalogue, sale::AskBook>(
+      "running a sale");
   table.allow<house, directory::AddSale, sale::SetTerms, sale::PutLot, sale::Import, sale::PutPicture, sale::Schedule,
-              sale::Intervene, sale::VoidBid, sale::Desk, sale::IssueInvoices, sale::EnterPayment, sale::Archive,
-              sale::AskBidders, sale::AskCatalogue, sale::AskBook>("running a sale");
+              sale::VoidBid, sale::IssueInvoices, sale::EnterPayment, sale::Archive>("running a sale");
   table.allow<nodes, directory::SaleArchived, sale::Tick, sale::Charged, sale::Query>("an internal message");
 
   // A permit is given only for a file that its owner shows (gateway/file_requests.cpp).
@@ -126,14 +139,21 @@ static_assert(static_cast<int>(Least::guest) == static_cast<int>(shop::AccountRo
 /// What the sender lacks; empty if nothing.
 std::string lacking(Least least, const Sender& sender, const directory::HouseRules& rules) {
   constexpr const char* kOperatorsKey = "the operators' key (--key ops.key)";
+  constexpr const char* kSecondFactor =
+      "a second factor, which this cluster requires for staff. Set one up with: gavel account totp enable";
   const char* const owners =
       sender.operates ? "a connection from the node's own machine, as this cluster requires no key" : kOperatorsKey;
   switch (least) {
     case Least::everybody:
       return {};
+    case Least::staff:
     case Least::managers:
       if (sender.owns || (sender.log_in && sender.log_in->profile.role == shop::AccountRole::house)) return {};
-      return std::string("a login with the role house, or ") + owners;
+      if (least == Least::staff && sender.log_in && sender.log_in->profile.clerk) return {};
+      if (sender.log_in && sender.log_in->totp_missing) return kSecondFactor;
+      return std::string(least == Least::staff ? "a login with the role clerk or house, or "
+                                               : "a login with the role house, or ") +
+             owners;
     case Least::operators:
       return sender.operates ? "" : kOperatorsKey;
     case Least::owners:
@@ -146,16 +166,26 @@ std::string lacking(Least least, const Sender& sender, const directory::HouseRul
   if (!rules.accounts_required && !sender.needs_account) return {};
   if (!sender.log_in && sender.needs_account) return std::string(wire::kLacksLogIn);
   if (!sender.log_in) return "a login. You are not logged in, or your login has expired. Run: gavel login NAME";
-  const auto role = shop::in_effect(sender.log_in->profile, rules).role;
-  const auto needed = static_cast<shop::AccountRole>(least);
-  if (role >= needed || cluster::broken(cluster::Mistake::any_role_will_do)) return {};
-  return "the role " + std::string(words_for(needed)) + ", but " + sender.log_in->account + " has the role " +
-         std::string(words_for(role)) + ". Ask the auction house to change it";
+  const auto profile = shop::in_effect(sender.log_in->profile, rules);
+  const auto needed = least == Least::clerk ? shop::AccountRole::house : static_cast<shop::AccountRole>(least);
+  if (profile.role >= needed || (least == Least::clerk && profile.clerk)) return {};
+  if (cluster::broken(cluster::Mistake::any_role_will_do)) return {};
+  if (sender.log_in->totp_missing) return kSecondFactor;
+  return "the role " + std::string(words_for(needed)) + (least == Least::clerk ? " or clerk" : "") + ", but " +
+         sender.log_in->account + " has the role " + std::string(role_name(profile)) +
+         ". Ask the auction house to change it";
 }
 
 }  // namespace
 
 const Permission& permission_for(std::uint64_t kind) { return kPermissions[kind]; }
+
+std::string objection_to_clerk(BytesView message) {
+  if (wire::claimed_kind(message) != sale::Intervene::kKind) return {};
+  const auto command = wire::decode_any<sale::Command>(message);
+  if (!command || std::get<sale::Intervene>(*command).action <= sale::Action::resume) return {};
+  return "a clerk can only pause and resume lots. Ask an admin to end, withdraw, reopen or offer a lot";
+}
 
 std::string objection_to(const Permission& permission, const Sender& sender, const directory::HouseRules& rules) {
   std::string lack = lacking(permission.least, sender, rules);

@@ -8,6 +8,7 @@
 
 #include "common/wire/file_messages.hpp"
 #include "common/wire/sale/messages.hpp"
+#include "node/access/link_access.hpp"
 #include "node/access/people_access.hpp"
 #include "node/access/sale_attribution.hpp"
 #include "node/gateway/calls.hpp"
@@ -57,12 +58,12 @@ sale::Paddle paddle_in(const host::ServiceMachine& machine, const std::string& b
 }
 
 /// Tells the sale who asks, so that it can leave out what this client may not see or cannot decode.
-void wrap_sale_question(Client& client, std::uint64_t kind, Bytes& body, bool house) {
+void wrap_sale_question(Client& client, std::uint64_t kind, Bytes& body, bool house, bool clerk) {
   // Only `gavel audit` of 1.0.0 asks for a lot's bids directly after its story.
   if (kind != sale::AskBids::kKind) client.last_kind = kind;  // A retry of AskBids still follows the story.
   const bool follows_story = client.last_kind == sale::AskStory::kKind;
   const bool released_audit = client.level < 3 && !client.for_visitors && follows_story && kind == sale::AskBids::kKind;
-  body = wire::encode_any(sale::Question(sale::Query{std::move(body), client.level, house, released_audit}));
+  body = wire::encode_any(sale::Question(sale::Query{std::move(body), client.level, house, released_audit, clerk}));
 }
 
 }  // namespace
@@ -234,7 +235,7 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   static const DirectoryState kNoDirectory;
   const auto* directory = placement_.directory();
   const DirectoryState& state = directory ? directory->state() : kNoDirectory;
-  const bool for_managers = permission.least == access::Least::managers;
+  const bool for_managers = permission.least == access::Least::managers || permission.least == access::Least::staff;
   auto sender = sender_of(client);
   sender.needs_account = sender.needs_account || access::is_own_person_message(kind);
   if (!sender.owns && !setup_.key_required && !client.visitor &&
@@ -249,6 +250,9 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   const bool lacks_log_in = permission.depends_on_rules() && sender.needs_account && !sender.log_in;
   if (auto refusal = forbid(client, call, access::objection_to(permission, sender, state.rules), lacks_log_in))
     return refusal;
+  if (sender.log_in && sender.log_in->profile.clerk)
+    if (auto refusal = forbid(client, call, access::objection_to_clerk(call.body))) return refusal;
+  access::hash_link_secrets(call.body);
   client.uploads = kind == files::PutPiece::kKind;
   if (!by_rules && !asks_sale) return {};
   if (kind == sale::Pay::kKind && !setup_.takes_payments)
@@ -278,7 +282,8 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
     return refusal;
   if (asks_sale)
     wrap_sale_question(client, kind, call.body,
-                       access::objection_to({access::Least::house, {}}, sender, state.rules).empty());
+                       access::objection_to({access::Least::house, {}}, sender, state.rules).empty(),
+                       sender.log_in && sender.log_in->profile.clerk);
   return {};
 }
 

@@ -16,6 +16,8 @@ namespace gavel::shop {
   X(never_silent, "a session goes on however long nobody was heard")                             \
   X(rates_twice, "who bought an item can give feedback for it as often as they like")            \
   X(locks_everybody, "wrong passwords from one place keep the owner out of the account as well") \
+  X(accepts_used_code, "a TOTP code works again")                                                \
+  X(accepts_used_link, "a reset link works again")                                               \
   X(forgets_saved_cart, "a session begins with an empty cart although one was saved")
 
 enum class Mistake {
