@@ -7,6 +7,7 @@
 #include "common/sale/mistakes.hpp"
 #include "common/sale/released_words.hpp"
 #include "common/text/photo_rules.hpp"
+#include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 
 namespace gavel::sale {
@@ -28,14 +29,14 @@ tl::unexpected<Error> no_text(const std::string& what, std::size_t most) {
 }
 
 Result<void> check_description(const LotTerms& lot, const std::string& which) {
-  if (!is_plain_text(lot.title, 0, kMaxTitle)) return no_text(which + "a title", kMaxTitle);
-  if (!is_plain_text(lot.seller, 0, kMaxName)) return no_text(which + "a seller's name", kMaxName);
-  if (!is_plain_lines(lot.description, kMaxDescription)) return no_text(which + "a description", kMaxDescription);
-  if (!is_plain_text(lot.maker, 0, kMaxMaker)) return no_text(which + "a maker", kMaxMaker);
-  if (!is_plain_text(lot.category, 0, kMaxCategory)) return no_text(which + "a category", kMaxCategory);
-  if (!is_plain_lines(lot.condition, kMaxConditionReport))
+  if (!is_user_text(lot.title, 0, kMaxTitle)) return no_text(which + "a title", kMaxTitle);
+  if (!is_user_text(lot.seller, 0, kMaxName)) return no_text(which + "a seller's name", kMaxName);
+  if (!is_user_lines(lot.description, kMaxDescription)) return no_text(which + "a description", kMaxDescription);
+  if (!is_user_text(lot.maker, 0, kMaxMaker)) return no_text(which + "a maker", kMaxMaker);
+  if (!is_user_text(lot.category, 0, kMaxCategory)) return no_text(which + "a category", kMaxCategory);
+  if (!is_user_lines(lot.condition, kMaxConditionReport))
     return no_text(which + "a condition report", kMaxConditionReport);
-  if (!is_plain_text(lot.marks, 0, kMaxMarks)) return no_text(which + "a mark", kMaxMarks);
+  if (!is_user_text(lot.marks, 0, kMaxMarks)) return no_text(which + "a mark", kMaxMarks);
   if (!is_plain_text(lot.picture, 0, kMaxAddress)) return no_text(which + "a picture's address", kMaxAddress);
   const bool is_address =
       lot.picture.empty() || lot.picture.starts_with("https://") || lot.picture.starts_with("http://");
@@ -107,11 +108,11 @@ Result<void> check_steps(const Steps& steps) {
 }
 
 Result<void> check_terms(const Terms& terms) {
-  if (!is_plain_text(terms.title, 0, kMaxTitle)) return no_text("a title", kMaxTitle);
+  if (!is_user_text(terms.title, 0, kMaxTitle)) return no_text("a title", kMaxTitle);
   if (!is_plain_text(terms.zone, 0, kMaxName)) return no_text("a zone's name", kMaxName);
-  if (!is_plain_lines(terms.conditions, kMaxConditions))
+  if (!is_user_lines(terms.conditions, kMaxConditions))
     return no_text(worded(released::kConditions, "the conditions of sale"), kMaxConditions);
-  if (!is_plain_lines(terms.letterhead, kMaxLetterhead)) return no_text("a letterhead", kMaxLetterhead);
+  if (!is_user_lines(terms.letterhead, kMaxLetterhead)) return no_text("a letterhead", kMaxLetterhead);
   if (!are_bands(terms.premium) || !are_bands(terms.commission) || terms.tax > kWhole)
     return fail(worded(released::kInvalidRates,
                        "premium, commission and tax rates must be 0 to 100 %, and each band must start at a higher "
@@ -180,7 +181,7 @@ Result<void> check_lot(const LotTerms& lot, const Terms& sale) {
 }
 
 Result<void> check_presentation(const Presentation& presentation) {
-  if (!is_plain_lines(presentation.description, kMaxSaleDescription))
+  if (!is_user_lines(presentation.description, kMaxSaleDescription))
     return no_text("a sale's description", kMaxSaleDescription);
   const std::string& video = presentation.video;
   if (!video.empty() && !is_video_address(video))

@@ -46,7 +46,7 @@ std::string of_room(Bytes& body, const Author& author, const directory::HouseRul
       [&]<class One>(One& one) {
         if (auto* who = speaker_in(one)) {
           *who = speaker_for(*who, author, rules);
-          if (author.name_in_room && is_plain_text(who->name, 1, shop::kMaxAccountBytes))
+          if (author.name_in_room && is_user_text(who->name, 1, shop::kMaxAccountBytes))
             who->name = author.name_in_room(*who);
         }
         if constexpr (std::same_as<One, chat::Appoint> || std::same_as<One, chat::SetRules>) {

@@ -18,6 +18,7 @@
 #include "node/gateway/guard.hpp"
 #include "node/gateway/operations.hpp"
 #include "node/gateway/passing.hpp"
+#include "node/gateway/password_requests.hpp"
 #include "node/gateway/watches.hpp"
 #include "node/host/counters.hpp"
 #include "node/host/mesh.hpp"
@@ -165,6 +166,7 @@ class Gateway {
   LogIns log_ins_;
   Guard guard_;
   Desk desk_;
+  PasswordRequests passwords_{replicas_, placement_, passing_, gathered_};
   FileRequests files_{setup_, replicas_, placement_, guard_, gathered_};
   bool hashing_fails_ = false;  ///< The last password failed, and the log says so already.
   bool ends_ = false;           ///< the node does

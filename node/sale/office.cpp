@@ -38,7 +38,7 @@ std::string what_happens(Action action) {
 /// name changes, as it does when they get an account. `wanted` is the paddle that staff chose, or 0.
 template <class Change>
 Done admit(SaleBook& book, const std::string& name, std::uint64_t person, Paddle wanted, const Change& change) {
-  if (!is_plain_text(name, 1, kMaxName))
+  if (!is_user_text(name, 1, kMaxName))
     return refused(
         worded(released::kInvalidBidderName, "a bidder's name must be plain text of 1 to {0} bytes", {kMaxName}),
         Verdict::bad_name);

@@ -48,8 +48,14 @@ LotEntry brief_entry(const SaleBook& book, const Query& reader, LotIndex index) 
   return entry;
 }
 
-LotEntry whole_entry(const SaleBook& book, LotIndex index) {
+/// A clerk needs the reserve to run the desk, but may not see the seller or the commission.
+LotEntry whole_entry(const SaleBook& book, const Query& reader, LotIndex index) {
   const Lot& lot = book.lot(index);
+  if (reader.clerk) {
+    LotTerms terms = Public(lot.terms()).record();
+    terms.reserve = lot.terms().reserve;
+    return {std::move(terms), lot.view(book.now()), lot.size() > 0, book.galleries().of(index)};
+  }
   return {lot.terms(), lot.view(book.now()), lot.size() > 0, book.galleries().of(index)};
 }
 
@@ -161,7 +167,7 @@ Catalogue catalogue_after(const SaleBook& book, const Query& reader, const std::
   std::size_t text = 0;
   for (auto at = book.by_number().upper_bound(number);
        at != book.by_number().end() && page.lots.size() < kMaxPage && text < wire::kMaxFrameBytes / 2; ++at) {
-    page.lots.push_back(whole_entry(book, at->second));
+    page.lots.push_back(whole_entry(book, reader, at->second));
     if (reader.level >= 3) text += bulk_of(page.lots.back());
   }
   return page;
@@ -171,7 +177,7 @@ Answer answer(const SaleBook& book, const Query& reader, const AskCatalogue& ask
   if (!ask.alone) return catalogue_after(book, reader, ask.lot);
   const auto index = book.find(ask.lot);
   if (!index) return no_such_lot(book, ask.lot);
-  return Catalogue{{whole_entry(book, *index)}};
+  return Catalogue{{whole_entry(book, reader, *index)}};
 }
 
 Answer answer(const SaleBook& book, const Query& /*reader*/, const AskPicture& ask) {

@@ -516,7 +516,8 @@ struct Query {
   bool house = false;    ///< The client may see the sale's secrets.
   /// The client is of level 2 and is auditing a lot. It would mistake a public history for tampering.
   bool released_audit = false;
-  GAVEL_FIELDS(question, level, house, released_audit);
+  bool clerk = false;  ///< The client has the role clerk.
+  GAVEL_FIELDS(question, level, house, released_audit, clerk);
 };
 using Question =
     std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices, AskReceipt,

@@ -11,6 +11,7 @@
 #include "common/wire/order_messages.hpp"
 #include "common/wire/passed_messages.hpp"
 #include "common/wire/payment.hpp"
+#include "common/wire/people/links.hpp"
 #include "common/wire/people/messages.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/auction.hpp"
@@ -82,6 +83,10 @@ void for_each_family(Visit&& visit) {
   visit("customers-question", Form::service, std::type_identity<customers::Question>{});
   visit("customers-answer", Form::service, std::type_identity<customers::Answer>{});
   visit("desk-request", Form::service, std::type_identity<desk::Request>{});
+  visit("link-command", Form::service, std::type_identity<people::LinkCommand>{});
+  visit("link-reply", Form::service, std::type_identity<people::LinkReply>{});
+  visit("link-question", Form::service, std::type_identity<people::LinkQuestion>{});
+  visit("link-answer", Form::service, std::type_identity<people::LinkAnswer>{});
   visit("rows-question", Form::service, std::type_identity<rows::Question>{});
   visit("rows-answer", Form::service, std::type_identity<rows::Answer>{});
   visit("sale-command", Form::service, std::type_identity<sale::Command>{});

@@ -237,7 +237,10 @@ struct Search {
   std::vector<std::string> keywords;
   /// Where to go on; nothing: with the best.
   std::optional<Rank> after;
-  GAVEL_FIELDS(category, keywords, after);
+  /// From the gateway: letters of the search, each followed by its spellings in other cases.
+  std::vector<std::vector<std::string>> cases = {};
+  GAVEL_FIELDS(category, keywords, after, cases);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 4; }
 };
 /// Categories in which there is something to buy, after the given one; empty: from the first.
 struct AskCategories {
