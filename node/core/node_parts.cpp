@@ -7,6 +7,7 @@
 #include "common/base/print.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "common/wire/standstill.hpp"
+#include "node/core/mail_watch.hpp"
 
 namespace gavel::host {
 
@@ -395,6 +396,7 @@ std::vector<wire::Alarm> Node::Parts::current_alarms(Now now) const {
   integrity_watch.add_alarms(out);
   if (setup.more_alarms) setup.more_alarms(out);
   outboxes.add_alarms(out);
+  for (const auto& [group, hosted] : replicas.all()) add_mail_alarms(*hosted.replica, now, out);
   add(finding::kClockOffset, clock.trouble());
   add(finding::kFaultsInjected, faults.summary());
   return out;
