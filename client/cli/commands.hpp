@@ -79,6 +79,7 @@ void add_buyer_commands(args::Command& app, Context& context);
 void add_bidders_command(args::Command& app, Context& context);
 void add_talkers_command(args::Command& app, Context& context);
 void add_likers_command(args::Command& app, Context& context);
+void add_mail_commands(args::Command& app, Context& context);
 void add_keygen_command(args::Command& app, Context& context);
 void add_files_commands(args::Command& app, Context& context);
 /// Adds commands below the nouns sale, lot, shop and cluster, which must exist.

@@ -128,6 +128,14 @@ constexpr PermissionTable all_permissions() {
   table.allow<managers, customers::SetRegistrationRules>("changing the cluster settings");
   table.allow<nodes, people::LookUpPeople, people::AccountUpdated, people::DeletionChecked, people::Sweep,
               people::AskDueWork, customers::SetPerson, sale::AskObligations>("an internal message");
+  // E-mail.
+  table.allow<everybody, mail::Unsubscribe>("unsubscribing");
+  table.allow_own<guest, &mail::AskMailPreferences::account, &mail::SetMailPreferences::account>("using an account");
+  table.allow<managers, mail::AskMailStatus, mail::AskMailJobs, mail::RetryMail, mail::DiscardMail>(
+      "managing the mail queue");
+  table.allow<owners, mail::TakeMail, mail::AddUnsubscribeLink, mail::ReportMail, mail::AskMailRecipient,
+              sale::AskMailLots>("sending e-mail");
+  table.allow<nodes, mail::QueueMail, sale::MailQueued, customers::ListWatchers>("an internal message");
   return table;
 }
 

@@ -11,6 +11,7 @@
 #include "node/people/people_service.hpp"
 #include "node/rooms/rooms.hpp"
 #include "node/sale/invoice_jobs.hpp"
+#include "node/sale/mail_jobs.hpp"
 #include "node/sale/sale_service.hpp"
 #include "node/shop/customers.hpp"
 #include "node/shop/jobs.hpp"
@@ -49,6 +50,7 @@ class SaleMachine final : public MachineOf<sale::SaleService> {
   Bytes terms() const override { return service() ? service()->book().record().founded : Bytes(); }
   std::optional<directory::Command> ending(GroupId group) const override {
     if (!service() || service()->book().record().archived == WallTime{}) return {};
+    if (service()->book().notices().owes_mail()) return {};
     return directory::SaleArchived{group};
   }
   std::optional<std::uint8_t> verdict_of(BytesView reply) const override {
@@ -108,7 +110,8 @@ outbox::Sources job_sources(const ServiceMachine& machine) {
   if (machine.kind() == static_cast<std::uint16_t>(ServiceKind::products))
     return shop::job_sources(access::likeness_of);
   if (machine.kind() == static_cast<std::uint16_t>(ServiceKind::people)) return people::job_sources();
-  if (const auto* service = service_in<sale::SaleService>(machine)) return sale::job_sources(*service);
+  if (const auto* service = service_in<sale::SaleService>(machine))
+    return sale::with_mail_sources(*service, sale::job_sources(*service));
   return {};
 }
 

@@ -12,6 +12,7 @@
 #include "common/sale/public_fields.hpp"
 #include "common/sale/receipt.hpp"
 #include "common/text/text.hpp"
+#include "node/sale/mail_jobs.hpp"
 #include "node/sale/obligations.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/sale/sale_service.hpp"
@@ -237,6 +238,8 @@ Answer answer_of_lot(const SaleBook& /*book*/, const Query& /*reader*/, const Lo
 Answer answer(const SaleBook& /*book*/, const Query& /*reader*/, const Query& /*nested*/) {
   return Refused{"a query cannot hold another query"};
 }
+
+Answer answer(const SaleBook& book, const Query& /*reader*/, const AskMailLots& ask) { return mail_lots(book, ask); }
 
 template <class Ask>
 Answer answer(const SaleBook& book, const Query& reader, const Ask& ask) {

@@ -86,6 +86,7 @@ class SaleBook {
   /// The public key of its receipts.
   const Bytes& signer() const { return signer_; }
   const NoticeBoard& notices() const { return notices_; }
+  MailBacklog& mail() { return notices_.mail(); }
   const Pictures& pictures() const { return pictures_; }
   Pictures& pictures() { return pictures_; }
   const Galleries& galleries() const { return galleries_; }

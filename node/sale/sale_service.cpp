@@ -147,7 +147,8 @@ Reply SaleService::execute(const Context& context, BytesView bytes, Events& even
   const auto command = wire::decode_any<Command>(bytes, context.level);
   if (!command)
     return Refused{worded(released::kMalformedSaleCommand, "invalid sale command: {0}", {command.error().message})};
-  if (book_->record().archived != WallTime{} && !std::holds_alternative<Bid>(*command))
+  if (book_->record().archived != WallTime{} && !std::holds_alternative<Bid>(*command) &&
+      !std::holds_alternative<MailQueued>(*command))
     return refused("the sale is archived", Verdict::closed);
   return std::visit(
       [&](const auto& one) -> Reply {

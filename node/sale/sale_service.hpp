@@ -88,6 +88,9 @@ class SaleService {
   Reply intervene_in_sale(const Context& context, const Intervene& intervene, Events& events);
   std::string act(const Context& context, LotIndex index, const Intervene& intervene);
 
+  // E-mail (mail_jobs.cpp).
+  Reply on(const Context& context, const MailQueued& queued, Events& events);
+
   // The clerk (desk.cpp).
   Reply on(const Context& context, const Desk& desk, Events& events);
   std::string call(const Context& context, LotIndex index, const Desk& desk);

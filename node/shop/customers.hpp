@@ -70,6 +70,9 @@ class CustomersService {
   customers::Reply on(const Context& context, const customers::ReplacePassword& replace);
   customers::Reply on(const Context& context, const customers::SetPerson& set);
   customers::Reply on(const Context& context, const customers::SetRegistrationRules& set);
+  customers::Reply on(const Context& /*context*/, const customers::ListWatchers& list) {
+    return watchlists_.watchers(list);
+  }
   /// Those with a caller: the session is there.
   customers::Reply on(const shop::SessionRow& session, const customers::LogOut& log_out);
   customers::Reply on(const shop::SessionRow& session, const customers::Stay& stay);

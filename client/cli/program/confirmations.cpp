@@ -27,6 +27,7 @@ constexpr auto kConfirmations = std::to_array<Confirmation>({
     {"lot withdraw", "withdraw {} and cancel all its bids?"},
     {"lot decline", "decline the offer of {}?"},
     {"cluster remove", "remove node {} from the cluster permanently?"},
+    {"mail discard", "remove {} from the mail queue without sending?"},
     {"cluster sync-time"},
     {"cluster recover"},
     {"files use", "switch the file store to {} without copying the files?"},

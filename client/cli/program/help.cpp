@@ -43,6 +43,7 @@ constexpr auto kOverview = std::to_array<OverviewLine>({
     {"shop", "Buy and sell at fixed prices", true},
     {"cluster", "Inspect, maintain and back up the cluster", true},
     {"files", "Manage the file store for photographs", true},
+    {"mail", "Inspect the mail queue, and choose your e-mail", true},
     {"load", "Generate test load", true},
 });
 

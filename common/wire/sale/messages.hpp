@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "common/wire/codec.hpp"
+#include "common/wire/sale/mail.hpp"
 #include "common/wire/sale/obligations.hpp"
 #include "common/wire/sale/records.hpp"
 
@@ -315,7 +316,7 @@ struct SetPresentation {
 };
 using Command =
     std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid, Respond, Desk, Tick, SetTerms, Import, PutPicture,
-                 Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos, SetPresentation>;
+                 Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos, SetPresentation, MailQueued>;
 
 // Replies to commands.
 
@@ -519,10 +520,9 @@ struct Query {
   bool clerk = false;  ///< The client has the role clerk.
   GAVEL_FIELDS(question, level, house, released_audit, clerk);
 };
-using Question =
-    std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices, AskReceipt,
-                 AskBidders, AskCatalogue, AskBook, AskChain, Query, AskDescribedLots, AskListedLots, AskPhoto,
-                 AskObligations>;
+using Question = std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices,
+                              AskReceipt, AskBidders, AskCatalogue, AskBook, AskChain, Query, AskDescribedLots,
+                              AskListedLots, AskPhoto, AskObligations, AskMailLots>;
 
 // Answers.
 

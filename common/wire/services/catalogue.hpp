@@ -12,6 +12,7 @@
 #include "common/wire/passed_messages.hpp"
 #include "common/wire/payment.hpp"
 #include "common/wire/people/links.hpp"
+#include "common/wire/people/mail.hpp"
 #include "common/wire/people/messages.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/auction.hpp"
@@ -98,6 +99,10 @@ void for_each_family(Visit&& visit) {
   visit("people-reply", Form::service, std::type_identity<people::Reply>{});
   visit("people-question", Form::service, std::type_identity<people::Question>{});
   visit("people-answer", Form::service, std::type_identity<people::Answer>{});
+  visit("mail-command", Form::service, std::type_identity<mail::Command>{});
+  visit("mail-reply", Form::service, std::type_identity<mail::Reply>{});
+  visit("mail-question", Form::service, std::type_identity<mail::Question>{});
+  visit("mail-answer", Form::service, std::type_identity<mail::Answer>{});
   visit("files-request", Form::service, std::type_identity<files::Request>{});
   visit("files-response", Form::service, std::type_identity<files::Response>{});
 }

@@ -14,6 +14,7 @@
 #include "common/wire/shop/logins.hpp"
 #include "common/wire/shop/purchase.hpp"
 #include "common/wire/shop/registration.hpp"
+#include "common/wire/shop/watchers.hpp"
 
 namespace gavel::customers {
 
@@ -187,10 +188,11 @@ struct Sweep {
   static constexpr std::uint64_t kKind = 372;
   GAVEL_FIELDS();
 };
-using Command = std::variant<CreateAccount, LogIn, LogOut, Stay, AddToCart, RemoveFromCart, SaveCart, ClearCart,
-                             GiveFeedback, RecordPurchase, FeedbackCounted, Sweep, TakeAlias, SetRights,
-                             ReplacePassword, WatchLot, UnwatchLot, RevokeLogin, SetSignInPolicy, ResetTotp, BeginLogin,
-                             OpenAccount, SetPassword, SetPasswordByLink, SetTotp, SetPerson, SetRegistrationRules>;
+using Command =
+    std::variant<CreateAccount, LogIn, LogOut, Stay, AddToCart, RemoveFromCart, SaveCart, ClearCart, GiveFeedback,
+                 RecordPurchase, FeedbackCounted, Sweep, TakeAlias, SetRights, ReplacePassword, WatchLot, UnwatchLot,
+                 RevokeLogin, SetSignInPolicy, ResetTotp, BeginLogin, OpenAccount, SetPassword, SetPasswordByLink,
+                 SetTotp, SetPerson, SetRegistrationRules, ListWatchers>;
 
 // Replies to commands.
 
@@ -252,7 +254,8 @@ struct AccountNow {
   Account account;
   GAVEL_FIELDS(account);
 };
-using Reply = std::variant<Refused, Done, SessionNow, LoggedOut, CartNow, AccountNow, SignInPolicy, RegistrationRules>;
+using Reply =
+    std::variant<Refused, Done, SessionNow, LoggedOut, CartNow, AccountNow, SignInPolicy, RegistrationRules, Watchers>;
 
 // Questions. One asks nothing of a session's age: it is there until it is swept.
 

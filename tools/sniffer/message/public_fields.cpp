@@ -27,6 +27,11 @@ constexpr Listing kListings[]{
     {"directory::SaleArchived", "group"}, {"directory::AskItems", "from"}, {"directory::AskAuctions", "which from"},
     {"directory::AskAuction", "auction"}, {"directory::AskSales", "sale"},
     {"directory::RecordBackup", ""},
+    {"mail::QueueMail", ""}, {"mail::TakeMail", "lease"}, {"mail::AddUnsubscribeLink", "job"},
+    {"mail::ReportMail", "job attempt outcome"}, {"mail::RetryMail", "job"}, {"mail::DiscardMail", "job"},
+    {"mail::SetMailPreferences", ""}, {"mail::Unsubscribe", "all"}, {"mail::AskMailJobs", "after only_failed"},
+    {"mail::AskMailPreferences", ""}, {"mail::AskMailRecipient", "job"}, {"sale::MailQueued", "notices"},
+    {"sale::AskMailLots", ""}, {"customers::ListWatchers", ""},
     {"chat::Speaker", "name"}, {"chat::RoomRules", "keep bytes burst pace lease"}, {"chat::Enter", "room who"},
     {"chat::Leave", "room who"},
     {"chat::Say", "room who text"},  // The walker hides the text in a private room.
