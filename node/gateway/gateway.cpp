@@ -7,6 +7,7 @@
 #include "common/order/sessions.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/limits.hpp"
+#include "common/wire/sale/messages.hpp"
 #include "common/wire/unavailable.hpp"
 #include "node/host/cut_off.hpp"
 #include "node/host/node_setup.hpp"
@@ -219,6 +220,9 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
   if (auto objection = objection_to(call); !objection.empty())
     return answer(routing_id, declined(call, wire::AnswerStatus::malformed, std::move(objection)));
   const bool passed_here = node_named(routing_id).has_value();
+  // A sale's invoices may be in the ledger, which this node need not have.
+  if (call.kind == wire::CallKind::local && wire::claimed_kind(call.body) == sale::AskInvoices::kKind)
+    call.kind = wire::CallKind::query;
   if (!passed_here)
     if (auto refusal = guard_.check(now, client, call, effects))
       return decline_access(now, routing_id, client, call.group, *std::move(refusal));
@@ -385,6 +389,10 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
 }
 
 void Gateway::submit_gathered(Now now, host::NodeEffects& effects) {
+  for (auto& response : ledger_.run(now, effects)) {
+    const order::SubmitId id{response.id};
+    finish(now, id, std::move(response));
+  }
   for (auto& [group, requests] : gathered_.take_requests())
     replicas_.step(now, group, order::Submit{std::move(requests)}, effects);
   for (auto& answer : passing_.send(now, counters_, effects)) on_passed_answer(now, std::move(answer), effects);
@@ -528,10 +536,13 @@ void Gateway::on_answer(Now now, order::Answered answered) {
     message.retry_after = time_to_wait();
     message.message = "too many requests are queued on this node";
   }
+  if (LedgerRelay::refers_to_ledger(message))
+    if (const auto* call = calls_.find(answered.id)) return ledger_.take(now.at, answered.id, call->group, message);
   finish(now, answered.id, std::move(message));
 }
 
 void Gateway::finish(Now now, order::SubmitId id, wire::Answer&& message) {
+  ledger_.finish(id, message);
   const auto finished = calls_.finish(id);
   if (!finished) return;
   if (finished->commands && !node_named(finished->waiter.routing_id)) {  // those count where the client is
@@ -609,6 +620,7 @@ Watches::Push Gateway::pusher(Now now, host::NodeEffects& effects) {
 }
 
 void Gateway::on_group_changed(Now now, GroupId group, host::NodeEffects& effects) {
+  ledger_.on_group_changed(group);
   // Creating a pusher allocates, and most groups have no watcher.
   if (auto* hosted = replicas_.find(group))
     watches_.pump(now.at, group, hosted->history, watches_.any_of(group) ? pusher(now, effects) : Watches::Push());
@@ -633,6 +645,7 @@ void Gateway::run(Now now, host::NodeEffects& effects) {
   if (placement_.settled(now.at)) led_ = now.at;
   end_watches(effects);
   passing_.run(now.at);
+  ledger_.tick();
   guard_.run(now, clients_, effects);
   files_.run(now, effects);
   nodes_.forget_idle(now.at);

@@ -9,7 +9,7 @@ void sell_and_bill(Saleroom& room, const std::string& lot, const std::string& bu
   room.put_up(lot_from(lot, 100));
   room.bid(lot, buyer, 100);
   room.pass(1h);
-  room.done(room.level < 3 ? IssueInvoices{} : IssueInvoices{{}, "Europe/Berlin"});
+  room.done(IssueInvoices{});
 }
 
 void change_letterhead(Saleroom& room, const std::string& letterhead) {

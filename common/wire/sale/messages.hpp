@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "common/wire/codec.hpp"
+#include "common/wire/sale/ledger_messages.hpp"
 #include "common/wire/sale/mail.hpp"
 #include "common/wire/sale/obligations.hpp"
 #include "common/wire/sale/records.hpp"
@@ -250,9 +251,9 @@ struct IssueInvoices {
   static constexpr std::uint64_t kKind = 513;
   static constexpr Level kSince = 2;
   std::string bidder;  ///< empty: for all
-  /// The cluster's time zone, which the gateway fills in. The invoices use it if the sale has no zone of its own.
-  std::string zone = {};
-  GAVEL_FIELDS(bidder, zone);
+  /// Issues at most this many documents, so that a client can show progress. 0: all.
+  std::uint32_t limit = 0;
+  GAVEL_FIELDS(bidder, limit);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 1 : 2; }
 };
 /// Money that the house got, or gave back, by bank or in cash.
@@ -316,7 +317,8 @@ struct SetPresentation {
 };
 using Command =
     std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid, Respond, Desk, Tick, SetTerms, Import, PutPicture,
-                 Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos, SetPresentation, MailQueued>;
+                 Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos, SetPresentation, MailQueued,
+                 IssueSettlements, PassResults, RequestFinished, InvoicesMoved, KeepDocuments>;
 
 // Replies to commands.
 
@@ -350,10 +352,13 @@ struct Done {
   std::optional<LotView> lot;
   Paddle paddle = 0;
   /// Of IssueInvoices: the number of the first new one; 0: there is none.
+  /// Of IssueSettlements: the ledger's ID of the first new one.
   std::uint32_t invoice = 0;
-  GAVEL_FIELDS(verdict, message, lot, paddle, invoice);
+  std::uint32_t remaining = 0;  ///< How many documents the command's limit has left for a later command.
+  GAVEL_FIELDS(verdict, message, lot, paddle, invoice, remaining);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 5 : 6; }
 };
-using Reply = std::variant<Refused, BidReply, Done>;
+using Reply = std::variant<Refused, BidReply, Done, Deferred>;
 
 // Events.
 
@@ -522,7 +527,7 @@ struct Query {
 };
 using Question = std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices,
                               AskReceipt, AskBidders, AskCatalogue, AskBook, AskChain, Query, AskDescribedLots,
-                              AskListedLots, AskPhoto, AskObligations, AskMailLots>;
+                              AskListedLots, AskPhoto, AskObligations, AskMailLots, AskOutcome, AskArchivedDocuments>;
 
 // Answers.
 
@@ -657,7 +662,7 @@ struct PhotoFound {
   GAVEL_FIELDS(photo);
 };
 using Answer = std::variant<Refused, SaleView, Lots, Story, Bids, Mine, Bidders, Catalogue, Picture, Notices, Invoices,
-                            Receipt, Chain, PhotoFound, Obligations>;
+                            Receipt, Chain, PhotoFound, Obligations, RequestOutcome, InLedger, ArchivedDocuments>;
 
 }  // namespace gavel::sale
 
