@@ -104,13 +104,10 @@ Documents LedgerService::own_documents(const AskOwnDocuments& ask) const {
   return page;
 }
 
-outbox::Sources job_sources(std::function<const LedgerService*()> current) {
+outbox::Sources job_sources() {
   outbox::Sources sources;
   sources.push_back(cards::job_source());
-  sources.push_back(document_mail_jobs([current = std::move(current)] {
-    const LedgerService* service = current();
-    return service != nullptr ? service->store().files().unqueued_mail() : UnqueuedMail{};
-  }));
+  sources.push_back(document_mail_jobs());
   return sources;
 }
 

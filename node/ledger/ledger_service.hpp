@@ -52,8 +52,7 @@ class LedgerService {
   ShopInvoices shop_;
 };
 
-/// The ledger's outbox jobs: card payments and e-mail. `current` returns the leader's service, or null if its database
-/// is not open.
-outbox::Sources job_sources(std::function<const LedgerService*()> current);
+/// The ledger's outbox jobs: card payments and e-mail.
+outbox::Sources job_sources();
 
 }  // namespace gavel::ledger

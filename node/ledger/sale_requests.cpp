@@ -229,6 +229,7 @@ Reply SaleRequests::on(const Context& context, const MoveInvoices& move) {
     Document& document = statement.document;
     document.number = moved->invoice.name;
     document.party.person = moved->person;
+    if (document.zone.empty()) document.zone = state->terms.zone;
     document.corrects_number = moved->corrects;
     if (const auto corrected = store_.documents().row(moved->corrects)) document.corrects = corrected->id;
     store_.adopt(context, std::move(statement), moved->without_account);

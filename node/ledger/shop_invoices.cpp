@@ -9,12 +9,11 @@ namespace {
 Document invoice_for(const shop::Purchase& purchase, const Party& buyer, const Settings& settings, WallTime now) {
   Document invoice;
   for (const shop::Line& line : purchase.lines) {
-    Document part =
-        shop_invoice(settings, buyer, line.name, line.units, {line.price.minor * line.units, line.price.currency}, now);
+    const Money price{line.price.minor * line.units, line.price.currency};
     if (invoice.lines.empty())
-      invoice = std::move(part);
+      invoice = shop_invoice(settings, buyer, line.name, line.units, price, now);
     else
-      invoice.lines.insert(invoice.lines.end(), part.lines.begin(), part.lines.end());
+      invoice.lines.push_back(shop_line(settings, buyer, line.name, line.units, price.minor));
   }
   invoice.supplied = purchase.made;
   return invoice;

@@ -24,20 +24,10 @@ namespace {
 using outbox::View;
 
 ledger::PassedLot passed_lot(const SaleBook& book, const LotRecord& lot) {
-  const LotTerms& terms = lot.terms;
-  ledger::PassedLot passed{{.lot = terms.number,
-                            .title = terms.title,
-                            .quantity = terms.quantity,
-                            .state = lot.state,
-                            .ended = lot.closed,
-                            .consignor = {people::id_in(terms.seller), terms.seller},
-                            .taxed = terms.taxed,
-                            .fair_value = terms.fair_value,
-                            .billing = terms.billing}};
-  if (lot.state != State::sold || lot.buyer == 0) return passed;
+  ledger::PassedLot passed{ledger::result_of(lot.terms, lot.state, lot.buyer, lot.price, lot.closed)};
+  passed.result.consignor.person = people::id_in(lot.terms.seller);
+  if (passed.result.paddle == 0) return passed;
   const Bidder& buyer = book.bidder(lot.buyer);
-  passed.result.hammer = lot.price;
-  passed.result.paddle = lot.buyer;
   passed.result.buyer = {buyer.person, buyer.name};
   passed.without_account = buyer.without_account;
   return passed;
