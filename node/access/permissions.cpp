@@ -74,6 +74,15 @@ constexpr PermissionTable all_permissions() {
               sale::VoidBid, sale::IssueInvoices, sale::EnterPayment, sale::Archive>("running a sale");
   table.allow<nodes, directory::SaleArchived, sale::Tick, sale::Charged, sale::Query>("an internal message");
 
+  // The ledger's documents hold addresses, so an account reads its own only after a login.
+  table.allow<house, sale::IssueSettlements, sale::PassResults, sale::AskArchivedDocuments, ledger::RecordPayment,
+              ledger::AskDocuments>("keeping the books");
+  table.allow_own<guest, &ledger::AskOwnDocuments::account>("using an account");
+  table.allow<nodes, sale::RequestFinished, sale::InvoicesMoved, sale::KeepDocuments, sale::AskOutcome,
+              ledger::OfferResults, ledger::PutResults, ledger::MoveInvoices, ledger::RunSaleRequest,
+              ledger::ExportDocuments, ledger::RecordPurchases, ledger::CheckUnpaid, ledger::AskSaleInvoices,
+              ledger::AskUnrecordedPurchases, ledger::PurchasesRecorded>("an internal message");
+
   // A permit is given only for a file that its owner shows (gateway/file_requests.cpp).
   table.allow<everybody, files::AskPermit, files::ReadFile>("reading");
   table.allow_without_subject<seller, files::PutPiece, files::FinishPut>("uploading a file");

@@ -75,10 +75,9 @@ std::string name_in_sale(const chat::Speaker& who, const customers::SessionNow* 
   return "Guest " + digits;
 }
 
-void complete_for_level_3(Bytes& body, Level client, const directory::HouseRules& rules) {
+void complete_for_level_3(Bytes& body, Level client, const directory::HouseRules& /*rules*/) {
   auto command = wire::decode_any<sale::Command>(body);
   if (!command) return;
-  if (auto* issue = std::get_if<sale::IssueInvoices>(&*command)) issue->zone = rules.zone.empty() ? "UTC" : rules.zone;
   std::visit(
       [client](auto& one) {
         if constexpr (requires { one.from_level_2; }) one.from_level_2 = client < 3;

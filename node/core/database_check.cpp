@@ -3,6 +3,7 @@
 #include "common/base/print.hpp"
 #include "common/order/applier.hpp"
 #include "node/host/database_machine.hpp"
+#include "node/ledger/ledger_service.hpp"
 #include "node/people/people_service.hpp"
 #include "node/shop/customers.hpp"
 #include "node/shop/products.hpp"
@@ -11,6 +12,7 @@ namespace gavel::host {
 
 Result<void> check_database(const wire::SnapshotRecord& snapshot, const std::string& path) {
   database::RowCheck rows;
+  if (snapshot.service == static_cast<std::uint16_t>(ServiceKind::ledger)) rows = rows_match<ledger::LedgerService>;
   if (snapshot.service == static_cast<std::uint16_t>(ServiceKind::products)) rows = rows_match<ProductsService>;
   if (snapshot.service == static_cast<std::uint16_t>(ServiceKind::customers)) rows = rows_match<CustomersService>;
   if (snapshot.service == static_cast<std::uint16_t>(ServiceKind::people)) rows = rows_match<people::PeopleService>;

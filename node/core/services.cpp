@@ -6,6 +6,7 @@
 #include "node/access/likeness.hpp"
 #include "node/auction/floor.hpp"
 #include "node/host/database_machine.hpp"
+#include "node/ledger/ledger_service.hpp"
 #include "node/likes/likes_service.hpp"
 #include "node/people/jobs.hpp"
 #include "node/people/people_service.hpp"
@@ -99,6 +100,7 @@ Catalogue all_services() {
           {[](const MachineSetup&) { return std::make_unique<AuctionMachine>(); }, founded_auction, {}});
   out.add(ServiceKind::sale, {[](const MachineSetup&) { return std::make_unique<SaleMachine>(); }, founded_sale, {}});
   out.add<RoomsService>(ServiceKind::lobby);
+  out.add(ServiceKind::ledger, database_service<ledger::LedgerService>(ServiceKind::ledger));
   out.add<LikesService>(ServiceKind::likes);
   out.add(ServiceKind::products, database_service<ProductsService>(ServiceKind::products));
   out.add(ServiceKind::customers, database_service<CustomersService>(ServiceKind::customers));
@@ -107,6 +109,7 @@ Catalogue all_services() {
 }
 
 outbox::Sources job_sources(const ServiceMachine& machine) {
+  if (machine.kind() == static_cast<std::uint16_t>(ServiceKind::ledger)) return ledger::job_sources();
   if (machine.kind() == static_cast<std::uint16_t>(ServiceKind::products))
     return shop::job_sources(access::likeness_of);
   if (machine.kind() == static_cast<std::uint16_t>(ServiceKind::people)) return people::job_sources();

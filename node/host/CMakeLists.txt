@@ -35,4 +35,4 @@ target_include_directories(gavel_host_upkeep PRIVATE ${CMAKE_CURRENT_BINARY_DIR}
 
 target_link_libraries(gavel_host_upkeep PUBLIC gavel_host PRIVATE gavel_totp gavel_unicode)
 target_link_libraries(gavel_host PUBLIC gavel_host_upkeep gavel_hosting gavel_order gavel_outbox gavel_sale_service gavel_services
-                                        gavel_people gavel_shop gavel_database gavel_store gavel_wire gavel_base PRIVATE sodium icui18n icuuc)
+                                        gavel_people gavel_ledger gavel_shop gavel_database gavel_store gavel_wire gavel_base PRIVATE sodium icui18n icuuc)

@@ -118,7 +118,7 @@ Reply SaleService::on(const Context& context, const SetTerms& set, Events& event
     if (book_->lot(i).state() != State::planned)
       return refused(worded(released::kCapFixed, "cannot change the soft-close cap: lots have already opened"));
   if ((book_->offers() > 0 || !set.reason.empty()) && !is_reason(set.reason)) return refused(reason_required());
-  if (context.level >= 3) book_->billing().freeze(record.terms, {});
+  if (context.level >= 3) book_->billing().freeze(record.terms);
   const bool discloses = after.full_disclosure && !record.terms.full_disclosure;
   record.terms = std::move(after);
   ++record.revision;

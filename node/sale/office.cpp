@@ -281,15 +281,13 @@ Reply SaleService::on(const Context& context, const Respond& response, Events& e
 
 // ---- settling up ------------------------------------------------------------------------------------------------
 
-Reply SaleService::on(const Context& context, const IssueInvoices& issue, Events& /*events*/) {
+Reply SaleService::on(const Context& /*context*/, const IssueInvoices& issue, Events& /*events*/) {
   const Paddle only = book_->paddle_of(issue.bidder);
   if (only == 0 && !issue.bidder.empty())
     return refused(gavel::quoted(issue.bidder) + " is not registered", Verdict::not_registered);
   auto due = book_->billing().due(*book_, only);
   const std::uint32_t first = due.empty() ? 0 : due.front().number;
   if (auto issued = book_->billing().issue(*book_, std::move(due)); !issued) return done_if(issued);
-  if (context.level >= 3)
-    book_->billing().freeze(book_->terms(), is_plain_text(issue.zone, 1, kMaxName) ? issue.zone : "");
   return Done{Verdict::accepted, {}, {}, only, first};
 }
 

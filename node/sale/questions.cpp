@@ -299,7 +299,16 @@ Answer answer(const SaleBook& book, const Query& reader, const AskNotices& ask) 
   return page;
 }
 
+Answer answer(const SaleBook& book, const Query& /*reader*/, const AskOutcome& ask) {
+  return outcome_of(book.billing().link(), ask.ticket);
+}
+
+Answer answer(const SaleBook& book, const Query& /*reader*/, const AskArchivedDocuments& ask) {
+  return archived_documents(book, ask.after);
+}
+
 Answer answer(const SaleBook& book, const Query& reader, const AskInvoices& ask) {
+  if (has_invoices_in_ledger(book)) return invoices_in_ledger(book, ask, reader.level);
   Invoices page;
   std::size_t lines = 0;
   for (const Invoice& invoice : book.billing().invoices()) {
@@ -308,9 +317,6 @@ Answer answer(const SaleBook& book, const Query& reader, const AskInvoices& ask)
       page.next = invoice.number;
       break;
     }
-    // A client of level 2 names an invoice by its position, which after a restore may be the name of a lost one.
-    if (reader.level < 3 && !place_in_series(book.record().restores, invoice.number).first.empty())
-      return Refused{"this client cannot show invoices that were issued after a restore. Upgrade the client"};
     lines += invoice.lines.size() + invoice.payments.size();
     page.invoices.push_back(invoice);
   }
@@ -382,7 +388,8 @@ Bytes SaleService::query(BytesView question) const {
   const auto asked = wire::decode_any<Question>(question);
   const auto* wrapped = asked ? std::get_if<Query>(&*asked) : nullptr;
   const Query reader = wrapped ? *wrapped : Query{Bytes(question), AskSale::kSince};
-  return wire::encode_any_at(answer_to(*book_, reader), reader.level);
+  const Answer response = answer_to(*book_, reader);
+  return wire::encode_any_at(response, std::holds_alternative<InLedger>(response) ? kLevel : reader.level);
 }
 
 }  // namespace gavel::sale

@@ -158,7 +158,13 @@ Reply SaleService::execute(const Context& context, BytesView bytes, Events& even
                                   "a bidder with your name has a paddle but no account; if that is you, ask the "
                                   "auction house to link the paddle to your account"),
                            Verdict::not_registered);
-        return on(context, one, events);
+        using Message = std::decay_t<decltype(one)>;
+        if constexpr (BillingCommand<Message>) {
+          return on_billing(context, *command, events);
+        } else {
+          if constexpr (kMayChangeResults<Message>) book_->billing().link().touch();
+          return on(context, one, events);
+        }
       },
       *command);
 }
@@ -168,6 +174,7 @@ void SaleService::tell(const Context& context, LotIndex index, Events& events, s
     note = Note{context.slot, context.time, words_for_end(*book_, book_->lot(index).record()), {}};
   if (note) book_->change(index, [&](Lot& lot) { note = lot.add(*std::move(note)); });
   clear_desk(index);
+  book_->billing().link().touch();
   if (note) note = public_note(without_proof(*note));
   push(events, LotNews{public_view(book_->lot(index), book_->now()), std::move(note)});
 }
@@ -203,6 +210,7 @@ void SaleService::mark_restored(std::uint64_t identity, Slot slot, WallTime now)
   while (std::ranges::count(record.restores, series, &Restore::series) > 0) series = series_of(++identity);
   const auto invoices = static_cast<std::uint32_t>(book_->billing().invoices().size());
   record.restores.push_back({series, now, invoices});
+  book_->billing().link().abandon();
   digest_ = fold(digest_, {slot, now, {}, {}}, series, {});
 }
 

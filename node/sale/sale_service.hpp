@@ -90,6 +90,9 @@ class SaleService {
 
   // E-mail (mail_jobs.cpp).
   Reply on(const Context& context, const MailQueued& queued, Events& events);
+  // Billing through the ledger (ledger_link.cpp).
+  Reply on_billing(const Context& context, const Command& command, Events& events);
+  void finish_request(const Context& context, const RequestFinished& finished, Events& events);
 
   // The clerk (desk.cpp).
   Reply on(const Context& context, const Desk& desk, Events& events);

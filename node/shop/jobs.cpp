@@ -9,6 +9,7 @@
 #include "common/wire/shop/products.hpp"
 #include "node/outbox/payment_calls.hpp"
 #include "node/services/mistakes.hpp"
+#include "node/shop/ledger_jobs.hpp"
 
 namespace gavel::shop {
 namespace {
@@ -222,6 +223,7 @@ outbox::Sources job_sources(LikenessOf likeness_of) {
   sources.push_back(std::make_unique<PurchaseJobs>());
   sources.push_back(std::make_unique<FeedbackJobs>());
   sources.push_back(std::make_unique<SettlementJobs>(likeness_of));
+  sources.push_back(ledger_jobs());
   return sources;
 }
 

@@ -6,6 +6,8 @@
 
 #include "common/text/photo_rules.hpp"
 #include "common/text/wording.hpp"
+#include "common/wire/family.hpp"
+#include "common/wire/ledger/messages.hpp"
 #include "node/shop/released_words.hpp"
 #include "node/shop/text.hpp"
 
@@ -75,7 +77,8 @@ ProductsService::ProductsService(SQLite::Database& database)
       book_(database, sum_),
       declines_(database, sum_),
       purchasing_(shelf_, book_, declines_),
-      galleries_(database, sum_) {}
+      galleries_(database, sum_),
+      unrecorded_(database, sum_) {}
 
 Bytes ProductsService::apply(const Context& context, BytesView command, Events& events) {
   const WordingScope wording(context.level);
@@ -86,6 +89,12 @@ Bytes ProductsService::apply(const Context& context, BytesView command, Events& 
 }
 
 Reply ProductsService::execute(const Context& context, BytesView bytes, Events& events) {
+  if (wire::claims_to_be<ledger::ShopCommand>(bytes) && context.level >= 3) {
+    const wire::Decoded<ledger::ShopCommand> done(bytes);
+    if (const auto* recorded = done.get_if<ledger::PurchasesRecorded>())
+      for (const std::uint64_t purchase : recorded->purchases) unrecorded_.remove(purchase);
+    return Done{};
+  }
   const auto command = wire::decode_any<Command>(bytes, context.level);
   if (!command)
     return Refused{Refusal::malformed,
@@ -153,8 +162,11 @@ Reply ProductsService::on(const Context& context, const SettleAuction& settle, E
 Reply ProductsService::on(const Context& context, const Charged& charged, Events& events) {
   return purchasing_.charged(context, charged, events);
 }
-Reply ProductsService::on(const Context& /*context*/, const Recorded& recorded, Events& events) {
-  return purchasing_.recorded(recorded, events);
+Reply ProductsService::on(const Context& context, const Recorded& recorded, Events& events) {
+  Reply reply = purchasing_.recorded(recorded, events);
+  const auto* done = std::get_if<Done>(&reply);
+  if (done && done->changed && context.level >= 3) unrecorded_.add(recorded.purchase);
+  return reply;
 }
 Reply ProductsService::on(const Context& context, const Expire& /*expire*/, Events& events) {
   return purchasing_.expire(context, events);
@@ -167,6 +179,12 @@ Reply ProductsService::on(const Context& /*context*/, const CountFeedback& count
 }
 
 Bytes ProductsService::query(BytesView question) const {
+  if (wire::claims_to_be<ledger::ShopQuestion>(question)) {
+    Purchases page;
+    for (const std::uint64_t number : unrecorded_.oldest())
+      if (auto purchase = book_.find(number)) page.purchases.push_back(*std::move(purchase));
+    return wire::encode_as<Answer>(page);
+  }
   const auto asked = wire::decode_any<Question>(question);
   if (!asked)
     return wire::encode_any(Answer{Refused{Refusal::malformed, "invalid shop query: " + asked.error().message}});
@@ -262,7 +280,7 @@ void ProductsService::for_each_file(const files::HashVisitor& visit) const {
 Digest ProductsService::digest() const { return shop::digest_from(sum_.stored()); }
 
 Digest ProductsService::count_digest() const {
-  return shop::digest_from(shelf_.count() + book_.count() + declines_.count() + galleries_.count());
+  return shop::digest_from(unrecorded_.count() + shelf_.count() + book_.count() + declines_.count() + galleries_.count());
 }
 
 }  // namespace gavel

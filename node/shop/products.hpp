@@ -15,6 +15,7 @@
 #include "node/shop/purchase_book.hpp"
 #include "node/shop/purchasing.hpp"
 #include "node/shop/shelf.hpp"
+#include "node/shop/unrecorded.hpp"
 
 namespace gavel {
 
@@ -76,6 +77,7 @@ class ProductsService {
   shop::Declines declines_;
   shop::Purchasing purchasing_;
   shop::ItemGalleries galleries_;
+  shop::Unrecorded unrecorded_;
 };
 
 }  // namespace gavel

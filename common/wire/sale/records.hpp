@@ -261,8 +261,11 @@ struct Invoice {
   std::vector<Payment> payments = {};
   /// Absent if the invoice was issued below level 3 and the sale's terms have not changed since.
   std::optional<InvoiceHead> head = {};
-  GAVEL_FIELDS(number, corrects, time, paddle, bidder, lines, credited, payments, head);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 8 : 9; }
+  /// The number that the ledger gave it, such as "winter-0007". Empty if the sale still keeps the invoice itself.
+  std::string name = {};
+  std::string corrects_name = {};
+  GAVEL_FIELDS(number, corrects, time, paddle, bidder, lines, credited, payments, head, name, corrects_name);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 8 : 11; }
 };
 
 }  // namespace gavel::sale

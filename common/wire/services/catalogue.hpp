@@ -8,6 +8,9 @@
 
 #include "common/wire/client_messages.hpp"
 #include "common/wire/file_messages.hpp"
+#include "common/wire/ledger/cards.hpp"
+#include "common/wire/ledger/messages.hpp"
+#include "common/wire/ledger/office.hpp"
 #include "common/wire/order_messages.hpp"
 #include "common/wire/passed_messages.hpp"
 #include "common/wire/payment.hpp"
@@ -105,6 +108,24 @@ void for_each_family(Visit&& visit) {
   visit("mail-answer", Form::service, std::type_identity<mail::Answer>{});
   visit("files-request", Form::service, std::type_identity<files::Request>{});
   visit("files-response", Form::service, std::type_identity<files::Response>{});
+  visit("ledger-command", Form::service, std::type_identity<ledger::Command>{});
+  visit("ledger-reply", Form::service, std::type_identity<ledger::Reply>{});
+  visit("ledger-question", Form::service, std::type_identity<ledger::Question>{});
+  visit("ledger-answer", Form::service, std::type_identity<ledger::Answer>{});
+  visit("ledger-office-command", Form::service, std::type_identity<ledger::OfficeCommand>{});
+  visit("ledger-office-reply", Form::service, std::type_identity<ledger::OfficeReply>{});
+  visit("ledger-office-question", Form::service, std::type_identity<ledger::OfficeQuestion>{});
+  visit("ledger-office-answer", Form::service, std::type_identity<ledger::OfficeAnswer>{});
+  visit("cards-command", Form::service, std::type_identity<cards::Command>{});
+  visit("cards-reply", Form::service, std::type_identity<cards::Reply>{});
+  visit("cards-question", Form::service, std::type_identity<cards::Question>{});
+  visit("cards-answer", Form::service, std::type_identity<cards::Answer>{});
+  visit("filing-command", Form::service, std::type_identity<filing::Command>{});
+  visit("filing-reply", Form::service, std::type_identity<filing::Reply>{});
+  visit("filing-question", Form::service, std::type_identity<filing::Question>{});
+  visit("filing-answer", Form::service, std::type_identity<filing::Answer>{});
+  visit("ledger-shop-command", Form::service, std::type_identity<ledger::ShopCommand>{});
+  visit("ledger-shop-question", Form::service, std::type_identity<ledger::ShopQuestion>{});
 }
 
 /// What stands without a kind: its place says what it is.
