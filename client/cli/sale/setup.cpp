@@ -35,6 +35,8 @@ sale::Terms with_typed_terms(sale::Terms terms, const TypedWords& typed) {
   if (typed.has("--commission"))
     terms.commission = typed_right("--commission", office::parse_bands(typed["--commission"], currency));
   if (typed.has("--tax")) terms.tax = typed_right("--tax", office::parse_rate(typed["--tax"]));
+  if (typed.has("--tax-treatment"))
+    terms.tax_treatment = typed["--tax-treatment"] == "none" ? "" : typed["--tax-treatment"];
   if (typed.has("--limit")) terms.limit.minor = typed.amount("--limit", currency);
   if (typed.has("--soft-close")) terms.window = typed.duration("--soft-close");
   if (typed.has("--cap")) terms.cap = typed.duration("--cap");
@@ -63,6 +65,8 @@ void takes_terms(SaleCommand& command) {
       .takes("--premium BANDS", "Buyer's premium in percent: \"25 100000:20\" is 25, and 20 on the part above 100,000")
       .takes("--commission BANDS", "Seller's commission in percent, written like --premium")
       .takes("--tax PERCENT", "Tax on premium and commission, and on the hammer price of lots with --tax-on both")
+      .takes("--tax-treatment NAME",
+             "Tax lots by this row of gavel ledger tax show instead of --tax, unless a lot names its own")
       .takes("--conditions FILE", "Conditions of sale, which bidders accept when they register")
       .takes("--letterhead FILE", "Text at the top of invoices and settlements. Issued invoices keep theirs")
       .takes("--zone NAME", "Time zone, such as Europe/Berlin (default: the zone in gavel cluster settings)")
@@ -136,7 +140,7 @@ void set_sale(Context& context, const TypedWords& typed) {
   const Row all = sale_row(need(opened.calls.view()), !draft_sales(context, opened.id()).empty()).row;
   context.output().record(all, as_lines(all,
                                         "title zone steps soft_close cap limit factor patience premium commission tax "
-                                        "disclosure summary video cover"));
+                                        "tax_treatment disclosure summary video cover"));
 }
 
 void publish_sale(Context& context, const TypedWords& typed) {

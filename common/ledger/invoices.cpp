@@ -1,0 +1,173 @@
+// Compares a sale's results with its invoices.
+#include <algorithm>
+#include <map>
+
+#include "common/ledger/drafts.hpp"
+#include "common/ledger/lines.hpp"
+#include "common/sale/mistakes.hpp"
+
+namespace gavel::ledger {
+namespace {
+
+/// A line that should stand on an invoice.
+struct Charge {
+  Paddle paddle = 0;
+  const Party* buyer = nullptr;
+  WallTime supplied = {};
+  Line line = {};
+};
+
+/// The status that staff agreed on. Otherwise, an exemption certificate counts in sales that use the tax table.
+std::string tax_status_of(const std::map<Paddle, std::string>& agreed, Paddle paddle, const Party& buyer,
+                          bool uses_table) {
+  if (const auto found = agreed.find(paddle); found != agreed.end()) return found->second;
+  return uses_table && !buyer.tax_exemption.empty() ? "exempt" : "";
+}
+
+/// Every line that the results and the extras call for: lots in their order, and then extras.
+Result<std::vector<Charge>> charges_of(const Books& books, const StandingLines& standing) {
+  std::map<Paddle, std::string> agreed;
+  for (const Agreement& one : books.agreements)
+    if (one.paddle != 0 && !one.tax_status.empty()) agreed[one.paddle] = one.tax_status;
+  const bool uses_table =
+      !books.terms.tax_treatment.empty() ||
+      std::ranges::any_of(books.results, [](const LotResult& lot) { return !lot.billing.tax_treatment.empty(); });
+  // An issued line keeps the buyer's details from its invoice, so a later change to them corrects nothing.
+  const auto pricing_for = [&](const Item& item, Paddle paddle, const Party& current) {
+    const auto billed = standing.find(item);
+    const bool is_frozen = billed != standing.end() && billed->second.statement->document.paddle == paddle;
+    const Party& buyer = is_frozen ? billed->second.statement->document.party : current;
+    return Pricing(books.settings.tax, books.terms, tax_status_of(agreed, paddle, buyer, uses_table),
+                   language_of(current, books.settings));
+  };
+
+  std::vector<Charge> charges;
+  std::map<Paddle, const Party*> buyers;
+  for (const LotResult* lot : in_lot_order(books.results)) {
+    if (lot->state != sale::State::sold) continue;
+    buyers[lot->paddle] = &lot->buyer;
+    const Pricing pricing = pricing_for({LineKind::lot, lot->lot, 0}, lot->paddle, lot->buyer);
+    auto line = pricing.purchase(*lot);
+    if (!line) return fail(line.error().message);
+    charges.push_back({lot->paddle, &lot->buyer, lot->ended, *std::move(line)});
+    if (lot->billing.resale_right != ResaleRight::buyer) continue;
+    auto royalty = pricing.royalty(*lot);
+    if (!royalty) return fail(royalty.error().message);
+    if (royalty->amount != 0) charges.push_back({lot->paddle, &lot->buyer, lot->ended, *std::move(royalty)});
+  }
+  for (const Extra& extra : books.extras) {
+    if (extra.paddle == 0) continue;
+    const Party* buyer = buyers.try_emplace(extra.paddle, &extra.party).first->second;
+    auto line = pricing_for({extra.kind, "", extra.id}, extra.paddle, *buyer).extra(extra);
+    if (!line) return fail(line.error().message);
+    charges.push_back({extra.paddle, buyer, {}, *std::move(line)});
+  }
+  return charges;
+}
+
+/// A later change to a treatment's rates or to the royalty scale does not correct an invoice.
+bool still_holds(const StandingLine& billed, const Charge& charge) {
+  const Line& was = *billed.line;
+  const Line& is = charge.line;
+  if (billed.statement->document.paddle != charge.paddle) return false;
+  if (was.kind == LineKind::royalty && was.extra == 0) return true;
+  if (was.amount != is.amount || was.ownership != is.ownership || was.treatment.name != is.treatment.name) return false;
+  if (was.treatment.name.empty()) return was.premium == is.premium && was.tax() == is.tax();
+  return was.premium == is.premium || was.premium + was.premium_tax == is.premium + is.premium_tax;
+}
+
+struct Differences {
+  std::vector<StandingLine> outdated = {};
+  std::vector<Charge> unbilled = {};
+};
+
+Result<Differences> differences_of(const Books& books) {
+  StandingLines standing = standing_lines(books.statements, DocumentKind::invoice);
+  auto charges = charges_of(books, standing);
+  if (!charges) return fail(charges.error().message);
+  Differences differences;
+  std::string changed_lot;
+  for (Charge& charge : *charges) {
+    const auto billed = standing.find(item_of(charge.line));
+    const bool is_lot = charge.line.kind == LineKind::lot;
+    // A royalty follows its lot's line, and is issued again with it.
+    const bool follows_change = !is_lot && !charge.line.lot.empty() && charge.line.lot == changed_lot;
+    if (billed != standing.end() && !follows_change && still_holds(billed->second, charge)) {
+      standing.erase(billed);
+      continue;
+    }
+    if (is_lot) changed_lot = charge.line.lot;
+    differences.unbilled.push_back(std::move(charge));
+  }
+  for (const auto& [item, billed] : standing) differences.outdated.push_back(billed);
+  return differences;
+}
+
+}  // namespace
+
+Result<std::vector<Document>> invoices_due(const Books& books, Paddle only, WallTime now) {
+  auto differences = differences_of(books);
+  if (!differences) return fail(differences.error().message);
+  std::map<Paddle, std::vector<const Charge*>> to_bill;
+  std::map<Item, bool> is_rebilled;
+  for (const Charge& charge : differences->unbilled) {
+    if (only != 0 && only != charge.paddle) continue;
+    to_bill[charge.paddle].push_back(&charge);
+    is_rebilled[item_of(charge.line)] = true;
+  }
+  std::map<const Statement*, std::vector<const Line*>> to_credit;  // The keys point into one vector, in order of issue.
+  for (const auto& [statement, line] : differences->outdated)
+    if (only == 0 || only == statement->document.paddle || is_rebilled.contains({LineKind::lot, line->lot, 0}))
+      to_credit[statement].push_back(line);
+  if (sale::broken(sale::Mistake::never_credits)) to_credit.clear();
+
+  std::vector<Document> drafts;
+  for (const auto& [statement, lines] : to_credit) drafts.push_back(cancelling(books, *statement, lines, {}, now));
+  for (const auto& [paddle, charges] : to_bill) {
+    Document head = draft_for(books, DocumentKind::invoice, *charges.front()->buyer, now);
+    head.paddle = paddle;
+    head.due = now + std::chrono::hours(24) * books.settings.issuer.due_days;
+    std::vector<Line> lines;
+    for (const Charge* charge : charges) {
+      head.supplied = std::max(head.supplied, charge->supplied);
+      lines.push_back(charge->line);
+    }
+    if (head.supplied == WallTime{}) head.supplied = now;
+    append_drafts(drafts, head, lines);
+  }
+  return drafts;
+}
+
+bool is_outdated(const Books& books, DocumentId invoice) {
+  const auto differences = differences_of(books);
+  return differences && std::ranges::any_of(differences->outdated, [invoice](const StandingLine& billed) {
+           return billed.statement->document.id == invoice;
+         });
+}
+
+bool is_billed(const std::vector<Statement>& statements, const Extra& extra) {
+  return standing_lines(statements, extra.paddle == 0 ? DocumentKind::settlement : DocumentKind::invoice)
+      .contains({extra.kind, "", extra.id});
+}
+
+Document shop_invoice(const Settings& settings, const Party& buyer, const std::string& item, std::uint32_t quantity,
+                      Money price, WallTime now) {
+  return {.currency = price.currency,
+          .issued = now,
+          .supplied = now,
+          .issuer = settings.issuer,
+          .party = buyer,
+          .lines = {shop_line(settings, buyer, item, quantity, price.minor)}};
+}
+
+Line shop_line(const Settings& settings, const Party& buyer, const std::string& item, std::uint32_t quantity,
+               Amount price) {
+  Line line{.kind = LineKind::goods, .description = item, .quantity = quantity};
+  if (const Treatment* treatment = find_treatment(settings.tax, settings.tax.shop))
+    line.treatment = in_language(*treatment, language_of(buyer, settings));
+  line.amount_tax = tax_within(price, line.treatment.hammer_rate);
+  line.amount = price - line.amount_tax;
+  return line;
+}
+
+}  // namespace gavel::ledger
