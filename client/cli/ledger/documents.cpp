@@ -64,7 +64,7 @@ void credit_document(Context& context, const TypedWords& typed) {
                                         typed.amount("--amount", original.currency), typed["--reason"]};
   if (typed.has("--amount") && correct.amount == 0) fail_with(Exit::usage, "--amount: the amount must be above 0");
   const std::string number = need(calls.tell(correct)).document;
-  store_issued_files(context);
+  store_issued_files(context, original.sale);
   print_statement(context, need(calls.statement(number)));
   if (correct.amount == 0)
     std::cerr << "gavel: the next " << (is_for_consignor(original.kind) ? "gavel ledger settle " : "gavel sale bill ")

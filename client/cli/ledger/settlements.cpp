@@ -22,7 +22,7 @@ std::vector<ledger::Statement> issue_typed_settlements(Context& context, const T
     first = need(issue_settlements(opened.calls, request, [&](auto done, auto all) { progress.show(done, all); }));
   }
   if (first == 0) return {};
-  store_issued_files(context);
+  store_issued_files(context, opened.id());
   auto issued = need(LedgerCalls(context.cluster()).statements({.sale = opened.id(), .after = first - 1}));
   std::erase_if(issued, [](const ledger::Statement& one) { return !is_for_consignor(one.document.kind); });
   return issued;

@@ -63,7 +63,7 @@ Statements issue_due_invoices(Context& context, OpenedSale& opened, const std::s
     first = need(issue_invoices(opened.calls, buyer, [&](auto done, auto all) { progress.show(done, all); }));
   }
   if (first == 0) return {};
-  store_issued_files(context);
+  store_issued_files(context, opened.id());
   Statements issued = statements_of(opened, need(opened.calls.invoices({}, first)));
   add_ledger_details(context, opened, issued);
   return issued;

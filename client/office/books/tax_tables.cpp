@@ -101,7 +101,8 @@ void put_rule(TaxTable& table, const ledger::TaxRule& rule) {
   std::erase_if(table.rules,
                 [&](const ledger::TaxRule& one) { return one.buyer == rule.buyer && one.lot == rule.lot; });
   if (!rule.treatment.empty()) table.rules.push_back(rule);
-  std::ranges::stable_partition(table.rules, [](const ledger::TaxRule& one) { return !one.lot.empty(); });
+  std::stable_partition(table.rules.begin(), table.rules.end(),
+                        [](const ledger::TaxRule& one) { return !one.lot.empty(); });
 }
 
 }  // namespace gavel::office
