@@ -81,6 +81,7 @@ void add_talkers_command(args::Command& app, Context& context);
 void add_likers_command(args::Command& app, Context& context);
 void add_mail_commands(args::Command& app, Context& context);
 void add_keygen_command(args::Command& app, Context& context);
+void add_ledger_commands(args::Command& app, Context& context);
 void add_files_commands(args::Command& app, Context& context);
 /// Adds commands below the nouns sale, lot, shop and cluster, which must exist.
 void add_site_commands(args::Command& app, Context& context);

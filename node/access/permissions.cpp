@@ -92,6 +92,11 @@ constexpr PermissionTable all_permissions() {
   table.allow<owners, directory::SetFileStore, files::PrepareStore, files::CloseFormerStore, files::RemoveFile>(
       "moving or removing files");
 
+  table.allow<everybody, ledger::AskTaxTable>("reading");
+  table.allow<house, ledger::PutSettings, ledger::AddExtra, ledger::RemoveExtra, ledger::PutAgreement,
+              ledger::CorrectDocument, ledger::MarkLots, ledger::AskSettings, ledger::AskSaleEntries>(
+      "keeping the books");
+
   table.allow<everybody, directory::AskPlacement>("reading");
   table.allow<house, directory::SetSaleReplicas>("running a sale");
   table.allow<managers, directory::SetHouseRules, directory::SetReplicas>("changing the cluster settings");

@@ -185,6 +185,7 @@ void add_commands(args::Command& app, Context& context) {
   declare_released_commands(app, context);
   add_files_commands(app, context);
   add_mail_commands(app, context);
+  add_ledger_commands(app, context);
   for (const Noun& noun : kNewNouns) app.add_subcommand(noun.name, noun.description)->require_subcommand(1);
 
   // A command has one parent, so the second spelling needs a second declaration.

@@ -37,6 +37,7 @@ constexpr auto kOverview = std::to_array<OverviewLine>({
     {"auction", "Sell single items by auction", true},
     {"sale", "Run a sale of many lots, or take part in one", true},
     {"lot", "Show and manage the lots of a sale", true},
+    {"ledger", "Manage tax, settlements, payouts and pickups", true},
     {"account", "Manage accounts, roles and limits", true},
     {"person", "Manage the records of bidders and consignors", true},
     {"room", "Chat, and moderate chat rooms", true},

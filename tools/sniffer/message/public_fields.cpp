@@ -80,6 +80,9 @@ constexpr Listing kListings[]{
     {"files::ReadFile", "offset former"}, {"files::ExportFile", "offset former"},
     {"files::ListFiles", "former"}, {"files::RemoveFile", ""}, {"files::PrepareStore", "take_over"},
     {"files::CheckStore", "former"}, {"files::AskFilesUsed", "group slot"}, {"files::AskFileOwners", "slot"},
+    {"ledger::PutSettings", ""}, {"ledger::AddExtra", ""}, {"ledger::RemoveExtra", "sale id"},
+    {"ledger::PutAgreement", ""}, {"ledger::CorrectDocument", "document"}, {"ledger::MarkLots", "sale state"},
+    {"ledger::AskSaleEntries", "sale from"},
     // Bid, PutLot and Import list no numbers, because without_secrets() replaces all of theirs with 0.
     {"sale::Terms", "sale title"}, {"sale::LotTerms", "number title"}, {"sale::Bid", "lot bidder"},
     {"sale::PutLot", "lot"}, {"sale::Import", "lots last"}, {"sale::Register", ""},
