@@ -1,0 +1,40 @@
+// Fetches from the ledger and the house's profile what an export prints. A failure throws.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client/cli/commands.hpp"
+#include "client/documents/artwork.hpp"
+#include "client/office/books/ledger_books.hpp"
+
+namespace gavel::cli {
+
+/// Every result is empty if the cluster has no ledger, or if the export reads a backup.
+class LedgerDocuments {
+ public:
+  explicit LedgerDocuments(Context& context, bool is_live = true);
+
+  /// The documents of one sale, or of all sales and the shop. With `or_own`, a user who is not staff gets their own.
+  office::Statements of_sale(const std::optional<std::string>& sale, bool or_own = true);
+  std::vector<ledger::Delivery> deliveries(const std::string& sale);
+  /// Empty for a user who is not staff.
+  const ledger::Issuer& issuer();
+
+  office::Brand brand();
+  office::PrintOptions options_for(const ledger::Document& document);
+  /// Gives a list the house's name, logo and paper size.
+  office::Document on_house_paper(office::Document list);
+
+  std::optional<GroupId> group() const { return group_; }
+
+ private:
+  Context& context_;
+  FileClient files_;
+  std::optional<documents::Artwork> artwork_;
+  std::optional<GroupId> group_;
+  std::optional<ledger::Issuer> issuer_;
+};
+
+}  // namespace gavel::cli
