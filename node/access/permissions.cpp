@@ -150,6 +150,12 @@ constexpr PermissionTable all_permissions() {
   table.allow<owners, mail::TakeMail, mail::AddUnsubscribeLink, mail::ReportMail, mail::AskMailRecipient,
               sale::AskMailLots>("sending e-mail");
   table.allow<nodes, mail::QueueMail, sale::MailQueued, customers::ListWatchers>("an internal message");
+  // The files of documents, and documents by e-mail.
+  table.allow<house, filing::AttachFile, filing::SendDocuments, filing::SetAutomaticMail, filing::AskUnfiled>(
+      "storing or sending documents");
+  table.allow<operators, filing::AttachFileAsOperator, filing::AskUnfiledAsOperator, filing::AskDocumentAsOperator>(
+      "storing or sending documents");
+  table.allow<nodes, filing::DocumentMailQueued, filing::AskUnqueuedMail>("an internal message");
   return table;
 }
 

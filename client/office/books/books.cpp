@@ -16,6 +16,11 @@ std::string_view bidder_name(const SaleRecords& records, sale::Paddle paddle) {
   return paddle == 0 ? std::string_view() : records.bidders.at(paddle - 1).name;
 }
 
+/// A journal's rows may differ in currency.
+Currency currency_of(const cli::Row& row, Currency otherwise) {
+  return Currency::parse(cli::cell(row.value("currency", cli::Row()))).value_or(otherwise);
+}
+
 Book catalogue_book(const SaleRecords& records) {
   Book book{"catalogue", field_keys(kExported)};
   for (const auto& lot : records.lots)
@@ -162,7 +167,7 @@ sheet::Table as_table(const Book& book, Currency currency) {
     for (const std::string& key : keys) {
       const cli::Row value = one.value(key, cli::Row());
       if (const auto minor = one.find(key + "_minor"); minor != one.end())
-        cells.push_back({format_amount({minor->get<sale::Amount>(), currency}), true});
+        cells.push_back({format_amount({minor->get<sale::Amount>(), currency_of(one, currency)}), true});
       else
         cells.push_back({value.is_string() ? value.get<std::string>() : cli::cell(value), value.is_number()});
     }
@@ -174,7 +179,7 @@ void amounts_as_numbers(Book& book, Currency currency) {
   for (const std::string& key : sheet::split_at(book.columns, " "))
     for (cli::Row& one : book.rows)
       if (const auto minor = one.find(key + "_minor"); minor != one.end())
-        one[key] = minor->get<double>() / static_cast<double>(currency.scale());
+        one[key] = minor->get<double>() / static_cast<double>(currency_of(one, currency).scale());
 }
 
 std::wstring seller_key(const std::string& name) {

@@ -73,6 +73,11 @@ constexpr Listing kListings[]{
     {"ledger::ExportDocuments", "sale after"}, {"ledger::RecordPurchases", ""}, {"ledger::CheckUnpaid", ""},
     {"ledger::AskDocuments", "sale number after"}, {"ledger::AskOwnDocuments", "after"},
     {"ledger::AskSaleInvoices", "sale from level"}, {"ledger::PurchasesRecorded", "purchases"},
+    {"filing::AttachFile", "number"}, {"filing::AttachFileAsOperator", "number"},
+    {"filing::SendDocuments", "numbers reminders unless_within"}, {"filing::SetAutomaticMail", "on"},
+    {"filing::DocumentMailQueued", "through"}, {"filing::AskUnfiled", "sale after"},
+    {"filing::AskUnfiledAsOperator", "sale after"}, {"filing::AskDocumentAsOperator", "number"},
+    {"filing::AskUnqueuedMail", ""},
     // A file's hash, contents, seals and upload ID are never shown, because the file may belong to a draft.
     {"directory::SetFileStore", "revision"}, {"files::Piece", "offset"}, {"files::Whole", "size"},
     {"files::Owner", "group"}, {"files::PutPiece", "piece"}, {"files::FinishPut", "whole"},
