@@ -69,5 +69,7 @@ inline constexpr const char* kMailFailed = "mail_failed";
 inline constexpr const char* kPaymentsPending = "payments_pending";
 inline constexpr const char* kNoPaymentService = "no_payment_service";
 inline constexpr const char* kRefundFailed = "refund_failed";
+inline constexpr const char* kPaymentDisputed = "payment_disputed";
+inline constexpr const char* kPaymentFlagged = "payment_flagged";
 
 }  // namespace gavel::wire::finding

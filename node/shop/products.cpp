@@ -76,7 +76,8 @@ ProductsService::ProductsService(SQLite::Database& database)
       shelf_(database, sum_),
       book_(database, sum_),
       declines_(database, sum_),
-      purchasing_(shelf_, book_, declines_),
+      checkouts_(database, sum_),
+      purchasing_(shelf_, book_, declines_, checkouts_),
       galleries_(database, sum_),
       unrecorded_(database, sum_) {}
 
@@ -171,6 +172,15 @@ Reply ProductsService::on(const Context& context, const Recorded& recorded, Even
 Reply ProductsService::on(const Context& context, const Expire& /*expire*/, Events& events) {
   return purchasing_.expire(context, events);
 }
+Reply ProductsService::on(const Context& /*context*/, const CancelCheckout& cancel, Events& events) {
+  return purchasing_.cancel_checkout(cancel, events);
+}
+Reply ProductsService::on(const Context& context, const CheckoutOpened& opened, Events& events) {
+  return purchasing_.checkout_opened(context, opened, events);
+}
+Reply ProductsService::on(const Context& /*context*/, const SetShopProvider& set, Events& /*events*/) {
+  return Done{checkouts_.set_provider(set.provider)};
+}
 
 Reply ProductsService::on(const Context& /*context*/, const CountFeedback& count, Events& /*events*/) {
   const auto item = shelf_.find(count.item);
@@ -259,6 +269,19 @@ Answer ProductsService::on(const AskDeclines& ask) const {
   return found;
 }
 
+Answer ProductsService::on(const AskCheckouts& ask) const {
+  if (const auto wrong = check_number("keys", ask.keys.size(), 0, kPage)) return refused(wrong);
+  Checkouts found;
+  for (const auto& key : ask.keys) {
+    const auto purchase = book_.find_key(key);
+    if (!purchase || purchase->buyer != ask.by.account || purchase->state != shop::PurchaseState::reserved) continue;
+    if (const auto row = checkouts_.find(purchase->number)) found.checkouts.push_back({key, row->url, row->expires});
+  }
+  return found;
+}
+
+Answer ProductsService::on(const AskShopProvider& /*ask*/) const { return ShopProvider{checkouts_.provider()}; }
+
 Answer ProductsService::on(const AskItemPhotos& ask) const {
   if (const auto wrong = check_number("items", ask.items.size(), 0, kPage)) return refused(wrong);
   ItemPhotos found;
@@ -280,7 +303,8 @@ void ProductsService::for_each_file(const files::HashVisitor& visit) const {
 Digest ProductsService::digest() const { return shop::digest_from(sum_.stored()); }
 
 Digest ProductsService::count_digest() const {
-  return shop::digest_from(unrecorded_.count() + shelf_.count() + book_.count() + declines_.count() + galleries_.count());
+  return shop::digest_from(unrecorded_.count() + shelf_.count() + book_.count() + declines_.count() +
+                           checkouts_.count() + galleries_.count());
 }
 
 }  // namespace gavel
