@@ -1,5 +1,6 @@
 #include "node/access/permissions.hpp"
 
+#include "common/wire/ledger/cards.hpp"
 #include "common/wire/people/links.hpp"
 #include "common/wire/services/catalogue.hpp"
 #include "node/access/permission_table.hpp"
@@ -100,6 +101,15 @@ constexpr PermissionTable all_permissions() {
   table.allow<everybody, directory::AskPlacement>("reading");
   table.allow<house, directory::SetSaleReplicas>("running a sale");
   table.allow<managers, directory::SetHouseRules, directory::SetReplicas>("changing the cluster settings");
+
+  // Card payments.
+  table.allow<everybody, products::AskShopProvider, cards::AskCardProvider>("reading");
+  table.allow_own<guest, &products::AskCheckouts::by, &products::CancelCheckout::by, &cards::AskMyCheckouts::account>(
+      "using an account");
+  table.allow<house, cards::RefundCard, cards::ClearCardFlag, cards::AskCardPayments>("managing card payments");
+  table.allow<nodes, products::CheckoutOpened, products::SetShopProvider, cards::CardCheckoutOpened, cards::CardEnded,
+              cards::CardRefundChanged, cards::RecordCardUpdates, cards::SetCardProvider, cards::AskCardWork>(
+      "an internal message");
 
   // Photographs, drafts, the house's profile and watchlists.
   table.allow<everybody, directory::AskHouseProfile, sale::AskDescribedLots, sale::AskListedLots, sale::AskPhoto,

@@ -71,12 +71,19 @@ void Outboxes::on_reply(Now now, std::uint64_t ticket, BytesView reply, NodeEffe
 }
 
 void Outboxes::on_payment(Now now, const payment::Outcome& outcome, NodeEffects& effects) {
+  if (const auto* provider = std::get_if<payment::Provider>(&outcome)) {
+    provider_ = *provider;
+    return;
+  }
   for (auto& [group, led] : led_)
     for (auto& box : led.outboxes)
       if (box.awaits_payment()) take_turn(now, group, led, effects, [&](auto& turn) { box.on_payment(turn, outcome); });
 }
 
 void Outboxes::add_alarms(std::vector<wire::Alarm>& alarms) const {
+  for (const auto& [group, led] : led_)
+    if (leader_of(group, led))
+      for (const auto& box : led.outboxes) box.add_alarms(alarms);
   if (setup_.takes_payments) return;
   for (const auto& [group, led] : led_) {
     for (const auto& box : led.outboxes) {
@@ -119,6 +126,7 @@ void Outboxes::take_turn(Now now, GroupId group, const Led& led, NodeEffects& ef
       {leader->replica->level(), leader->replica->time(now), directory->auctions(), query, &directory->state()},
       last_ticket_,
       effects.payments};
+  if (provider_) turn.view.provider = &*provider_;
   step(turn);
   for (auto& proposal : turn.proposals) {
     if (const auto* to = proposal.group ? replicas_.find(proposal.group) : find(proposal.to))

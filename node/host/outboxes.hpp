@@ -65,6 +65,7 @@ class Outboxes {
   JobForwarding& forwarding_;
   SourcesOf sources_of_;
   std::map<GroupId, Led> led_;
+  std::optional<payment::Provider> provider_;
   std::uint64_t last_ticket_ = 0;
 };
 

@@ -45,6 +45,7 @@ class Outbox {
 
   const Source::Traits& traits() const { return source_->traits(); }
   bool has_jobs() const { return !jobs_.empty(); }
+  void add_alarms(std::vector<wire::Alarm>& alarms) const { source_->add_alarms(alarms); }
   bool awaits_payment() const { return !by_payment_key_.empty(); }
   /// See Payment::subject. Empty if no job waits for this payment.
   std::string subject_of_payment(const std::string& key) const;

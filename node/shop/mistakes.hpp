@@ -20,9 +20,15 @@ namespace gavel::shop {
   X(accepts_used_link, "a reset link works again")                                               \
   X(forgets_saved_cart, "a session begins with an empty cart although one was saved")
 
+// Of card payments: tests/property/cards_model.cpp looks for them.
+#define GAVEL_CARD_MISTAKES(X)                                                   \
+  X(ignores_checkout, "a reservation ends while its checkout is still open")     \
+  X(loses_late_payment, "money that arrives after a cancellation is not booked") \
+  X(revives_failed_refund, "a delayed response makes a failed refund count again")
+
 enum class Mistake {
 #define X(name, text) name,
-  GAVEL_SHOP_MISTAKES(X)
+  GAVEL_SHOP_MISTAKES(X) GAVEL_CARD_MISTAKES(X)
 #undef X
       none
 };

@@ -56,6 +56,13 @@ constexpr Listing kListings[]{
     {"customers::SetPasswordByLink", ""}, {"customers::SetTotp", ""}, {"customers::AskCredentials", ""},
     {"people::RequestVerification", ""}, {"people::VerifyAddress", ""}, {"people::RequestReset", ""},
     {"people::IssueLink", "purpose"}, {"people::AskAddressOwner", ""}, {"people::AskResetLink", ""},
+    // A checkout's address and a payment's key are secret.
+    {"products::CancelCheckout", ""}, {"products::CheckoutOpened", "purchase attempt"}, {"products::AskCheckouts", ""},
+    {"products::SetShopProvider", ""}, {"products::AskShopProvider", ""}, {"cards::RefundCard", ""},
+    {"cards::ClearCardFlag", ""}, {"cards::CardCheckoutOpened", ""}, {"cards::CardEnded", "state"},
+    {"cards::CardRefundChanged", "state"}, {"cards::RecordCardUpdates", "after position"},
+    {"cards::SetCardProvider", ""}, {"cards::AskCardPayments", "flagged"}, {"cards::AskMyCheckouts", ""},
+    {"cards::AskCardProvider", ""}, {"cards::AskCardWork", ""},
     {"customers::CartLine", "item units"}, {"customers::CreateAccount", "role"}, {"customers::LogIn", "matched"},
     {"customers::LogOut", "everywhere"}, {"customers::Stay", ""}, {"customers::AddToCart", "line"},
     {"customers::RemoveFromCart", "line"}, {"customers::SaveCart", ""}, {"customers::ClearCart", ""},
