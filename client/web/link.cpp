@@ -44,7 +44,7 @@ bool is_outage(const client::Outcome& outcome) {
 }
 
 Response needs_upgrade(const std::string& feature) {
-  return refusal(409, "refused", feature + " needs a newer cluster; upgrade all nodes");
+  return refusal(409, "needs_upgrade", feature + " needs a newer cluster; upgrade all nodes");
 }
 
 Link::Link(Loop& loop, std::unique_ptr<cli::Connection> connection)

@@ -90,6 +90,8 @@ Shape shape_from(const cli::Schema& schema, std::string_view field) {
   if (schema.type == optional) shape.form = Form::optional;
   if (schema.type == list) shape.form = Form::list;
   if (schema.type == record) shape.form = schema.wraps_bytes() ? Form::wrapper : Form::record;
+  // Codes and TOTP secrets have the type of a password, so that they are never printed.
+  if (shape.form == Form::wrapper && shape.type == "Password") shape.parts.front().form = Form::text;
   if (schema.type != money) return shape;
   return {
       Form::record, field, "Money", {shape_of(std::int64_t{}, "minor"), {.field = "currency", .initial_text = "EUR"}}};
