@@ -17,7 +17,7 @@ constexpr Duration kReconnectPause = 200ms;
 /// While calls wait: noticed when one is made again.
 constexpr Duration kSilence = 4s;
 /// The time between two AskProvider requests, and between two attempts to connect while no call waits.
-constexpr Duration kProbeInterval = 2s;
+constexpr Duration kProviderProbeInterval = 2s;
 /// A service that predates AskProvider may ignore it.
 constexpr Duration kProbePatience = 1s;
 /// Looks at the socket in one turn.
@@ -86,7 +86,7 @@ bool PaymentClient::send(const Call& call) {
 }
 
 void PaymentClient::probe() {
-  probe_at_ = now_ + kProbeInterval;
+  probe_at_ = now_ + kProviderProbeInterval;
   if (socket_.send(wire::seal({service_.cluster, {}, service_.self, {kLevel}}, payment::AskProvider{}))) ++probes_;
 }
 
@@ -127,7 +127,7 @@ void PaymentClient::on_lost() {
   came_ = true;
   open_ = false;
   is_lost_ = true;
-  connect_at_ = now_ + (waits() ? kReconnectPause : kProbeInterval);
+  connect_at_ = now_ + (waits() ? kReconnectPause : kProviderProbeInterval);
   way_ = (way_ + 1) % service_.ways.size();
   trouble_ = "the payment service at " + service_.endpoint + " cannot be reached. Check that it is running" +
              (service_.ways.front() ? " with this cluster's payment key (gavel cluster keygen --payment)" : "");
