@@ -12,6 +12,7 @@
 #include "node/access/people_access.hpp"
 #include "node/access/sale_attribution.hpp"
 #include "node/gateway/calls.hpp"
+#include "node/gateway/older_clients.hpp"
 #include "node/host/node_setup.hpp"
 
 namespace gavel::gateway {
@@ -223,6 +224,9 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   if (call.kind == wire::CallKind::open || call.kind == wire::CallKind::mark || call.body.empty()) return {};
   const std::uint64_t kind = wire::claimed_kind(call.body).value_or(0);
   if (kind == directory::AskSales::kKind) return check_sales_query(now, client, call, effects);
+  if (const auto* metadata = call.group == kDirectoryGroup ? placement_.directory() : nullptr)
+    if (auto known = standing_for(metadata->state(), replicas_.find(call.group)->replica->commit(), client.level, call))
+      return known;
   const auto& permission = access::permission_for(kind);
   const bool asks_sale = wire::claims_to_be<sale::Question>(call.body);
   const bool is_shared_read = client.for_visitors && !client.visitor;
