@@ -418,7 +418,6 @@ Result<void> DurableStore::advance_purge() {
     to_wipe_.pop_back();
   } else if (log_.live.begin()->first > purged_segment_) {
     purged_segment_ = 0;
-    notes_.emplace_back("overwrote the log segments that may have contained deleted data");
   }
   return {};
 }

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "common/base/plain_text.hpp"
+#include "common/text/text.hpp"
 
 namespace gavel::people {
 namespace {
@@ -32,7 +32,7 @@ Refused invalid_field(std::string_view key, const std::string& expected) {
 }
 
 std::optional<Refused> check_field(std::string_view key, const std::string& value, std::size_t max, bool multiline) {
-  if (multiline ? is_plain_lines(value, max) : is_plain_text(value, 0, max)) return {};
+  if (multiline ? is_user_lines(value, max) : is_user_text(value, 0, max)) return {};
   return invalid_field(key, std::string(multiline ? "text" : "one line") + " of at most " + std::to_string(max) +
                                 " bytes, without control characters or a space at either end");
 }

@@ -1,5 +1,6 @@
 // A deletion asks every group that could still need the person: first auctions and sales, then the shop and the
-// ledger. Obligations move only in that direction, so one that moves during the check is still found.
+// ledger. Obligations move only in that direction, and they move in the background. A person is therefore deleted only
+// after two checks in a row, some seconds apart, have found nothing.
 #include <algorithm>
 #include <chrono>
 #include <functional>
@@ -13,12 +14,13 @@
 #include "common/wire/shop/products.hpp"
 #include "node/directory/directory_state.hpp"
 #include "node/people/jobs.hpp"
+#include "node/people/mistakes.hpp"
 
 namespace gavel::people {
 namespace {
 
-/// Longer than a gateway caches a login, so that no gateway accepts the account's bids any more.
-constexpr Duration kFirstCheckAfter = std::chrono::seconds(3);
+/// Longer than a gateway caches a login, so that no gateway accepts the account's bids during the second check.
+constexpr Duration kSecondCheckAfter = std::chrono::seconds(3);
 constexpr Duration kLongestPause = std::chrono::minutes(5);
 
 /// What the deletion waits for, or an empty text if this group does not need the person. Nothing means that the
@@ -46,7 +48,7 @@ outbox::Command question_to(ServiceKind service, GroupId group, Bytes body) {
 }
 
 std::vector<PersonId> ids_of(const Person& person) {
-  std::vector<PersonId> ids = person.merged_ids;
+  std::vector<PersonId> ids = broken(Mistake::forgets_merged_ids) ? std::vector<PersonId>() : person.merged_ids;
   ids.push_back(person.id);
   return ids;
 }
@@ -108,7 +110,7 @@ Check check_ledger(const Person& person) {
 Checks checks_for(const Person& person, const DirectoryState& directory) {
   Checks checks;
   for (const auto& [id, listed] : directory.sales)
-    if (!listed.archived) checks.push_back(check_sale(person, listed));
+    if (!listed.archived && !broken(Mistake::ignores_open_bids)) checks.push_back(check_sale(person, listed));
   if (!person.account.empty()) {
     for (const std::string& id : directory.running) checks.push_back(check_auction(person, directory.auctions.at(id)));
     if (directory.standing.contains("shop/products")) checks.push_back(check_shop(person));
@@ -123,14 +125,15 @@ class DeletionJobs final : public outbox::Source {
 
   bool list(const outbox::View& view, outbox::Jobs& due) override {
     std::map<PersonId, Schedule> schedules;
-    for (const Person& person : due_work(view).value_or(DueWork{}).deletions) {
+    const std::vector<Person> deletions = due_work(view).value_or(DueWork{}).deletions;
+    for (const Person& person : deletions) {
       const auto known = schedules_.find(person.id);
-      const Schedule schedule = known != schedules_.end() ? known->second : Schedule{view.time + kFirstCheckAfter};
-      schedules[person.id] = schedule;
-      if (view.time >= schedule.next)
-        due.push_back(step(person, std::make_shared<const Checks>(checks_for(person, *view.directory)), 0));
+      schedules[person.id] = known != schedules_.end() ? known->second : Schedule{view.time};
     }
     schedules_ = std::move(schedules);
+    for (const Person& person : deletions)
+      if (view.time >= schedules_[person.id].next)
+        step(view, person, std::make_shared<const Checks>(checks_for(person, *view.directory)), 0, due);
     return true;
   }
 
@@ -138,21 +141,32 @@ class DeletionJobs final : public outbox::Source {
   struct Schedule {
     WallTime next;
     Duration pause = std::chrono::seconds(1);  ///< Doubles after each check that finds an obstacle.
+    std::uint64_t clear_at_revision = 0;       ///< The person's revision if the last check found nothing, or 0.
   };
 
   static std::string key_of(const Person& person) { return "delete " + std::to_string(person.id); }
 
-  outbox::Job step(const Person& person, const std::shared_ptr<const Checks>& checks, std::size_t index) {
-    if (index == checks->size()) return result(person, "");
-    outbox::Command request = (*checks)[index].request;
-    request.then = [this, person, checks, index](const outbox::View& view, BytesView bytes, outbox::Jobs& next) {
-      const Obstacle obstacle = (*checks)[index].read(view, bytes);
-      if (!obstacle || (!obstacle->empty() && *obstacle == person.waits_for))
-        postpone(view, person.id);
+  void step(const outbox::View& view, const Person& person, const std::shared_ptr<const Checks>& checks,
+            std::size_t index, outbox::Jobs& jobs) {
+    if (index == checks->size()) {
+      Schedule& schedule = schedules_[person.id];
+      if (std::exchange(schedule.clear_at_revision, person.revision) == person.revision)
+        jobs.push_back(result(person, ""));
       else
-        next.push_back(obstacle->empty() ? step(person, checks, index + 1) : result(person, *obstacle));
+        schedule.next = view.time + kSecondCheckAfter;
+      return;
+    }
+    outbox::Command request = (*checks)[index].request;
+    request.then = [this, person, checks, index](const outbox::View& now, BytesView bytes, outbox::Jobs& next) {
+      const Obstacle obstacle = (*checks)[index].read(now, bytes);
+      if (obstacle && obstacle->empty())
+        step(now, person, checks, index + 1, next);
+      else if (obstacle && *obstacle != person.waits_for)
+        next.push_back(result(person, *obstacle));
+      else
+        postpone(now, person.id);
     };
-    return {key_of(person), std::move(request)};
+    jobs.push_back({key_of(person), std::move(request)});
   }
 
   outbox::Job result(const Person& person, const std::string& waits_for) {
@@ -165,6 +179,7 @@ class DeletionJobs final : public outbox::Source {
 
   void postpone(const outbox::View& view, PersonId id) {
     Schedule& schedule = schedules_[id];
+    schedule.clear_at_revision = 0;
     schedule.next = view.time + schedule.pause;
     schedule.pause = std::min(2 * schedule.pause, kLongestPause);
   }

@@ -5,7 +5,9 @@
 
 #include "common/text/person_details.hpp"
 #include "common/text/text.hpp"
+#include "common/text/wording.hpp"
 #include "common/wire/shop/account.hpp"
+#include "node/people/mistakes.hpp"
 #include "node/people/parts.hpp"
 
 namespace gavel::people {
@@ -44,6 +46,7 @@ PeopleService::PeopleService(SQLite::Database& database)
 }
 
 Bytes PeopleService::apply(const Context& context, BytesView command, Events& /*events*/) {
+  const WordingScope wording(context.level);
   sum_.load();
   Bytes reply = dispatch(context, command);
   sum_.store();
@@ -66,7 +69,7 @@ std::optional<Person> PeopleService::existing(const PersonRef& ref) const {
 }
 
 std::optional<Person> PeopleService::for_account(const std::string& account) const {
-  if (!is_plain_text(account, 1, shop::kMaxAccountBytes) || id_in(account) != 0 || records_.is_being_removed(account))
+  if (!is_user_text(account, 1, shop::kMaxAccountBytes) || id_in(account) != 0 || records_.is_being_removed(account))
     return {};
   return records_.of_account(account).value_or(Person{.account = account});
 }
@@ -212,11 +215,13 @@ Reply PeopleService::on(const Context& context, const AccountUpdated& updated) {
 
 Reply PeopleService::on(const Context& context, const DeletionChecked& checked) {
   const auto person = records_.find(checked.id);
-  if (!person || person->state != State::deleting || person->revision != checked.revision) return Saved{};
+  const bool is_current = person && person->state == State::deleting && person->revision == checked.revision;
+  if (!person || (!is_current && !broken(Mistake::deletes_after_cancel))) return Saved{};
   Person after = *person;
   after.waits_for = checked.waits_for;
   if (checked.waits_for.empty())
     after = {.id = person->id, .state = State::deleted, .created = person->created, .merged_ids = person->merged_ids};
+  if (broken(Mistake::keeps_details)) after.details = person->details;
   return save_if_changed(context, *person, after);
 }
 

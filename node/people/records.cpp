@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "common/text/person_details.hpp"
+#include "common/wire/recovery.hpp"
+#include "node/people/mistakes.hpp"
 
 namespace gavel::people {
 namespace {
@@ -45,8 +47,12 @@ struct PeopleCountsRow {
   PersonId last_id = 0;
   std::uint64_t last_version = 0;
   std::uint64_t deletions = 0;
-  GAVEL_FIELDS(id, last_id, last_version, deletions);
+  std::uint64_t last_id_slot = 0;  ///< The log index at which `last_id` was assigned.
+  GAVEL_FIELDS(id, last_id, last_version, deletions, last_id_slot);
 };
+
+/// After a restore or a recovery, sales and the ledger may hold IDs that this group has lost. It skips so many.
+constexpr PersonId kIdsSkipped = 100'000;
 
 constexpr const char* kPeopleIndexes =
     "CREATE INDEX IF NOT EXISTS people_by_account ON people (account);"
@@ -151,7 +157,12 @@ Person Records::save(const Context& context, Person person) {
   const auto stored = tables_->people.find(person.id);
   const Person before = stored ? person_in(*stored) : Person{};
   if (!stored) {
-    person.id = tables_->change_counts([](PeopleCountsRow& counts) { ++counts.last_id; }).last_id;
+    const auto assign_id = [&context](PeopleCountsRow& counts) {
+      if (wire::recovered_since(Slot{counts.last_id_slot}, context.slot)) counts.last_id += kIdsSkipped;
+      ++counts.last_id;
+      counts.last_id_slot = context.slot.value;
+    };
+    person.id = tables_->change_counts(assign_id).last_id;
     person.created = context.time;
   }
   person.revision = before.revision + 1;
@@ -169,7 +180,8 @@ void Records::merge(const Context& context, const Person& duplicate, Person into
   std::vector<PersonId> ids = duplicate.merged_ids;
   ids.push_back(duplicate.id);
   for (const PersonId id : ids) {
-    put_row(tables_->merged_ids, tables_->merged_ids.find(id), {id, into.id});
+    if (id == duplicate.id || !broken(Mistake::loses_merged_id))
+      put_row(tables_->merged_ids, tables_->merged_ids.find(id), {id, into.id});
     into.merged_ids.push_back(id);
   }
   std::ranges::sort(into.merged_ids);
@@ -208,7 +220,7 @@ bool Records::is_being_removed(const std::string& account) const {
 
 bool Records::finish_update(const std::string& account, std::uint64_t version) {
   const auto row = tables_->updates.find(account);
-  if (!row || row->version != version) return false;
+  if (!row || (row->version != version && !broken(Mistake::drops_newer_update))) return false;
   tables_->updates.remove(*row);
   return true;
 }

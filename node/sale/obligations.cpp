@@ -9,13 +9,15 @@
 namespace gavel::sale {
 namespace {
 
-/// A bidder who was outbid counts too, because voiding a bid can make them the high bidder again.
+/// A bidder who was outbid counts too, because voiding a bid can make them the high bidder again. Once the ledger has
+/// the sale's results, it reports what is not billed, paid or settled.
 std::string obligation_of(const SaleBook& book, Paddle paddle) {
   for (const LotIndex index : book.lots_of(paddle)) {
     const Lot& lot = book.lot(index);
     if (!has_ended(lot.state())) return "an open bid on lot " + lot.terms().number;
     if (lot.record().offered_to == paddle) return "the offer of lot " + lot.terms().number;
   }
+  if (has_invoices_in_ledger(book)) return {};
   if (!book.billing().due(book, paddle).empty()) return "the invoice for paddle " + std::to_string(paddle);
   for (const Invoice& invoice : book.billing().invoices())
     if (invoice.paddle == paddle && open_of(invoice) != 0)
@@ -37,6 +39,8 @@ Obligations obligations_in(const SaleBook& book, const AskObligations& ask) {
                           (!ask.account.empty() && is_seller(ask.account, lot.terms()));
     if (consigns && (!has_ended(lot.state()) || lot.record().offered_to != 0))
       return {"the end of consigned lot " + number};
+    if (consigns && lot.state() == State::sold && !book.billing().link().started)
+      return {"the settlement of lot " + number};
   }
   return {};
 }

@@ -14,10 +14,11 @@ bool AccountPeople::update(const customers::SetPerson& set, Profiles& profiles) 
   else
     people_.insert(row);
   if (set.approved == (before && before->approved)) return true;
+  // A clerk can approve people, so an approval does not override the role guest that an admin has assigned.
   Profile profile = profiles.of(set.name);
-  if (set.approved && profile.role < AccountRole::bidder)
+  if (set.approved && profile.role == AccountRole::usual)
     profile.role = AccountRole::bidder;
-  else if (!set.approved && profile.role == AccountRole::bidder)
+  else if (!set.approved && profile.role == AccountRole::bidder && !profile.clerk)
     profile.role = AccountRole::usual;
   profiles.set(set.name, profile);
   return true;

@@ -1,28 +1,38 @@
 // account details, export, delete.
 #include "client/cli/person/person_commands.hpp"
+#include "client/cli/shop/shopping.hpp"
 #include "client/cli/terminal/question.hpp"
 #include "client/office/people/person_json.hpp"
+#include "common/text/person_details.hpp"
 
 namespace gavel::cli {
 namespace {
 
+/// Without a login, this fails with the advice to log in.
+PeopleCalls logged_in_calls(Context& context) {
+  Shopping(context).by();
+  return PeopleCalls(context.cluster());
+}
+
 void own_details(Context& context, const TypedWords& typed) {
-  PeopleCalls calls(context.cluster());
+  PeopleCalls calls = logged_in_calls(context);
   people::Person person = need(calls.own());
   people::Put put{.details = person.details};
   if (read_details(typed, false, put)) {
     need(calls.tell(people::PutOwnDetails{{}, put.details}));
+    if (!put.details.email.empty() && people::email_key(put.details.email) != people::email_key(person.details.email))
+      std::cerr << "gavel: to verify the address, follow the link that is being sent to it\n";
     person = need(calls.own());
   }
   show_person(context, person);
 }
 
 void export_own(Context& context, const TypedWords& typed) {
-  export_person(context, need(PeopleCalls(context.cluster()).own(true)), true, typed["FILE"]);
+  export_person(context, need(logged_in_calls(context).own(true)), true, typed["FILE"]);
 }
 
 void delete_own(Context& context, const TypedWords& typed) {
-  PeopleCalls calls(context.cluster());
+  PeopleCalls calls = logged_in_calls(context);
   const bool cancels = typed.has("--cancel");
   const std::string account = need(calls.own()).account;
   if (!cancels) confirm(context, "delete the account " + harmless(account) + " and your personal details permanently?");

@@ -18,11 +18,12 @@ people::Person typed_person(Context& context, const TypedWords& typed, const cha
 }
 
 /// Sends a command about one person, and prints the record as JSON, or the sentence with the person in place of {}.
-void change_person(Context& context, wire::MessageRef<people::Command> command, std::string sentence) {
+people::Person change_person(Context& context, wire::MessageRef<people::Command> command, std::string sentence) {
   PeopleCalls calls(context.cluster());
-  const people::Person person = need(calls.find({need(calls.tell(command)).ids.at(0)}));
+  people::Person person = need(calls.find({need(calls.tell(command)).ids.at(0)}));
   context.output().record(office::person_json(person),
                           sentence.replace(sentence.find("{}"), 2, describe_person(person)));
+  return person;
 }
 
 void warn_of_duplicates(const people::Person& added, const std::vector<people::Person>& others) {
@@ -121,8 +122,8 @@ void merge_people(Context& context, const TypedWords& typed) {
   const people::Person duplicate = typed_person(context, typed, "DUPLICATE");
   const people::Person into = typed_person(context, typed, "INTO");
   confirm(context, "merge " + describe_person(duplicate) + " into " + describe_person(into) + " permanently?");
-  change_person(context, people::MergePeople{duplicate.id, into.id},
-                "merged person " + std::to_string(duplicate.id) + " into {}");
+  update_paddles(context, change_person(context, people::MergePeople{duplicate.id, into.id},
+                                        "merged person " + std::to_string(duplicate.id) + " into {}"));
 }
 
 void require_account(Context& context, const std::string& name) {
@@ -135,12 +136,13 @@ void require_account(Context& context, const std::string& name) {
 void link_person(Context& context, const TypedWords& typed) {
   const people::Person person = typed_person(context, typed);
   require_account(context, typed["ACCOUNT"]);
-  change_person(context, people::LinkAccount{person.id, typed["ACCOUNT"]},
-                "linked {} to the account " + harmless(typed["ACCOUNT"]));
+  update_paddles(context, change_person(context, people::LinkAccount{person.id, typed["ACCOUNT"]},
+                                        "linked {} to the account " + harmless(typed["ACCOUNT"])));
 }
 
 void unlink_person(Context& context, const TypedWords& typed) {
-  change_person(context, people::LinkAccount{typed_person(context, typed).id}, "{} has no account now");
+  update_paddles(context,
+                 change_person(context, people::LinkAccount{typed_person(context, typed).id}, "{} has no account now"));
 }
 
 void approve_person(Context& context, const TypedWords& typed) {
@@ -151,7 +153,10 @@ void approve_person(Context& context, const TypedWords& typed) {
 
 void delete_person(Context& context, const TypedWords& typed) {
   const people::PersonRef ref = person_named(typed["PERSON"]);
-  if (typed.has("--cancel")) return change_person(context, people::DeletePerson{ref, true}, "{} will not be deleted");
+  if (typed.has("--cancel")) {
+    change_person(context, people::DeletePerson{ref, true}, "{} will not be deleted");
+    return;
+  }
   const auto person = PeopleCalls(context.cluster()).find(ref);
   const bool only_account = !person && person.error().kind == ErrorKind::not_found && ref.id == 0;
   if (only_account) require_account(context, ref.name);

@@ -45,10 +45,26 @@ sale::BidderEntry Registrar::add(const people::Person& person, sale::Paddle padd
   sale::Register registration{person.account.empty() ? people::name_for(person.id) : person.account, limit};
   registration.cover = account_limit(person.account);
   registration.paddle = paddle;
-  // The sale knows a merged person by the ID under which they were registered.
+  registration.person = person.id;
+  // The sale does not know of merges. A paddle under a merged ID first passes to the person, under its old name.
   const sale::BidderEntry* entry = office::registration_of(person, bidders_);
-  registration.person = entry != nullptr && entry->person != 0 ? entry->person : person.id;
+  if (entry != nullptr && entry->person != 0 && entry->person != person.id)
+    need(opened_.calls.tell(sale::Register{.bidder = entry->name, .cover = registration.cover, .person = person.id}));
   return {need(opened_.calls.tell(registration)).paddle, registration.bidder, 0, {}, person.id};
+}
+
+void update_paddles(Context& context, const people::Person& person) {
+  for (const directory::Sale& listed : need(context.cluster().sales())) {
+    if (listed.archived) continue;
+    OpenedSale opened = open_sale(context, listed.id);
+    Registrar registrar(context, opened);
+    const auto paddles = std::ranges::count_if(registrar.bidders(), [&person](const sale::BidderEntry& entry) {
+      return office::is_registration_of(person, entry);
+    });
+    if (paddles == 1) registrar.add(person, 0);
+    if (paddles > 1)
+      std::cerr << "gavel: the person keeps " << paddles << " paddles in " << harmless(listed.id) << '\n';
+  }
 }
 
 }  // namespace gavel::cli

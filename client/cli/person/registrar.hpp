@@ -36,4 +36,7 @@ class Registrar {
   std::optional<std::vector<customers::Account>> accounts_;
 };
 
+/// After a merge or a link, gives the person's paddle in each open sale their present ID and account.
+void update_paddles(Context& context, const people::Person& person);
+
 }  // namespace gavel::cli

@@ -177,13 +177,16 @@ std::size_t PeoplePlan::count(Finding finding) const {
 
 bool PeoplePlan::can_be_imported() const { return count(Finding::bad) == 0 && questions.empty(); }
 
+bool is_registration_of(const people::Person& person, const sale::BidderEntry& entry) {
+  if (!person.account.empty() && entry.name == person.account) return true;
+  return entry.person != 0 && (entry.person == person.id || std::ranges::count(person.merged_ids, entry.person) > 0);
+}
+
 const sale::BidderEntry* registration_of(const people::Person& person, const std::vector<sale::BidderEntry>& bidders) {
   const sale::BidderEntry* found = nullptr;
   for (const sale::BidderEntry& entry : bidders) {
     if (entry.person == person.id) return &entry;
-    if (entry.person != 0 ? std::ranges::count(person.merged_ids, entry.person) > 0
-                          : !person.account.empty() && entry.name == person.account)
-      found = &entry;
+    if (is_registration_of(person, entry)) found = &entry;
   }
   return found;
 }

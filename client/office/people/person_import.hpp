@@ -35,7 +35,9 @@ struct PeoplePlan : ColumnPlan {
 Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<people::Person>& present,
                                   const std::vector<sale::BidderEntry>* bidders);
 
-/// The person's registration, also under a merged ID or under their account's name. Null if they have none.
+/// A registration under a merged ID or under the account's name counts too.
+bool is_registration_of(const people::Person& person, const sale::BidderEntry& entry);
+/// Prefers the one with the person's own ID. Null if they have none.
 const sale::BidderEntry* registration_of(const people::Person& person, const std::vector<sale::BidderEntry>& bidders);
 
 }  // namespace gavel::office
