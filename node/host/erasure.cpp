@@ -15,13 +15,17 @@ const DatabaseMachine* machine_that_erases(const Hosted& hosted) {
 
 void Erasure::run(Now now, NodeEffects& effects) {
   for (const auto& [group, hosted] : replicas_.in_upkeep())
-    if (machine_that_erases(hosted) != nullptr) groups_.try_emplace(group);
+    if (const auto* machine = machine_that_erases(hosted)) {
+      groups_.try_emplace(group);
+      if (machine->kind() == static_cast<std::uint16_t>(ServiceKind::people)) people_ = group;
+    }
   for (auto entry = groups_.begin(); entry != groups_.end();) {
     if (const Hosted* hosted = replicas_.find(entry->first)) {
       advance(now, *hosted, entry->second, effects);
       ++entry;
-    } else {  // This node will not learn of later deletions, so it erases all that the replica has left in the log.
-      replicas_.purge_log(effects);
+    } else {
+      // This node will not learn of later deletions, so it erases all that the people group has left in the log.
+      if (entry->first == people_) replicas_.purge_log(effects);
       entry = groups_.erase(entry);
     }
   }

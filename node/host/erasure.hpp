@@ -40,6 +40,7 @@ class Erasure {
 
   Replicas& replicas_;
   std::map<GroupId, Progress> groups_;
+  std::optional<GroupId> people_;
 };
 
 }  // namespace gavel::host

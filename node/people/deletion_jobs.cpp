@@ -30,6 +30,10 @@ using Obstacle = std::optional<std::string>;
 struct Check {
   outbox::Command request;
   std::function<Obstacle(const outbox::View& view, BytesView response)> read;
+  /// If `read` found nothing: the check of the next page of a list, if there is one.
+  std::function<std::optional<Check>(BytesView response)> next_page = {};
+  /// If `read` found an obstacle: adds the jobs that remove it.
+  std::function<void(BytesView response, outbox::Jobs& jobs)> remove_obstacle = {};
 };
 using Checks = std::vector<Check>;
 
@@ -79,24 +83,52 @@ Check check_auction(const Person& person, const directory::Auction& listed) {
           }};
 }
 
-/// Purchases are listed newest first. An order from an auction stays unpaid for days, so all pages count.
-Check check_shop(const Person& person) {
-  const auto page_before = [account = person.account](std::uint64_t number) {
-    return wire::encode_any(products::Question(products::AskPurchases{{account, {}}, number}));
-  };
-  return {question_to(ServiceKind::products, {}, page_before(0)),
-          [page_before](const outbox::View& view, BytesView bytes) -> Obstacle {
-            auto page = response_as<products::Purchases, products::Answer>(bytes);
-            while (page) {
-              for (const shop::Purchase& purchase : page->purchases)
-                if (purchase.state < shop::PurchaseState::done)
-                  return "the payment of purchase " + std::to_string(purchase.number);
-              if (!page->next) return "";
-              page = response_as<products::Purchases, products::Answer>(
-                  view.query(ServiceKind::products, page_before(*page->next)));
-            }
-            return {};
+/// `Ask` lists what the account bought or what it sold. An order from an auction stays unpaid for days, so all pages
+/// count.
+template <class Ask>
+Check check_purchases(const std::string& account, std::uint64_t before = 0) {
+  return {question_to(ServiceKind::products, {}, wire::encode_any(products::Question(Ask{{account, {}}, before}))),
+          [](const outbox::View& /*view*/, BytesView bytes) -> Obstacle {
+            const auto page = response_as<products::Purchases, products::Answer>(bytes);
+            if (!page) return {};
+            for (const shop::Purchase& purchase : page->purchases)
+              if (purchase.state < shop::PurchaseState::done)
+                return "the payment of purchase " + std::to_string(purchase.number);
+            return "";
+          },
+          [account](BytesView bytes) -> std::optional<Check> {
+            const auto page = response_as<products::Purchases, products::Answer>(bytes);
+            if (!page || !page->next) return {};
+            return check_purchases<Ask>(account, *page->next);
           }};
+}
+
+/// Sets the stock of the account's items to 0. The account cannot do so itself, because it has the role guest.
+Check check_stock(const std::string& account, std::uint64_t from = 0) {
+  const auto items_in = response_as<products::Items, products::Answer>;
+  return {
+      question_to(ServiceKind::products, {}, wire::encode_any(products::Question(products::AskItemsOf{account, from}))),
+      [items_in](const outbox::View& /*view*/, BytesView bytes) -> Obstacle {
+        const auto page = items_in(bytes);
+        if (!page) return {};
+        const bool in_stock = std::ranges::any_of(page->items, [](const auto& item) { return item.units != 0; });
+        return in_stock ? "the removal of items from the shop" : "";
+      },
+      [items_in, account](BytesView bytes) -> std::optional<Check> {
+        const auto page = items_in(bytes);
+        if (!page || !page->next) return {};
+        return check_stock(account, *page->next);
+      },
+      [items_in, account](BytesView bytes, outbox::Jobs& jobs) {
+        const products::Items page = items_in(bytes).value_or(products::Items{});
+        for (const auto& item : page.items) {
+          if (item.units == 0) continue;
+          const products::Command change =
+              products::ChangeUnits{{account, {}}, item.id, -static_cast<std::int64_t>(item.units)};
+          jobs.push_back({"remove item " + std::to_string(item.id),
+                          outbox::Command{ServiceKind::products, wire::encode_any(change)}});
+        }
+      }};
 }
 
 Check check_ledger(const Person& person) {
@@ -111,11 +143,16 @@ Checks checks_for(const Person& person, const DirectoryState& directory) {
   Checks checks;
   for (const auto& [id, listed] : directory.sales)
     if (!listed.archived && !broken(Mistake::ignores_open_bids)) checks.push_back(check_sale(person, listed));
-  if (!person.account.empty()) {
+  if (!person.account.empty())
     for (const std::string& id : directory.running) checks.push_back(check_auction(person, directory.auctions.at(id)));
-    if (directory.standing.contains("shop/products")) checks.push_back(check_shop(person));
+  const bool in_shop = !person.account.empty() && directory.standing.contains("shop/products");
+  if (in_shop) {
+    checks.push_back(check_purchases<products::AskPurchases>(person.account));
+    checks.push_back(check_purchases<products::AskSales>(person.account));
   }
   if (directory.standing.contains("house/ledger")) checks.push_back(check_ledger(person));
+  // This comes last, because cancelling the deletion does not bring the stock back.
+  if (in_shop) checks.push_back(check_stock(person.account));
   return checks;
 }
 
@@ -156,12 +193,27 @@ class DeletionJobs final : public outbox::Source {
         schedule.next = view.time + kSecondCheckAfter;
       return;
     }
-    outbox::Command request = (*checks)[index].request;
-    request.then = [this, person, checks, index](const outbox::View& now, BytesView bytes, outbox::Jobs& next) {
-      const Obstacle obstacle = (*checks)[index].read(now, bytes);
-      if (obstacle && obstacle->empty())
-        step(now, person, checks, index + 1, next);
-      else if (obstacle && *obstacle != person.waits_for)
+    ask(person, checks, index, (*checks)[index], jobs);
+  }
+
+  /// `check` is the one at `index`, or a later page of it.
+  void ask(const Person& person, const std::shared_ptr<const Checks>& checks, std::size_t index, const Check& check,
+           outbox::Jobs& jobs) {
+    outbox::Command request = check.request;
+    request.then = [this, person, checks, index, check](const outbox::View& now, BytesView bytes, outbox::Jobs& next) {
+      const Obstacle obstacle = check.read(now, bytes);
+      if (obstacle && obstacle->empty()) {
+        if (const auto page = check.next_page ? check.next_page(bytes) : std::nullopt)
+          ask(person, checks, index, *page, next);
+        else
+          step(now, person, checks, index + 1, next);
+        return;
+      }
+      if (obstacle && check.remove_obstacle) {
+        check.remove_obstacle(bytes, next);
+        schedules_[person.id].pause = Schedule{}.pause;
+      }
+      if (obstacle && *obstacle != person.waits_for)
         next.push_back(result(person, *obstacle));
       else
         postpone(now, person.id);

@@ -2,7 +2,8 @@
 
 namespace gavel::shop {
 
-AccountPeople::AccountPeople(SQLite::Database& database, RowSum& sum) : people_(database, sum), rules_(database, sum) {}
+AccountPeople::AccountPeople(SQLite::Database& database, RowSum& sum)
+    : people_(database, sum), removals_(database, sum), rules_(database, sum) {}
 
 bool AccountPeople::update(const customers::SetPerson& set, Profiles& profiles) {
   const auto before = people_.find(set.name);
@@ -13,6 +14,7 @@ bool AccountPeople::update(const customers::SetPerson& set, Profiles& profiles) 
     people_.update(*before, row);
   else
     people_.insert(row);
+  if (set.remove) count_removal();
   if (set.approved == (before && before->approved)) return true;
   // A clerk can approve people, so an approval does not override the role guest that an admin has assigned.
   Profile profile = profiles.of(set.name);
@@ -29,6 +31,17 @@ customers::Eligibility AccountPeople::eligibility_of(const std::string& account)
   const auto required = rules();
   return {row.person, required.email_required && !row.email_verified, required.address_required && !row.has_address,
           row.leaving};
+}
+
+std::uint64_t AccountPeople::removals() const {
+  return removals_.find(RemovalsRow{}.id).value_or(RemovalsRow{}).removals;
+}
+
+void AccountPeople::count_removal() {
+  if (const auto before = removals_.find(RemovalsRow{}.id))
+    removals_.update(*before, {before->id, before->removals + 1});
+  else
+    removals_.insert({.removals = 1});
 }
 
 customers::RegistrationRules AccountPeople::change(const customers::SetRegistrationRules& set) {
@@ -48,6 +61,6 @@ customers::RegistrationRules AccountPeople::rules() const {
   return {row.email_required, row.address_required};
 }
 
-std::uint64_t AccountPeople::count() const { return people_.count() + rules_.count(); }
+std::uint64_t AccountPeople::count() const { return people_.count() + removals_.count() + rules_.count(); }
 
 }  // namespace gavel::shop

@@ -19,6 +19,9 @@ class AccountPeople {
   bool update(const customers::SetPerson& set, Profiles& profiles);
   customers::Eligibility eligibility_of(const std::string& account) const;
 
+  /// How many accounts were removed because their person was deleted.
+  std::uint64_t removals() const;
+
   customers::RegistrationRules change(const customers::SetRegistrationRules& set);
   customers::RegistrationRules rules() const;
 
@@ -47,8 +50,19 @@ class AccountPeople {
     bool address_required = false;
     GAVEL_FIELDS(id, email_required, address_required);
   };
+  struct RemovalsRow {
+    static constexpr std::string_view kTable = "account_removals";
+    static constexpr std::size_t kKeys = 1;
+    static constexpr std::size_t kFixed = 1;
+    std::uint32_t id = 1;
+    std::uint64_t removals = 0;
+    GAVEL_FIELDS(id, removals);
+  };
+
+  void count_removal();
 
   Table<PersonRow> people_;
+  Table<RemovalsRow> removals_;
   Table<RulesRow> rules_;
 };
 

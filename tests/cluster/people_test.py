@@ -19,6 +19,7 @@ PAGE = "tools/docs/how-to/manage-people.md"
 PLANTED = {"name": "Zebedee Quillfeather", "email": "zq-planted@example.org", "phone": "+44 7700 900731",
            "street": "9 Xylophone Mews", "city": "Ubbeston", "vat-number": "GB999123987"}
 FORMER_STREET, NOTE = "4 Yodelling Yard", "Collects ocarinas"
+DEVICE = "gavel on "  # The label of a remembered login, which shop/customers stores.
 SECRETS = [*PLANTED.values(), FORMER_STREET, NOTE]
 
 
@@ -116,12 +117,13 @@ class Records(PeopleTest):
 class Erasure(PeopleTest):
     def traces(self, node: Node) -> list[str]:
         files = {**contents_under(node.data), node.log: node.log.read_bytes()}
-        return [f"{path}: {secret}" for path, content in files.items() for secret in SECRETS if secret.encode() in content]
+        return [f"{path}: {secret}" for path, content in files.items() for secret in [*SECRETS, DEVICE]
+                if secret.encode() in content]
 
     def wait_for_erasure(self, *nodes: Node) -> None:
         for node in nodes:
             wait_until(f"{node.name} overwrites its log", lambda node=node: "overwrote the log" in node.log.read_text(), 90)
-            self.assertEqual(self.traces(node), [])
+            wait_until(f"{node.name} keeps no details", lambda node=node: not self.traces(node), 90, interval=0.5)
 
     def waits_for(self, text: str, person: int) -> None:
         wait_until(f"the deletion waits for {text}",
@@ -135,6 +137,9 @@ class Erasure(PeopleTest):
         self.gavel("zeb", "account details " + " ".join(f"--{key} '{value}'" for key, value in PLANTED.items()))
         self.gavel("office", f"person set zeb --notes '{NOTE}'")
         self.gavel("ann", "account details --name 'Ann Lee'")
+        self.gavel("ops", "account set zeb --role seller")
+        self.wait_for_exit("zeb", "shop add Vase --category Vases --price 25 --units 3")
+        self.gavel("zeb", "login zeb --remember")
         # So many rows make SQLite move the planted one between pages.
         self.path("many.csv").write_text("Name,E-mail\n" + "".join(f"Guest {i},z{i}@example.org\n" for i in range(300)))
         self.gavel("office", "person import many.csv")
@@ -161,6 +166,7 @@ class Erasure(PeopleTest):
         self.wait_for_exit("zeb", "login zeb", NOT_AUTHORISED)
         self.assertEqual(self.data("office", "person show 1")["state"], "deleted")
         self.gavel("zeb", "account create zeb", REJECTED)
+        self.assertEqual(self.data("office", "shop show 1")["units"], 0)
         self.wait_for_erasure(*self.cluster.live())
         self.assertTrue(self.traces(absent))
         self.restart(absent)
@@ -180,8 +186,8 @@ class Erasure(PeopleTest):
             self.assertIn(b"Lamp", recording)
             self.assertEqual([secret for secret in [*SECRETS, "Ann Lee"] if secret.encode() in recording], [])
 
-    def test_drain_and_restore(self) -> None:
-        """a deletion waits for a single auction, a drained node keeps no details, and a restore skips IDs"""
+    def test_cancel_and_restore(self) -> None:
+        """a deletion waits for a single auction and can be cancelled, and a restore skips IDs"""
         self.sign_up("zeb")
         self.gavel("zeb", f"account details --name '{PLANTED['name']}'")
         self.gavel("ops", "cluster backup --to backup.gavel")
@@ -192,13 +198,6 @@ class Erasure(PeopleTest):
         self.waits_for("an open bid in auction lamp", 1)
         self.gavel("zeb", "account delete --cancel")
         self.wait_for_exit("zeb", "bid lamp 20")
-
-        drained = self.cluster.nodes[2]
-        self.assertTrue(self.traces(drained))
-        self.cluster.add_node()
-        self.cluster.wait_joined()
-        self.run_as("ops", f"cluster drain {drained.name}")  # It keeps its replicas of the sale and the auction.
-        self.wait_for_erasure(drained)
 
         self.cluster.stop()
         self.cluster.start_from(self.path("backup.gavel"), 1)

@@ -209,7 +209,7 @@ void add_person_commands(args::Command& app, Context& context) {
   of_person({person, context, [](Context& in, const TypedWords& typed) { show_person(in, typed_person(in, typed)); },
              "show", "Show a person's record (staff)", "person show 17\nperson show ann"});
   SaleCommand(person, context, list_people, "list", "List or search people (staff)",
-              "person list\nperson list smith london\nperson list --sale winter")
+              "person list\nperson list smith\nperson list --sale winter")
       .takes("TEXT", "List only people whose record contains all of these words")
       .takes("--sale SALE", "List the bidders of this sale, with their paddles")
       .flag("--unapproved", "List only people who have not been approved")
