@@ -2,6 +2,7 @@
 
 import json
 import shlex
+import shutil
 import subprocess
 from typing import Any
 
@@ -199,7 +200,10 @@ class Erasure(PeopleTest):
         self.gavel("zeb", "account delete --cancel")
         self.wait_for_exit("zeb", "bid lamp 20")
 
-        self.cluster.stop()
+        self.cluster.kill_all()
+        for node in self.cluster.nodes:
+            shutil.rmtree(node.data)
+        self.cluster.nodes.clear()
         self.cluster.start_from(self.path("backup.gavel"), 1)
         self.assertEqual(self.data("ops", "person show zeb")["name"], PLANTED["name"])
         self.assertEqual(self.data("ops", "person add --name Later")["id"], 100_002)
