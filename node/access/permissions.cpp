@@ -209,6 +209,8 @@ std::string lacking(Least least, const Sender& sender, const directory::HouseRul
   if (profile.role >= needed || (least == Least::clerk && profile.clerk)) return {};
   if (cluster::broken(cluster::Mistake::any_role_will_do)) return {};
   if (sender.log_in->totp_missing) return kSecondFactor;
+  if (sender.log_in->eligibility.leaving)
+    return "an active account, but " + sender.log_in->account + " is being deleted. Cancel the deletion to continue";
   return "the role " + std::string(words_for(needed)) + (least == Least::clerk ? " or clerk" : "") + ", but " +
          sender.log_in->account + " has the role " + std::string(role_name(profile)) +
          ". Ask the auction house to change it";

@@ -58,6 +58,8 @@ class CustomersService {
   Digest digest() const;
   /// The same from the rows themselves.
   Digest count_digest() const;
+  /// After each deletion, the node erases the account's logins from its disk (node/host/erasure.hpp).
+  std::uint64_t deletions() const { return account_people_.removals(); }
 
  private:
   customers::Reply execute(const Context& context, BytesView bytes);

@@ -19,3 +19,6 @@ gavel_add_test(property_spread LABEL property SOURCES spread_test.cpp LIBRARIES 
 gavel_add_test(property_recovery LABEL sim LIBRARIES gavel_host
                SOURCES recovery_model.cpp ../unit/host_cluster.cpp ../unit/host_small_world.cpp)
 gavel_link_mutants(property_recovery node/services node/host)
+# People, their accounts and a sale, connected by the real outbox jobs over a network that loses and repeats.
+gavel_add_test(property_people LABEL property SOURCES people_model.cpp LIBRARIES gavel_sale_service gavel_directory)
+gavel_link_mutants(property_people node/services node/people)

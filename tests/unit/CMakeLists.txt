@@ -34,3 +34,5 @@ gavel_add_test(unit_files LABEL unit LIBRARIES gavel_file_store gavel_store gave
 gavel_add_test(unit_domains LABEL unit LIBRARIES gavel_host gavel_remote
                SOURCES domains_directory_test.cpp domains_distance_test.cpp host_cluster.cpp host_small_world.cpp)
 gavel_add_test(unit_integrity LABEL unit SOURCES integrity_database_test.cpp integrity_log_test.cpp LIBRARIES gavel_host)
+gavel_add_test(unit_people LABEL unit SOURCES people_import_test.cpp people_paddles_test.cpp people_purge_test.cpp
+               LIBRARIES gavel_people_office gavel_sale_service gavel_store)

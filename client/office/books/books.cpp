@@ -58,12 +58,14 @@ Book bids_book(const SaleRecords& records) {
 Book bidders_book(const SaleRecords& records) {
   Book book{"bidders", "paddle bidder limit currency accepted", "no bidders are registered yet"};
   for (const auto& bidder : records.bidders)
-    book.rows.push_back(SaleRow(records.currency())
-                            .number("paddle", bidder.paddle)
-                            .text("bidder", bidder.name)
-                            .money_if_any("limit", bidder.limit)
-                            .time("accepted", bidder.accepted)
-                            .row);
+    if (!bidder.name.empty())
+      book.rows.push_back(SaleRow(records.currency())
+                              .number("paddle", bidder.paddle)
+                              .text("bidder", bidder.name)
+                              .money_if_any("limit", bidder.limit)
+                              .time("accepted", bidder.accepted)
+                              .number("person", bidder.person)
+                              .row);
   return book;
 }
 
