@@ -119,7 +119,8 @@ constexpr PermissionTable all_permissions() {
   table.allow_own<seller, &products::SetItemPhotos::by>("selling");
   table.allow<house, directory::PublishSale, sale::SetPhotos, sale::SetPresentation>("running a sale");
   table.allow<managers, directory::SetHouseProfile>("changing the house's profile");
-  table.allow<managers, desk::AddAccount, customers::SetRights, customers::AskAccounts>("managing accounts");
+  table.allow<managers, desk::AddAccount, customers::SetRights>("managing accounts");
+  table.allow<staff, customers::AskAccounts>("listing accounts");
   table.allow<owners, desk::ResetPassword>("resetting a password");
 
   table.allow<operators, directory::DrainNode, directory::RemoveNode>("draining or removing a node");
@@ -176,7 +177,7 @@ static_assert(static_cast<int>(Least::guest) == static_cast<int>(shop::AccountRo
 
 /// What the sender lacks; empty if nothing.
 std::string lacking(Least least, const Sender& sender, const directory::HouseRules& rules) {
-  constexpr const char* kOperatorsKey = "the operators' key (--key ops.key)";
+  constexpr const char* kOperatorsKey = "the operator key (--key ops.key)";
   constexpr const char* kSecondFactor =
       "a second factor, which this cluster requires for staff. Set one up with: gavel account totp enable";
   const char* const owners =
@@ -189,9 +190,7 @@ std::string lacking(Least least, const Sender& sender, const directory::HouseRul
       if (sender.owns || (sender.log_in && sender.log_in->profile.role == shop::AccountRole::house)) return {};
       if (least == Least::staff && sender.log_in && sender.log_in->profile.clerk) return {};
       if (sender.log_in && sender.log_in->totp_missing) return kSecondFactor;
-      return std::string(least == Least::staff ? "a login with the role clerk or house, or "
-                                               : "a login with the role house, or ") +
-             owners;
+      return std::string(least == Least::staff ? "an admin or clerk account, or " : "an admin account, or ") + owners;
     case Least::operators:
       return sender.operates ? "" : kOperatorsKey;
     case Least::owners:
@@ -211,8 +210,11 @@ std::string lacking(Least least, const Sender& sender, const directory::HouseRul
   if (sender.log_in->totp_missing) return kSecondFactor;
   if (sender.log_in->eligibility.leaving)
     return "an active account, but " + sender.log_in->account + " is being deleted. Cancel the deletion to continue";
-  return "the role " + std::string(words_for(needed)) + (least == Least::clerk ? " or clerk" : "") + ", but " +
-         sender.log_in->account + " has the role " + std::string(role_name(profile)) +
+  // The web UI recognizes a bidder who is not approved by the words "needs the role".
+  const std::string required = least == Least::clerk   ? "an admin or clerk account"
+                               : least == Least::house ? "an admin account"
+                                                       : "the role " + std::string(words_for(needed));
+  return required + ", but " + sender.log_in->account + " has the role " + std::string(role_name(profile)) +
          ". Ask the auction house to change it";
 }
 
