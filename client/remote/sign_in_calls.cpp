@@ -27,6 +27,13 @@ ClusterResult<Wanted> read_as(const ClusterResult<client::Outcome>& outcome, con
   return expect<Wanted, Family>(*outcome, shows_in);
 }
 
+/// For a request of a user who is logged in, and so needs no advice to create an account.
+ClusterResult<std::uint32_t> logins_ended(const ClusterResult<client::Outcome>& outcome, const Help& shows_in = {}) {
+  if (is_refusal(outcome, shop::Refusal::wrong_password))
+    return fail(ErrorKind::not_allowed, "that is not your current password");
+  return read_as<customers::LoggedOut>(outcome, shows_in).map([](const auto& ended) { return ended.sessions; });
+}
+
 std::string device_label() {
   std::array<char, 65> host{};
   const bool known = ::gethostname(host.data(), host.size() - 1) == 0 && is_plain_text(host.data(), 1, host.size());
@@ -101,9 +108,7 @@ ClusterResult<shop::Caller> SignInCalls::change_password(const shop::Caller& by,
       });
   }
   const desk::Request change = desk::ChangePassword{by, password, next};
-  return read_as<customers::LoggedOut>(command(wire::encode_any(change)), help).map([&](const auto& /*ended*/) {
-    return by;
-  });
+  return logins_ended(command(wire::encode_any(change)), help).map([&](std::uint32_t /*ended*/) { return by; });
 }
 
 ClusterResult<std::string> SignInCalls::finish_reset(const desk::FinishReset& reset) {
@@ -117,15 +122,11 @@ ClusterResult<customers::Logins> SignInCalls::logins(const shop::Caller& by) {
 }
 
 ClusterResult<std::uint32_t> SignInCalls::end_logins(const customers::Command& ending) {
-  return read_as<customers::LoggedOut>(command(wire::encode_any(ending))).map([](const auto& ended) {
-    return ended.sessions;
-  });
+  return logins_ended(command(wire::encode_any(ending)));
 }
 
 ClusterResult<std::uint32_t> SignInCalls::set_totp(const desk::Request& request) {
-  return read_as<customers::LoggedOut>(command(wire::encode_any(request))).map([](const auto& ended) {
-    return ended.sessions;
-  });
+  return logins_ended(command(wire::encode_any(request)));
 }
 
 ClusterResult<customers::SignInPolicy> SignInCalls::policy() {

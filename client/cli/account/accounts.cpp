@@ -151,8 +151,7 @@ void show_account(Context& context) {
           {"thumbs_down", rating.thumbs_down}};
   all.update(profile_row(profile));
   std::string text = "you are logged in as " + harmless(now.account) +
-                     (now.is_remembered() ? ", until " : ", at least until ") +
-                     (now.is_remembered() ? iso(now.until) : moment(now.until));
+                     (now.is_remembered() ? ", until " : ", at least until ") + moment(now.until);
   if (rules.accounts_required || now.profile != shop::Profile{}) text += "\n" + describe_profile(profile);
   if (now.totp_missing) text += "\nyour staff role applies once you have run: gavel account totp enable";
   context.output().record(all, text);

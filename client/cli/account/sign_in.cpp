@@ -1,4 +1,6 @@
 // The commands for logins, links, the second factor and the sign-in policy.
+#include <unistd.h>
+
 #include <iostream>
 
 #include "client/cli/shop/shopping.hpp"
@@ -19,8 +21,8 @@ void list_logins(Context& context) {
                    {"current", "CURRENT", mark},
                    {"device", "DEVICE"},
                    {"address", "ADDRESS"},
-                   {"last_used", "LAST USED"},
-                   {"until", "EXPIRES"}},
+                   {"last_used", "LAST USED", moment_in},
+                   {"until", "EXPIRES", moment_in}},
                   {},
                   "no logins"};
   for (const auto& login : shopping.done(SignInCalls(context.cluster()).logins(shopping.by())).logins)
@@ -65,7 +67,8 @@ void recover_account(Context& context, const std::string& email) {
                                 ", a link is on its way. Within an hour, open it or run: gavel account recover --link");
   }
   const auto link = ask_password(context, "link from the e-mail: ", "link");
-  const auto account = need(calls.finish_reset({{token_in(link.bytes)}, ask_new_password(context, "your account")}));
+  const auto account =
+      need(calls.finish_reset({{token_in(link.bytes)}, ask_repeated_password(context, "your account")}));
   context.output().record({{"account", account}}, "changed the password of " + harmless(account) +
                                                       " and ended its logins; log in with: gavel login " +
                                                       harmless(account));
@@ -92,10 +95,19 @@ void enable_totp(Context& context) {
   enable.secret = {totp::new_secret()};
   std::cerr << "Add this key to your authenticator app: " << enable.secret.bytes << '\n'
             << totp::uri(enable.secret.bytes, context.settings.cluster, enable.by.account) << '\n';
-  enable.code = ask_password(context, "code from the app: ", "code");
   const auto codes = totp::new_recovery_codes();
   for (const auto& code : codes) enable.recovery_codes.push_back({code});
-  shopping.done(calls.set_totp(enable));
+  // At a terminal, a typing error does not cost the key that is already in the app.
+  for (int retries = ::isatty(STDIN_FILENO) != 0 ? 2 : 0;; --retries) {
+    enable.code = ask_password(context, "code from the app: ", "code");
+    auto enabled = calls.set_totp(enable);
+    if (enabled || retries == 0 || enabled.error().kind != ErrorKind::not_allowed) {
+      shopping.done(std::move(enabled));
+      break;
+    }
+    std::cerr << "gavel: " << enabled.error().message << '\n';
+    enable.password = ask_password(context, "password for " + harmless(enable.by.account) + ": ");
+  }
   context.output().record({{"account", enable.by.account}, {"recovery_codes", codes}},
                           "turned on the second factor and ended your other logins.\n"
                           "Keep these recovery codes safe. Each works once in place of a code from the app:\n  " +

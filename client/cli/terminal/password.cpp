@@ -69,12 +69,26 @@ desk::Password ask_code(Context& context) {
   return ask_password(context, "code from your authenticator app, or a recovery code: ", "second-factor code");
 }
 
-desk::Password ask_new_password(Context& context, const std::string& name) {
-  auto password = ask_password(context, "new password for " + harmless(name) + ": ");
-  need(check_password(password));
+namespace {
+
+void confirm_password(Context& context, const desk::Password& password) {
   const bool is_typed = !context.next_line && ::isatty(STDIN_FILENO) != 0;
   if (is_typed && ask_password(context, "repeat the password: ").bytes != password.bytes)
     fail_with(Exit::usage, "the passwords do not match; nothing was changed");
+}
+
+}  // namespace
+
+desk::Password ask_new_password(Context& context, const std::string& name) {
+  auto password = ask_password(context, "new password for " + harmless(name) + ": ");
+  need(check_password(password));
+  confirm_password(context, password);
+  return password;
+}
+
+desk::Password ask_repeated_password(Context& context, const std::string& name) {
+  auto password = ask_password(context, "new password for " + harmless(name) + ": ");
+  confirm_password(context, password);
   return password;
 }
 

@@ -15,5 +15,7 @@ desk::Password ask_password(Context& context, const std::string& prompt, const s
 desk::Password ask_code(Context& context);
 /// For a new account: at a terminal twice, since nobody sees what was typed.
 desk::Password ask_new_password(Context& context, const std::string& name);
+/// The same, but it leaves all checks to the cluster.
+desk::Password ask_repeated_password(Context& context, const std::string& name);
 
 }  // namespace gavel::cli
