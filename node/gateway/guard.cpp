@@ -10,6 +10,7 @@
 #include "common/wire/sale/messages.hpp"
 #include "node/access/link_access.hpp"
 #include "node/access/people_access.hpp"
+#include "node/access/recent_login.hpp"
 #include "node/access/sale_attribution.hpp"
 #include "node/gateway/calls.hpp"
 #include "node/gateway/older_clients.hpp"
@@ -284,6 +285,8 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   }
   if (auto refusal = forbid(client, call, attribution_.attribute(kind, call.body, call.group, author, state)))
     return refusal;
+  if (sender.log_in && access::changes_own_account(kind) && !access::is_recent(*sender.log_in, now.wall))
+    return forbid(client, call, access::limit_old_login(call.body));
   if (asks_sale)
     wrap_sale_question(client, kind, call.body,
                        access::objection_to({access::Least::house, {}}, sender, state.rules).empty(),
