@@ -28,7 +28,8 @@ std::string attribute_to_bidder(Message& message, const std::string& bidder, con
   if (own) return {};
   if constexpr (std::same_as<Message, sale::Enrol> || std::same_as<Message, sale::Pay>)
     return "only " + gavel::quoted(bidder) + " can do that, but you are logged in as " + log_in->account;
-  constexpr bool kAtDesk = std::same_as<Message, sale::Bid> || std::same_as<Message, sale::Register>;
+  constexpr bool kAtDesk =
+      std::same_as<Message, sale::Bid> || std::same_as<Message, sale::Register> || std::same_as<Message, sale::AskMine>;
   return objection_to({kAtDesk ? Least::clerk : Least::house, "acting for other bidders"},
                       {.log_in = log_in, .needs_account = true}, rules);
 }

@@ -182,6 +182,9 @@ Reply PeopleService::on(const Context& context, const PutOwnDetails& put) {
   if (!before) return unusable_account(put.account);
   Details details = put.details;
   details.tax_exemption = before->details.tax_exemption;
+  if (put.keeps_email && email_key(details.email) != email_key(before->details.email))
+    return Refused{Refusal::bad_field, "changing your e-mail address needs a recent login. Log in again, then retry",
+                   "login"};
   if (auto refused = check(details)) return *std::move(refused);
   Person after = *before;
   set_details(after, details);

@@ -22,3 +22,7 @@ gavel_link_mutants(property_recovery node/services node/host)
 # People, their accounts and a sale, connected by the real outbox jobs over a network that loses and repeats.
 gavel_add_test(property_people LABEL property SOURCES people_model.cpp LIBRARIES gavel_sale_service gavel_directory)
 gavel_link_mutants(property_people node/services node/people)
+# Passwords, links and second factors, with bugs that can be injected.
+gavel_add_test(property_sign_in LABEL property LIBRARIES gavel_host gavel_people gavel_totp gavel_totp_codes gavel_unicode sodium
+               SOURCES sign_in_cases.cpp sign_in_state.cpp ../unit/host_cluster.cpp ../unit/host_small_world.cpp)
+gavel_link_mutants(property_sign_in node/services node/shop)

@@ -261,7 +261,7 @@ void if_of_house(Link& link, const Visit& visit, const Task& go_on) {
   find_session(
       link, visit->request, or_refuse(visit, [visit, go_on](const customers::SessionNow& session) {
         if (session.profile.role == shop::AccountRole::house) return go_on();
-        visit->answer(refusal(403, "forbidden", "this request needs the role house; log in with a staff account"));
+        visit->answer(refusal(403, "forbidden", "only admins can make this request; log in with an admin account"));
       }));
 }
 

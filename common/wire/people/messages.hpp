@@ -75,7 +75,9 @@ struct PutOwnDetails {
   static constexpr Level kSince = 3;
   std::string account = {};
   Details details = {};
-  GAVEL_FIELDS(account, details);
+  /// Refuses a new e-mail address (bad_field "login"). The gateway sets this if the login is not recent.
+  bool keeps_email = false;
+  GAVEL_FIELDS(account, details, keeps_email);
 };
 struct DeleteOwnAccount {
   static constexpr std::uint64_t kKind = 6511;
