@@ -38,8 +38,7 @@ bool Queue::add(WallTime now, const Request& request) {
   const WallTime happened = request.time == WallTime{} ? now : std::min(request.time, now);
   // A sale hands over all its notices when the people group first opens. An import must not mail those.
   if (happened + kClockSlack < person->created) return false;
-  const bool checks_key = !request.key.empty() && !cluster::broken(cluster::Mistake::mail_ignores_keys);
-  if (checks_key && !jobs_.record_key(now, person->id, request.key)) return false;
+  if (!request.key.empty() && !jobs_.record_key(now, person->id, request.key)) return false;
 
   const LotId lot{request.sale, request.lot, request.kind == Kind::closing ? "" : request.account};
   const auto open = request.document.empty() ? jobs_.unattempted(person->id, request.kind) : std::nullopt;

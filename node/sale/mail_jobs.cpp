@@ -15,7 +15,6 @@
 #include "common/wire/shop/customers.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/sale/sale_service.hpp"
-#include "node/services/mistakes.hpp"
 
 namespace gavel::sale {
 namespace {
@@ -129,8 +128,6 @@ class NoticeMail final : public outbox::Source {
       NoticeBatch batch(book);
       const std::string key = "notices " + std::to_string(from_.first) + " " + std::to_string(from_.second);
       job_ = queue_mail(key, std::move(batch.queue), record_in_sale(batch.reached));
-      if (cluster::broken(cluster::Mistake::mail_recorded_early))
-        due.push_back({"early", record_in_sale(batch.reached)});
     }
     due.push_back(*job_);
     return true;

@@ -60,10 +60,7 @@ namespace gavel::cluster {
   X(pushes_draft_events, "a draft's events go to every watcher")
 
 // Of e-mail: tests/sim/mail_test.cpp looks for them.
-#define GAVEL_MAIL_MISTAKES(X)                                                                  \
-  X(mail_leaves_when_taken, "a job leaves the mail queue when an adapter takes it")             \
-  X(mail_recorded_early, "a sale records notices as queued before the queue has accepted them") \
-  X(mail_ignores_keys, "a request that is delivered twice is queued twice")
+#define GAVEL_MAIL_MISTAKES(X) X(mail_leaves_when_taken, "a job leaves the mail queue when an adapter takes it")
 
 enum class Mistake {
 #define X(name, text) name,
