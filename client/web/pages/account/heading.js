@@ -9,6 +9,8 @@ function markTab() {
   const tabs = [.../** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll('.tabs a'))].filter(tab => tab.pathname === location.pathname);
   const current = tabs.find(tab => tab.hash === location.hash) ?? tabs[0];
   for (const tab of tabs) set(tab, { 'aria-current': tab === current && 'true' });
+  // On a phone, the later tabs are beyond the edge of the screen.
+  current.parentElement?.scrollTo({ left: current.offsetLeft - innerWidth / 3 });
 }
 
 /** Hides the previous account's data. Call this after each login and logout. */
@@ -20,10 +22,12 @@ export function drawHeading() {
 }
 
 /** The section that the address names was hidden while the page loaded, so the browser could not scroll to it. */
-export const scrollToSection = () => document.getElementById(location.hash.slice(1))?.scrollIntoView();
+export function scrollToSection() {
+  markTab();
+  if (!['#bids', '#details'].includes(location.hash)) document.getElementById(location.hash.slice(1))?.scrollIntoView();
+}
 
 setTitle(t('Your account'));
-markTab();
 addEventListener('hashchange', markTab);
 $('enter').onclick = () => logIn();
 $('create').onclick = () => logIn(true);

@@ -55,7 +55,7 @@ async function drawOwn() {
   const [person] = await Promise.all([drawPerson(), drawSecurity()]);
   $('details-form').replaceChildren(detailsForm(person, drawPerson));
   $('own').hidden = !account.me;
-  if (location.hash !== '#details') scrollToSection();
+  scrollToSection();
 }
 
 startPage(() => drawOwn().catch(complain));

@@ -35,7 +35,7 @@ async function enableTotp() {
   ], t('Turn on'), ({ code, password }) => gavel.command('/api/account/totp/enable', { password, secret, code: code.replace(/\s/g, ''), recovery_codes }));
   if (isEnabled) inform(t('Save your recovery codes'), [
     el('p', t('If you lose your phone, log in with one of these codes. Each works once, and you cannot see them again.')),
-    el('ul.key.pair', ...recovery_codes.map(code => el('li', code))),
+    el('ul.key', ...recovery_codes.map(code => el('li', code))),
   ]);
   return isEnabled;
 }

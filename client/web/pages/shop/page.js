@@ -15,6 +15,8 @@ let inCart = [];
 
 /** Keys of the purchases under way. */
 const followed = new Set();
+/** Keys of the purchases whose items are back in the cart. */
+const returned = new Set();
 
 /** The key of the purchase whose checkout the page opens as soon as it exists. */
 let awaited = '';
@@ -74,6 +76,14 @@ async function confirmOrder(items, wanted, total) {
     el('table.data', el('tbody', ...rows), el('tfoot', el('tr', el('td', t('Total')), el('td.fig.num', total))))], t('Buy and pay'));
 }
 
+/** Puts the items of an unpaid purchase back, once. @param {Api['Purchase']} purchase */
+async function returnToCart({ key, lines }) {
+  if (returned.has(key)) return;
+  returned.add(key);
+  for (const { item, units } of lines) if (item) await gavel.command('/api/account/cart/add', { line: { item, units } });
+  await gavel.command('/api/account/cart/save');
+}
+
 /** Its key is kept until the cart is empty: so it is bought once, also after a reload. @param {Api['Wanted'][]} wanted */
 async function buy(wanted) {
   const cart = `cart ${account.me?.account} ${JSON.stringify(wanted)}`;
@@ -85,9 +95,7 @@ async function buy(wanted) {
     await gavel.command('/api/account/cart/save');
     localStorage.removeItem(cart);
     awaited = key;
-    if (await settle(made)) return;
-    for (const { item, units } of wanted) await gavel.command('/api/account/cart/add', { line: { item, units } });
-    await gavel.command('/api/account/cart/save');
+    if (!await settle(made)) await returnToCart(made.purchase);
   } finally {
     input('buy').disabled = false;
     await Promise.all([drawOwn(), drawShelves()]);
@@ -156,6 +164,10 @@ function purchaseOf(purchase, reason, checkout) {
     awaited = purchase.key;
     return gavel.command(`${path}/pay`).then(settle);
   };
+  const cancel = async () => {
+    if (!await settle(await gavel.command(`${path}/cancel`))) await returnToCart(purchase);
+    await drawOwn();
+  };
   const rating = (/** @type {number} */ item, /** @type {boolean} */ up) => button('button', up ? t('Thumbs up') : t('Thumbs down'),
     attempt(() => gavel.command('/api/account/feedback', { item, up }).then(() => notice('lead', t('Thank you for your rating')))));
   return el('li.row', el('span.small', el(`span.st.${shape}`, word), ` ${date(purchase.made)}`), el('span.fig', money(purchase.total, true)),
@@ -163,7 +175,7 @@ function purchaseOf(purchase, reason, checkout) {
       purchase.state === 'due' && button('button', t('Pay {0}', money(purchase.total)), attempt(pay)),
       ...shape === 'lead' && item ? [rating(item, true), rating(item, false)] : [])]),
     checkout && el('span.line', button('button', t('Continue to payment'), () => goToCheckout(checkout)),
-      button('button', t('Cancel payment'), attempt(() => gavel.command(`${path}/cancel`).then(drawOwn)))),
+      button('button', t('Cancel payment'), attempt(cancel))),
     reason && el('span.wrong.small', `${t('Payment declined')}. ${t('Reason: {0}', reason)}`));
 }
 
