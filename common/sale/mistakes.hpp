@@ -31,7 +31,6 @@ namespace gavel::sale {
   X(repeats_requests, "the ledger runs a sale's request again when it arrives twice")        \
   X(misses_corrections, "the ledger keeps a result that the sale has corrected")             \
   X(loses_credit, "a credit note does not reduce the balance of its invoice")                \
-  X(keeps_series, "a restored ledger continues its series of numbers")                       \
   X(needs_no_receipt, "a lot refers to a file without a valid receipt of the file store")
 
 enum class Mistake {

@@ -7,6 +7,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/kind_ranges.hpp"
 #include "node/ledger/card_jobs.hpp"
+#include "node/ledger/obligations.hpp"
 
 namespace gavel::ledger {
 namespace {
@@ -50,7 +51,7 @@ Reply LedgerService::execute(const Context& context, BytesView bytes) {
   if (const auto* move = command.get_if<MoveInvoices>()) return sales_.on(context, *move);
   if (const auto* run = command.get_if<RunSaleRequest>()) return sales_.on(context, *run);
   if (const auto* record = command.get_if<RecordPurchases>()) return shop_.on(context, *record, office_.settings());
-  if (const auto* check = command.get_if<CheckUnpaid>()) return check_unpaid(*check);
+  if (const auto* check = command.get_if<CheckUnpaid>()) return Unpaid{first_obligation(store_, *check)};
   const auto& exported = std::get<ExportDocuments>(*command);
   return store_.page_of(store_.documents().select({.sale = exported.sale, .after = exported.after}));
 }
@@ -64,19 +65,6 @@ Reply LedgerService::record_payment(const Context& context, const RecordPayment&
   if (!checked) return Refused{checked.error().message};
   store_.add_payment(*checked);
   return Done{};
-}
-
-Unpaid LedgerService::check_unpaid(const CheckUnpaid& check) const {
-  const DocumentTable& documents = store_.documents();
-  for (const std::uint64_t person : check.people.empty() ? std::vector<std::uint64_t>{0} : check.people) {
-    for (auto rows = documents.of_recipient(check.account, person, 0); !rows.empty();
-         rows = documents.of_recipient(check.account, person, rows.back().id)) {
-      for (const DocumentRow& row : rows)
-        if (const Statement one = documents.statement(row); balance_of(one) != 0 || is_being_paid(one))
-          return {std::string(words_for(one.document.kind)) + " " + row.number};
-    }
-  }
-  return {};
 }
 
 Bytes LedgerService::query(BytesView question) const {

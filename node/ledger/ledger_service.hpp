@@ -42,7 +42,6 @@ class LedgerService {
   Bytes dispatch(const Context& context, BytesView command, Events& events);
   Reply execute(const Context& context, BytesView bytes);
   Reply record_payment(const Context& context, const RecordPayment& payment);
-  Unpaid check_unpaid(const CheckUnpaid& check) const;
   Documents own_documents(const AskOwnDocuments& ask) const;
 
   shop::RowSum sum_;

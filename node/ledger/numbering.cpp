@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "common/sale/charges.hpp"
-#include "common/sale/mistakes.hpp"
 #include "common/wire/recovery.hpp"
 #include "node/ledger/stored.hpp"
 
@@ -28,7 +27,7 @@ void Numbering::observe(const Context& context) {
   const auto before = series_.find(1);
   SeriesRow row = before.value_or(SeriesRow{});
   if (context.slot.value < row.log_index + kLag) return;
-  if (wire::recovered_since(Slot{row.log_index}, context.slot) && !sale::broken(sale::Mistake::keeps_series))
+  if (wire::recovered_since(Slot{row.log_index}, context.slot))
     row.name = sale::series_of(
         digest_of(std::to_string(context.slot.value) + " " + std::to_string(context.time.micros)).value);
   row.log_index = context.slot.value;

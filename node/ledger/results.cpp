@@ -12,6 +12,7 @@ Results::Results(SQLite::Database& database, shop::RowSum& sum)
     : sales_(database, sum),
       pages_(database, sum),
       pieces_(database, sum),
+      all_sales_(database, "ORDER BY sale"),
       pages_of_(database, "WHERE sale = ? ORDER BY page"),
       pieces_of_(database, "WHERE sale = ? ORDER BY start"),
       last_piece_(database, "WHERE sale = ? ORDER BY start DESC LIMIT 1") {}
@@ -19,6 +20,14 @@ Results::Results(SQLite::Database& database, shop::RowSum& sum)
 std::optional<SaleState> Results::sale(const std::string& id) const {
   const auto row = sales_.find(id);
   return row ? std::optional(decoded<SaleState>(row->state)) : std::nullopt;
+}
+
+std::vector<SaleState> Results::open_sales() const {
+  std::vector<SaleState> open;
+  all_sales_.each([&open](const SaleRow& row) {
+    if (auto state = decoded<SaleState>(row.state); !state.closed) open.push_back(std::move(state));
+  });
+  return open;
 }
 
 void Results::put(const SaleState& state) {
@@ -48,6 +57,7 @@ Reply Results::on(const OfferResults& offer) {
     state.former_epochs.push_back(std::exchange(state.epoch, stamp.epoch));
     state.version = 0;
     state.ticket = 0;
+    state.closed = false;
   }
   if (!state.accepts(stamp)) return Stale{};
 
@@ -64,7 +74,7 @@ Reply Results::on(const OfferResults& offer) {
     if (stored[page] != offer.pages[page] && !overlooked) missing.pages.push_back(page);
   }
   state.terms = offer.terms;
-  state.version = stamp.version;
+  if (std::exchange(state.version, stamp.version) != stamp.version) state.closed = false;
   state.complete = missing.pages.empty() && !missing.invoices;
   put(state);
   return missing;

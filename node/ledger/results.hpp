@@ -28,8 +28,9 @@ struct SaleState {
   bool finished = false;     ///< Whether that request is finished.
   std::uint32_t issued = 0;  ///< How many documents it has issued.
   Finished outcome = {};
+  bool closed = false;  ///< This version was approved for the archive, so nothing more will be issued.
   GAVEL_FIELDS(terms, identity, series, epoch, former_epochs, version, complete, moved, ticket, finished, issued,
-               outcome);
+               outcome, closed);
 
   /// Whether a command comes from this state of the sale or from a later one.
   bool accepts(const Stamp& stamp) const { return stamp.epoch == epoch && stamp.version >= version; }
@@ -40,6 +41,7 @@ class Results {
   Results(SQLite::Database& database, shop::RowSum& sum);
 
   std::optional<SaleState> sale(const std::string& id) const;
+  std::vector<SaleState> open_sales() const;
   void put(const SaleState& state);
   std::vector<PassedLot> lots_of(const std::string& id) const;
 
@@ -84,6 +86,7 @@ class Results {
   shop::Table<SaleRow> sales_;
   shop::Table<PageRow> pages_;
   shop::Table<PieceRow> pieces_;
+  shop::Selection<SaleRow> all_sales_;
   shop::Selection<PageRow> pages_of_;
   shop::Selection<PieceRow> pieces_of_;
   shop::Selection<PieceRow> last_piece_;

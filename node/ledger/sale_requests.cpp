@@ -22,6 +22,11 @@ constexpr std::size_t kDocumentsPerCommand = 100;
 
 Finished finished_with(const Result<void>& result) { return {result ? std::string() : result.error().message}; }
 
+/// Archive only checks, and a sale sends it again if its results have changed since the last check.
+bool is_repeatable(const RunSaleRequest& run) {
+  return wire::claimed_kind(run.command) == sale::Archive::kKind || sale::broken(sale::Mistake::repeats_requests);
+}
+
 /// The details of parties, by their names in the sale.
 class KnownParties {
  public:
@@ -65,8 +70,7 @@ Books SaleRequests::books_of(const std::string& id, Paddle only) const {
 Reply SaleRequests::on(const Context& context, const RunSaleRequest& run) {
   auto state = store_.results().sale(run.stamp.sale);
   if (!state || state->epoch != run.stamp.epoch || run.ticket < state->ticket) return Stale{};
-  if (run.ticket == state->ticket && state->finished && !sale::broken(sale::Mistake::repeats_requests))
-    return state->outcome;
+  if (run.ticket == state->ticket && state->finished && !is_repeatable(run)) return state->outcome;
   if (!state->complete || state->version < run.stamp.version) return Stale{};
   if (std::exchange(state->ticket, run.ticket) != run.ticket) {
     state->issued = 0;
@@ -90,8 +94,11 @@ Reply SaleRequests::execute(const Context& context, const RunSaleRequest& run, S
     return settle(context, run, *settlements, state);
   if (const auto* payment = command.get_if<sale::EnterPayment>()) return finished_with(enter(context, state, *payment));
   if (const auto* card = command.get_if<sale::Pay>()) return finished_with(pay(context, state, *card, run.person));
-  if (const auto* archive = command.get_if<sale::Archive>())
-    return finished_with(check_archive(context, state, *archive));
+  if (const auto* archive = command.get_if<sale::Archive>()) {
+    const auto checked = check_archive(context, state, *archive);
+    state.closed = checked.has_value();
+    return finished_with(checked);
+  }
   if (command.get_if<sale::PassResults>() != nullptr) return Finished{};
   return Finished{"the ledger does not know this command"};
 }

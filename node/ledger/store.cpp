@@ -59,6 +59,8 @@ std::optional<Books> Store::books_of(const std::string& sale, Paddle only) const
   if (!state) return {};
   Books books{.terms = std::move(state->terms), .statements = documents_.of_sale(sale, only)};
   for (PassedLot& lot : results_.lots_of(sale)) books.results.push_back(std::move(lot.result));
+  if (sale::broken(sale::Mistake::rewrites_invoices))
+    for (Statement& one : books.statements) one.document.letterhead = books.terms.letterhead;
   return books;
 }
 
