@@ -28,7 +28,7 @@ target_compile_definitions(unit_import PRIVATE GAVEL_CATALOGUES="${CMAKE_CURRENT
 gavel_add_test(unit_catalogue LABEL unit SOURCES catalogue_state_test.cpp catalogue_import_test.cpp photo_scaling_test.cpp
                LIBRARIES gavel_sale_service gavel_directory gavel_shop gavel_books gavel_photo)
 file(GLOB sale_tests CONFIGURE_DEPENDS sale_*.cpp)
-gavel_add_test(unit_sale LABEL unit SOURCES ${sale_tests} LIBRARIES gavel_sale_service gavel_directory gavel_books gavel_print xlsxwriter)
+gavel_add_test(unit_sale LABEL unit SOURCES ${sale_tests} LIBRARIES gavel_ledger gavel_sale_service gavel_directory gavel_books gavel_print xlsxwriter)
 gavel_add_test(unit_files LABEL unit LIBRARIES gavel_file_store gavel_store gavel_host
                SOURCES files_store_test.cpp ../property/files_gateway_test.cpp host_cluster.cpp host_small_world.cpp)
 gavel_add_test(unit_domains LABEL unit LIBRARIES gavel_host gavel_remote
