@@ -4,7 +4,9 @@
 #include <map>
 #include <utility>
 
+#include "common/ledger/lines.hpp"
 #include "common/ledger/released.hpp"
+#include "common/sale/charges.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/people/messages.hpp"
 
@@ -63,6 +65,40 @@ ClusterResult<client::Outcome> LedgerCalls::command(const Bytes& command) {
 ClusterResult<ledger::TaxTable> LedgerCalls::tax_table() {
   return ask<ledger::TaxTableNow, ledger::OfficeAnswer>(wire::encode_as<ledger::OfficeQuestion>(ledger::AskTaxTable{}))
       .map([](auto now) { return std::move(now.table); });
+}
+
+ClusterResult<std::map<std::string, sale::Amount>> LedgerCalls::totals_won(SaleCalls& sale, const sale::Terms& terms,
+                                                                           const sale::Mine& mine,
+                                                                           const std::vector<sale::Invoice>& invoices) {
+  std::map<std::string, sale::Amount> hammer;
+  std::map<std::string, sale::Amount> invoiced;
+  for (const sale::Invoice& invoice : invoices) {
+    for (const sale::InvoiceLine& line : invoice.lines) {
+      hammer[line.lot] += line.charges.hammer;
+      invoiced[line.lot] += line.charges.total();
+    }
+  }
+  std::map<std::string, sale::Amount> totals{{"", invoiced[""]}};
+  sale::AskListedLots unbilled;
+  for (const auto& [title, taxed, view, fate, highest] : mine.lots) {
+    if (fate != sale::Fate::won) continue;
+    const bool is_billed = hammer[view.number] == view.price.minor;
+    totals[view.number] = is_billed ? invoiced[view.number] : sale::charges_for(view.price.minor, taxed, terms).total();
+    if (!is_billed) unbilled.lots.push_back(view.number);
+  }
+  if (unbilled.lots.empty()) return totals;
+  // A node of release 1.0.0 refuses this query, and its lots have only the sale's rates.
+  std::optional<ledger::TaxTable> table;
+  for (const sale::LotEntry& lot : sale.ask<sale::Lots>(unbilled).value_or(sale::Lots()).lots) {
+    if (!table && ledger::needs_tax_table(lot.terms, terms)) {
+      auto read = tax_table();
+      if (!read) return fail(read.error());
+      table = std::move(*read);
+    }
+    if (const auto line = ledger::quote_for(lot.view.price.minor, lot.terms, terms, table.value_or(ledger::TaxTable())))
+      totals[lot.terms.number] = line->total();
+  }
+  return totals;
 }
 
 ClusterResult<ledger::Settings> LedgerCalls::settings() {
@@ -181,6 +217,22 @@ ClusterResult<void> LedgerCalls::record(const ledger::RecordPayment& payment) {
   if (done.error().kind == ErrorKind::unknown)
     done.error().message += ". Before you enter it again, run gavel ledger show " + harmless(payment.document);
   return fail(done.error());
+}
+
+ClusterResult<std::vector<ledger::Statement>> archived_statements(SaleCalls& sale) {
+  std::vector<ledger::Statement> all;
+  ledger::DocumentId after = 0;
+  do {
+    const auto copy = sale.ask<sale::ArchivedDocuments>(sale::AskArchivedDocuments{after});
+    if (!copy && copy.error().kind != ErrorKind::not_found) return fail(copy.error());
+    if (!copy) break;  // The sale is not archived.
+    const wire::Decoded<ledger::Answer> answer(copy->page);
+    auto* page = answer.get_if<ledger::Documents>();
+    if (page == nullptr) break;
+    for (ledger::DocumentView& view : page->documents) all.push_back(std::move(view.statement));
+    after = page->next;
+  } while (after != 0);
+  return all;
 }
 
 ClusterResult<std::uint32_t> issue_invoices(SaleCalls& sale, const std::string& buyer,

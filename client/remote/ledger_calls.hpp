@@ -1,6 +1,7 @@
 // The ledger as a client sees it: typed commands and queries, with all pages. Reading never opens the ledger's group.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -18,6 +19,11 @@ class LedgerCalls {
 
   /// Public.
   ClusterResult<ledger::TaxTable> tax_table();
+  /// What a bidder pays for each lot won, by its number: the invoiced amount, or else the price for a buyer without a
+  /// tax status. The invoices' other lines add up under the empty number.
+  ClusterResult<std::map<std::string, sale::Amount>> totals_won(SaleCalls& sale, const sale::Terms& terms,
+                                                                const sale::Mine& mine,
+                                                                const std::vector<sale::Invoice>& invoices);
 
   // For staff.
   ClusterResult<ledger::Settings> settings();
@@ -40,6 +46,9 @@ class LedgerCalls {
 
   Cluster& cluster_;
 };
+
+/// The copy of its documents that an archived sale keeps.
+ClusterResult<std::vector<ledger::Statement>> archived_statements(SaleCalls& sale);
 
 /// Issues the invoices and credit notes that are due, in batches. Returns the position of the first, or 0.
 ClusterResult<std::uint32_t> issue_invoices(SaleCalls& sale, const std::string& buyer,

@@ -30,8 +30,8 @@ Result<std::vector<Document>> invoices_due(const Books& books, Paddle only, Wall
 /// Whether the next invoices_due() would credit a line of this invoice. Such an invoice must not be charged to a card.
 bool is_outdated(const Books& books, DocumentId invoice);
 
-/// Whether a document that has not been corrected contains this extra line.
-bool is_billed(const std::vector<Statement>& statements, const Extra& extra);
+/// The line that a new settlement would have for this lot.
+Result<Line> proceeds_of(const Books& books, const LotResult& lot);
 
 struct SettleOptions {
   std::optional<Party> only = {};

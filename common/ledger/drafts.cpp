@@ -7,7 +7,10 @@
 namespace gavel::ledger {
 
 bool is_same_party(const Party& one, const Party& other) {
-  if (one.person != 0 && other.person != 0) return one.person == other.person;
+  return one.person != 0 && other.person != 0 ? one.person == other.person : have_same_name(one, other);
+}
+
+bool have_same_name(const Party& one, const Party& other) {
   const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; };
   return std::ranges::equal(one.account, other.account, {}, lower, lower);
 }

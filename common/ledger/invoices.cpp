@@ -1,6 +1,7 @@
 // Compares a sale's results with its invoices.
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "common/ledger/drafts.hpp"
 #include "common/ledger/lines.hpp"
@@ -15,6 +16,8 @@ struct Charge {
   const Party* buyer = nullptr;
   WallTime supplied = {};
   Line line = {};
+  /// The same, priced with the buyer's details on the invoice that has it. A change to those corrects nothing.
+  Line as_billed = {};
 };
 
 /// The status that staff agreed on. Otherwise, an exemption certificate counts in sales that use the tax table.
@@ -32,35 +35,36 @@ Result<std::vector<Charge>> charges_of(const Books& books, const StandingLines& 
   const bool uses_table =
       !books.terms.tax_treatment.empty() ||
       std::ranges::any_of(books.results, [](const LotResult& lot) { return !lot.billing.tax_treatment.empty(); });
-  // An issued line keeps the buyer's details from its invoice, so a later change to them corrects nothing.
-  const auto pricing_for = [&](const Item& item, Paddle paddle, const Party& current) {
-    const auto billed = standing.find(item);
-    const bool is_frozen = billed != standing.end() && billed->second.statement->document.paddle == paddle;
-    const Party& buyer = is_frozen ? billed->second.statement->document.party : current;
-    return Pricing(books.settings.tax, books.terms, tax_status_of(agreed, paddle, buyer, uses_table),
-                   language_of(current, books.settings));
+  std::vector<Charge> charges;
+  const auto add = [&](Paddle paddle, const Party& buyer, WallTime supplied, const auto& price) -> Result<void> {
+    const auto price_for = [&](const Party& party) {
+      return price(Pricing(books.settings.tax, books.terms, tax_status_of(agreed, paddle, party, uses_table),
+                           language_of(party, books.settings)));
+    };
+    Result<Line> line = price_for(buyer);
+    if (!line) return fail(line.error().message);
+    if (line->kind == LineKind::royalty && line->amount == 0) return {};
+    const auto billed = standing.find(item_of(*line));
+    Result<Line> as_billed = billed == standing.end() ? line : price_for(billed->second.statement->document.party);
+    if (!as_billed) return fail(as_billed.error().message);
+    charges.push_back({paddle, &buyer, supplied, *std::move(line), *std::move(as_billed)});
+    return {};
   };
 
-  std::vector<Charge> charges;
   std::map<Paddle, const Party*> buyers;
   for (const LotResult* lot : in_lot_order(books.results)) {
     if (lot->state != sale::State::sold) continue;
     buyers[lot->paddle] = &lot->buyer;
-    const Pricing pricing = pricing_for({LineKind::lot, lot->lot, 0}, lot->paddle, lot->buyer);
-    auto line = pricing.purchase(*lot);
-    if (!line) return fail(line.error().message);
-    charges.push_back({lot->paddle, &lot->buyer, lot->ended, *std::move(line)});
-    if (lot->billing.resale_right != ResaleRight::buyer) continue;
-    auto royalty = pricing.royalty(*lot);
-    if (!royalty) return fail(royalty.error().message);
-    if (royalty->amount != 0) charges.push_back({lot->paddle, &lot->buyer, lot->ended, *std::move(royalty)});
+    auto added = add(lot->paddle, lot->buyer, lot->ended, [lot](const Pricing& by) { return by.purchase(*lot); });
+    if (added && lot->billing.resale_right == ResaleRight::buyer)
+      added = add(lot->paddle, lot->buyer, lot->ended, [lot](const Pricing& by) { return by.royalty(*lot); });
+    if (!added) return fail(added.error().message);
   }
   for (const Extra& extra : books.extras) {
     if (extra.paddle == 0) continue;
-    const Party* buyer = buyers.try_emplace(extra.paddle, &extra.party).first->second;
-    auto line = pricing_for({extra.kind, "", extra.id}, extra.paddle, *buyer).extra(extra);
-    if (!line) return fail(line.error().message);
-    charges.push_back({extra.paddle, buyer, {}, *std::move(line)});
+    const Party& buyer = *buyers.try_emplace(extra.paddle, &extra.party).first->second;
+    if (auto added = add(extra.paddle, buyer, {}, [&extra](const Pricing& by) { return by.extra(extra); }); !added)
+      return fail(added.error().message);
   }
   return charges;
 }
@@ -68,7 +72,7 @@ Result<std::vector<Charge>> charges_of(const Books& books, const StandingLines& 
 /// A later change to a treatment's rates or to the royalty scale does not correct an invoice.
 bool still_holds(const StandingLine& billed, const Charge& charge) {
   const Line& was = *billed.line;
-  const Line& is = charge.line;
+  const Line& is = charge.as_billed;
   if (billed.statement->document.paddle != charge.paddle) return false;
   if (was.kind == LineKind::royalty && was.extra == 0) return true;
   if (was.amount != is.amount || was.ownership != is.ownership || was.treatment.name != is.treatment.name) return false;
@@ -109,15 +113,15 @@ Result<std::vector<Document>> invoices_due(const Books& books, Paddle only, Wall
   auto differences = differences_of(books);
   if (!differences) return fail(differences.error().message);
   std::map<Paddle, std::vector<const Charge*>> to_bill;
-  std::map<Item, bool> is_rebilled;
+  std::set<Item> rebilled;
   for (const Charge& charge : differences->unbilled) {
     if (only != 0 && only != charge.paddle) continue;
     to_bill[charge.paddle].push_back(&charge);
-    is_rebilled[item_of(charge.line)] = true;
+    rebilled.insert(item_of(charge.line));
   }
   std::map<const Statement*, std::vector<const Line*>> to_credit;  // The keys point into one vector, in order of issue.
   for (const auto& [statement, line] : differences->outdated)
-    if (only == 0 || only == statement->document.paddle || is_rebilled.contains({LineKind::lot, line->lot, 0}))
+    if (only == 0 || only == statement->document.paddle || rebilled.contains({LineKind::lot, line->lot, 0}))
       to_credit[statement].push_back(line);
   if (sale::broken(sale::Mistake::never_credits)) to_credit.clear();
 
@@ -143,11 +147,6 @@ bool is_outdated(const Books& books, DocumentId invoice) {
   return differences && std::ranges::any_of(differences->outdated, [invoice](const StandingLine& billed) {
            return billed.statement->document.id == invoice;
          });
-}
-
-bool is_billed(const std::vector<Statement>& statements, const Extra& extra) {
-  return standing_lines(statements, extra.paddle == 0 ? DocumentKind::settlement : DocumentKind::invoice)
-      .contains({extra.kind, "", extra.id});
 }
 
 Document shop_invoice(const Settings& settings, const Party& buyer, const std::string& item, std::uint32_t quantity,

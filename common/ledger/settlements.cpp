@@ -10,13 +10,13 @@ namespace gavel::ledger {
 namespace {
 
 bool is_selected(const SettleOptions& options, const Party& party) {
-  return !options.only || is_same_party(*options.only, party);
+  return !options.only || have_same_name(*options.only, party);
 }
 
 const Bands& commission_of(const Books& books, const LotResult& lot) {
   if (lot.billing.commission) return *lot.billing.commission;
   for (const Agreement& one : books.agreements)
-    if (one.paddle == 0 && one.commission && is_same_party(one.party, lot.consignor)) return *one.commission;
+    if (one.paddle == 0 && one.commission && have_same_name(one.party, lot.consignor)) return *one.commission;
   return books.terms.commission;
 }
 
@@ -30,7 +30,7 @@ class Consignors {
   };
 
   Entry& of(const Party& party) {
-    const auto found = std::ranges::find_if(all_, [&](const Entry& one) { return is_same_party(*one.party, party); });
+    const auto found = std::ranges::find_if(all_, [&](const Entry& one) { return have_same_name(*one.party, party); });
     return found == all_.end() ? all_.emplace_back(Entry{&party}) : *found;
   }
   const std::vector<Entry>& all() const { return all_; }
@@ -82,7 +82,7 @@ class Settler {
   Result<void> add(const LotResult& lot) {
     const bool was_listed = take({LineKind::unsold, lot.lot, 0}).has_value();
     if (lot.billing.ownership != Ownership::consigned) return {};
-    if (lot.consignor.person == 0 && lot.consignor.account.empty()) return {};
+    if (lot.consignor.account.empty()) return {};
     const bool is_wanted = is_selected(options_, lot.consignor);
     if (lot.state != sale::State::sold) {
       if (is_wanted && !was_listed && sale::has_ended(lot.state))
@@ -96,7 +96,7 @@ class Settler {
     const bool owes_royalty = lot.billing.resale_right == ResaleRight::seller;
     const auto settled = settled_.find(item);
     const bool holds = settled != settled_.end() && settled->second.line->amount == lot.hammer &&
-                       is_same_party(settled->second.statement->document.party, lot.consignor);
+                       have_same_name(settled->second.statement->document.party, lot.consignor);
     if (holds) {
       settled_.erase(settled);
       if (!owes_royalty || take(royalty)) return {};
@@ -111,14 +111,13 @@ class Settler {
 
     auto& entry = consignors_.of(lot.consignor);
     entry.supplied = std::max(entry.supplied, lot.ended);
-    const Pricing pricing = pricing_for(lot.consignor);
     if (!holds) {
-      auto line = pricing.proceeds(lot, commission_of(books_, lot));
+      auto line = proceeds_of(books_, lot);
       if (!line) return fail(line.error().message);
       entry.lines.push_back(*std::move(line));
     }
     if (owes_royalty) {
-      auto line = pricing.royalty(lot);
+      auto line = pricing_for(lot.consignor).royalty(lot);
       if (!line) return fail(line.error().message);
       if (line->amount != 0) entry.lines.push_back(negated(*std::move(line)));
     }
@@ -138,7 +137,7 @@ class Settler {
     if (extra.paddle != 0 || take({extra.kind, "", extra.id}) || !is_selected(options_, extra.party)) return {};
     // A result has the consignor's details, which an extra line may lack.
     const auto lot = std::ranges::find_if(
-        books_.results, [&](const LotResult& one) { return is_same_party(one.consignor, extra.party); });
+        books_.results, [&](const LotResult& one) { return have_same_name(one.consignor, extra.party); });
     const Party& party = lot == books_.results.end() ? extra.party : lot->consignor;
     auto line = pricing_for(party).extra(extra);
     if (!line) return fail(line.error().message);
@@ -155,6 +154,11 @@ class Settler {
 };
 
 }  // namespace
+
+Result<Line> proceeds_of(const Books& books, const LotResult& lot) {
+  return Pricing(books.settings.tax, books.terms, {}, language_of(lot.consignor, books.settings))
+      .proceeds(lot, commission_of(books, lot));
+}
 
 Result<std::vector<Document>> settlements_due(const Books& books, const SettleOptions& options, WallTime now) {
   return Settler(books, options).drafts(now);

@@ -38,6 +38,14 @@ ledger::Party consignor_named(OpenedSale& opened, const std::string& name) {
                                  ". List the sellers with gavel sale export " + opened.id() + " settlements");
 }
 
+ledger::Books ledger_books_of(Context& context, OpenedSale& opened, bool is_live) {
+  if (!is_live) return {.statements = need(archived_statements(opened.calls))};
+  if (!need(context.cluster().standing(std::string(ledger::kGroupName)))) return {};
+  auto books = LedgerCalls(context.cluster()).books_of(opened.calls);
+  if (!books && books.error().kind == ErrorKind::not_allowed) return {};
+  return need(std::move(books));
+}
+
 SaleCommand& takes_payment(SaleCommand& command, const char* about_refund) {
   return command.takes("AMOUNT", "The amount paid (default: the open balance)")
       .needs("--by METHOD", "The payment method")

@@ -24,6 +24,9 @@ sale::Paddle typed_paddle(const TypedWords& typed, const char* name);
 ledger::Party buyer_with(OpenedSale& opened, sale::Paddle paddle);
 ledger::Party consignor_named(OpenedSale& opened, const std::string& name);
 
+/// For an export. It is empty without a ledger, or for a user who is not staff. An archive has only the documents.
+ledger::Books ledger_books_of(Context& context, OpenedSale& opened, bool is_live);
+
 /// Declares AMOUNT, --by, --reference and --refund.
 SaleCommand& takes_payment(SaleCommand& command, const char* about_refund);
 /// Records what was typed for those, and returns the document afterwards, if it can be read.

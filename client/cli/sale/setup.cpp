@@ -5,8 +5,10 @@
 #include "client/cli/site/site_commands.hpp"
 #include "client/office/import/cell_values.hpp"
 #include "client/print/zones.hpp"
+#include "client/remote/ledger_calls.hpp"
 #include "client/remote/placement.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/ledger/lines.hpp"
 #include "common/sale/terms.hpp"
 
 namespace gavel::cli {
@@ -175,6 +177,23 @@ void list_sales(Context& context, const TypedWords& typed) {
   context.output().list(section);
 }
 
+/// Otherwise staff would find a misspelled treatment only when they bill, and bidders would see no total.
+void warn_about_tax(Context& context, OpenedSale& opened) {
+  std::optional<ledger::TaxTable> table;
+  for (const sale::LotEntry& lot : opened.calls.lots().value_or(std::vector<sale::LotEntry>())) {
+    if (!ledger::needs_tax_table(lot.terms, opened.view.terms)) continue;
+    if (!table) {
+      auto read = LedgerCalls(context.cluster()).tax_table();
+      if (!read) return;
+      table = std::move(*read);
+    }
+    if (const auto line = ledger::quote_for(0, lot.terms, opened.view.terms, *table); !line) {
+      std::cerr << "gavel: the sale has started, but cannot be billed yet: " << harmless(line.error().message) << '\n';
+      return;
+    }
+  }
+}
+
 void start_sale(Context& context, const TypedWords& typed) {
   const bool live = typed.has("--live");
   if (int{live} + int{typed.has("--for")} + int{typed.has("--until")} != 1)
@@ -192,6 +211,7 @@ void start_sale(Context& context, const TypedWords& typed) {
   if (!draft_sales(context, opened.id()).empty())
     std::cerr << "gavel: the sale is a draft, so bidders cannot see it. Run: gavel sale publish " << opened.id()
               << '\n';
+  warn_about_tax(context, opened);
   const WallTime start = need(opened.calls.view()).start;
   const auto lots = opened.view.lots.at(static_cast<std::size_t>(sale::State::planned));
   if (live)

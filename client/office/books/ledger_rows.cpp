@@ -63,8 +63,8 @@ cli::Row invoice_row(const ledger::Statement& statement) {
 cli::Row settlement_row(const ledger::Statement& statement) {
   const Sums sums = sums_of(statement.document);
   SaleRow row = head_of(statement, "settlement", "consignor");
-  row.count("lots", sums.lots).money("hammer", sums.hammer).money("commission", -sums.premium);
-  row.money("fees", -sums.extras).money("tax", -sums.tax);
+  row.count("lots", sums.lots).money("hammer", sums.hammer).money("commission", sums.premium);
+  row.money("fees", sums.extras).money("tax", sums.tax);
   return add_balance(row, statement).row;
 }
 

@@ -11,7 +11,7 @@ namespace gavel::office {
 
 /// An invoice or a credit note, with the keys of `gavel sale invoices`. Amounts are as the document prints them.
 cli::Row invoice_row(const ledger::Statement& statement);
-/// A settlement or its correction. The commission, the fees and their tax are positive if the consignor pays them.
+/// A settlement or its correction. Amounts that the consignor pays are negative.
 cli::Row settlement_row(const ledger::Statement& statement);
 /// A document of any kind.
 cli::Row document_row(const ledger::Statement& statement);
