@@ -232,6 +232,8 @@ ColumnName recognize_column(const std::string& header) {
     name.field = find_field(rule->field);
     name.match = rule->match;
   }
+  // "Premium (EUR)" is an amount, and the field is a rate.
+  if (name.field && name.field->type >= FieldType::premium && !name.unit.empty()) name = {.unit = name.unit};
   name.per_piece = words.contains("each") || words.contains("unit") ||
                    (words.contains("per") && words.contains("piece")) ||
                    (words.contains("per") && words.contains("item"));
