@@ -206,7 +206,11 @@ ClusterResult<ledger::Books> LedgerCalls::books_of(SaleCalls& sale) {
 ClusterResult<ledger::OfficeDone> LedgerCalls::tell(wire::MessageRef<ledger::OfficeCommand> office_command) {
   const auto outcome = command(wire::encode_as(office_command));
   if (!outcome) return fail(outcome.error());
-  return expect_from_ledger<ledger::OfficeDone, ledger::OfficeReply>(*outcome);
+  auto done = expect_from_ledger<ledger::OfficeDone, ledger::OfficeReply>(*outcome);
+  if (!done && done.error().kind == ErrorKind::unknown)
+    done.error().message +=
+        ". Before you repeat a credit or an extra line, check gavel ledger list or gavel ledger extra list";
+  return done;
 }
 
 ClusterResult<void> LedgerCalls::record(const ledger::RecordPayment& payment) {

@@ -15,6 +15,10 @@ bool have_same_name(const Party& one, const Party& other) {
   return std::ranges::equal(one.account, other.account, {}, lower, lower);
 }
 
+bool is_same_buyer(const Party& one, const Party& other) {
+  return have_same_name(one, other) || is_same_party(one, other);
+}
+
 std::vector<const LotResult*> in_lot_order(const std::vector<LotResult>& results) {
   std::vector<const LotResult*> ordered;
   for (const LotResult& result : results) ordered.push_back(&result);

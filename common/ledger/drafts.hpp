@@ -11,6 +11,8 @@ namespace gavel::ledger {
 
 /// Compares the names in the sale. Unlike an ID, a name is the same before and after the party's details are loaded.
 bool have_same_name(const Party& one, const Party& other);
+/// Compares two holders of one paddle. They can differ, because a restored sale can give a paddle to another bidder.
+bool is_same_buyer(const Party& one, const Party& other);
 /// The results in the order of their lot numbers.
 std::vector<const LotResult*> in_lot_order(const std::vector<LotResult>& results);
 const std::string& language_of(const Party& party, const Settings& settings);

@@ -3,6 +3,7 @@
 #include <map>
 #include <set>
 
+#include "common/ledger/checks.hpp"
 #include "common/ledger/drafts.hpp"
 #include "common/ledger/lines.hpp"
 #include "common/sale/mistakes.hpp"
@@ -21,24 +22,36 @@ struct Charge {
 };
 
 /// The status that staff agreed on. Otherwise, an exemption certificate counts in sales that use the tax table.
-std::string tax_status_of(const std::map<Paddle, std::string>& agreed, Paddle paddle, const Party& buyer,
-                          bool uses_table) {
-  if (const auto found = agreed.find(paddle); found != agreed.end()) return found->second;
-  return uses_table && !buyer.tax_exemption.empty() ? "exempt" : "";
+std::string tax_status_of(const std::string& agreed, const Party& buyer, bool uses_table) {
+  return agreed.empty() && uses_table && !buyer.tax_exemption.empty() ? "exempt" : agreed;
+}
+
+/// Fails if the table no longer has a rule for the status, because the buyer would silently pay domestic tax.
+Result<std::string> agreed_status(const TaxTable& table, const std::map<Paddle, const Agreement*>& agreements,
+                                  Paddle paddle, const Party& buyer) {
+  const auto found = agreements.find(paddle);
+  if (found == agreements.end() || !is_same_buyer(found->second->party, buyer)) return std::string();
+  const std::string& status = found->second->tax_status;
+  if (status == kDomestic || std::ranges::count(table.rules, status, &TaxRule::buyer) != 0) return status;
+  return fail("paddle " + std::to_string(paddle) + " has the tax status '" + status +
+              "', but the tax table has no rule for it. Add one with gavel ledger tax rule, or change the status with "
+              "gavel ledger buyer");
 }
 
 /// Every line that the results and the extras call for: lots in their order, and then extras.
 Result<std::vector<Charge>> charges_of(const Books& books, const StandingLines& standing) {
-  std::map<Paddle, std::string> agreed;
+  std::map<Paddle, const Agreement*> agreements;
   for (const Agreement& one : books.agreements)
-    if (one.paddle != 0 && !one.tax_status.empty()) agreed[one.paddle] = one.tax_status;
+    if (one.paddle != 0 && !one.tax_status.empty()) agreements[one.paddle] = &one;
   const bool uses_table =
       !books.terms.tax_treatment.empty() ||
       std::ranges::any_of(books.results, [](const LotResult& lot) { return !lot.billing.tax_treatment.empty(); });
   std::vector<Charge> charges;
   const auto add = [&](Paddle paddle, const Party& buyer, WallTime supplied, const auto& price) -> Result<void> {
+    const auto agreed = agreed_status(books.settings.tax, agreements, paddle, buyer);
+    if (!agreed) return fail(agreed.error().message);
     const auto price_for = [&](const Party& party) {
-      return price(Pricing(books.settings.tax, books.terms, tax_status_of(agreed, paddle, party, uses_table),
+      return price(Pricing(books.settings.tax, books.terms, tax_status_of(*agreed, party, uses_table),
                            language_of(party, books.settings)));
     };
     Result<Line> line = price_for(buyer);
@@ -63,6 +76,7 @@ Result<std::vector<Charge>> charges_of(const Books& books, const StandingLines& 
   for (const Extra& extra : books.extras) {
     if (extra.paddle == 0) continue;
     const Party& buyer = *buyers.try_emplace(extra.paddle, &extra.party).first->second;
+    if (!is_same_buyer(buyer, extra.party)) continue;
     if (auto added = add(extra.paddle, buyer, {}, [&extra](const Pricing& by) { return by.extra(extra); }); !added)
       return fail(added.error().message);
   }
@@ -73,7 +87,8 @@ Result<std::vector<Charge>> charges_of(const Books& books, const StandingLines& 
 bool still_holds(const StandingLine& billed, const Charge& charge) {
   const Line& was = *billed.line;
   const Line& is = charge.as_billed;
-  if (billed.statement->document.paddle != charge.paddle) return false;
+  const Document& invoice = billed.statement->document;
+  if (invoice.paddle != charge.paddle || !is_same_buyer(invoice.party, *charge.buyer)) return false;
   if (was.kind == LineKind::royalty && was.extra == 0) return true;
   if (was.amount != is.amount || was.ownership != is.ownership || was.treatment.name != is.treatment.name) return false;
   if (was.treatment.name.empty()) return was.premium == is.premium && was.tax() == is.tax();

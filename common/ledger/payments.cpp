@@ -3,6 +3,7 @@
 
 #include "common/base/plain_text.hpp"
 #include "common/ledger/books.hpp"
+#include "common/ledger/drafts.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::ledger {
@@ -45,7 +46,7 @@ std::string name_of(const Balance& balance) {
 bool have_same_recipient(const Document& one, const Document& other) {
   if (one.kind != other.kind) return false;
   if (one.kind == DocumentKind::invoice && !one.sale.empty() && one.sale == other.sale)
-    return one.paddle == other.paddle;
+    return one.paddle == other.paddle && is_same_buyer(one.party, other.party);
   return is_same_party(one.party, other.party);
 }
 

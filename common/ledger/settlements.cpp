@@ -130,7 +130,8 @@ class Settler {
     if (billed == invoiced_.end()) return false;
     const auto& [invoice, line] = billed->second;
     return line->amount == lot.hammer && invoice->document.paddle == lot.paddle &&
-           line->ownership == Ownership::consigned && (!options_.paid_only || balance_of(*invoice) <= 0);
+           is_same_buyer(invoice->document.party, lot.buyer) && line->ownership == Ownership::consigned &&
+           (!options_.paid_only || balance_of(*invoice) <= 0);
   }
 
   Result<void> add(const Extra& extra) {

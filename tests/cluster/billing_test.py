@@ -44,9 +44,13 @@ class Billing(ManualTest):
         steps = re.findall(r"(?m)^ *\$ gavel ((?:.*\\\n)*.*)\n((?:(?! *(?:\$|```)).*\n)*)", section)
         self.assertTrue(steps, heading)
         for line, shown in steps:
-            printed = self.gavel(line)
+            done = self.shell(f"gavel --timeout 30 {line}")
+            self.assertEqual(done.returncode, 0, done.stderr)
+            for note in re.findall(r"gavel: .*\n", shown):
+                self.assertIn(note, done.stderr)
+                shown = shown.replace(note, "")
             if shown:
-                self.assertEqual(printed.split(), shown.split(), line)
+                self.assertEqual(done.stdout.split(), shown.split(), line)
 
     def pdf_text(self, number: str) -> str:
         self.gavel(f"ledger pdf {number} {number}.pdf")
@@ -88,6 +92,10 @@ class Billing(ManualTest):
         self.assertEqual(self.data("ledger list winter --open"), [])
         self.check_documents()
         self.check_mistakes()
+        self.gavel("sale end winter --reason 'the last lot'")
+        self.gavel("sale archive winter")
+        self.assertIn("archived sale", self.gavel("ledger credit winter-0002 --reason typo", REJECTED))
+        self.gavel("ledger credit winter-0002 --amount 5 --reason scratched")
         self.gavel("verify house/ledger")
 
     def check_documents(self) -> None:
@@ -116,5 +124,8 @@ class Billing(ManualTest):
                                    ("ledger credit winter-0099 --reason typo", NOT_FOUND, "ledger list"),
                                    ("ledger collected winter 1", REJECTED, "already marked")):
             self.assertIn(advice, self.gavel(line, code))
+        self.gavel("ledger buyer winter 105 --tax-status eu-business")
+        self.assertIn("missing for paddle 105", self.shell("gavel --timeout 30 sale bill winter --preview").stderr)
+        self.gavel("ledger buyer winter 105 --tax-status none")
         self.gavel("lot add winter/9 --title Urn --start 10 --tax-treatment reducd")
         self.assertIn("no treatment 'reducd'", self.shell("gavel --timeout 30 sale start winter --duration 1h").stderr)

@@ -38,7 +38,9 @@ struct House : Books {
     extras.push_back(
         {extras.size() + 1, "winter", paddle, {.account = paddle == 0 ? "sue" : "buyer1"}, kind, "", amount});
   }
-  void set_status(const char* status) { agreements = {{.paddle = 1, .tax_status = status}}; }
+  void set_status(const char* status) {
+    agreements = {{.paddle = 1, .party = {.account = "buyer1"}, .tax_status = status}};
+  }
 
   /// Returns the totals of the documents.
   std::vector<Amount> store(const std::vector<Document>& drafts) {
@@ -226,6 +228,28 @@ TEST_CASE("billing a lot's new buyer credits the former buyer, with the royalty"
   CHECK(is_outdated(house, 1));
   CHECK(house.bill(3).empty());
   CHECK(house.bill(2) == Amounts{-1'527'50, 1'527'50});
+}
+
+TEST_CASE("a paddle's new holder gets nothing of the former holder's invoice, payment, tax status or extra lines") {
+  House house;
+  house.sell(100'00);
+  house.set_status("export");
+  house.add_extra(LineKind::donation, 10'00);
+  CHECK(house.bill() == Amounts{135'00});
+  house.pay(1);
+  house.results[0].buyer.account = "emil";
+  CHECK(house.settle().empty());
+  CHECK(house.bill() == Amounts{-135'00, 148'75});
+  CHECK(Amounts{house.balance(1), house.balance(3)} == Amounts{-135'00, 148'75});
+}
+
+TEST_CASE("billing fails if the table has lost the rule for a buyer's tax status") {
+  House house("uk");
+  house.sell(100'00);
+  house.set_status("eu-business");
+  CHECK_THAT(invoices_due(house, 0, kToday).error().message, Contains("paddle 1") && Contains("no rule"));
+  house.set_status("domestic");
+  CHECK(house.bill() == Amounts{150'00});
 }
 
 TEST_CASE("a credited amount reduces each rate in proportion, and is not credited again with its lot") {

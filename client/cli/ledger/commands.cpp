@@ -67,7 +67,9 @@ std::optional<ledger::Statement> record_typed_payment(Context& context, const Ty
 }
 
 void warn_about_drafts(Context& context, const std::vector<ledger::Statement>& issued) {
+  const auto is_intra_eu = [](const ledger::Line& line) { return line.treatment.name == "intra-eu"; };
   std::vector<std::string> unaddressed;
+  std::string without_vat_id;
   bool uses_table = false;
   bool lacks_issuer = false;
   for (const auto& [document, credited, payments] : issued) {
@@ -77,6 +79,8 @@ void warn_about_drafts(Context& context, const std::vector<ledger::Statement>& i
     uses_table = true;
     lacks_issuer = lacks_issuer || document.issuer.party.address.empty();
     if (!document.number.empty() && document.party.address.empty()) unaddressed.push_back(document.number);
+    if (document.party.vat_id.empty() && std::ranges::any_of(document.lines, is_intra_eu))
+      without_vat_id += (without_vat_id.empty() ? "" : ", ") + std::to_string(document.paddle);
   }
   if (!uses_table) return;
   if (lacks_issuer)
@@ -85,6 +89,9 @@ void warn_about_drafts(Context& context, const std::vector<ledger::Statement>& i
     std::cerr << "gavel: the recipient's address is missing on " << plural(unaddressed.size(), "document")
               << ", such as " << unaddressed.front()
               << ". Add it to the person, cancel the document with gavel ledger credit, and issue it again\n";
+  if (!without_vat_id.empty())
+    std::cerr << "gavel: an exempt intra-EU supply requires the buyer's VAT ID, which is missing for paddle "
+              << without_vat_id << '\n';
   if (const auto table = LedgerCalls(context.cluster()).tax_table(); table && table->example)
     std::cerr << "gavel: the tax table is an example. After your accountant has checked it, run gavel ledger tax set "
                  "--checked\n";

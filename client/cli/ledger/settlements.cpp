@@ -1,5 +1,6 @@
 // ledger settle and payout.
 #include <algorithm>
+#include <map>
 
 #include "client/cli/ledger/commands.hpp"
 #include "client/cli/sale/export.hpp"
@@ -28,6 +29,17 @@ std::vector<ledger::Statement> issue_typed_settlements(Context& context, const T
   return issued;
 }
 
+/// The amount that settlements have paid of each invoice, by the invoice's number and buyer.
+std::map<std::string, sale::Amount> netted_invoices(Context& context, const OpenedSale& opened) {
+  std::map<std::string, sale::Amount> netted;
+  for (const auto& [document, credited, payments] :
+       need(LedgerCalls(context.cluster()).statements({.sale = opened.id()})))
+    for (const ledger::Payment& payment : payments)
+      if (payment.method == ledger::Method::netting && !is_for_consignor(document.kind))
+        netted[document.number + " (" + harmless(ledger::display_name(document.party)) + ")"] += payment.amount;
+  return netted;
+}
+
 void settle_sale(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   ledger::SettleOptions options{.paid_only = typed.has("--paid-only")};
@@ -38,6 +50,12 @@ void settle_sale(Context& context, const TypedWords& typed) {
                                                 need(context.cluster().now()));
     if (!drafts) fail_with(Exit::rejected, harmless(drafts.error().message));
     for (const ledger::Document& draft : *drafts) statements.push_back({draft});
+  } else if (typed.has("--net")) {
+    auto before = netted_invoices(context, opened);
+    statements = issue_typed_settlements(context, typed, opened, options);
+    for (const auto& [invoice, amount] : netted_invoices(context, opened))
+      if (const sale::Amount added = amount - before[invoice]; added > 0)
+        std::cerr << "gavel: netted " << opened.money(added) << " against invoice " << invoice << '\n';
   } else {
     statements = issue_typed_settlements(context, typed, opened, options);
   }

@@ -25,7 +25,11 @@ Statements statements_of(const OpenedSale& opened, const std::vector<sale::Invoi
 /// Staff can read the ledger's own records, which also have the buyers' names. Other users keep what they have.
 void add_ledger_details(Context& context, const OpenedSale& opened, Statements& statements) {
   if (statements.empty()) return;
-  auto stored = LedgerCalls(context.cluster()).statements({.sale = opened.id()});
+  ledger::AskDocuments filter{.sale = opened.id()};
+  const sale::Paddle first = statements.front().document.paddle;
+  if (std::ranges::all_of(statements, [first](const ledger::Statement& one) { return one.document.paddle == first; }))
+    filter.paddle = first;
+  auto stored = LedgerCalls(context.cluster()).statements(filter);
   if (!stored) return;
   std::map<std::string, ledger::Statement*> by_number;
   for (ledger::Statement& one : *stored) by_number[one.document.number] = &one;
