@@ -26,3 +26,6 @@ gavel_link_mutants(property_people node/services node/people)
 gavel_add_test(property_sign_in LABEL property LIBRARIES gavel_host gavel_people gavel_totp gavel_totp_codes gavel_unicode sodium
                SOURCES sign_in_cases.cpp sign_in_state.cpp ../unit/host_cluster.cpp ../unit/host_small_world.cpp)
 gavel_link_mutants(property_sign_in node/services node/shop)
+# Every cent balances on the ledger service, with a bug that can be injected.
+gavel_add_test(property_ledger LABEL property SOURCES ledger_balance.cpp LIBRARIES gavel_ledger)
+gavel_link_mutants(property_ledger common/ledger)

@@ -38,3 +38,4 @@ gavel_add_test(unit_people LABEL unit SOURCES people_import_test.cpp people_padd
                LIBRARIES gavel_people_office gavel_sale_service gavel_store)
 gavel_add_test(unit_mail LABEL unit SOURCES mail_message_test.cpp mail_queue_test.cpp
                LIBRARIES gavel_mail gavel_people gavel_sale_service)
+gavel_add_test(unit_amounts LABEL unit SOURCES ledger_amounts_test.cpp LIBRARIES gavel_books)

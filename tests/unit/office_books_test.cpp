@@ -60,6 +60,8 @@ TEST_CASE("the table of lot fields exports every member of a lot, and import rea
   full.steps = {{0, 500}, {10'000, 1'000}};
   full.taxed = sale::Taxed::both;
   full.quantity = 2;
+  full.billing = {sale::Bands{{0, 25'000}, {100'000, 500}}, sale::Bands{{0, 0}}, "margin-art", sale::Ownership::own,
+                  sale::ResaleRight::seller};
   full.picture = "https://example.com/jug.jpg";
   for (const LotField& field : lot_fields()) {
     if (field.member.text) full.*field.member.text += field.type == FieldType::paragraphs ? "a\nb" : "A";

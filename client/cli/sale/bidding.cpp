@@ -5,6 +5,7 @@
 #include "client/cli/sale/receipts.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
+#include "client/remote/ledger_calls.hpp"
 #include "client/remote/shop_calls.hpp"
 #include "common/sale/charges.hpp"
 #include "common/sale/lot_number.hpp"
@@ -147,13 +148,15 @@ std::string what_bid_did(const OpenedSale& opened, const sale::Bid& bid, const s
          (lot.reserve == sale::Reserve::not_met ? "; the reserve is not met" : "");
 }
 
-void add_standing(OpenedSale& opened, const std::string& bidder, sale::Mine mine, Section& lots, Section& sums) {
+void add_standing(Context& context, OpenedSale& opened, const std::string& bidder, sale::Mine mine, Section& lots,
+                  Section& sums) {
   std::ranges::sort(mine.lots, sale::LotNumberLess(),
                     [](const sale::MyLot& lot) { return std::string_view(lot.view.number); });
-  sale::Amount won = 0;
+  const auto invoices = need(opened.calls.invoices(bidder));
+  auto totals = need(LedgerCalls(context.cluster()).totals_won(opened.calls, opened.view.terms, mine, invoices));
+  sale::Amount won = totals[""];
   for (const auto& lot : mine.lots) {
-    const sale::Amount total =
-        lot.fate == sale::Fate::won ? sale::charges_for(lot.view.price.minor, lot.taxed, opened.view.terms).total() : 0;
+    const sale::Amount total = totals[lot.view.number];
     won += total;
     lots.rows.push_back(
         lot_row(opened.id(), lot.view, lot.title)
@@ -163,7 +166,7 @@ void add_standing(OpenedSale& opened, const std::string& bidder, sale::Mine mine
             .row);
   }
   sale::Amount paid = 0;
-  for (const auto& invoice : need(opened.calls.invoices(bidder))) paid += sale::paid_of(invoice);
+  for (const auto& invoice : invoices) paid += sale::paid_of(invoice);
   sums.rows.push_back(SaleRow(opened.currency())
                           .text("sale", opened.id())
                           .number("paddle", mine.paddle)
@@ -195,7 +198,7 @@ void show_mine(Context& context, const TypedWords& typed) {
   for (const std::string& id : ids) {
     auto opened = open_sale(context, id);
     if (auto mine = need(opened.calls.mine(bidder)); mine.paddle != 0)
-      add_standing(opened, bidder, std::move(mine), lots, sums);
+      add_standing(context, opened, bidder, std::move(mine), lots, sums);
   }
   context.output().lists({lots, sums});
 }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "client/cli/ledger/commands.hpp"
 #include "client/cli/sale/book_file.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/document_source.hpp"
@@ -98,6 +99,7 @@ void export_sale_book(Context& context, OpenedSale& opened, const TypedWords& ty
   const bool is_live = !typed.has("--file");
   const office::BookType& type = office::book_type(typed["WHAT"]);
   office::SaleRecords records = fetch_records(context, opened, type, typed["--for"]);
+  if ((type.needs & office::kNeedsLedger) != 0) records.ledger = ledger_books_of(context, opened, is_live);
   if (is_live) records.cluster_zone = need(context.cluster().house_rules()).zone;
   if (!file.is_printed()) name_photos(records);
   const office::Book book = type.make(records);
