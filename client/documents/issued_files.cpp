@@ -56,9 +56,11 @@ class IssuedFiles::Impl {
   }
 
   template <class Wanted, class Family>
-  ClusterResult<Wanted> ask(Bytes question) {
+  ClusterResult<Wanted> ask(Bytes question, bool may_be_stale = false) {
     if (const auto connected = connect(); !connected) return fail(connected.error());
-    const client::Outcome outcome = cluster_->connection().query(group, std::move(question));
+    cli::Connection& connection = cluster_->connection();
+    const client::Outcome outcome =
+        may_be_stale ? connection.local(group, std::move(question)) : connection.query(group, std::move(question));
     // A restore gives the ledger another group.
     if (outcome.kind == client::OutcomeKind::unknown_group) group = {};
     return ledger_response<Wanted, Family>(outcome);
@@ -155,10 +157,12 @@ ClusterResult<Bytes> IssuedFiles::reminder_for(const ledger::Statement& invoice,
 ClusterResult<std::vector<std::string>> IssuedFiles::unfiled(const std::optional<std::string>& sale) {
   std::vector<std::string> numbers;
   for (ledger::DocumentId after = 0;;) {
+    // An operator polls, so its queries bypass the log.
+    const bool is_operator = impl_->access == Access::operator_key;
     const auto page = impl_->ask<filing::Unfiled, filing::Answer>(
-        impl_->access == Access::operator_key
-            ? wire::encode_as<filing::Question>(filing::AskUnfiledAsOperator{sale, after})
-            : wire::encode_as<filing::Question>(filing::AskUnfiled{sale, after}));
+        is_operator ? wire::encode_as<filing::Question>(filing::AskUnfiledAsOperator{sale, after})
+                    : wire::encode_as<filing::Question>(filing::AskUnfiled{sale, after}),
+        is_operator);
     if (!page && page.error().kind == ErrorKind::not_found) return numbers;
     if (!page) return fail(page.error());
     numbers.insert(numbers.end(), page->numbers.begin(), page->numbers.end());
@@ -182,8 +186,7 @@ FilingReport store_missing_files(const cli::Settings& settings, Access access, c
   // Each thread waits for the cluster's disks about as long as it renders.
   constexpr std::size_t kDocumentsPerThread = 8;
   const std::size_t suitable = std::clamp(2 * std::thread::hardware_concurrency(), 2U, 8U);
-  const std::size_t threads = std::min(options.threads != 0 ? options.threads : suitable,
-                                       (numbers->size() + kDocumentsPerThread - 1) / kDocumentsPerThread);
+  const std::size_t threads = std::min(suitable, (numbers->size() + kDocumentsPerThread - 1) / kDocumentsPerThread);
   FilingReport report;
   std::mutex mutex;
   std::condition_variable changed;
@@ -192,7 +195,7 @@ FilingReport store_missing_files(const cli::Settings& settings, Access access, c
   const auto work = [&] {
     IssuedFiles files(settings, access);
     std::unique_lock lock(mutex);
-    while (next < numbers->size() && !(options.cancelled && options.cancelled->load())) {
+    while (next < numbers->size()) {
       const std::string& number = (*numbers)[next++];
       lock.unlock();
       const auto stored = files.store(number);

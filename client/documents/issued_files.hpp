@@ -1,7 +1,6 @@
 // The issued PDF files of the ledger's documents. Every function blocks. Use one IssuedFiles for each thread.
 #pragma once
 
-#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -54,9 +53,7 @@ class IssuedFiles {
 
 struct FilingOptions {
   std::optional<std::string> sale = {};                                  ///< Only this sale's documents.
-  std::size_t threads = 0;                                               ///< 0: as many as suit this machine.
   std::function<void(std::size_t done, std::size_t all)> progress = {};  ///< Called on the caller's thread.
-  const std::atomic<bool>* cancelled = nullptr;
 };
 struct FilingReport {
   std::size_t stored = 0;

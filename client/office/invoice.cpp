@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <array>
-#include <cmath>
+#include <cstdlib>
 #include <sstream>
 #include <utility>
 
@@ -21,18 +21,6 @@ using ledger::LineKind;
 
 void add_part(std::string& text, std::string_view separator, std::string_view part) {
   if (!part.empty()) text.append(text.empty() ? "" : separator).append(part);
-}
-
-/// Returns the premium's rate if it is a multiple of 0.5%, and otherwise 0. Banded premiums have no single rate.
-ledger::Rate evident_premium_rate(const Line& line) {
-  constexpr Amount kSmallestHammer = 1'000;
-  constexpr double kSteps = 200;
-  if (std::abs(line.amount) < kSmallestHammer) return 0;
-  const auto hammer = static_cast<double>(line.amount);
-  const auto premium = static_cast<double>(line.premium);
-  const double steps = std::round(premium / hammer * kSteps);
-  const bool is_exact = steps > 0 && steps <= kSteps && std::abs(hammer * steps / kSteps - premium) <= 0.5;
-  return is_exact ? static_cast<ledger::Rate>(steps) * 500 : 0;
 }
 
 class Layout {
@@ -206,10 +194,9 @@ class Layout {
   }
 
   std::string note_of(const Line& line) const {
-    const ledger::Treatment& tax = line.treatment;
     const std::string quantity = std::to_string(line.quantity);
     std::string note;
-    if (line.kind == LineKind::unsold || line.kind == LineKind::royalty)
+    if (line.kind == LineKind::unsold || line.kind == LineKind::royalty || line.kind == LineKind::allowance)
       return line.description.empty() ? "" : say("line_" + std::string(words_for(line.kind)));
     if (line.kind == LineKind::goods && line.quantity > 0) {
       const Amount units = line.quantity;
@@ -218,12 +205,6 @@ class Layout {
     } else if (line.quantity > 1) {
       note = say("quantity", {quantity});
     }
-    if (const ledger::Rate rate = evident_premium_rate(line); rate != 0 && !is_for_consignor_)
-      add_part(note, " ", say(tax.included ? "inclusive_premium_rate" : "premium_rate", {words_.percent(rate)}));
-    if (has_two_rates(line))
-      add_part(note, " ",
-               say(is_for_consignor_ ? "rates_of_consignor" : "rates_of_buyer",
-                   {tax_name_, words_.percent(tax.hammer_rate), words_.percent(tax.premium_rate)}));
     if (source_.issuer.charity && !is_for_consignor_ && line.fair_value != 0)
       add_part(note, " ", say("fair_value_of_lot", {money(std::abs(line.fair_value))}));
     return note;
@@ -260,13 +241,15 @@ class Layout {
       if (is_item && options_.thumbnails.contains(line.lot)) title.picture = options_.thumbnails.at(line.lot);
       out_.table.rows.push_back({{{line.lot},
                                   std::move(title),
-                                  is_lot ? amount(line.amount) : TableCell(),
+                                  is_lot || line.premium != 0 ? amount(line.amount) : TableCell(),
                                   line.premium != 0 ? amount(line.premium) : TableCell(),
                                   {has_rates && is_priced ? rate_of(line) : ""},
                                   is_priced ? amount(line.amount + line.premium) : TableCell()},
                                  is_item ? RowStyle::item : RowStyle::extra});
     }
     out_.table.drop_empty_columns();
+    if (has_rates && std::ranges::any_of(source_.lines, has_two_rates))
+      out_.notes.push_back(say(is_for_consignor_ ? "rates_of_consignor" : "rates_of_buyer"));
   }
 
   void add_totals() {
@@ -296,7 +279,9 @@ class Layout {
     const bool is_back = payment.amount < 0;
     if (payment.method == ledger::Method::offset || payment.method == ledger::Method::netting) {
       const std::string label = say(words_for(payment.method), {date(payment.time)});
-      return payment.reference.empty() ? label : label + " (" + payment.reference + ')';
+      // The reference is in English, and ends with the other document's number.
+      const std::string other = payment.reference.substr(payment.reference.rfind(' ') + 1);
+      return other.empty() ? label : label + " (" + other + ')';
     }
     if (is_for_consignor_) return say(is_back ? "repayment" : "payout", {date(payment.time)});
     return say(is_back ? "refund" : "payment", {date(payment.time)});

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <sstream>
 #include <utility>
 
 namespace gavel::pdf {
@@ -14,7 +15,8 @@ constexpr double kColumnGap = 12;
 constexpr double kRowPadding = 4.5;
 constexpr double kThumbnail = 15 * kMillimetre;
 constexpr double kThumbnailGap = 8;
-/// Text is not wrapped to less than this.
+/// Text is not wrapped to less than this, and a word is broken only if it is wider than kWidestWord.
+constexpr double kWidestWord = 130;
 constexpr double kNarrowestText = 70;
 constexpr double kNarrowestTitle = 150;
 
@@ -66,13 +68,24 @@ class TableSetter {
     return std::max(width, 1.0);
   }
 
+  /// The longest word of the column, by its bytes.
+  double word_width(std::size_t column) {
+    std::string longest;
+    for (const office::TableRow& row : table_.rows) {
+      std::istringstream words(row.cells.at(column).text);
+      for (std::string word; words >> word;)
+        if (word.size() > longest.size()) longest = word;
+    }
+    return std::min(typesetter_.measure(longest, style_of(column, RowStyle::item)) + 4, kWidestWord);
+  }
+
   void choose_widths() {
     std::vector<double> natural;
     std::size_t growing = 0;
     for (std::size_t i = 0; i < table_.columns.size(); ++i) {
       const ColumnStyle style = table_.columns[i].style;
       natural.push_back(natural_width(i));
-      const double narrowest = style == ColumnStyle::title ? kNarrowestTitle : kNarrowestText;
+      const double narrowest = style == ColumnStyle::title ? kNarrowestTitle : std::max(kNarrowestText, word_width(i));
       widths_.push_back(style == ColumnStyle::number ? natural[i] : std::min(natural[i], narrowest));
       if (style == ColumnStyle::title) growing = i;
     }

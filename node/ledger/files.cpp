@@ -8,7 +8,6 @@
 #include "node/shop/table.hpp"
 
 namespace gavel::ledger {
-namespace {
 
 struct DocumentFileRow {
   static constexpr std::string_view kTable = "document_files";
@@ -48,6 +47,8 @@ struct DocumentMailStateRow {
   std::uint64_t last_mail = 0;
   GAVEL_FIELDS(id, automatic, last_mail);
 };
+
+namespace {
 
 mail::Kind mail_kind_of(const Document& document) {
   if (is_for_consignor(document.kind)) return mail::Kind::settlement;
@@ -199,9 +200,12 @@ class DocumentFiles::State {
   }
 
   void queue(const Context& context, const DocumentFileRow& before, const Document& document, mail::Kind kind) {
-    DocumentFileRow row = before;
-    (kind == mail::Kind::reminder ? row.reminded : row.sent) = context.time;
-    files_.update(before, row);
+    // Without an address the message may not go out, so it must not keep a later one from being sent.
+    if (!document.party.email.empty()) {
+      DocumentFileRow row = before;
+      (kind == mail::Kind::reminder ? row.reminded : row.sent) = context.time;
+      files_.update(before, row);
+    }
     if (mail_.find(document.number, kind)) return;
     DocumentMailStateRow state = mail_state();
     mail_.insert({document.number, kind, ++state.last_mail, context.time, document.party.person, document.party.account,

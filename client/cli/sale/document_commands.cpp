@@ -29,9 +29,10 @@ documents::FilingReport store_with_progress(Context& context, const std::optiona
 
 void store_all_files(Context& context) {
   const documents::FilingReport report = store_with_progress(context, {});
+  if (report.error && report.stored == 0) fail_with(*report.error);
   context.output().record(SaleRow().count("stored", report.stored).count("missing", report.missing).row,
                           plural(report.stored, "PDF file") + " stored");
-  if (report.error) need(ClusterResult<void>(fail(*report.error)));
+  if (report.error) fail_with(*report.error);
 }
 
 void write_pdf(Context& context, const TypedWords& typed) {
@@ -92,8 +93,9 @@ void send_messages(Context& context, const TypedWords& typed, bool reminders) {
     const auto sent = tell_ledger(
         context, group, filing::SendDocuments{{first, next}, reminders, is_whole_sale ? kResendAfter : Duration()});
     add_rows(sent.queued, "queued");
-    add_rows(sent.without_address, "no e-mail address on the document");
-    add_rows(sent.skipped, is_whole_sale ? "sent recently" : "nothing is due");
+    add_rows(sent.without_address, "queued if the person has added an e-mail address");
+    add_rows(sent.skipped,
+             !is_whole_sale ? "nothing is due" : (reminders ? "paid, or sent recently" : "sent recently"));
   }
   context.output().list(section);
 }
@@ -134,8 +136,9 @@ void export_journal(Context& context, const TypedWords& typed) {
 
 void store_issued_files(Context& context, const std::optional<std::string>& sale) {
   const documents::FilingReport report = store_with_progress(context, sale);
-  if (report.missing == 0 || !report.error) return;
-  std::cerr << "gavel: warning: no PDF file is stored yet for " << plural(report.missing, "document") << ": "
+  // A buyer who exports their own invoices may not store files.
+  if (!report.error || report.error->kind == ErrorKind::not_allowed) return;
+  std::cerr << "gavel: warning: the documents are issued, but not all of their PDF files are stored: "
             << harmless(report.error->message) << "\nTo try again, run: gavel ledger pdf --store-missing\n";
 }
 

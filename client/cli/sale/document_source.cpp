@@ -2,20 +2,39 @@
 
 #include <utility>
 
+#include "client/remote/ledger_calls.hpp"
 #include "common/ledger/totals.hpp"
-#include "common/wire/ledger/messages.hpp"
-#include "common/wire/ledger/office.hpp"
 
 namespace gavel::cli {
 
-LedgerDocuments::LedgerDocuments(Context& context, bool is_live) : context_(context), files_(context.settings) {
-  if (!is_live) return;
+namespace {
+
+office::Statements archived_statements(SaleCalls& sale) {
+  office::Statements statements;
+  ledger::DocumentId after = 0;
+  do {
+    const Bytes encoded = need(sale.ask<sale::ArchivedDocuments>(sale::AskArchivedDocuments{after})).page;
+    const wire::Decoded<ledger::Answer> answer(encoded);
+    auto* page = answer.get_if<ledger::Documents>();
+    if (!page) fail_with(Exit::internal, "cannot read the archive's documents; use a newer version of gavel");
+    for (ledger::DocumentView& view : page->documents) statements.push_back(std::move(view.statement));
+    after = page->next;
+  } while (after != 0);
+  return statements;
+}
+
+}  // namespace
+
+LedgerDocuments::LedgerDocuments(Context& context, SaleCalls* in_file)
+    : context_(context), in_file_(in_file), files_(context.settings) {
+  if (in_file) return;
   artwork_.emplace(context.cluster(), files_);
   for (const directory::StandingGroup& one : need(context.cluster().standing_near()))
     if (one.name == ledger::kGroupName) group_ = one.group;
 }
 
 office::Statements LedgerDocuments::of_sale(const std::optional<std::string>& sale, bool or_own) {
+  if (in_file_) return archived_statements(*in_file_);
   office::Statements statements;
   bool is_staff = true;
   for (ledger::DocumentId after = 0; group_;) {
@@ -37,24 +56,16 @@ office::Statements LedgerDocuments::of_sale(const std::optional<std::string>& sa
 }
 
 std::vector<ledger::Delivery> LedgerDocuments::deliveries(const std::string& sale) {
-  std::vector<ledger::Delivery> all;
-  for (std::uint32_t from = 0; group_;) {
-    const auto page = need(expect<ledger::SaleEntries, ledger::OfficeAnswer>(context_.cluster().connection().query(
-        *group_, wire::encode_as<ledger::OfficeQuestion>(ledger::AskSaleEntries{sale, from}))));
-    all.insert(all.end(), page.deliveries.begin(), page.deliveries.end());
-    from = page.next;
-    if (from == 0) break;
-  }
-  return all;
+  if (!group_) return {};
+  return need(LedgerCalls(context_.cluster()).entries(sale)).deliveries;
 }
 
 const ledger::Issuer& LedgerDocuments::issuer() {
   if (issuer_) return *issuer_;
   if (!group_) return issuer_.emplace();
-  auto now = expect<ledger::SettingsNow, ledger::OfficeAnswer>(
-      context_.cluster().connection().query(*group_, wire::encode_as<ledger::OfficeQuestion>(ledger::AskSettings{})));
-  if (!now && now.error().kind == ErrorKind::not_allowed) return issuer_.emplace();
-  return issuer_.emplace(need(std::move(now)).settings.issuer);
+  auto settings = LedgerCalls(context_.cluster()).settings();
+  if (!settings && settings.error().kind == ErrorKind::not_allowed) return issuer_.emplace();
+  return issuer_.emplace(need(std::move(settings)).issuer);
 }
 
 office::Brand LedgerDocuments::brand() { return artwork_ ? need(artwork_->brand()) : office::Brand(); }

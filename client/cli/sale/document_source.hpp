@@ -8,13 +8,15 @@
 #include "client/cli/commands.hpp"
 #include "client/documents/artwork.hpp"
 #include "client/office/books/ledger_books.hpp"
+#include "client/remote/sale_calls.hpp"
 
 namespace gavel::cli {
 
-/// Every result is empty if the cluster has no ledger, or if the export reads a backup.
+/// Every result is empty if the cluster has no ledger.
 class LedgerDocuments {
  public:
-  explicit LedgerDocuments(Context& context, bool is_live = true);
+  /// `in_file` is a sale that was read from a backup. It has documents only if it is archived.
+  explicit LedgerDocuments(Context& context, SaleCalls* in_file = nullptr);
 
   /// The documents of one sale, or of all sales and the shop. With `or_own`, a user who is not staff gets their own.
   office::Statements of_sale(const std::optional<std::string>& sale, bool or_own = true);
@@ -27,10 +29,9 @@ class LedgerDocuments {
   /// Gives a list the house's name, logo and paper size.
   office::Document on_house_paper(office::Document list);
 
-  std::optional<GroupId> group() const { return group_; }
-
  private:
   Context& context_;
+  SaleCalls* in_file_;
   FileClient files_;
   std::optional<documents::Artwork> artwork_;
   std::optional<GroupId> group_;

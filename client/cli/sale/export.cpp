@@ -11,6 +11,7 @@
 #include "client/office/books/printed_books.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/bus/clock.hpp"
+#include "common/ledger/released.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -64,16 +65,15 @@ void name_photos(office::SaleRecords& records) {
 Documents printed_documents(Context& context, OpenedSale& opened, office::Book book, office::SaleRecords records,
                             bool is_live) {
   const bool is_invoices = book.name == "invoices";
-  LedgerDocuments source(context, is_live);
+  LedgerDocuments source(context, is_live ? nullptr : &opened.calls);
   const office::Statements issued =
       is_invoices || book.name == "settlements" ? source.of_sale(opened.id()) : office::Statements();
   Documents documents;
   if (is_invoices) {
     ProgressLine progress("laying out the invoices");
     for (const sale::Invoice& invoice : records.invoices) {
-      const auto found = std::ranges::find_if(issued, [&](const ledger::Statement& one) {
-        return !is_for_consignor(one.document.kind) && one.document.position == invoice.number;
-      });
+      const auto found = std::ranges::find_if(
+          issued, [&](const ledger::Statement& one) { return one.document.number == invoice.name; });
       const ledger::Statement statement =
           found != issued.end() ? *found : office::statement_of(records.view, invoice, records.cluster_zone);
       documents.push_back(office::ledger_document(statement, source.options_for(statement.document)));
@@ -114,11 +114,15 @@ void export_ledger_book(Context& context, OpenedSale& opened, const TypedWords& 
   const bool is_live = !typed.has("--file");
   office::SaleRecords records{opened.view};
   if (is_live) records.cluster_zone = need(context.cluster().house_rules()).zone;
-  LedgerDocuments source(context, is_live);
+  LedgerDocuments source(context, is_live ? nullptr : &opened.calls);
   office::Statements statements = source.of_sale(opened.id(), what == "receipts");
-  if (statements.empty())
-    for (const sale::Invoice& invoice : need(opened.calls.invoices({})))
-      statements.push_back(office::statement_of(opened.view, invoice, records.cluster_zone));
+  if (statements.empty() && what != "receipts") {
+    // The sale may still keep its own invoices, as before feature level 3.
+    statements = ledger::from_released(need(opened.calls.invoices({})), opened.view.restores,
+                                       ledger::terms_of(opened.view.terms));
+    for (ledger::Statement& one : statements)
+      if (one.document.zone.empty()) one.document.zone = records.cluster_zone;
+  }
   if (typed.has("--for"))
     std::erase_if(statements, [buyer = office::seller_key(typed["--for"])](const ledger::Statement& one) {
       return office::seller_key(one.document.party.account) != buyer;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/office/books/ledger_rows.hpp"
 #include "client/office/books/printed_books.hpp"
 #include "client/office/language.hpp"
 #include "client/print/zones.hpp"
@@ -58,20 +59,9 @@ Document printed_journal(Book journal, WallTime now) {
 }
 
 Book pickup_book(const std::vector<ledger::PickupRow>& rows, Currency currency) {
-  Book book{"pickup", "paddle buyer lot title quantity invoice balance currency state note",
+  Book book{"pickup", "paddle name lot title quantity invoice open currency state time note",
             "no lots are invoiced yet. Issue invoices with gavel sale bill"};
-  for (const ledger::PickupRow& row : rows)
-    book.rows.push_back(SaleRow(currency)
-                            .number("paddle", row.paddle)
-                            .text("buyer", ledger::display_name(row.buyer))
-                            .text("lot", row.lot)
-                            .text("title", row.title)
-                            .count("quantity", row.quantity)
-                            .text("invoice", row.invoice)
-                            .money("balance", row.balance)
-                            .text("state", words_for(row.delivery.state))
-                            .text("note", row.delivery.note)
-                            .row);
+  for (const ledger::PickupRow& row : rows) book.rows.push_back(pickup_row(row, currency));
   return book;
 }
 
@@ -89,9 +79,11 @@ Document printed_pickup_list(const std::vector<ledger::PickupRow>& rows, const S
                         {words.say("pickup_payment")},           {words.say("pickup_signature")}};
   for (const ledger::PickupRow& row : rows) {
     const ledger::Delivery& delivery = row.delivery;
-    const std::string payment = row.balance > 0
-                                    ? words.say("pickup_unpaid", {words.money({row.balance, records.currency()})})
-                                    : words.say("pickup_paid");
+    // The balance belongs to the whole invoice, so only its first row shows it.
+    const bool is_first = &row == rows.data() || (&row - 1)->invoice != row.invoice;
+    const std::string payment =
+        words.say(row.balance <= 0 ? "pickup_paid" : (is_first ? "pickup_unpaid" : "pickup_not_paid"),
+                  {words.money({row.balance, records.currency()})});
     TableCell handed_over{"____________"};
     if (delivery.state != ledger::Handover::waiting)
       handed_over = {words.say("pickup_" + std::string(words_for(delivery.state)), {words.date(delivery.time, zone)}),
