@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "common/unicode/country.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/people/messages.hpp"
 #include "node/directory/directory_state.hpp"
@@ -20,10 +21,11 @@ std::string joined_words(std::initializer_list<std::string_view> parts, std::str
 
 /// The lines of a postal address, in the order that its country uses.
 std::string lines_of(const people::Address& address) {
-  const auto& [street, postcode, city, region, country] = address;
-  if (country == "US" || country == "CA" || country == "AU")
+  const auto& [street, postcode, city, region, code] = address;
+  const std::string country = unicode::country_name(code);
+  if (code == "US" || code == "CA" || code == "AU")
     return joined_words({street, joined_words({city, region, postcode}, " "), country}, "\n");
-  if (country == "GB" || country == "IE") return joined_words({street, city, region, postcode, country}, "\n");
+  if (code == "GB" || code == "IE") return joined_words({street, city, region, postcode, country}, "\n");
   return joined_words({street, joined_words({postcode, city}, " "), region, country}, "\n");
 }
 

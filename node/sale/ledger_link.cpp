@@ -182,6 +182,13 @@ RequestOutcome outcome_of(const LedgerLink& link, std::uint64_t ticket) {
   return {wire::encode_as<Reply>(unknown_outcome("it finished too long ago"))};
 }
 
+void for_each_archived_file(const SaleBook& book, const files::HashVisitor& visit) {
+  for_each_document(book, [&](const ledger::DocumentView& view) {
+    if (view.file) visit(view.file->hash);
+    return true;
+  });
+}
+
 ArchivedDocuments archived_documents(const SaleBook& book, std::uint64_t after) {
   ledger::Documents page;
   std::size_t lines = 0;

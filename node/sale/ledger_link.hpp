@@ -52,6 +52,8 @@ bool has_invoices_in_ledger(const SaleBook& book);
 /// The response to AskInvoices if has_invoices_in_ledger().
 Answer invoices_in_ledger(const SaleBook& book, const AskInvoices& ask, Level level);
 RequestOutcome outcome_of(const LedgerLink& link, std::uint64_t ticket);
+/// The PDF files of an archived sale's documents, so that a backup of the sale includes them.
+void for_each_archived_file(const SaleBook& book, const files::HashVisitor& visit);
 ArchivedDocuments archived_documents(const SaleBook& book, std::uint64_t after);
 
 /// Commands that can change what the ledger needs without an event about a lot.

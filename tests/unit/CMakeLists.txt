@@ -39,3 +39,10 @@ gavel_add_test(unit_people LABEL unit SOURCES people_import_test.cpp people_padd
 gavel_add_test(unit_mail LABEL unit SOURCES mail_message_test.cpp mail_queue_test.cpp
                LIBRARIES gavel_mail gavel_people gavel_sale_service)
 gavel_add_test(unit_amounts LABEL unit SOURCES ledger_amounts_test.cpp LIBRARIES gavel_books)
+gavel_add_test(unit_documents LABEL unit SOURCES documents_test.cpp documents_ledger_test.cpp
+               LIBRARIES gavel_documents gavel_books gavel_ledger)
+target_compile_definitions(unit_documents PRIVATE GAVEL_BIN="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}"
+                                                  GAVEL_SAMPLES="${PROJECT_SOURCE_DIR}/tools/docs/sample")
+if(TARGET gavel-pdf)
+  add_dependencies(unit_documents gavel-pdf)
+endif()

@@ -6,6 +6,7 @@
 #include <iostream>
 #include <utility>
 
+#include "client/documents/background_filer.hpp"
 #include "client/print/advice.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
@@ -41,6 +42,7 @@ std::string reason_for_staff(const Delivery& delivery) {
 }  // namespace
 
 void Adapter::run() {
+  const documents::BackgroundFiler filer(options_.settings, log_line);
   std::string trouble;
   while (!cli::interrupted()) {
     const auto sent = send_next();
@@ -107,7 +109,8 @@ cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
   Content content{{house_fields(house->profile, options_.site)}};
   content.values.fields["name"] = is_stranger ? "" : to.name;
   content.values.fields["account"] = is_stranger ? "" : to.account;
-  const Gathering from{cluster_, queue_.value(), job, to, options_.site, templates_.language_for(name, to.language)};
+  const Gathering from{cluster_, queue_.value(), job, to, options_.site, templates_.language_for(name, to.language),
+                       files_};
   if (const auto gathered = gather(from, content); !gathered) return cli::fail(gathered.error());
   if (content.obsolete) return Delivery{Outcome::obsolete};
 

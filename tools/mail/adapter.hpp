@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "client/documents/issued_files.hpp"
 #include "client/remote/mail_calls.hpp"
 #include "tools/mail/options.hpp"
 #include "tools/mail/templates.hpp"
@@ -31,6 +32,7 @@ class Adapter {
   cli::Cluster& cluster_;
   const Templates& templates_;
   Transport& transport_;
+  documents::IssuedFiles files_{options_.settings, documents::Access::operator_key};
   std::optional<cli::MailCalls> queue_;
   bool was_busy_ = false;
   WallTime next_due_;  ///< As the queue last reported it.

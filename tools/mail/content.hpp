@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "client/documents/issued_files.hpp"
 #include "client/remote/mail_calls.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/house_profile.hpp"
@@ -28,6 +29,7 @@ struct Gathering {
   const Recipient& recipient;
   std::string site;      ///< The site's address, without a final slash.
   std::string language;  ///< Of the template.
+  documents::IssuedFiles& files;
 };
 
 Fields house_fields(const directory::HouseProfile& house, const std::string& site);

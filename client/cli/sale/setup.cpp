@@ -1,5 +1,6 @@
 // sale add, set, publish, list, start, archive.
 #include "client/cli/sale/command.hpp"
+#include "client/cli/sale/export.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/site/photo_import.hpp"
 #include "client/cli/site/site_commands.hpp"
@@ -238,6 +239,7 @@ void start_sale(Context& context, const TypedWords& typed) {
 
 void archive_sale(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
+  store_issued_files(context, opened.id());  // The archive names the files that exist now.
   auto done = opened.calls.tell(sale::Archive{typed.has("--unsettled")});
   const auto unended = std::span(opened.view.lots).first(static_cast<std::size_t>(sale::State::sold));
   if (!done && done.error().kind == ErrorKind::rejected && !typed.has("--unsettled") &&
