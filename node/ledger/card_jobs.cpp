@@ -83,7 +83,7 @@ outbox::Job updates_job(const std::string& journal, std::uint64_t after) {
 
 wire::Alarm alarm_for(const CardPayment& payment) {
   const std::string subject = "the card payment for " + subject_of(payment);
-  const std::string see = ". See gavel card list --flagged";
+  const std::string see = ". See gavel ledger card list --flagged";
   switch (payment.flag) {
     case Flag::disputed:
       return {wire::finding::kPaymentDisputed, subject + " is disputed. Respond at your payment provider" + see};
@@ -120,9 +120,9 @@ class CardJobs final : public outbox::Source {
     alarms_.clear();
     for (const auto& payment : work->flagged) alarms_.push_back(alarm_for(payment));
     if (work->flagged_in_all > work->flagged.size())
-      alarms_.push_back(
-          {wire::finding::kPaymentFlagged,
-           std::to_string(work->flagged_in_all) + " card payments are flagged in all. See gavel card list --flagged"});
+      alarms_.push_back({wire::finding::kPaymentFlagged,
+                         std::to_string(work->flagged_in_all) +
+                             " card payments are flagged in all. See gavel ledger card list --flagged"});
     return true;
   }
 

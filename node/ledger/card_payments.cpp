@@ -31,7 +31,7 @@ Money money_of(const PaymentRow& row, std::int64_t minor) {
 std::string plain_or_empty(const std::string& text) { return is_plain_text(text, 1, payment::kMaxReason) ? text : ""; }
 
 CardRefused unknown_payment(const std::string& name) {
-  return {"no card payment has the key or invoice number " + gavel::quoted(name) + "; see gavel card list"};
+  return {"no card payment has the key or invoice number " + gavel::quoted(name) + "; see gavel ledger card list"};
 }
 
 }  // namespace
@@ -127,7 +127,7 @@ class Cards::State {
     const auto rows = named(clear.payment);
     if (rows.empty()) return unknown_payment(clear.payment);
     const auto row = std::ranges::find_if(rows, [](const PaymentRow& one) { return one.flags != 0; });
-    if (row == rows.end()) return CardRefused{clear.payment + " is not flagged; see gavel card list --flagged"};
+    if (row == rows.end()) return CardRefused{clear.payment + " is not flagged; see gavel ledger card list --flagged"};
     return CardNow{change(context, *row, events, [&](Change& one) {
       one.row.flags = 0;
       one.row.note = clear.note;

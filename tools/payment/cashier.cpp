@@ -184,7 +184,7 @@ Answer Cashier::on(const AskProvider& /*asked*/, WallTime /*now*/) {
 Answer Cashier::on(const Simulate& asked, WallTime now) {
   if (method_.remote) return FaultsSet{false, "only the simulator can simulate an incident"};
   const auto known = journal_.find(asked.key);
-  if (!known) return FaultsSet{false, "there is no payment with the key " + asked.key + "; see gavel card list"};
+  if (!known) return FaultsSet{false, "there is no payment with the key " + asked.key + "; see gavel ledger card list"};
   Entry entry = *known;
   simulate_provider(entry, now);
   if (const auto objection = simulate_incident(entry, asked.incident); !objection.empty())

@@ -170,7 +170,7 @@ args::Command* add_simulate(args::Command& app, FaultsOrder& order, Simulate& si
       })
       ->required()
       ->type_name("INCIDENT");
-  command->add_option("payment", simulate.key, "Choose the payment by its key, as gavel card list shows it")
+  command->add_option("payment", simulate.key, "Choose the payment by its key, as gavel ledger card list shows it")
       ->required()
       ->type_name("KEY");
   return command;
