@@ -28,6 +28,9 @@ constexpr bool is_booked(RefundState state) { return state == RefundState::pendi
 Money money_of(const PaymentRow& row, std::int64_t minor) {
   return {minor, Currency::parse(row.currency).value_or(Currency())};
 }
+bool is_same_payment(const PaymentRow& row, const std::string& payer, Money amount) {
+  return row.payer == payer && money_of(row, row.amount) == amount;
+}
 std::string plain_or_empty(const std::string& text) { return is_plain_text(text, 1, payment::kMaxReason) ? text : ""; }
 
 CardRefused unknown_payment(const std::string& name) {
@@ -55,10 +58,19 @@ class Cards::State {
         flagged_count_(database, "SELECT count(*) FROM card_payments WHERE flags > 0") {}
 
   void begin(const Context& context, CardPayment payment) {
-    if (payments_.find(payment.key)) return;
     payment.state = CardState::pending;
     payment.started = context.time;
-    add(payment);
+    const auto known = payments_.find(payment.key);
+    if (!known) {
+      add(payment);
+      return;
+    }
+    // A restore has lost a payment under this key, and the payment service has reported it since.
+    Events unused;
+    if (known->document.empty() && is_same_payment(*known, payment.payer, payment.amount))
+      adopt(context, payment, unused);
+    else
+      decline_used_key(context, std::move(payment), unused);
   }
 
   void adopt(const Context& context, const CardPayment& payment, Events& events) {
@@ -242,8 +254,18 @@ class Cards::State {
     payments_.update(before, one.row);
     for (const Entry& entry : one.entries) invoices_.book(context, entry, events);
     CardPayment payment = whole(one.row);
-    if (!payment.document.empty()) invoices_.on_card_changed(context, payment, events);
+    if (!payment.document.empty())
+      invoices_.on_card_changed(context, payment, events);
+    else if (!before.document.empty())
+      decline_used_key(context, bare(before), events);
     return payment;
+  }
+
+  /// Ends an invoice's attempt whose key belongs to another payment. The next attempt has a new key.
+  void decline_used_key(const Context& context, CardPayment attempt, Events& events) {
+    attempt.state = CardState::declined;
+    attempt.reason = "the payment key was already used for a different payment";
+    invoices_.on_card_changed(context, attempt, events);
   }
 
   static void book(Change& one, Entry::Kind kind, std::int64_t amount, const std::string& reference) {
@@ -275,7 +297,7 @@ class Cards::State {
   /// Money has arrived of which the ledger did not know.
   static void receive(Change& one, const payment::Status& status) {
     PaymentRow& row = one.row;
-    if (money_of(row, row.amount) != status.amount || row.payer != status.payer) {
+    if (!is_same_payment(row, status.payer, status.amount)) {
       // It is not the payment that the invoice requested, so it must not settle the invoice.
       row.document.clear();
       row.payer = plain_or_empty(status.payer);

@@ -58,7 +58,7 @@ class Cards {
   Bytes query(BytesView question) const;
 
   /// Starts a payment. The caller sets `key`, `document`, `payer` and `amount`, and has checked that the invoice is
-  /// payable and that `under_way` is empty. If the key is taken, nothing changes.
+  /// payable and that `under_way` is empty. If the key is taken, the attempt ends immediately.
   void begin(const Context& context, CardPayment payment);
   /// Records a payment that started in a sale or in the shop, in any state. The caller has booked its amount if it is
   /// paid. Refunds and disputes that were reported earlier for this key are booked now.

@@ -173,8 +173,8 @@ class PurchaseJobs final : public outbox::Source {
   std::uint64_t newest_ = 0;  ///< The highest purchase number that was listed.
 };
 
-/// Records which payment provider is in use. If the payment service has refunds or disputes to report, it also makes
-/// sure that the ledger is open, because the ledger reads them.
+/// Records which payment provider is in use. It also opens the ledger, which handles refunds and disputes, unless the
+/// provider has no checkout and has reported none of them.
 class ProviderJobs final : public outbox::Source {
  public:
   ProviderJobs() : Source({kListInterval}) {}
@@ -184,7 +184,7 @@ class ProviderJobs final : public outbox::Source {
     const payment::ProviderInfo& info = view.provider->info;
     const auto known = ask_products<products::ShopProvider>(view, products::AskShopProvider{});
     if (known && known->provider != info) due.push_back({"provider", to_products(products::SetShopProvider{info})});
-    if (view.provider->position > 0 && !ledger_is_open_) {
+    if ((info.checkout || view.provider->position > 0) && !ledger_is_open_) {
       const auto then = [this](const View&, BytesView, Jobs&) { ledger_is_open_ = true; };
       due.push_back({"ledger", outbox::Command{ServiceKind::ledger,
                                                wire::encode_any(cards::Command(cards::SetCardProvider{info})), then}});

@@ -9,7 +9,7 @@ gavel_add_test(property_shop LABEL property SOURCES shop_model.cpp shop_world.cp
 gavel_link_mutants(property_shop node/services node/shop)
 # Card payments with the real payment simulator. Its two files of the ledger are compiled here, with their injected bugs.
 gavel_add_test(property_cards LABEL property LIBRARIES gavel_payment
-               SOURCES cards_model.cpp ../../node/ledger/card_payments.cpp ../../node/ledger/card_jobs.cpp)
+               SOURCES cards_model.cpp cards_restore.cpp ../../node/ledger/card_payments.cpp ../../node/ledger/card_jobs.cpp)
 gavel_link_mutants(property_cards node/services node/shop)
 # A sale beside its rules on paper, with mistakes that can be switched on.
 gavel_add_test(property_sale LABEL property SOURCES sale_model.cpp sale_play.cpp)
