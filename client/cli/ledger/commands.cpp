@@ -107,6 +107,7 @@ void add_ledger_commands(args::Command& app, Context& context) {
   for (const auto add :
        {add_ledger_settings, add_ledger_entries, add_ledger_documents, add_ledger_settlements, add_ledger_pickup})
     add(ledger, context);
+  add_ledger_cards(ledger, context);
   add_document_commands(ledger, context);
 }
 

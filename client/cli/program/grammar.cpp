@@ -194,6 +194,7 @@ void add_commands(args::Command& app, Context& context) {
   spare.set_help_flag("-h,--help", "Show this help");
   declare_released_commands(spare, context);
   for (const Spelling& spelling : kSpellings) place_under_noun(app, spare, spelling);
+  add_cancel_command(*app.find_subcommand("shop"), context);
   add_sync_time_command(*app.find_subcommand("cluster"), context);
   add_recover_command(*app.find_subcommand("cluster"), context);
   add_site_commands(app, context);

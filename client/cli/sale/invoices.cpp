@@ -7,6 +7,7 @@
 #include "client/cli/sale/lots.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/office/books/ledger_rows.hpp"
+#include "client/remote/card_calls.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/released.hpp"
 #include "common/ledger/totals.hpp"
@@ -195,7 +196,9 @@ void enter_payment(Context& context, const TypedWords& typed) {
     std::cerr << "gavel: the payment is recorded. See the balance with gavel sale invoices " << opened.id() << "\n";
 }
 
-std::string why_unpaid(const sale::Payment& payment) {
+std::string why_unpaid(const sale::Payment& payment, bool had_checkout) {
+  if (payment.state != sale::PaymentState::declined && had_checkout)
+    return "the checkout has expired, or the invoice has changed. Any payment is refunded. To pay, rerun the command";
   if (payment.state != sale::PaymentState::declined)
     return "the payment was cancelled, because the invoice has changed. You were not charged";
   return "the payment was declined" + (payment.reason.empty() ? "" : ": " + harmless(payment.reason)) +
@@ -208,14 +211,23 @@ void pay_invoice(Context& context, const TypedWords& typed) {
   const std::string bidder = own_bidder(context);
   need(invoice_numbered(opened, bidder, number));
   need(opened.calls.tell(sale::Pay{number, bidder}, Remedy::see_invoices));
-  for (const TimePoint give_up = bus::steady_now() + context.settings.timeout;
+  std::optional<cards::CardPayment> checkout;
+  for (TimePoint give_up = bus::steady_now() + context.settings.timeout;
        bus::steady_now() < give_up && !interrupted();) {
-    context.cluster().connection().turn(bus::steady_now() + 40ms);
+    context.cluster().connection().turn(bus::steady_now() + (checkout ? 500ms : 40ms));
     const auto invoice = invoice_numbered(opened, bidder, number);
+    if (invoice && sale::is_being_paid(*invoice) && !checkout && !invoice->name.empty()) {
+      checkout = CardCalls(context.cluster()).checkout_of(invoice->name);
+      if (checkout) show_checkout(checkout->url, checkout->amount, checkout->expires);
+      if (checkout) give_up += checkout->expires - checkout->started + 1min;
+    }
     if (!invoice || sale::is_being_paid(*invoice)) continue;
-    if (sale::open_of(*invoice) > 0) fail_with(Exit::rejected, why_unpaid(invoice->payments.back()));
+    if (sale::open_of(*invoice) > 0)
+      fail_with(Exit::rejected, why_unpaid(invoice->payments.back(), checkout.has_value()));
     return tell_invoice(context, opened, *invoice);
   }
+  if (checkout && interrupted())
+    fail_with(Exit::interrupted, "the checkout stays open. To wait for it, rerun the command");
   fail_with({ErrorKind::unknown,
              "the payment service has not responded yet. The cluster keeps retrying, and you are charged only once",
              {Remedy::see_invoices, id}});
