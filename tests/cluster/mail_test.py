@@ -178,6 +178,9 @@ class Failures(MailTest):
         self.inbox.respond({ANN: "451 Try again later"})
         self.inbox.start()
         self.retry_until("451")
+        self.inbox.respond({"bids@example.org": "553 Not your address"})
+        self.retry_until("check --from")
+        self.wait_for_status(waiting=1, failed=0)
 
         self.inbox.respond({ANN: f"550 No such user {ANN}"})
         self.retry_until("550 No such user")

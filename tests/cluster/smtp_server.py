@@ -40,6 +40,12 @@ class Mailbox:
         file = self.directory / "responses.json"
         return json.loads(file.read_text()).get(address) if file.exists() else None
 
+    async def handle_MAIL(self, _server: Any, _session: Any, envelope: Any, address: str, _options: Any) -> str:
+        if response := self.response_to(address):
+            return response
+        envelope.mail_from = address
+        return "250 OK"
+
     async def handle_RCPT(self, _server: Any, _session: Any, envelope: Any, address: str, _options: Any) -> str:
         response = self.response_to(address)
         if response not in (None, "hang"):

@@ -39,6 +39,7 @@ class Smtp final : public Transport {
 
   void configure() {
     set(CURLOPT_URL, settings_.url.c_str());
+    set(CURLOPT_ERRORBUFFER, error_.data());
     set(CURLOPT_PROXY, "");
     set(CURLOPT_NOSIGNAL, 1L);
     set(CURLOPT_USE_SSL, static_cast<long>(settings_.without_tls ? CURLUSESSL_NONE : CURLUSESSL_ALL));
@@ -70,8 +71,8 @@ class Smtp final : public Transport {
     return line.size();
   }
 
-  /// Only a 5xx response to the message itself is permanent. A wrong password or certificate affects every message,
-  /// so those messages wait until the operator has corrected it.
+  /// Only a 5xx response to the message itself is permanent. A wrong password, sender or certificate affects every
+  /// message, so those messages wait until the operator has corrected it.
   Delivery failure(CURLcode code) const {
     const std::string status = refusal_.substr(0, 3);
     if (code == CURLE_LOGIN_DENIED || status == "530")
@@ -83,6 +84,9 @@ class Smtp final : public Transport {
     if (code == CURLE_PEER_FAILED_VERIFICATION)
       return {Outcome::deferred,
               "the SMTP server's certificate is not trusted, or is for another name; check --smtp and --smtp-ca"};
+    // Only libcurl's text says which command failed. 552 refuses the size of this message, and not the sender.
+    if (std::string_view(error_.data()).starts_with("MAIL failed") && status.starts_with('5') && status != "552")
+      return {Outcome::deferred, "the SMTP server does not accept the sender's address; check --from", refusal_};
     const bool about_message = code == CURLE_SEND_ERROR || code == CURLE_WEIRD_SERVER_REPLY || code == CURLE_RECV_ERROR;
     if (status.empty() || !about_message)
       return {Outcome::deferred, std::string("cannot send through the SMTP server: ") + curl_easy_strerror(code),
@@ -95,6 +99,7 @@ class Smtp final : public Transport {
   std::string content_;
   std::size_t sent_ = 0;
   std::string refusal_;  ///< The last response that began with 4 or 5.
+  std::array<char, CURL_ERROR_SIZE> error_{};
   /// It comes last, because closing the connection calls on_response.
   std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl_{curl_easy_init(), curl_easy_cleanup};
 };

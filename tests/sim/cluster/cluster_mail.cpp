@@ -4,6 +4,7 @@
 
 #include "common/wire/family.hpp"
 #include "common/wire/people/messages.hpp"
+#include "common/wire/shop/customers.hpp"
 #include "common/wire/shop/desk.hpp"
 #include "node/sale/sale_service.hpp"
 
