@@ -33,7 +33,9 @@ await inHouse({ nodes: 1, paymentOptions }, async (house, claim) => {
     await house.gavel('sale export winter invoices ann.html --bidder ann');
     const body = html => String(html).slice(String(html).indexOf('<style>'));
     for (const response of [await as.ann('/1/document'), await as.office('/1/document?bidder='), await as.office('/1/document?bidder=ann')]) {
-      assert.equal(body(await response.text()), body(readFileSync(`${house.directory}/ann.html`)));
+      const text = await response.text();
+      assert.equal(response.status, 200, `${response.url}: ${text}`);
+      assert.equal(body(text), body(readFileSync(`${house.directory}/ann.html`)));
       assert.match(response.headers.get('content-security-policy'), /^default-src 'none'; style-src 'sha256-[^ ;]+';/);
       assert.equal(response.headers.get('cache-control'), 'no-store');
     }
@@ -142,6 +144,7 @@ await inHouse({ nodes: 1, paymentOptions }, async (house, claim) => {
     await checkOut();
     await page.click('a#back');
     await shows(page, '#purchases', 'Continue to payment');
+    await shows(page, '#further', 'Nothing is for sale at the moment.');
     await look(page, 'checkout');
     await press(page, 'Cancel payment');
     await checkOut();

@@ -78,4 +78,21 @@ await inHouse({}, async (house, claim) => {
     await shows(page, '#standing', 'Won');
     assert.match((await nextMail(email, /won lot 2/)).text, /210/);
   });
+
+  await claim('a day-old login changes the address, or deletes the account, only with the password', async () => {
+    await page.goto(`${url}/account/settings`);
+    await press(page, 'Delete…');
+    await press(page, 'Delete account');
+    await shows(page, 'dialog', 'Confirm your password');
+    await look(page, 'confirm-password');
+    await press(page, 'Cancel');
+    await page.fill('[name=email]', 'ines@example.net');
+    await press(page, 'Save details');
+    await page.fill('dialog [name=password]', password);
+    await press(page, 'Confirm');
+    await nextMail('ines@example.net', /^Verify/);
+    await shows(page, '#details-form [role=status]', /^Saved/);
+    await shows(page, '#rights', 'Delete your account');
+    assert.equal(await page.locator('#devices li').count(), 1, 'the new login has replaced the old one');
+  });
 });

@@ -9,12 +9,24 @@ const catalogue = `lot;title;maker;category;start;estimate;description
 1;Carriage clock;Bréguet;Clocks;900;1800-2400;Strikes the hours.
 2;German violin;;Instruments;500;1200-1800;With a two-piece maple back.
 437;Porcelain vase;;Ceramics;100;600-900;Painted with peonies.
-12A;Wall clock;;Clocks;300;400-600;Made for lot owners in 1437.`;
+12A;Wall clock;;Clocks;300;400-600;Made for lot owners in 1437. Signed Павел Буре.`;
 const video = 'https://video.example/stream';
 
 /** Waits until the image has loaded a picture whose address ends like this. @param {import('./browser.js').Page} page */
 const showsPicture = (page, selector, ending) =>
   until(() => page.locator(selector).first().evaluate((image, ending) => image.naturalWidth > 0 && RegExp(`${ending}$`).test(image.currentSrc), ending));
+
+/** Runs in the browser, and returns the bytes of a short WebM file. */
+async function recordFilm() {
+  const canvas = Object.assign(document.createElement('canvas'), { width: 320, height: 180 });
+  const recorder = new MediaRecorder(canvas.captureStream(), { mimeType: 'video/webm;codecs=vp8' });
+  const parts = [];
+  const painter = setInterval(() => canvas.getContext('2d').fillRect(0, 0, 320, 180), 20);
+  recorder.ondataavailable = ({ data }) => data.size > 0 && parts.push(data) === 4 && recorder.stop();
+  await new Promise(resolve => Object.assign(recorder, { onstop: resolve }).start(50));
+  clearInterval(painter);
+  return [...new Uint8Array(await new Blob(parts).arrayBuffer())];
+}
 
 await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   const file = name => `${house.directory}/${name}`;
@@ -63,7 +75,8 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await page.goto(`${url}/sales/winter`);
     await showsPicture(page, '[data-lot="2"] img', `${photos[0].hash}/small`);
     await look(page, 'catalogue');
-    for (const [typed, lots] of [['BREGUET', ['1']], ['violins', ['2']], ['lot 437', ['437']], ['maple', ['2']], ['harpsichord', []]]) {
+    for (const [typed, lots] of [['BREGUET', ['1']], ['violins', ['2']], ['lot 437', ['437']], ['maple', ['2']], ['павел', ['12A']],
+      ['harpsichord', []]]) {
       await page.fill('#q', typed);
       await showsLots(page, lots);
     }
@@ -162,6 +175,17 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await page.locator('#amount').blur();
     await shows(page, '#name', 'barometer');
     assert.deepEqual(requested.filter(address => !address.startsWith(`${url}/`)), [video]);
+  });
+
+  await claim('a video file plays in the browser’s own player, and stops when it is hidden', async () => {
+    const film = 'https://video.example/room.webm';
+    const body = Buffer.from(await page.evaluate(recordFilm));
+    await page.route(film, route => route.fulfill({ contentType: 'video/webm', body }));
+    await house.gavel(`sale set live --reason test --video ${film}`);
+    await until(() => page.locator('#video video').evaluate(player => player.videoWidth === 320 && player.currentTime > 0));
+    await look(page, 'video');
+    await press(page, 'Hide video');
+    assert.equal(await page.locator('video, iframe').count(), 0);
   });
 
   await claim('staff see a draft once they log in', async () => {

@@ -160,8 +160,8 @@ bool Operation::is_in_path(std::string_view field) const {
 
 Shape Operation::given() const {
   // This server or the gateway fills them in.
-  constexpr std::array<std::string_view, 9> kFilled{"account", "by",    "count",   "cover", "room",
-                                                    "session", "thing", "vouched", "who"};
+  constexpr std::array<std::string_view, 10> kFilled{"account", "by",      "count", "cover",   "keeps_email",
+                                                     "room",    "session", "thing", "vouched", "who"};
   Shape shape = request;
   std::erase_if(shape.parts, [&](const Shape& part) {
     return std::ranges::binary_search(kFilled, part.field) || is_in_path(part.field);

@@ -35,6 +35,33 @@ function device() {
 /** Uses the older request if the cluster is not upgraded. @param {Promise<any>} request @param {() => Promise<any>} older */
 const orOlder = (request, older) => request.catch(error => verdictOf(error) === 'needs_upgrade' ? older() : Promise.reject(error));
 
+/** Asks for the password, and replaces this browser's login with a new one. The page keeps what the visitor has typed. */
+async function renewLogin() {
+  /** @type {import('./words.js').Api['Logins']} */
+  const { logins, totp } = await gavel.get('/api/account/logins');
+  const name = account.me?.account ?? '';
+  const isRenewed = await ask(t('Confirm your password'), [el('p', t('For your security, log in again to make this change.')), passwordField(), totp && codeField()],
+    t('Confirm'), ({ password, code = '' }) => gavel.signIn({ name, password, code: code.trim(), remember: true, device: device() }));
+  // If this fails, the old login stays in the list of devices, where the visitor can end it.
+  if (isRenewed) await gavel.command('/api/account/logins/revoke', { login: logins.find(login => login.current)?.id }).catch(() => {});
+  return isRenewed;
+}
+
+/**
+ * Sends a command that may need a recent login. If it does, asks for the password and sends the command again.
+ * @param {string} path @param {object} fields @returns {Promise<boolean>} false if the visitor cancels
+ */
+export async function commandWithRecentLogin(path, fields) {
+  try {
+    await gavel.command(path, fields);
+  } catch (error) {
+    if (!(error instanceof Refusal && error.message.includes('needs a recent login'))) throw error;
+    if (!await renewLogin()) return false;
+    await gavel.command(path, fields);
+  }
+  return true;
+}
+
 /** @param {(label: string, step: Step) => HTMLElement} goTo @param {string} name */
 function askForLogin(goTo, name) {
   const nameField = field(t('E-mail address or user name'), { name: 'name', value: name, autocomplete: 'username', ...verbatim });
@@ -61,9 +88,9 @@ function askForAccount(goTo) {
   return ask(t('Create an account'), [emailField(false),
     field(t('User name (optional)'), { name: 'name', autocomplete: 'username', ...verbatim, required: false }),
     newPasswordField(t('Password'), 'password'), rememberBox(), el('p', goTo(t('I already have an account'), 'login')),
-  ], t('Create an account'), async values => {
+  ], t('Sign up'), async values => {
     const [name, email, { password }] = [values.name.trim(), values.email.trim(), values];
-    if (!name && !email) throw new Error(t('Enter an e-mail address or a user name.').slice(0, -1));
+    if (!name && !email) throw new Error(t('Enter an e-mail address or a user name.'));
     const older = async () => {
       if (!name) throw new Refusal(400, { verdict: 'name_needed', message: '' });
       await gavel.post('/api/account/create', { name, password });

@@ -103,7 +103,7 @@ export function readAmount(typed, currency) {
 export function priceIn(typed, currency) {
   const minor = readAmount(typed, currency);
   if (minor > 0) return { minor, currency };
-  throw new Error(t('Enter an amount such as {0}.', money({ minor: 2550, currency })).slice(0, -1));
+  throw new Error(t('Enter an amount such as {0}.', money({ minor: 2550, currency })));
 }
 
 export const number = new Intl.NumberFormat(locale).format;
@@ -179,5 +179,5 @@ export function wordsFor(error) {
     price_changed: t('A price has changed, so nothing was bought. Check your cart and try again.'),
     given_already: t('You have already rated this item.'),
   };
-  return known[error.verdict] ?? `${String(error.message).replace(/^./, first => first.toUpperCase())}.`;
+  return known[error.verdict] ?? String(error.message).replace(/^./, first => first.toUpperCase()).replace(/[^.!?。]$/u, '$&.');
 }

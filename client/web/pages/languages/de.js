@@ -1,6 +1,11 @@
 // German. To add a language, copy this file to its language code, such as fr.js, and translate the right-hand sides.
 // The keys are the English texts. tests/web/words.test.js reports missing and unused ones.
 export default {
+  'Confirm your password': 'Passwort bestätigen',
+  'For your security, log in again to make this change.': 'Melden Sie sich zu Ihrer Sicherheit für diese Änderung erneut an.',
+  'Not saved': 'Nicht gespeichert',
+  'Nothing is for sale at the moment.': 'Zurzeit wird nichts angeboten.',
+  'Sign up': 'Erstellen',
   '{0} bids': '{0} Gebote',
   '{0} d {1} h': '{0} T. {1} Std.',
   '{0} h {1} min': '{0} Std. {1} Min.',

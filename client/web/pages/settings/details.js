@@ -1,8 +1,9 @@
 // The form with the visitor's name, contact details and addresses.
 import { config } from '../all/config.js';
 import { checkbox, el, field, fill, labelled, set } from '../all/dom.js';
+import { commandWithRecentLogin } from '../all/login.js';
 import { resendButton, sendLink } from '../all/person.js';
-import { explain, gavel, markField } from '../all/site.js';
+import { explain, markField } from '../all/site.js';
 import { language, t } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -80,7 +81,7 @@ export function detailsForm(person, onsaved) {
     markField(form, null);
     try {
       const typed = detailsIn(form);
-      await gavel.command('/api/person', { details: typed });
+      if (!await commandWithRecentLogin('/api/person', { details: typed })) return void fill(outcome, el('span.error', t('Not saved')));
       if (typed.email && typed.email !== savedEmail) await sendLink(typed.email);
       savedEmail = typed.email;
       await onsaved();

@@ -53,7 +53,7 @@ async function drawOwn() {
   drawHeading();
   if (!account.me) return;
   const [person] = await Promise.all([drawPerson(), drawSecurity()]);
-  $('details-form').replaceChildren(detailsForm(person, drawPerson));
+  $('details-form').replaceChildren(detailsForm(person, () => Promise.all([drawPerson(), drawSecurity()])));
   $('own').hidden = !account.me;
   scrollToSection();
 }

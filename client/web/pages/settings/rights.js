@@ -1,6 +1,7 @@
 // The download of the visitor's data, and the deletion of the account.
 import { houseName } from '../all/config.js';
 import { $, button, el, fill, set } from '../all/dom.js';
+import { commandWithRecentLogin } from '../all/login.js';
 import { ifThere, readPerson } from '../all/person.js';
 import { account, complain, confirmed, gavel, whole } from '../all/site.js';
 import { t } from '../all/words.js';
@@ -23,7 +24,7 @@ async function allData() {
   ]);
   /** @type {Api['AccountBids']['sales']} */
   const sales = bids.sales;
-  if (sales.some(sale => !sale.available)) throw new Error(t('The service is temporarily unavailable. Try again in a moment.').slice(0, -1));
+  if (sales.some(sale => !sale.available)) throw new Error(t('The service is temporarily unavailable. Try again in a moment.'));
   const withInvoices = await Promise.all(sales.map(async sale => ({ ...sale, invoices: (await whole(`/api/sales/${sale.sale}/invoices`, 'invoices')).invoices })));
   return {
     house: houseName, downloaded: new Date(bids.now).toISOString(), account: account.me, person: person ?? null, notifications, logins: logins?.logins ?? [],
@@ -40,7 +41,7 @@ async function download() {
 
 /** @param {Api['Person'] | undefined} person @param {(isDeleting: boolean) => unknown} onchange */
 export function drawRights(person, onchange) {
-  const request = (/** @type {boolean} */ cancel) => gavel.command('/api/person/delete', { cancel }).then(() => onchange(!cancel), complain);
+  const request = (/** @type {boolean} */ cancel) => commandWithRecentLogin('/api/person/delete', { cancel }).then(isSent => isSent && onchange(!cancel), complain);
   const confirm = async () => await confirmed(t('Delete your account?'), [
     el('p', t('We erase your details, your watchlist and your password. You cannot undo this.')),
     el('p', t('Deletion waits until your bids have closed and your invoices are paid. Invoices that were already issued are kept.')),

@@ -33,13 +33,15 @@ async function search(after = null, before = []) {
   if (searching !== searches) return;
   const items = [...before, ...found.items.map(item => cardOf(item, photos.get(item.id), button('button', t('Add to cart'), attempt(() => changeCart('add', item)))))];
   $('items').replaceChildren(...items);
-  $('further').replaceChildren(found.next ? button('button', t('Show more'), attempt(() => search(found.next, items))) : items.length ? '' : t('No items found. Try other keywords or another category.'));
+  const none = category ? t('No items found. Try other keywords or another category.') : t('Nothing is for sale at the moment.');
+  $('further').replaceChildren(found.next ? button('button', t('Show more'), attempt(() => search(found.next, items))) : items.length ? '' : none);
 }
 
 async function drawShelves() {
   const chosen = input('category').value;
   const categories = await listed('/api/shop/categories', 'categories', 'after');
   fill($('category'), ...categories.map(name => set(el('option', name), { selected: name === chosen && '' })));
+  $('find').hidden = !categories.length;
   await search();
 }
 
