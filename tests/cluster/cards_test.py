@@ -89,7 +89,7 @@ class WithStripe(CardTest):
         return cluster
 
     def test_kills(self) -> None:
-        """when the buyer's command, the leaders or the payment service die at any step, nothing is charged twice and nothing paid stays open"""
+        """when the client, the leaders or the payment service die at any step, nothing is charged twice and nothing paid stays open"""
         invoices = self.bill(10)
         self.open_shop("ada")
         self.kill_at_each_step(invoices[:5], 1, self.stripe.start_service)

@@ -18,15 +18,17 @@ WITHOUT_PROXY = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 class Stripe:
     def __init__(self, test: unittest.TestCase, directory: pathlib.Path, *options: str) -> None:
-        mock = subprocess.Popen(["node", ROOT / "tests/web/stripe_mock.js", KEY, SECRET], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        mock = subprocess.Popen(["node", ROOT / "tests/web/stripe_mock.js", KEY, SECRET],
+                                stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         test.addCleanup(mock.communicate)
         assert mock.stdout
         self.url = mock.stdout.readline().strip()
         test.assertRegex(self.url, r"^http://127\.0\.0\.1:\d+$", "the mock did not start; run: npm ci --prefix tests/web")
         (directory / "stripe.key").write_text(KEY + "\n")
         (directory / "webhook.secret").write_text(f"whsec_former\r\n{SECRET}\r\n")
-        self.options = ["--provider", "stripe", "--stripe-api", self.url, "--stripe-key", str(directory / "stripe.key"), "--http", "127.0.0.1",
-                        "--stripe-webhook-secret", str(directory / "webhook.secret"), "--site-url", "https://auctions.example/", *options]
+        self.options = ["--provider", "stripe", "--stripe-api", self.url, "--stripe-key", str(directory / "stripe.key"),
+                        "--http", "127.0.0.1", "--site-url", "https://auctions.example/",
+                        "--stripe-webhook-secret", str(directory / "webhook.secret"), *options]
         self.service = Service(directory)
         test.addCleanup(self.service.kill)
         self.address = "127.0.0.1"
@@ -55,5 +57,7 @@ class Stripe:
     def movements(self, name: str) -> list[int]:
         """What was charged and refunded for the payment with this description."""
         state = self.do("state")
-        intents = {one["id"]: one["amount"] for one in state["intents"] if state["names"][one["id"]] == name and one["status"] == "succeeded"}
-        return [*intents.values(), *(-one["amount"] for one in state["refunds"] if one["payment_intent"] in intents and one["status"] != "failed")]
+        intents = {one["id"]: one["amount"] for one in state["intents"]
+                   if state["names"][one["id"]] == name and one["status"] == "succeeded"}
+        refunds = [-one["amount"] for one in state["refunds"] if one["payment_intent"] in intents and one["status"] != "failed"]
+        return [*intents.values(), *refunds]

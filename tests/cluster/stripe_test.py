@@ -79,7 +79,8 @@ class Adapter(unittest.TestCase):
         self.assertEqual(self.charge("a"), "approved")
 
         self.stripe.do("webhook", url=self.stripe.webhook)
-        self.assertEqual([self.refund("a", 200), self.refund("a", 200), self.refund("a", 951, "too-much")], ["succeeded", "succeeded", "failed"])
+        self.assertEqual([self.refund("a", 200), self.refund("a", 200), self.refund("a", 951, "too-much")],
+                         ["succeeded", "succeeded", "failed"])
         self.assertEqual(self.stripe.movements("a"), [1250, -100, -200])
         self.stripe.do("fail refund", checkout)
         self.until("failed", self.refund, "a", 200)
@@ -104,6 +105,13 @@ class Adapter(unittest.TestCase):
         self.stripe.do("dispute", disputed, status="lost")
         self.until([(300, "failed")], self.update, "refunded")
         self.until([(1250, "lost")], self.update, "disputed")
+
+        # A refund that Stripe keeps putting off must not hide a dispute.
+        stuck = self.paid("stuck")
+        self.stripe.break_requests((REFUND, "stuck", "429"))
+        self.assertEqual(self.refund("stuck", 300, "stuck"), "requested")
+        self.stripe.do("dispute", stuck, status="needs_response")
+        self.until([(300, "requested"), (1250, "open")], self.update, "stuck")
 
         for currency, ours, theirs in ((b"JPY", 500, 500), (b"ISK", 500, 50000), (b"KWD", 5120, 5120)):
             key = currency.decode()
@@ -157,8 +165,8 @@ class Adapter(unittest.TestCase):
     def test_wrong_setup(self) -> None:
         """a wrong key, a journal of another provider and missing options are reported without the secret"""
         def refusal(*options: str) -> tuple[int, str]:
-            done = subprocess.run([PROGRAM, "--data-dir", self.stripe.service.data, "--listen", "127.0.0.1", *options], env=plain_environment(),
-                                  capture_output=True, text=True, timeout=30, check=False)
+            done = subprocess.run([PROGRAM, "--data-dir", self.stripe.service.data, "--listen", "127.0.0.1", *options],
+                                  env=plain_environment(), capture_output=True, text=True, timeout=30, check=False)
             return done.returncode, done.stderr
 
         key = self.directory / "stripe.key"

@@ -93,8 +93,8 @@ void Reconciler::run() {
     if (entry_.details.open) entry_.details.session.empty() ? create_session() : read_session();
     if (!entry_.details.intent.empty() && received_for(entry_)) {
       read_refunds();
-      send_refunds();
       read_disputes();
+      send_refunds();  // It comes last, because a refund can keep failing for a day.
     }
   } catch (const ApiError& error) {
     trouble = error.what();
