@@ -166,7 +166,7 @@ OfficeReply Office::on(const Context& context, const CorrectDocument& correct) {
   if (!original) return OfficeRefused{"there is no document with this number", true};
   const std::string& sale = original->document.sale;
   if (sale.empty())
-    return OfficeRefused{"a shop invoice is credited when its purchase is refunded. Use gavel card refund"};
+    return OfficeRefused{"a shop invoice is credited when its purchase is refunded. Use gavel ledger card refund"};
   const auto books = store_.books_of(sale);
   if (!books) return OfficeRefused{"the ledger does not have this sale's results yet; try again"};
   auto correction =

@@ -8,7 +8,6 @@
 #include "node/people/mistakes.hpp"
 
 namespace gavel::people {
-namespace {
 
 struct PersonRow {
   static constexpr std::string_view kTable = "people";
@@ -50,6 +49,8 @@ struct PeopleCountsRow {
   std::uint64_t last_id_slot = 0;  ///< The log index at which `last_id` was assigned.
   GAVEL_FIELDS(id, last_id, last_version, deletions, last_id_slot);
 };
+
+namespace {
 
 /// After a restore or a recovery, sales and the ledger may hold IDs that this group has lost. It skips so many.
 constexpr PersonId kIdsSkipped = 100'000;

@@ -1,6 +1,7 @@
 // Signing in through gateways: addresses, links, Unicode, and what released clients receive.
 #include "common/base/random.hpp"
 #include "node/access/password_rules.hpp"
+#include "node/access/recent_login.hpp"
 #include "node/shop/mistakes.hpp"
 #include "tests/property/sign_in_site.hpp"
 
@@ -53,6 +54,26 @@ std::string first_violation(std::uint64_t seed) {
 }
 
 }  // namespace
+
+TEST_CASE("an old remembered login cannot change the e-mail address or delete the account") {
+  SignInSite site;
+  auto login = site.sign_up("ann");
+  site.give_verified_address(login, "ann@example.org");
+  const auto tell = [&](const auto& command) {
+    auto owner = site.visit(1, 'g', login);
+    return site.tell(owner, site.persons, command);
+  };
+  const people::PutOwnDetails new_address{{}, {.name = "Ann", .email = "eve@example.org"}};
+  site.world.run(kRecentLogin + 1s);
+  CHECK(reply<people::Refused>(tell(new_address)).field == "login");
+  CHECK_THAT(tell(people::DeleteOwnAccount{}).message, Catch::Contains("needs a recent login"));
+  CHECK(reply<people::Saved>(tell(people::PutOwnDetails{{}, {.name = "Ann", .email = "ann@example.org"}})).changed);
+
+  REQUIRE(site.sign_in("ann@example.org") == "ok");
+  login.session = site.last_session;
+  CHECK(reply<people::Saved>(tell(new_address)).changed);
+  CHECK(reply<people::Saved>(tell(people::DeleteOwnAccount{})).changed);
+}
 
 TEST_CASE("codes and reset links work exactly once, whichever node dies") {
   for (std::uint64_t seed = 1; seed <= 3; ++seed) CHECK_THAT(first_violation(seed), Catch::Equals(""));
