@@ -26,12 +26,7 @@ enum class FieldType : std::uint8_t {
   interval,
   currency,
   lot_suffix,
-  no_buy_now,
-  premium,
-  commission,
-  tax_treatment,
-  ownership,
-  resale_right
+  no_buy_now
 };
 
 /// Where a field appears. Every field can be imported.

@@ -21,10 +21,7 @@ target_link_libraries(gavel_storefront PRIVATE gavel_web gavel_office icuuc)
 
 gavel_library(gavel_web_photos photos)
 target_link_libraries(gavel_web_photos PRIVATE gavel_web gavel_storefront gavel_photo gavel_file_client)
-
-gavel_library(gavel_web_customer customer)
-target_link_libraries(gavel_web_customer PRIVATE gavel_web gavel_storefront gavel_web_photos gavel_books gavel_documents gavel_office gavel_totp qrencode)
-target_link_libraries(gavel_web PRIVATE gavel_storefront gavel_web_photos gavel_web_customer)
+target_link_libraries(gavel_web PRIVATE gavel_storefront gavel_web_photos)
 set_target_properties(gavel_web PROPERTIES LINK_INTERFACE_MULTIPLICITY 3)
 
 add_executable(gavel-web main.cpp)
@@ -33,5 +30,4 @@ gavel_quick_to_build(gavel_http)
 gavel_quickest_to_build(gavel_web)
 gavel_quickest_to_build(gavel_storefront)
 gavel_quickest_to_build(gavel_web_photos)
-gavel_quickest_to_build(gavel_web_customer)
 install(TARGETS gavel-web)

@@ -3,8 +3,9 @@
 #include <algorithm>
 
 namespace gavel::sale {
+namespace {
 
-// Whole units and their fractions are summed apart, so that no product overflows.
+/// Each rate on its part of the amount. Whole units and their fractions are summed apart, so that no product overflows.
 Amount share_by(const Bands& bands, Amount amount) {
   Amount units = 0;
   Amount fractions = 0;
@@ -15,6 +16,8 @@ Amount share_by(const Bands& bands, Amount amount) {
   }
   return units + (fractions + kWhole / 2) / kWhole;
 }
+
+}  // namespace
 
 Charges charges_for(Amount hammer, Taxed taxed, const Terms& sale) {
   const Amount premium = share_by(sale.premium, hammer);

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { costsOf } from '../../client/web/pages/sale/costs.js';
 import { browserFor, goToLot, logIn, look, phone, placeBid, press, read, shows, showsLots } from './browser.js';
 import { eur, inHouse, until } from './house.js';
 
@@ -9,24 +10,12 @@ const catalogue = `lot;title;maker;category;start;estimate;description
 1;Carriage clock;Bréguet;Clocks;900;1800-2400;Strikes the hours.
 2;German violin;;Instruments;500;1200-1800;With a two-piece maple back.
 437;Porcelain vase;;Ceramics;100;600-900;Painted with peonies.
-12A;Wall clock;;Clocks;300;400-600;Made for lot owners in 1437. Signed Павел Буре.`;
+12A;Wall clock;;Clocks;300;400-600;Made for lot owners in 1437.`;
 const video = 'https://video.example/stream';
 
 /** Waits until the image has loaded a picture whose address ends like this. @param {import('./browser.js').Page} page */
 const showsPicture = (page, selector, ending) =>
   until(() => page.locator(selector).first().evaluate((image, ending) => image.naturalWidth > 0 && RegExp(`${ending}$`).test(image.currentSrc), ending));
-
-/** Runs in the browser, and returns the bytes of a short WebM file. */
-async function recordFilm() {
-  const canvas = Object.assign(document.createElement('canvas'), { width: 320, height: 180 });
-  const recorder = new MediaRecorder(canvas.captureStream(), { mimeType: 'video/webm;codecs=vp8' });
-  const parts = [];
-  const painter = setInterval(() => canvas.getContext('2d').fillRect(0, 0, 320, 180), 20);
-  recorder.ondataavailable = ({ data }) => data.size > 0 && parts.push(data) === 4 && recorder.stop();
-  await new Promise(resolve => Object.assign(recorder, { onstop: resolve }).start(50));
-  clearInterval(painter);
-  return [...new Uint8Array(await new Blob(parts).arrayBuffer())];
-}
 
 await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   const file = name => `${house.directory}/${name}`;
@@ -64,7 +53,6 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await showsPicture(page, '.mast .logo', '/small');
     await shows(page, 'main', 'Winter sale');
     assert.doesNotMatch(await page.innerText('main'), /Spring sale/);
-    assert.equal(await page.isVisible('.mast a:text("Shop")'), false, 'an empty shop is not in the menu');
     await look(page, 'home');
     await page.getByRole('link', { name: 'Legal notice' }).click();
     await shows(page, 'main', 'Old Rooms Ltd <b>is</b> registered in Bristol.');
@@ -75,8 +63,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await page.goto(`${url}/sales/winter`);
     await showsPicture(page, '[data-lot="2"] img', `${photos[0].hash}/small`);
     await look(page, 'catalogue');
-    for (const [typed, lots] of [['BREGUET', ['1']], ['violins', ['2']], ['lot 437', ['437']], ['maple', ['2']], ['павел', ['12A']],
-      ['harpsichord', []]]) {
+    for (const [typed, lots] of [['BREGUET', ['1']], ['violins', ['2']], ['lot 437', ['437']], ['maple', ['2']], ['harpsichord', []]]) {
       await page.fill('#q', typed);
       await showsLots(page, lots);
     }
@@ -122,6 +109,16 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await look(page, 'zoom');
     await page.keyboard.press('Escape');
     await shows(page, '#views [aria-pressed=true]:first-child', '');
+  });
+
+  await claim('the page computes the total that an invoice would', async () => {
+    const { sale, lots } = await ann.get('/api/sales/winter');
+    for (const lot of ['1', '2']) {
+      for (const amount of [1, 2, 10, 99999, 100004, 123457, 99999999999]) {
+        const { premium, tax, total } = await ann.get(`/api/sales/winter/lots/${lot}/total`, { amount });
+        assert.deepEqual(costsOf(amount, lots[lot].taxed, sale.terms), { premium, tax, total });
+      }
+    }
   });
 
   await claim('bids and the watchlist span sales and devices, and include what the browser remembered', async () => {
@@ -177,17 +174,6 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     assert.deepEqual(requested.filter(address => !address.startsWith(`${url}/`)), [video]);
   });
 
-  await claim('a video file plays in the browser’s own player, and stops when it is hidden', async () => {
-    const film = 'https://video.example/room.webm';
-    const body = Buffer.from(await page.evaluate(recordFilm));
-    await page.route(film, route => route.fulfill({ contentType: 'video/webm', body }));
-    await house.gavel(`sale set live --reason test --video ${film}`);
-    await until(() => page.locator('#video video').evaluate(player => player.videoWidth === 320 && player.currentTime > 0));
-    await look(page, 'video');
-    await press(page, 'Hide video');
-    assert.equal(await page.locator('video, iframe').count(), 0);
-  });
-
   await claim('staff see a draft once they log in', async () => {
     await page.context().clearCookies();
     await page.goto(`${url}/sales/spring`);
@@ -211,7 +197,6 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await shows(page, '#notice', /Picture not added.*broken\.jpg/i);
     await press(page, 'Pictures of Brass lamp');
     await showsPicture(page, '.zoom img', `/api/shop/items/\\d+/photos/${photos[1].hash}/large`);
-    await until(async () => (await (await fetch(`${url}/`)).text()).includes('"shop":"open"'));
   });
 
   await claim('a catalogue of 5,000 lots has few cards at a time, reaches its end, and returns to the same place', async () => {

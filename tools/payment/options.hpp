@@ -1,7 +1,6 @@
 // The command line of `gavel-payment`: a service to run, or faults for one that runs.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <variant>
 
@@ -15,7 +14,6 @@ struct FaultsOrder {
   std::string cluster;
   std::string key;  ///< the service's, a file; empty: it has none
   SetFaults faults;
-  std::optional<Simulate> incident;  ///< Sent instead of the faults.
 };
 
 /// Or, when there is nothing to do, the exit code.

@@ -94,8 +94,7 @@ SaleRow sale_row(const sale::SaleView& view, bool draft) {
       .flag("draft", draft)
       .text("summary", view.presentation.description)
       .text("video", view.presentation.video)
-      .text("cover", view.presentation.cover ? view.presentation.cover->name : "")
-      .text("tax_treatment", terms.tax_treatment);
+      .text("cover", view.presentation.cover ? view.presentation.cover->name : "");
 }
 
 Row restore_rows(const sale::SaleView& view) {

@@ -4,7 +4,6 @@
 #include "client/web/http/headers.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/shop/account.hpp"
-#include "common/wire/shop/logins.hpp"
 
 namespace gavel::web {
 namespace {
@@ -39,13 +38,9 @@ LogIn LogIn::draw() { return {{}, bus::random_bytes(shop::kSessionKeyBytes)}; }
 
 std::string LogIn::token() const { return in_hex(id + account); }
 
-std::string cookie_with(const Request& request, const std::string& token, bool is_remembered) {
-  const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(customers::kRemembered).count();
-  const std::string lifetime = token.empty()   ? "; Max-Age=0"
-                               : is_remembered ? "; Max-Age=" + std::to_string(seconds)
-                                               : "";
+std::string cookie_with(const Request& request, const std::string& token) {
   return cookie_name(request) + token + "; Path=" + (request.base.empty() ? "/" : request.base) +
-         "; HttpOnly; SameSite=Lax" + (request.secure ? "; Secure" : "") + lifetime;
+         "; HttpOnly; SameSite=Lax" + (request.secure ? "; Secure" : "") + (token.empty() ? "; Max-Age=0" : "");
 }
 
 }  // namespace gavel::web

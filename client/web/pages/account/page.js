@@ -2,14 +2,13 @@
 import { Card } from '../all/card.js';
 import { lotUrl } from '../all/config.js';
 import { $, arrange, el, fill, link, set } from '../all/dom.js';
-import { startPage } from '../all/frame.js';
+import { setTitle, startPage } from '../all/frame.js';
 import { hasEnded, isCountingDown, nameOf, priceLabel, priceText, standingOf, timeOrState } from '../all/lots.js';
 import { picturesOf, show } from '../all/photos.js';
-import { account, complain, gavel } from '../all/site.js';
+import { account, accountButton, complain, gavel, logIn } from '../all/site.js';
 import { readWatchlist, watchlist } from '../all/watchlist.js';
 import { money, t } from '../all/words.js';
-import { drawHeading, scrollToSection } from './heading.js';
-import { isPayable } from './invoice.js';
+import { openOf } from './invoice.js';
 import { amountIn, drawInvoices, invoices, isBilled, readInvoices } from './invoices.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -31,7 +30,6 @@ const parts = new Map();
 const cards = new Map();
 
 const now = () => performance.now() + clockOffset;
-const awaitsInvoice = () => sales.some(sale => sale.lots.some(own => own.fate === 'won' && !isBilled(sale.sale, own.view.number)));
 
 /** @param {string} key @param {() => HTMLElement} build */
 function partOf(key, build) {
@@ -91,29 +89,35 @@ function drawWatchlist() {
 function draw() {
   const rank = (/** @type {Sale} */ sale) => Math.min(urgency.length, ...sale.lots.map(own => urgency.indexOf(own.fate)));
   const shown = sales.filter(sale => sale.lots.length > 0 || !sale.available).sort((a, b) => rank(a) - rank(b));
-  const due = invoices.all().find(isPayable);
+  const due = invoices.all().find(({ invoice }) => openOf(invoice) > 0);
   arrange($('sales'), shown.map(sectionOf));
   $('no-bids').hidden = shown.length > 0;
   drawWatchlist();
-  drawInvoices(awaitsInvoice());
+  drawInvoices(sales.some(sale => sale.lots.some(own => own.fate === 'won' && !isBilled(sale.sale, own.view.number))));
   $('due').hidden = !due;
-  if (due) fill($('due'), el('span', el('span.st.out', t('Payment due')), ' ', amountIn(due, due.balance)), link('a.tap', t('View and pay'), '#invoices'));
+  if (due) fill($('due'), el('span', el('span.st.out', t('Payment due')), ' ', amountIn(due.sale, openOf(due.invoice))), link('a.tap', t('View and pay'), '#invoices'));
 }
 
 /** Returns the parts of a sale's view that its invoices need. @param {Sale} sale */
 const viewOf = ({ sale, title, currency, restores }) => /** @type {Api['SaleView']} */ ({ terms: { sale, title, limit: { minor: 0, currency } }, restores });
 
-/** Invoices are read once, and then only while one is expected or unpaid. @param {boolean} all */
+/** Invoices are read once for every sale, and then only where one is expected or unpaid. @param {boolean} all */
 async function read(all) {
   const reading = ++readings;
   const [bids] = await Promise.all([gavel.get('/api/account/bids'), readWatchlist().catch(complain)]);
   if (reading !== readings) return;
   sales = bids.sales;
   clockOffset = bids.now - performance.now();
-  if (all || awaitsInvoice() || invoices.all().some(one => one.balance !== 0))
-    await readInvoices(sales.filter(sale => sale.available).map(viewOf)).catch(complain);
+  const mayChange = (/** @type {Sale} */ sale) => sale.lots.some(own => own.fate === 'won' && !isBilled(sale.sale, own.view.number))
+    || invoices.all().some(one => one.sale.terms.sale === sale.sale && openOf(one.invoice) !== 0);
+  await Promise.all(sales.filter(sale => sale.available && (all || mayChange(sale))).map(sale => readInvoices(viewOf(sale)))).catch(complain);
   draw();
   $('own').hidden = !account.me;
+}
+
+function markTab() {
+  for (const tab of /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll('.tabs a')))
+    set(tab, { 'aria-current': tab.hash === (location.hash || '#bids') && 'true' });
 }
 
 const refresh = () => account.me && !document.hidden && read($('own').hidden).catch(complain);
@@ -123,11 +127,19 @@ startPage(async () => {
   ++readings;
   sales = [];
   invoices.forget();
-  drawHeading();
+  $('own').hidden = true;
+  $('anonymous').hidden = Boolean(account.me);
+  fill($('who'), account.me && t('Logged in as {0}', account.me.account));
+  fill($('leave'), account.me && accountButton());
   if (!account.me) return;
   await read(true).catch(complain);
-  scrollToSection();
+  document.getElementById(location.hash.slice(1))?.scrollIntoView();
 });
+setTitle(t('Your account'));
+markTab();
+addEventListener('hashchange', markTab);
+$('enter').onclick = () => logIn();
+$('create').onclick = () => logIn(true);
 setInterval(() => $('own').hidden || document.hidden || draw(), 1000);
 setInterval(refresh, refreshInterval);
 document.addEventListener('visibilitychange', refresh);
