@@ -101,7 +101,7 @@ class Identities(NodeAdviceTest):
                    interval=0.3)
         others.wait_for_voters("directory", ["n1", "n2"], PATIENCE)
         self.resume(node)
-        self.assert_exits(node, "was removed from cluster .* restart it to rejoin")
+        self.assert_exits(node, r"was removed from cluster .* restart it to rejoin.*\[node_removed\]")
         self.restart(node)
         self.assert_healthy()
 
@@ -133,7 +133,7 @@ class Identities(NodeAdviceTest):
         shutil.rmtree(node.data)
         snapshot.rename(node.data)
         self.cluster.launch(node)
-        self.assert_exits(node, "data is stale")
+        self.assert_exits(node, r"data is stale.*\[stale_data\]")
         wait_until("no finding is broken", lambda: all(one["health"] != "broken" for one in self.findings()), PATIENCE, interval=0.3)
         self.restart(node)
         self.assertNotEqual(node.uid, old_id)
@@ -152,7 +152,8 @@ class Identities(NodeAdviceTest):
         self.resume(node)
         self.cluster.launch(clone)
         loser = wait_until("one of the two exits", lambda: next((one for one in (node, clone) if not one.alive()), None), PATIENCE)
-        self.assert_exits(loser, "data directory is a duplicate|data is stale")  # Stale, if the original has written since the copy.
+        # The copy is stale if the original has written since.
+        self.assert_exits(loser, r"data directory is a duplicate.*\[duplicate_node\]|data is stale.*\[stale_data\]")
         shutil.rmtree(loser.data)
         self.restart(loser)
         self.assert_healthy()
