@@ -17,6 +17,18 @@ const video = 'https://video.example/stream';
 const showsPicture = (page, selector, ending) =>
   until(() => page.locator(selector).first().evaluate((image, ending) => image.naturalWidth > 0 && RegExp(`${ending}$`).test(image.currentSrc), ending));
 
+/** Runs in the browser, and returns the bytes of a short WebM file. */
+async function recordFilm() {
+  const canvas = Object.assign(document.createElement('canvas'), { width: 320, height: 180 });
+  const recorder = new MediaRecorder(canvas.captureStream(), { mimeType: 'video/webm;codecs=vp8' });
+  const parts = [];
+  const painter = setInterval(() => canvas.getContext('2d').fillRect(0, 0, 320, 180), 20);
+  recorder.ondataavailable = ({ data }) => data.size > 0 && parts.push(data) === 4 && recorder.stop();
+  await new Promise(resolve => Object.assign(recorder, { onstop: resolve }).start(50));
+  clearInterval(painter);
+  return [...new Uint8Array(await new Blob(parts).arrayBuffer())];
+}
+
 await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   const file = name => `${house.directory}/${name}`;
   for (const [name, width] of [['front', 600], ['back', 300]]) execFileSync('vips', ['zone', file(`${name}.png`), width, 400]);
@@ -172,6 +184,17 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await page.locator('#amount').blur();
     await shows(page, '#name', 'barometer');
     assert.deepEqual(requested.filter(address => !address.startsWith(`${url}/`)), [video]);
+  });
+
+  await claim('a video file plays in the browser’s own player, and stops when it is hidden', async () => {
+    const film = 'https://video.example/room.webm';
+    const body = Buffer.from(await page.evaluate(recordFilm));
+    await page.route(film, route => route.fulfill({ contentType: 'video/webm', body }));
+    await house.gavel(`sale set live --reason test --video ${film}`);
+    await until(() => page.locator('#video video').evaluate(player => player.videoWidth === 320 && player.currentTime > 0));
+    await look(page, 'video');
+    await press(page, 'Hide video');
+    assert.equal(await page.locator('video, iframe').count(), 0);
   });
 
   await claim('staff see a draft once they log in', async () => {
