@@ -344,6 +344,18 @@ TEST_CASE("an election by votes is told from the last beat through trial and vot
                             "n1: ack 10", "n2: ack 10", "n3: committed by 2 of 4 voters and the leader after 20 ms"});
 }
 
+TEST_CASE("an election shows the votes that reach the sniffer before the first request for a vote") {
+  Heard bus(find_election);
+  bus.n4_dies();
+  for (const std::uint64_t uid : {1, 2})
+    bus.hear(uid, wire::Voted{kNew, false, true, {Uid{uid}, kOld, Slot{9}, {}}, kNew}, 3);
+  for (const std::uint64_t uid : {1, 2}) bus.hear(3, wire::AskVote{kNew, {{}, kOld, Slot{9}, {}}, false, false}, uid);
+  CHECK(bus.labels() == std::vector<std::string>{"n4: last heartbeat as leader of 5.n4", "n1: lost the leader",
+                                                 "n2: lost the leader", "n3: lost the leader",
+                                                 "n3: requests a vote for 6.n3", "n1: votes for 6.n3",
+                                                 "n3: requests a vote for 6.n3", "n2: votes for 6.n3"});
+}
+
 TEST_CASE("a recovery ends when the member has caught up, though its leader sends it whatever follows") {
   Heard bus(find_recovery);
   bus.hear(2, wire::Fetch{kOld, Slot{21}, false}, 3);

@@ -17,6 +17,7 @@ constexpr Duration kBeatLate = std::chrono::milliseconds(5);
 /// Of what is remembered between elections, whoever says what.
 constexpr std::size_t kElectionNodes = 1024;
 constexpr std::size_t kEarlyAcks = 64;
+constexpr std::size_t kEarlyVotes = 64;
 
 Told told_of(const Seen& seen, Told::Kind kind, std::string label, bool key = false) {
   Told told;
@@ -134,7 +135,11 @@ void Election::on_unicast(const Seen& seen) {
     return tell(told_of(seen, Told::Kind::hand_over,
                         hand_over->appointed ? "transfers leadership on request" : "transfers leadership", true));
   }
-  if (!began_) return;
+  if (!began_) {
+    if (seen.as<wire::Voted>() == nullptr) return;
+    if (early_votes_.size() == kEarlyVotes) early_votes_.erase(early_votes_.begin());
+    return early_votes_.push_back(seen);
+  }
   if (const auto* answer = seen.as<wire::Voted>()) return on_voted(seen, *answer);
   if (const auto* entries = seen.as<wire::Entries>(); entries && !entries->recovery && by_votes_) {
     on_order(seen, order_in(*entries));
@@ -200,6 +205,12 @@ void Election::on_ask_vote(const Seen& seen, const wire::AskVote& question) {
   told.term = question.term;
   told.rank = ++questions_[{seen.from, seen.to}];
   tell(std::move(told));
+  for (const auto& early : std::exchange(early_votes_, {})) {
+    const auto& vote = *early.as<wire::Voted>();
+    if (vote.term != question.term || seen.at - early.at >= kHopAnswer) continue;
+    if (const auto voter = heard_.find(early.from); voter != heard_.end()) voter->second = seen.at;  // It is not gone.
+    on_voted(early, vote);
+  }
 }
 
 void Election::on_voted(const Seen& seen, const wire::Voted& answer) {

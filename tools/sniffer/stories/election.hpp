@@ -87,6 +87,8 @@ class Election {
   Slot view_;
   WallTime view_at_;
   std::vector<Seen> early_acks_;  ///< perhaps of a view that was not seen yet
+  /// Votes that reached the sniffer before the first request for a vote, because each node has its own socket.
+  std::vector<Seen> early_votes_;
   std::set<Uid> acked_;
   std::optional<WallTime> majority_at_;
   bool whole_ = false;
