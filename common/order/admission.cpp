@@ -122,7 +122,8 @@ std::set<Uid> Admission::copies(TimePoint now) const {
 
 /// Empty: none. The newest log that anybody tells of says who has to be asked.
 std::string Admission::objection(const wire::Remembered& answer) {
-  if (answer.another) return "saw this node restart after this data was written";
+  if (answer.another)
+    return "saw this node restart (start " + std::to_string(start_of(answer.another)) + ") after this data was written";
   for (const auto& known : answer.groups) {
     const auto held =
         std::find_if(held_.begin(), held_.end(), [&](const Held& each) { return each.kept.group == known.group; });
