@@ -9,11 +9,7 @@ void Registration::run(Now now, const DirectoryService& directory, NodeEffects& 
   // (Who was removed since comes back in another life, if at all.)
   // A node with a label first waits for the feature level, so that it never gets replicas as a node without a label.
   const bool waits = !setup_.failure_domain.empty() && replicas_.find(kDirectoryGroup)->replica->blank();
-  if (!was_registered_ && !waits) {
-    // The former IDs leave first, so that this node takes over their replicas and does not become an extra member.
-    for (const Uid former : setup_.retired) retire(now, former, effects);
-    register_with(now, setup_.slots, effects);
-  }
+  if (!was_registered_ && !waits) register_with(now, setup_.slots, effects);
   update_domain(now, directory, effects);
   set_rank(now, directory, effects);
   if (replicas_.storage_failed()) give_up_seats(now, directory, effects);
@@ -67,12 +63,8 @@ void Registration::update_domain(Now now, const DirectoryService& directory, Nod
 void Registration::retire_former_selves(Now now, const DirectoryService& directory, NodeEffects& effects) {
   if (!registered(directory)) return;
   for (const Uid former : setup_.retired)
-    if (directory.nodes().contains(former)) retire(now, former, effects);
-}
-
-void Registration::retire(Now now, Uid former, NodeEffects& effects) {
-  if (former != setup_.self.uid)
-    proposals_.tell_directory(now, Proposals::About::retired, former.value, directory::LeaveNode{former}, effects);
+    if (directory.nodes().contains(former) && former != setup_.self.uid)
+      proposals_.tell_directory(now, Proposals::About::retired, former.value, directory::LeaveNode{former}, effects);
 }
 
 /// A node that can keep nothing is of no use to any group: in this life it has no slots.

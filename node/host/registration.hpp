@@ -33,7 +33,6 @@ class Registration {
   std::string_view domain_to_register() const;
   void update_domain(Now now, const DirectoryService& directory, NodeEffects& effects);
   void give_up_seats(Now now, const DirectoryService& directory, NodeEffects& effects);
-  void retire(Now now, Uid former, NodeEffects& effects);
   void retire_former_selves(Now now, const DirectoryService& directory, NodeEffects& effects);
   void set_rank(Now now, const DirectoryService& directory, NodeEffects& effects);
 

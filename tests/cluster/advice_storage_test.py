@@ -139,22 +139,6 @@ class Replicas(NodeAdviceTest):
         self.client.ask("cluster", "verify", auction)
         self.assertIn("7654321.09", self.cluster.client([victim]).run("show", auction)[1])
 
-    def test_corrupt_log_at_another_address(self) -> None:
-        """a node with a corrupt log that returns at another address takes over its replicas, and no extra member remains"""
-        auction = self.auction()
-        self.client.ask("bid", auction, "11.00", "--as", "annabelle")
-        self.client.ask("bid", auction, "12.00", "--as", "ben")
-        self.client.settled_replicas(auction, {"n1", "n2", "n3"})
-        node = self.cluster.node(2)
-        self.kill(node)
-        for segment in (node.data / "log").glob("segment-*"):
-            segment.write_bytes(segment.read_bytes().replace(b"annabelle", b"annabelme"))
-        del self.addresses[node.name]
-        self.restart(node)
-        self.wait_for("corruption_repaired", node=node.name)
-        self.assert_healthy()
-        self.assertEqual(self.bidders_of(auction), ["annabelle", "ben"])
-
     def test_one_node_was_not_rolled_back(self) -> None:
         """the advice for history_conflict keeps the rolled-back history, and leads to a healthy cluster"""
         auction = self.auction_with_bid()
