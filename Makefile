@@ -29,13 +29,13 @@ help: ## list the targets
 	@sed -nE 's|^([a-z -]+):.*## |\1\t|p' Makefile | expand -t 18
 
 deps: ## install all packages for development (tools/packages.txt); other targets install only what they need
-	@$(install) programs test-libraries quick-tests long-tests lint package
+	@$(install) programs documents test-libraries quick-tests long-tests lint package
 
 deps-programs:
 	@$(install) programs
 
 deps-tests:
-	@$(install) programs test-libraries quick-tests
+	@$(install) programs documents test-libraries quick-tests
 
 # What the tests of the pages and of client/js need from npm.
 modules = client/js/node_modules tests/web/node_modules
@@ -47,8 +47,8 @@ deps-peers: ## install the systems that bench-peers compares (tools/bench/peers/
 	@tools/install-packages tools/bench/peers/packages.txt
 
 build: ## build the programs into build/bin/
-	@$(install) programs test-libraries
-	@$(with_tests) --target gavel-node gavel gavel-web gavel-payment gavel-sniff gavel-sim gavel-bench
+	@$(install) programs documents test-libraries
+	@$(with_tests) --target gavel-node gavel gavel-web gavel-payment gavel-mail gavel-pdf gavel-sniff gavel-sim gavel-bench
 
 house: deps-programs
 	@$(programs) gavel-node gavel gavel-sniff
@@ -70,8 +70,9 @@ shop: deps-programs ## start a local cluster with a payment service, and print e
 	@$(programs) gavel-node gavel gavel-payment
 	@$(cluster) shop $(N)
 
-sale: deps-programs ## start a local cluster and the web server with the sample sale open
-	@$(programs) gavel-node gavel gavel-payment gavel-web
+sale: ## start a local cluster and the web server with the sample sale open
+	@$(install) programs documents
+	@$(programs) gavel-node gavel gavel-payment gavel-web gavel-mail gavel-pdf
 	@$(cluster) sale
 
 web: deps-programs ## serve the web UI of the local cluster at http://127.0.0.1:7480 until Ctrl-C
@@ -87,7 +88,7 @@ status: ## show its nodes, groups and leaders
 kill-leader: ## kill the leader of a running auction, or else the metadata leader
 	@$(cluster) kill-leader
 
-kill: ## kill node N, the payment service or the web server (make kill N=3, N=payment, N=web)
+kill: ## kill node N or a service (make kill N=3, N=payment, N=web, N=mail)
 	@$(cluster) kill $(N)
 
 partition: ## split the network between two sets of nodes (make partition A=1,2 B=3,4,5)
@@ -174,7 +175,8 @@ format: deps ## reformat all sources
 	@clang-format -i $(sources)
 
 install: install-lib ## install the programs and the library under PREFIX (default /usr/local)
-	@$(programs) gavel-node gavel gavel-web gavel-payment gavel-sniff gavel-bench
+	@$(install) documents
+	@$(programs) gavel-node gavel gavel-web gavel-payment gavel-mail gavel-pdf gavel-sniff gavel-bench
 	@cmake --install build --prefix $(PREFIX) --component programs
 
 install-lib: deps-programs ## install only the library under PREFIX (tools/docs/how-to/use-the-library.md)
@@ -182,8 +184,8 @@ install-lib: deps-programs ## install only the library under PREFIX (tools/docs/
 	@cmake --install build/library --prefix $(PREFIX) --component library
 
 package: ## build the Debian packages into build/package/ (REVISION=2 for a rebuild that upgrades them)
-	@$(install) programs package
-	@$(programs) gavel-node gavel gavel-web gavel-payment gavel-sniff gavel-bench gavel_group
+	@$(install) programs documents package
+	@$(programs) gavel-node gavel gavel-web gavel-payment gavel-mail gavel-pdf gavel-sniff gavel-bench gavel_group
 	@tools/package/build $(REVISION)
 
 check-package: package ## install, use, upgrade and remove the packages in Debian 12 containers (five minutes; needs root)

@@ -11,7 +11,7 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 # Builds what the quick tests need: those without the labels sim, cluster and fuzz.
 add_custom_target(quick-tests)
-add_dependencies(quick-tests gavel gavel-node gavel-web gavel-payment gavel-sniff gavel_group)
+add_dependencies(quick-tests gavel gavel-node gavel-web gavel-payment gavel-mail gavel-sniff gavel_group)
 
 # Headers that most tests include are parsed once. With CATCH_CONFIG_FAST_COMPILE, an assertion has no try block of its own:
 # an exception fails the whole test case.

@@ -21,7 +21,7 @@ namespace gavel::cli {
 
 /// Help for an option that takes the name of a group.
 inline constexpr const char* kNamesOfGroup =
-    "An auction ID, a sale ID, directory, lobby, likes, shop/products or shop/customers";
+    "An auction ID, a sale ID, directory, lobby, likes, shop/products, shop/customers, house/people or house/ledger";
 
 struct Context {
   Settings settings;
@@ -79,10 +79,15 @@ void add_buyer_commands(args::Command& app, Context& context);
 void add_bidders_command(args::Command& app, Context& context);
 void add_talkers_command(args::Command& app, Context& context);
 void add_likers_command(args::Command& app, Context& context);
+void add_mail_commands(args::Command& app, Context& context);
 void add_keygen_command(args::Command& app, Context& context);
+void add_ledger_commands(args::Command& app, Context& context);
 void add_files_commands(args::Command& app, Context& context);
 /// Adds commands below the nouns sale, lot, shop and cluster, which must exist.
 void add_site_commands(args::Command& app, Context& context);
+void add_cancel_command(args::Command& shop, Context& context);
+/// Adds the noun person, and commands below the noun account, which must exist.
+void add_person_commands(args::Command& app, Context& context);
 /// All of the above, in the grammar of grammar.hpp.
 void add_commands(args::Command& app, Context& context);
 

@@ -187,6 +187,10 @@ ClusterResult<files::Receipt> FileClient::put(BytesView contents) {
   return receipt_in(impl_->upload<files::PutPiece, files::FinishPut>(source_of(contents)));
 }
 
+ClusterResult<files::Receipt> FileClient::put_as_operator(BytesView contents) {
+  return receipt_in(impl_->upload<files::RestoreFilePiece, files::FinishRestore>(source_of(contents)));
+}
+
 ClusterResult<void> FileClient::restore_file(const std::string& path) {
   const auto source = open_source(path);
   if (!source) return fail(source.error());

@@ -50,6 +50,7 @@ class FileClient {
   /// Gets any file, from either store.
   ClusterResult<void> get_any(const files::Hash& hash, const Sink& sink, Store first = Store::current);
   /// As put(), and needs no login.
+  ClusterResult<files::Receipt> put_as_operator(BytesView contents);
   ClusterResult<void> restore(BytesView contents);
   ClusterResult<void> restore_file(const std::string& path);
   /// Every stored file, ordered by hash. Empty if the cluster has no store yet, or runs release 1.0.0.

@@ -2,10 +2,25 @@
 
 # Lot fields and printable documents. A program that needs only these links no spreadsheet library.
 gavel_library(gavel_office .)
-target_link_libraries(gavel_office PUBLIC gavel_sale PRIVATE gavel_print)
+target_link_libraries(gavel_office PUBLIC gavel_sale gavel_accounting PRIVATE gavel_print sodium)
+file(GLOB languages CONFIGURE_DEPENDS languages/*.txt)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${languages})
+set(language_files "")
+foreach(language IN LISTS languages)
+  get_filename_component(code ${language} NAME_WE)
+  file(READ ${language} text)
+  string(APPEND language_files "add(\"${code}\", R\"language(${text})language\");\n")
+endforeach()
+file(CONFIGURE OUTPUT language_files.inc CONTENT "@language_files@" @ONLY)
+target_include_directories(gavel_office PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
 gavel_quickest_to_build(gavel_office)
 
 # Import plans, and a sale's books for export.
 gavel_library(gavel_books import books)
 target_link_libraries(gavel_books PUBLIC gavel_office gavel_sheet gavel_print PRIVATE gavel_text sodium)
 gavel_quickest_to_build(gavel_books)
+
+# People's records: search, duplicates and import plans.
+gavel_library(gavel_people_office people)
+target_link_libraries(gavel_people_office PUBLIC gavel_books gavel_text PRIVATE gavel_unicode icuuc)
+gavel_quickest_to_build(gavel_people_office)

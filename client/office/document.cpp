@@ -1,29 +1,51 @@
 #include "client/office/document.hpp"
 
+#include <sodium.h>
+
 #include <algorithm>
-#include <sstream>
+#include <array>
 
 namespace gavel::office {
 namespace {
 
 constexpr const char* kPrintStyle = R"(
-body { font: 10pt/1.45 Georgia, serif; color: #111; max-width: 60em; margin: 2em auto; padding: 0 1em }
+body { font: 10pt/1.45 "Liberation Sans", Arial, sans-serif; color: #15211f; max-width: 60em; margin: 2em auto; padding: 0 1em }
 section + section { break-before: page; margin-top: 5em }
-header { text-align: right; color: #444 }
-header, p, td { white-space: pre-line }
-h1 { font-size: 17pt; font-weight: normal }
+header, dl > div { display: flex; justify-content: space-between; gap: 1em }
+header { align-items: center; flex-wrap: wrap; margin-bottom: 2em }
+header > div, td > div { display: flex; align-items: center; gap: .8em }
+header b, h1, .title { font-family: "Liberation Serif", Georgia, serif }
+header b { font-size: 18pt }
+header img { max-height: 13mm }
+h1 { font-size: 20pt; font-weight: normal; margin: 0 }
+h2 { font-size: inherit; margin: 0 0 .4em }
+small { display: block; font: 8.5pt/1.35 "Liberation Sans", Arial, sans-serif }
+small, dt, th, footer { color: #505d59; font-weight: normal }
+address, p, td, dd, footer { white-space: pre-line; overflow-wrap: break-word; font-style: normal; unicode-bidi: plaintext; text-align: left }
+dl, dd { margin: 0 }
+dd { text-align: right }
+.columns { display: flex; flex-wrap: wrap; gap: 1em 2.5em; margin: 1.5em 0; break-inside: avoid }
+.columns > * { flex: 1 1 14em; min-width: 0 }
+.panels, footer, .result { border-top: 1px solid #15211f; padding-top: .7em; margin-top: .7em }
+.result { font-weight: bold }
+.result dd { font-size: 20pt; line-height: 1.1 }
 table { border-collapse: collapse; width: 100% }
-th, td { padding: .35em .5em; text-align: left; vertical-align: top; border-bottom: 1px solid #ccc }
-th { border-color: #111; text-transform: capitalize }
-td { max-width: 22em; overflow-wrap: break-word }
+th, td { padding: .45em .5em; text-align: left; border-bottom: 1px solid #cfd6d3 }
+th { border-color: #15211f; font-size: 8.5pt }
+td { max-width: 26em }
+td.title { font-size: 11.5pt }
 tr { break-inside: avoid }
-img { max-width: 35mm; max-height: 35mm }
-.number { text-align: right; white-space: nowrap; font-variant-numeric: lining-nums tabular-nums }
-.sums tr:last-child td { font-weight: bold; border-top: 2px solid #111; border-bottom: 0 }
+td img { max-width: 22mm; max-height: 22mm }
+.number, .detail { text-align: right }
+td.number, td.key, .total td { font-weight: bold }
+td.number { white-space: nowrap; font-variant-numeric: lining-nums tabular-nums }
+.extra .title { font: inherit }
+.total td { border-top: 2px solid #15211f; border-bottom: 0 }
+footer { border-color: #cfd6d3; font-size: 8.5pt }
 @media screen and (max-width: 36em) {
-  tr { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); border-bottom: 1px solid #ccc }
-  tr > :nth-child(2) { grid-column: span 2 }
-  tr > :is(th, td, .number), .sums tr:last-child td { border: 0; text-align: left; padding: .15em .5em }
+  .lines tr { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); border-bottom: 1px solid #cfd6d3 }
+  .lines tr > :nth-child(2) { grid-column: span 2 }
+  .lines tr > :is(th, td) { border: 0; text-align: left; padding: .15em .5em }
 }
 @page { margin: 18mm }
 @media print { body, section + section { margin: 0; padding: 0 } }
@@ -36,50 +58,106 @@ std::string as_html(std::string_view text) {
   return html;
 }
 
-/// "208 647.25", with spaces that no line breaks at.
-std::string with_thousands(std::string number) {
-  const std::size_t sign = number.starts_with('-') ? 1 : 0;
-  for (std::size_t at = std::min(number.find_first_of(".,"), number.size()); at > sign + 3;)
-    number.insert(at -= 3, "\u202f");
-  return number;
+/// Returns nothing for an element without contents. `tag` may include attributes.
+std::string element(const std::string& tag, const std::string& html) {
+  return html.empty() ? "" : '<' + tag + '>' + html + "</" + tag.substr(0, tag.find(' ')) + '>';
 }
 
-/// Without the columns that are empty.
-void print_table(std::ostream& out, const std::vector<sheet::Line>& lines) {
-  std::vector<const char*> attributes(lines.front().cells.size());
-  for (auto line = lines.begin() + 1; line != lines.end(); ++line)
-    for (std::size_t i = 0; i < attributes.size(); ++i)
-      if (!line->cells[i].text.empty()) attributes[i] = line->cells[i].is_number ? " class=number>" : ">";
-  for (const auto& line : lines) {
-    const bool is_header = &line == &lines.front();
-    out << (is_header ? "<thead><tr>" : "<tr>");
-    for (std::size_t i = 0; i < attributes.size(); ++i) {
-      std::string text = as_html(line.cells[i].text);
-      if (line.cells[i].is_number && lines.front().cells[i].text != "paddle") text = with_thousands(text);
-      if (is_header) std::ranges::replace(text, '_', ' ');
-      if (!is_header && !text.empty() && lines.front().cells[i].text == "picture")
-        text.insert(0, "<img alt=\"\" src=\"").append("\">");
-      if (attributes[i]) out << (is_header ? "<th" : "<td") << attributes[i] << text;
-    }
-    out << (is_header ? "</thead>\n" : "</tr>\n");
+std::string image(const std::string& url) { return "<img alt=\"\" src=\"" + as_html(url) + "\">"; }
+
+/// Browsers detect the format from the bytes.
+std::string embedded_image(const Bytes& picture) {
+  if (picture.empty()) return {};
+  std::string digits(sodium_base64_encoded_len(picture.size(), sodium_base64_VARIANT_ORIGINAL), '\0');
+  return image(std::string("data:image/*;base64,") +
+               sodium_bin2base64(digits.data(), digits.size(), reinterpret_cast<const unsigned char*>(picture.data()),
+                                 picture.size(), sodium_base64_VARIANT_ORIGINAL));
+}
+
+std::string facts_html(const std::vector<Fact>& facts) {
+  std::string html;
+  for (const Fact& fact : facts)
+    html += "<div><dt>" + as_html(fact.label) + "</dt><dd>" +
+            (fact.is_bold ? element("b", as_html(fact.value)) : as_html(fact.value)) + "</dd></div>";
+  return html;
+}
+
+std::string cell_html(const TableCell& cell) {
+  const std::string text = as_html(cell.text) + element("small", as_html(cell.note));
+  const std::string picture = cell.picture_url.empty() ? embedded_image(cell.picture) : image(cell.picture_url);
+  return picture.empty() ? text : element("div", picture + element("span", text));
+}
+
+std::string table_html(const std::string& tag, const PrintedTable& table) {
+  constexpr std::array kColumnClasses{">", " class=key>", " class=title>", " class=detail>", " class=number>"};
+  constexpr std::array kRowTags{"tr", "tr class=extra", "tr class=total"};
+  const auto attributes = [&](std::size_t i) {
+    return kColumnClasses.at(static_cast<std::size_t>(table.columns[i].style));
+  };
+  std::string html;
+  for (std::size_t i = 0; i < table.columns.size(); ++i)
+    html.append("<th").append(attributes(i)).append(as_html(table.columns[i].heading));
+  html = element("thead", element("tr", html));
+  for (const TableRow& row : table.rows) {
+    std::string cells;
+    for (std::size_t i = 0; i < table.columns.size(); ++i)
+      cells.append("<td").append(attributes(i)).append(cell_html(row.cells.at(i)));
+    html += '\n' + element(kRowTags.at(static_cast<std::size_t>(row.style)), cells);
   }
+  return element(tag, html);
+}
+
+std::string head_html(const Document& document) {
+  const Brand& brand = document.brand;
+  const std::string name = element("b", as_html(brand.name)) + element("small", as_html(brand.tagline));
+  std::string blocks;
+  for (const AddressBlock& block : document.addresses)
+    blocks += element("address", element("small", as_html(block.caption)) + element("b", as_html(block.name)) + '\n' +
+                                     as_html(block.lines));
+  return element("header", element("div", embedded_image(brand.logo) + element("span", name)) +
+                               element("h1", as_html(document.title()))) +
+         '\n' + element("div class=columns", blocks + element("dl", facts_html(document.facts))) +
+         element("p", as_html(document.above));
+}
+
+std::string closing_html(const Document& document) {
+  std::string summary = table_html("table", document.summary);
+  for (const std::string& note : document.notes) summary += element("p", element("small", as_html(note)));
+  std::string totals = facts_html(document.totals);
+  if (!document.result.value.empty())
+    totals += element("div class=result",
+                      element("dt", as_html(document.result.label) + element("small", as_html(document.result_note))) +
+                          element("dd", as_html(document.result.value)));
+  std::string panels;
+  for (const Panel& panel : document.panels)
+    panels += element("div", element("h2", as_html(panel.heading)) + element("dl", facts_html(panel.facts)) +
+                                 element("p", as_html(panel.text)));
+  return element("div class=columns", "<div>" + summary + "</div>" + element("dl", totals)) + '\n' +
+         element("div class=\"columns panels\"", panels) + element("footer", as_html(document.footer));
 }
 
 }  // namespace
 
-std::string html_page(std::string_view title, std::span<const Document> documents, Language language) {
-  std::ostringstream out;
-  out << "<!doctype html>\n<html lang=" << (language == Language::german ? "de" : "en")
-      << ">\n<meta charset=utf-8>\n<meta name=viewport content=\"width=device-width\">\n<title>" << as_html(title)
-      << "</title>\n<style>" << kPrintStyle << "</style>\n";
-  for (const auto& one : documents) {
-    out << "<section>\n<header>" << as_html(one.letterhead) << "</header>\n<h1>" << as_html(one.heading) << "</h1>\n<p>"
-        << as_html(one.above) << "</p>\n"
-        << (one.ends_with_sums ? "<table class=sums>\n" : "<table>\n");
-    print_table(out, one.table.lines);
-    out << "</table>\n<p>" << as_html(one.below) << "</p>\n</section>\n";
+void PrintedTable::drop_empty_columns() {
+  if (rows.empty()) return;
+  for (std::size_t i = columns.size(); i-- > 0;) {
+    if (!std::ranges::all_of(rows, [i](const TableRow& row) { return row.cells.at(i).empty(); })) continue;
+    const auto offset = static_cast<std::ptrdiff_t>(i);
+    columns.erase(columns.begin() + offset);
+    for (TableRow& row : rows) row.cells.erase(row.cells.begin() + offset);
   }
-  return out.str();
+}
+
+std::string html_page(std::string_view title, std::span<const Document> documents) {
+  const auto language = [](const std::string& code) { return " lang=\"" + as_html(code) + "\">\n"; };
+  const std::string first = documents.empty() ? "en" : documents.front().language;
+  std::string html = "<!doctype html>\n<html" + language(first) +
+                     "<meta charset=utf-8>\n<meta name=viewport content=\"width=device-width\">\n<title>" +
+                     as_html(title) + "</title>\n<style>" + kPrintStyle + "</style>\n";
+  for (const Document& one : documents)
+    html += "<section>\n<div" + language(one.language) + head_html(one) + '\n' +
+            table_html("table class=lines", one.table) + '\n' + closing_html(one) + "</div>\n</section>\n";
+  return html;
 }
 
 std::string_view html_page_style() { return kPrintStyle; }

@@ -26,7 +26,12 @@ enum class FieldType : std::uint8_t {
   interval,
   currency,
   lot_suffix,
-  no_buy_now
+  no_buy_now,
+  premium,
+  commission,
+  tax_treatment,
+  ownership,
+  resale_right
 };
 
 /// Where a field appears. Every field can be imported.

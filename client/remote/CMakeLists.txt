@@ -2,5 +2,5 @@
 find_package(Threads REQUIRED)
 
 gavel_library(gavel_remote .)
-target_link_libraries(gavel_remote PUBLIC gavel_print gavel_client gavel_text gavel_sale gavel_bus gavel_keys Threads::Threads)
+target_link_libraries(gavel_remote PUBLIC gavel_print gavel_client gavel_text gavel_sale gavel_accounting gavel_bus gavel_keys Threads::Threads)
 gavel_quickest_to_build(gavel_remote)

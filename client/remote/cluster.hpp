@@ -21,7 +21,8 @@ namespace gavel::cli {
 /// The state of that standing service is a database beside the log of each replica: no snapshot holds it.
 inline bool is_database(std::string_view standing) {
   const auto kind = standing_service(standing);
-  return kind == ServiceKind::products || kind == ServiceKind::customers;
+  return kind == ServiceKind::products || kind == ServiceKind::customers || kind == ServiceKind::people ||
+         kind == ServiceKind::ledger;
 }
 
 /// An answer, and how it came about.

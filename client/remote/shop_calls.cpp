@@ -17,10 +17,14 @@ ErrorKind error_of(shop::Refusal refusal) {
     case shop::Refusal::malformed:
       return ErrorKind::internal;
     case shop::Refusal::bad_field:
+    case shop::Refusal::password_too_short:
+    case shop::Refusal::password_too_common:
       return ErrorKind::misused;
     case shop::Refusal::no_session:
     case shop::Refusal::wrong_password:
     case shop::Refusal::wait:
+    case shop::Refusal::code_needed:
+    case shop::Refusal::wrong_code:
     case shop::Refusal::not_yours:
     case shop::Refusal::forbidden:
       return ErrorKind::not_allowed;
@@ -149,19 +153,6 @@ ClusterResult<void> ShopCalls::create(const std::string& name, const desk::Passw
   if (auto checked = check_password(password); !checked) return checked;
   return at_desk<customers::Done>(desk::Enrol{name, password}, {Remedy::see_login, harmless(name)})
       .map([](const auto& /*done*/) {});
-}
-
-ClusterResult<shop::Caller> ShopCalls::log_in(const std::string& name, const desk::Password& password,
-                                              const desk::Password& next) {
-  if (auto checked = check_password(password); !checked) {
-    checked.error().message = "that is not the password of " + harmless(name) + ": " + checked.error().message;
-    return fail(checked.error());
-  }
-  shop::SessionKey id{bus::random_bytes(shop::kSessionKeyBytes)};
-  return at_desk<customers::SessionNow>(desk::Enter{name, password, id, next}, {Remedy::see_login, harmless(name)})
-      .map([&](auto now) {
-        return shop::Caller{std::move(now.account), std::move(id)};
-      });
 }
 
 ClusterResult<std::uint32_t> ShopCalls::log_out(const shop::Caller& by, bool everywhere) {
@@ -343,8 +334,24 @@ ClusterResult<Told<shop::Purchase>> ShopCalls::pay(const products::Pay& pay) {
   return tell<products::PurchaseNow>(pay, {Remedy::see_purchases}).map(purchase_in);
 }
 
+ClusterResult<Told<shop::Purchase>> ShopCalls::cancel(const products::CancelCheckout& cancel) {
+  return tell<products::PurchaseNow>(cancel, {Remedy::see_purchases}).map(purchase_in);
+}
+
+ClusterResult<std::vector<products::Checkout>> ShopCalls::checkouts(const shop::Caller& by,
+                                                                    const std::vector<shop::Purchase>& purchases) {
+  products::AskCheckouts question{by};
+  for (const auto& one : purchases)
+    if (one.state == shop::PurchaseState::reserved && question.keys.size() < products::kPage)
+      question.keys.push_back(one.key);
+  if (question.keys.empty() || cluster_.connection().client().level() < products::AskCheckouts::kSince)
+    return std::vector<products::Checkout>();
+  return ask<products::Checkouts>(question).map([](auto found) { return std::move(found.checkouts); });
+}
+
 ClusterResult<shop::Purchase> ShopCalls::follow(const shop::Caller& by, Told<shop::Purchase> begun, TimePoint until,
-                                                const std::function<void()>& waiting) {
+                                                const std::function<void()>& waiting,
+                                                const std::function<void(const products::Checkout&)>& at_checkout) {
   constexpr Duration kPollEvery = 1s;  // where no event came: it may have been lost with a gateway
   constexpr Duration kSlowAfter = 3s;
   shop::Purchase now = std::move(begun.value);
@@ -353,6 +360,7 @@ ClusterResult<shop::Purchase> ShopCalls::follow(const shop::Caller& by, Told<sho
   if (!open) return fail(open.error());
   Connection& connection = cluster_.connection();
   bool changed = false;
+  bool has_checkout = false;
   const auto watch = connection.watch(open->group, begun.outcome.slot, client::kWholeSlot, products::topic_of(now.key),
                                       {[&changed](const client::Event& /*event*/) { changed = true; },
                                        [&changed](const client::Resync& /*resync*/) { changed = true; }});
@@ -374,6 +382,16 @@ ClusterResult<shop::Purchase> ShopCalls::follow(const shop::Caller& by, Told<sho
       now = std::move(answer->purchase);
     else if (answer.error().kind != ErrorKind::unavailable)
       return fail(answer.error());
+    if (at_checkout && !has_checkout) {
+      const auto found = checkouts(by, {now});
+      has_checkout = found && !found->empty();
+      if (has_checkout) at_checkout(found->front());
+    }
+    // The cluster ends the reservation after the checkout, so this wait needs no deadline of its own.
+    if (has_checkout && now.state == shop::PurchaseState::reserved) {
+      until = bus::steady_now() + products::kReserved;
+      impatient = kNever;
+    }
   }
   return now;
 }

@@ -41,9 +41,6 @@ class ShopCalls {
 
   // Accounts.
   ClusterResult<void> create(const std::string& name, const desk::Password& password);
-  /// The id of the session is drawn here. `next`: the password from now on, if it is to be another.
-  ClusterResult<shop::Caller> log_in(const std::string& name, const desk::Password& password,
-                                     const desk::Password& next = {});
   /// How many sessions ended.
   ClusterResult<std::uint32_t> log_out(const shop::Caller& by, bool everywhere);
   /// Says that the caller is there, and until when that counts.
@@ -95,9 +92,14 @@ class ShopCalls {
   ClusterResult<Told<shop::Purchase>> buy(const products::Buy& buy);
   ClusterResult<Told<shop::Purchase>> pay(const products::Pay& pay);
   /// How it ends; how it stands at `until` if it has not ended by then. `waiting` is called once, when it takes longer
-  /// than a person expects.
+  /// than a person expects. If a checkout opens, `at_checkout` is called once, and the wait lasts until it ends.
   ClusterResult<shop::Purchase> follow(const shop::Caller& by, Told<shop::Purchase> begun, TimePoint until,
-                                       const std::function<void()>& waiting);
+                                       const std::function<void()>& waiting,
+                                       const std::function<void(const products::Checkout&)>& at_checkout = {});
+  /// The open checkouts of these purchases. A cluster below level 3 has none.
+  ClusterResult<std::vector<products::Checkout>> checkouts(const shop::Caller& by,
+                                                           const std::vector<shop::Purchase>& purchases);
+  ClusterResult<Told<shop::Purchase>> cancel(const products::CancelCheckout& cancel);
 
  private:
   template <class Wanted>

@@ -1,8 +1,11 @@
 #include "client/remote/shop_memory.hpp"
 
 #include <algorithm>
-#include <cctype>
+#include <clocale>
+#include <cstdlib>
+#include <cwctype>
 #include <filesystem>
+#include <memory>
 #include <set>
 
 #include "client/remote/pass.hpp"
@@ -26,10 +29,24 @@ struct KeptSession {
   GAVEL_FIELDS(cluster, caller, since, key);
 };
 
-bool same_name(const std::string& a, const std::string& b) {
-  return std::equal(a.begin(), a.end(), b.begin(), b.end(),
-                    [](unsigned char x, unsigned char y) { return std::tolower(x) == std::tolower(y); });
+/// Uses the C library's tables, because loading ICU would slow the start of every command.
+std::wstring in_one_case(const std::string& name) {
+  const std::unique_ptr<std::remove_pointer_t<locale_t>, void (*)(locale_t)> utf8(
+      ::newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr), ::freelocale);
+  const locale_t before = ::uselocale(utf8.get());
+  std::wstring wide(name.size(), L'\0');
+  const std::size_t size = std::mbstowcs(wide.data(), name.c_str(), wide.size());
+  if (size > wide.size())
+    wide.assign(name.begin(), name.end());
+  else
+    wide.resize(size);
+  for (auto& letter : wide)
+    letter = static_cast<wchar_t>(std::towlower(std::towupper(static_cast<std::wint_t>(letter))));
+  ::uselocale(before);
+  return wide;
 }
+
+bool same_name(const std::string& a, const std::string& b) { return a == b || in_one_case(a) == in_one_case(b); }
 
 void remove(const std::string& file) {
   std::error_code ignored;

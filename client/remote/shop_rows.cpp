@@ -221,13 +221,13 @@ Row limit_row(const Money& limit) {
 }
 
 Row profile_row(const shop::Profile& profile) {
-  Row all{{"role", words_for(profile.role)}, {"alias", profile.alias.empty() ? Row() : Row(profile.alias)}};
+  Row all{{"role", role_name(profile)}, {"alias", profile.alias.empty() ? Row() : Row(profile.alias)}};
   all.update(limit_row(profile.limit));
   return all;
 }
 
 std::string describe_profile(const shop::Profile& profile) {
-  return "role " + std::string(words_for(profile.role)) +
+  return "role " + std::string(role_name(profile)) +
          (profile.limit.minor == 0 ? ", no limit" : ", limit " + format(profile.limit)) +
          (profile.alias.empty() ? "" : ", alias " + harmless(profile.alias));
 }

@@ -21,7 +21,10 @@ target_link_libraries(gavel_storefront PRIVATE gavel_web gavel_office icuuc)
 
 gavel_library(gavel_web_photos photos)
 target_link_libraries(gavel_web_photos PRIVATE gavel_web gavel_storefront gavel_photo gavel_file_client)
-target_link_libraries(gavel_web PRIVATE gavel_storefront gavel_web_photos)
+
+gavel_library(gavel_web_customer customer)
+target_link_libraries(gavel_web_customer PRIVATE gavel_web gavel_storefront gavel_web_photos gavel_books gavel_documents gavel_office gavel_totp qrencode)
+target_link_libraries(gavel_web PRIVATE gavel_storefront gavel_web_photos gavel_web_customer)
 set_target_properties(gavel_web PROPERTIES LINK_INTERFACE_MULTIPLICITY 3)
 
 add_executable(gavel-web main.cpp)
@@ -30,4 +33,5 @@ gavel_quick_to_build(gavel_http)
 gavel_quickest_to_build(gavel_web)
 gavel_quickest_to_build(gavel_storefront)
 gavel_quickest_to_build(gavel_web_photos)
+gavel_quickest_to_build(gavel_web_customer)
 install(TARGETS gavel-web)

@@ -110,6 +110,8 @@ std::optional<Response> Door::check_origin(Exchange& exchange) const {
     return refusal(421, "forbidden",
                    "unexpected Host header: this server accepts only local requests; use localhost, or restart "
                    "gavel-web with --proxy");
+  // Mail providers post a form to this address. It uses no cookie, so another site gains nothing by forging it.
+  if (request.path.size() == 1 && request.path.front() == "unsubscribe") return {};
   const std::string origin(request.header("origin"));
   if (std::ranges::count(options_.origins, origin) > 0) {
     exchange.headers["Access-Control-Allow-Origin"] = origin;

@@ -72,8 +72,8 @@ std::optional<Response> PageFiles::asset(const std::vector<std::string>& path) {
   return built_in_[name] = revalidated(type, with_served_imports(std::string(content)));
 }
 
-std::string PageFiles::page(std::string_view name) const {
-  const std::string file = std::string(kPagesFolder).append(name).append("/page.html");
+std::string PageFiles::html(std::string_view name) const {
+  const std::string file = std::string(kPagesFolder).append(name).append(".html");
   return from_directory(file).value_or(std::string(embedded_file(file)));
 }
 

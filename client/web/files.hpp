@@ -28,8 +28,8 @@ class PageFiles {
 
   /// The script, style sheet or picture at this path.
   std::optional<Response> asset(const std::vector<std::string>& path);
-  /// The HTML of a page such as "home", with its placeholders.
-  std::string page(std::string_view name) const;
+  /// The HTML of a page or a shared part, such as "home/page" or "all/mast", with its placeholders.
+  std::string html(std::string_view name) const;
   /// The names of the files in pages/languages, without their extensions.
   std::vector<std::string> languages() const;
 

@@ -44,7 +44,7 @@ bool is_outage(const client::Outcome& outcome) {
 }
 
 Response needs_upgrade(const std::string& feature) {
-  return refusal(409, "refused", feature + " needs a newer cluster; upgrade all nodes");
+  return refusal(409, "needs_upgrade", feature + " needs a newer cluster; upgrade all nodes");
 }
 
 Link::Link(Loop& loop, std::unique_ptr<cli::Connection> connection)
@@ -171,7 +171,7 @@ void Link::find_sale(const std::string& id, const Found<GroupId>& found, Duratio
 
 void Link::find_standing(const std::string& name, bool opens, const Found<GroupId>& found) {
   const Bytes question = wire::encode_as<directory::Question>(directory::AskStanding{});
-  look(kDirectoryGroup, question, 1s, [this, name, opens, found, question](const client::Outcome& outcome) {
+  const auto decide = [this, name, opens, found, question](const client::Outcome& outcome) {
     const auto standing = answer_in<directory::Standing, directory::Answer>(outcome);
     if (!standing) return found(tl::unexpected(refusal_for(outcome)));
     const auto group = std::ranges::find(standing->groups, name, &directory::StandingGroup::name);
@@ -185,6 +185,14 @@ void Link::find_standing(const std::string& name, bool opens, const Found<GroupI
                                  const auto opened = answer_in<directory::StandingOpened, directory::Reply>(opening);
                                  opened ? found(opened->standing.group) : found(tl::unexpected(refusal_for(opening)));
                                });
+  };
+  // A cached list may be older than the group, for example just after the first invoices are issued.
+  const bool is_shared = would_share(kDirectoryGroup, question, 1s);
+  look(kDirectoryGroup, question, 1s, [this, name, question, decide, is_shared](const client::Outcome& outcome) {
+    const auto standing = answer_in<directory::Standing, directory::Answer>(outcome);
+    if (is_shared && standing && std::ranges::count(standing->groups, name, &directory::StandingGroup::name) == 0)
+      return look(kDirectoryGroup, question, 0s, decide);
+    decide(outcome);
   });
 }
 

@@ -38,6 +38,10 @@ class Link {
   /// To begin something with, at once.
   cli::Connection& connection();
   WallTime now() const;
+  /// False only if the cluster is known to run at a lower feature level.
+  bool has_level(Level level) const {
+    return !connection_->client().welcomed() || connection_->client().level() >= level;
+  }
   /// A sale's time zone, which is the cluster's unless the sale has its own.
   std::string zone_of(const std::string& own) const { return own.empty() ? zone_ : own; }
 

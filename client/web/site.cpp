@@ -4,6 +4,7 @@
 #include "client/web/api/calls.hpp"
 #include "client/web/api/documents.hpp"
 #include "client/web/api/openapi.hpp"
+#include "client/web/customer/routes.hpp"
 #include "client/web/photos/photo_routes.hpp"
 #include "client/web/storefront/routes.hpp"
 #include "common/bus/clock.hpp"
@@ -53,11 +54,14 @@ Site::Site(const WebOptions& options, Loop& loop, Door& door, Link* link, House*
 
 void Site::add_cluster(const WebOptions& options, Loop& loop, Link& link) {
   Sales& sales = sales_.emplace(loop, link);
-  for (const auto add : {add_sale_list_route, add_lot_routes, add_search_route, add_account_routes, add_crawler_routes})
+  for (const auto add : {add_sale_list_route, add_lot_routes, add_search_route, add_account_routes, add_crawler_routes,
+                         add_total_routes})
     add(routes_, link);
   const cli::Settings settings = for_visitors(options.settings);
   add_download_routes(routes_, loop, link, profile_, settings, std::size_t{options.photo_cache} << 20U);
   add_upload_routes(routes_, loop, link, settings);
+  add_document_routes(routes_, loop, link, settings);
+  add_person_routes(routes_, link, profile_);
   routes_.push_back({"GET", "/api/sales/{sale}",
                      [&](const Fields& named, const Visit& visit) { sales.board(named.at("sale"), visit); },
                      kWeightOfBoard});
@@ -74,14 +78,15 @@ void Site::add_cluster(const WebOptions& options, Loop& loop, Link& link) {
                        [&](const Fields& named, const Visit& visit) { open_session(link, scope, named, visit); },
                        kWeightOfBoard});
   for (const Operation& operation : operations())
-    routes_.push_back({operation.method(), operation.path,
-                       [&](const Fields& named, const Visit& visit) {
-                         const auto serve = operation.scope.path == kLikesScope.path       ? like_lot
-                                            : operation.kind == customers::WatchLot::kKind ? watch_lot
-                                                                                           : carry_out;
-                         serve(link, operation, named, visit);
-                       },
-                       operation.manner == Manner::password ? kWeightOfPassword : 1});
+    routes_.push_back(
+        {operation.method(), operation.path,
+         [&](const Fields& named, const Visit& visit) {
+           const auto serve = operation.scope.path == kLikesScope.path       ? like_lot
+                              : operation.kind == customers::WatchLot::kKind ? watch_lot
+                                                                             : carry_out;
+           serve(link, operation, named, visit);
+         },
+         operation.manner == Manner::password || operation.has_field("password") ? kWeightOfPassword : 1});
 }
 
 void Site::add_house(House* house, Link* of_staff) {

@@ -250,6 +250,7 @@ bool StateDatabase::open(std::uint64_t number, const Place& place, std::shared_p
     database_->exec("PRAGMA synchronous=NORMAL");
     database_->exec("PRAGMA wal_autocheckpoint=0");
     database_->exec("PRAGMA cache_size=-" + std::to_string(kCacheKib));
+    if (options_.secure_delete) database_->exec("PRAGMA secure_delete=ON; PRAGMA temp_store=MEMORY");
     number_ = number;
     frame_bytes_ = kFrameHeader + static_cast<std::uint64_t>(database_->execAndGet("PRAGMA page_size").getInt64());
     if (needs_verification) {
@@ -313,6 +314,8 @@ void StateDatabase::close() {
   checksums_.reset();
   writing_ = false;
   forget_.reset();
+  forgotten_.reset();
+  rebuilt_.reset();
   pages_ = frames_ = 0;
   log_bytes_ = 0;
   blocked_since_.reset();
@@ -457,7 +460,40 @@ bool StateDatabase::kept() const { return !failed() && checkpoints_->done >= ask
 void StateDatabase::forget(Slot slot) {
   if (slot < opened_) return;  // the log begins with an older file still
   for (auto number = number_ - 1; number > 0 && fs::exists(path(number)); --number) remove(number);
-  forget_ = slot;
+  forget_ = forgotten_ = slot;
+}
+
+// secure_delete alone is not enough: when SQLite balances a tree, it leaves copies of moved rows in the unused parts of
+// pages. VACUUM builds every page again from the live rows.
+bool StateDatabase::erase_before(Slot slot) {
+  if (!database_ || failed() || !forgotten_ || *forgotten_ < slot) return false;
+  try {
+    if (rebuilt_ == slot) return truncate_log();
+    begin();
+    commit();
+    database_->exec("VACUUM");
+    rebuilt_ = slot;
+    checkpoint();
+  } catch (const SQLite::Exception&) {
+    fail();
+  }
+  return false;
+}
+
+// This runs on the writer's connection, after the other thread has moved most of the log. It never waits for a reader.
+bool StateDatabase::truncate_log() {
+  settle();
+  if (!kept()) return false;
+  database_->setBusyTimeout(0);
+  const int result =
+      sqlite3_wal_checkpoint_v2(database_->getHandle(), nullptr, SQLITE_CHECKPOINT_TRUNCATE, nullptr, nullptr);
+  database_->setBusyTimeout(kWaitForOthers);
+  if (result != SQLITE_OK && result != SQLITE_BUSY && result != SQLITE_LOCKED) fail();
+  if (result != SQLITE_OK) return false;
+  pages_ = 0;
+  note_frames(0);
+  log_bytes_ = 0;
+  return true;
 }
 
 std::shared_ptr<const order::StateCopy> StateDatabase::copy() { return place_.slot < held_ ? nullptr : copy_ahead(); }

@@ -29,6 +29,7 @@ struct DatabaseOptions {
   RowCheck rows_match = {};
   Duration scrub_interval{};       ///< The pause before each pass of the scrubber. 0 turns scrubbing off.
   Duration reader_patience = 10s;  ///< A reader that blocks checkpoints for longer is reported.
+  bool secure_delete = false;      ///< Overwrites deleted rows, as erase_before() requires.
 };
 
 /// What the health findings and metrics report about a database.
@@ -72,6 +73,11 @@ class StateDatabase final : public order::StateFile {
   /// Commits what was written. From here on nothing throws: the file has failed then.
   void settle();
   void fail() { failed_ = true; }
+  /// Whether the file contains commands that the log has not repeated yet.
+  bool is_ahead() const { return place_.slot < held_; }
+  /// Removes every trace of the rows and replies that were deleted up to `slot` from the files. Call it repeatedly
+  /// until it returns true. It waits for forget(slot), for a checkpoint and for other readers.
+  bool erase_before(Slot slot);
 
   bool failed() const override { return failed_ || (checksums_ && checksums_->corrupt()); }
   std::string corruption() const override;
@@ -101,6 +107,7 @@ class StateDatabase final : public order::StateFile {
   void checkpoint();
   void cut_log();
   void shrink_log();
+  bool truncate_log();
   void note_frames(int frames);
 
   bool temporary_;
@@ -120,7 +127,9 @@ class StateDatabase final : public order::StateFile {
   std::uint32_t in_slot_ = 0;  ///< commands of the slot that were applied
   bool writing_ = false;
   bool failed_ = false;
-  std::optional<Slot> forget_;  ///< with the next transaction
+  std::optional<Slot> forget_;     ///< with the next transaction
+  std::optional<Slot> forgotten_;  ///< The last argument of forget().
+  std::optional<Slot> rebuilt_;    ///< The argument of erase_before() for which the database was rebuilt.
   std::optional<Incoming> incoming_;
   std::uint64_t incoming_number_ = 0;
   std::uint64_t copies_ = 0;

@@ -70,6 +70,11 @@ struct SetNarration {
 struct SetLogRoom {
   std::size_t bytes = 0;
 };
+/// Takes a snapshot, unless the log's snapshot already covers `slot`. With a state file this takes several steps, so
+/// the host repeats the event until StateFile::forget has been called.
+struct TakeSnapshot {
+  Slot slot;
+};
 /// A replica that held still takes part from now on (Setup::held).
 struct LetIn {};
 /// Time passed: `next_deadline` was reached.
@@ -92,8 +97,8 @@ struct StoodStill {
   Duration time{};
 };
 
-using Event =
-    std::variant<Received, Persisted, StorageFailed, Submit, PeerLost, SetGoal, SetDraining, SetLoad, SetRank,
-                 SetLogRoom, SetNarration, TransferTo, LetIn, Tick, BeatEarly, SetRest, PeerSilent, StoodStill>;
+using Event = std::variant<Received, Persisted, StorageFailed, Submit, PeerLost, SetGoal, SetDraining, SetLoad, SetRank,
+                           SetLogRoom, SetNarration, TransferTo, LetIn, Tick, BeatEarly, SetRest, PeerSilent,
+                           StoodStill, TakeSnapshot>;
 
 }  // namespace gavel::order

@@ -111,6 +111,13 @@ struct Replica::Parts {
     core.log_room = room.bytes;
     commitment.compact();
   }
+  void on(const TakeSnapshot& wish) {
+    if (core.log.blank() || core.diverged) return;
+    if (core.log.base() < wish.slot)
+      core.make_snapshot();
+    else
+      core.forget_before(core.log.base());
+  }
   void on(const SetNarration& wish) { core.narrates_slots = wish.slots; }
   void on(const SetRank& wish) { core.set_rank(wish.rank); }
   void on(const TransferTo& wish) { leadership.transfer(wish.uid); }
@@ -189,7 +196,8 @@ struct Replica::Parts {
   // look round is as fresh then as if there had been no rest.
   void stir(const Event& event) {
     if (std::holds_alternative<Tick>(event) || std::holds_alternative<BeatEarly>(event) ||
-        std::holds_alternative<SetLoad>(event) || std::holds_alternative<SetLogRoom>(event))
+        std::holds_alternative<SetLoad>(event) || std::holds_alternative<SetLogRoom>(event) ||
+        std::holds_alternative<TakeSnapshot>(event))
       return;
     if (const auto* silent = std::get_if<PeerSilent>(&event); silent && !trusts(*silent)) return;
     const auto* received = std::get_if<Received>(&event);

@@ -3,9 +3,8 @@
 #include <algorithm>
 
 namespace gavel::sale {
-namespace {
 
-/// Each rate on its part of the amount. Whole units and their fractions are summed apart, so that no product overflows.
+// Whole units and their fractions are summed apart, so that no product overflows.
 Amount share_by(const Bands& bands, Amount amount) {
   Amount units = 0;
   Amount fractions = 0;
@@ -16,8 +15,6 @@ Amount share_by(const Bands& bands, Amount amount) {
   }
   return units + (fractions + kWhole / 2) / kWhole;
 }
-
-}  // namespace
 
 Charges charges_for(Amount hammer, Taxed taxed, const Terms& sale) {
   const Amount premium = share_by(sale.premium, hammer);

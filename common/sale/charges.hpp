@@ -7,6 +7,9 @@
 
 namespace gavel::sale {
 
+/// Applies each rate to its part of an amount that is not negative, and rounds the sum half up.
+Amount share_by(const Bands& bands, Amount amount);
+
 Charges charges_for(Amount hammer, Taxed taxed, const Terms& sale);
 
 /// At any hammer price.

@@ -28,6 +28,9 @@ namespace gavel::sale {
   X(never_credits, "a lot stays billed to who no longer has it")                             \
   X(rewrites_invoices, "an issued invoice takes on a new letterhead")                        \
   X(charges_twice, "an invoice is charged again while the payment service has not answered") \
+  X(repeats_requests, "the ledger runs a sale's request again when it arrives twice")        \
+  X(misses_corrections, "the ledger keeps a result that the sale has corrected")             \
+  X(loses_credit, "a credit note does not reduce the balance of its invoice")                \
   X(needs_no_receipt, "a lot refers to a file without a valid receipt of the file store")
 
 enum class Mistake {

@@ -23,11 +23,13 @@ class Public {
   static auto listed(Fields& of) {
     if constexpr (std::is_same_v<Record, Terms>) {
       return std::tie(of.sale, of.title, of.limit, of.steps, of.window, of.cap, of.factor, of.patience, of.premium,
-                      of.tax, of.zone, of.conditions, of.letterhead, of.endorsement, of.full_disclosure);
+                      of.tax, of.zone, of.conditions, of.letterhead, of.endorsement, of.full_disclosure,
+                      of.tax_treatment);
     } else if constexpr (std::is_same_v<Record, LotTerms>) {
       return std::tie(of.number, of.title, of.kind, of.start_price, of.buy_now, of.steps, of.floor, of.fall, of.every,
                       of.taxed, of.quantity, of.description, of.estimate_low, of.estimate_high, of.picture,
-                      of.picture_hash, of.maker, of.category, of.condition, of.fair_value, of.marks);
+                      of.picture_hash, of.maker, of.category, of.condition, of.fair_value, of.marks, of.billing.premium,
+                      of.billing.tax_treatment, of.billing.resale_right);
     } else if constexpr (std::is_same_v<Record, Offer>) {
       return std::tie(of.ordinal, of.slot, of.time, of.paddle, of.session, of.request, of.via);
     } else {

@@ -7,6 +7,7 @@
 #include "common/sale/mistakes.hpp"
 #include "common/sale/released_words.hpp"
 #include "common/text/photo_rules.hpp"
+#include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 
 namespace gavel::sale {
@@ -15,27 +16,20 @@ namespace {
 constexpr bool is_amount(Amount amount) { return amount >= 0 && amount <= kMaxAmount; }
 constexpr bool is_span(Duration span) { return span >= Duration{} && span <= kMaxSpan; }
 
-bool are_bands(const Bands& bands) {
-  for (std::size_t i = 0; i < bands.size(); ++i)
-    if (!is_amount(bands[i].from) || bands[i].rate > kWhole || (i > 0 && bands[i].from <= bands[i - 1].from))
-      return false;
-  return bands.size() <= kMaxRows;
-}
-
 tl::unexpected<Error> no_text(const std::string& what, std::size_t most) {
   return fail(worded(released::kInvalidField, "{0} must be plain text of at most {1} bytes, without control characters",
                      {what, most}));
 }
 
 Result<void> check_description(const LotTerms& lot, const std::string& which) {
-  if (!is_plain_text(lot.title, 0, kMaxTitle)) return no_text(which + "a title", kMaxTitle);
-  if (!is_plain_text(lot.seller, 0, kMaxName)) return no_text(which + "a seller's name", kMaxName);
-  if (!is_plain_lines(lot.description, kMaxDescription)) return no_text(which + "a description", kMaxDescription);
-  if (!is_plain_text(lot.maker, 0, kMaxMaker)) return no_text(which + "a maker", kMaxMaker);
-  if (!is_plain_text(lot.category, 0, kMaxCategory)) return no_text(which + "a category", kMaxCategory);
-  if (!is_plain_lines(lot.condition, kMaxConditionReport))
+  if (!is_user_text(lot.title, 0, kMaxTitle)) return no_text(which + "a title", kMaxTitle);
+  if (!is_user_text(lot.seller, 0, kMaxName)) return no_text(which + "a seller's name", kMaxName);
+  if (!is_user_lines(lot.description, kMaxDescription)) return no_text(which + "a description", kMaxDescription);
+  if (!is_user_text(lot.maker, 0, kMaxMaker)) return no_text(which + "a maker", kMaxMaker);
+  if (!is_user_text(lot.category, 0, kMaxCategory)) return no_text(which + "a category", kMaxCategory);
+  if (!is_user_lines(lot.condition, kMaxConditionReport))
     return no_text(which + "a condition report", kMaxConditionReport);
-  if (!is_plain_text(lot.marks, 0, kMaxMarks)) return no_text(which + "a mark", kMaxMarks);
+  if (!is_user_text(lot.marks, 0, kMaxMarks)) return no_text(which + "a mark", kMaxMarks);
   if (!is_plain_text(lot.picture, 0, kMaxAddress)) return no_text(which + "a picture's address", kMaxAddress);
   const bool is_address =
       lot.picture.empty() || lot.picture.starts_with("https://") || lot.picture.starts_with("http://");
@@ -46,6 +40,19 @@ Result<void> check_description(const LotTerms& lot, const std::string& which) {
   if (lot.estimate_high != 0 && lot.estimate_high < lot.estimate_low)
     return fail(which + "the high estimate is below the low one");
   return {};
+}
+
+Result<void> check_treatment_name(const std::string& name, const std::string& which) {
+  if (name.empty() || is_tax_name(name)) return {};
+  return fail(which + "invalid tax treatment: expected a name from the tax table, such as standard or margin-art");
+}
+
+Result<void> check_billing(const LotBilling& billing, const std::string& which) {
+  if (!are_bands(billing.premium.value_or(Bands())) || !are_bands(billing.commission.value_or(Bands())))
+    return fail(which +
+                "premium and commission must be 0 to 100 %, and each band must start at a higher price than the "
+                "previous one");
+  return check_treatment_name(billing.tax_treatment, which);
 }
 
 /// The web server puts the host into its Content-Security-Policy header, so it may have only the letters of a host.
@@ -72,10 +79,25 @@ bool is_same_offer(const LotTerms& before, LotTerms after) {
   after.condition = before.condition;
   after.fair_value = before.fair_value;
   after.marks = before.marks;
+  // These concern only the house and the consignor.
+  after.billing.commission = before.billing.commission;
+  after.billing.ownership = before.billing.ownership;
   return after == before;
 }
 
 }  // namespace
+
+bool are_bands(const Bands& bands) {
+  for (std::size_t i = 0; i < bands.size(); ++i)
+    if (!is_amount(bands[i].from) || bands[i].rate > kWhole || (i > 0 && bands[i].from <= bands[i - 1].from))
+      return false;
+  return bands.size() <= kMaxRows;
+}
+
+bool is_tax_name(std::string_view name) {
+  return !name.empty() && name.size() <= 32 &&
+         name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-.") == std::string_view::npos;
+}
 
 Amount step_at(const Steps& steps, Amount price) {
   const auto above = std::find_if(steps.begin(), steps.end(), [price](const Row& row) {
@@ -107,11 +129,11 @@ Result<void> check_steps(const Steps& steps) {
 }
 
 Result<void> check_terms(const Terms& terms) {
-  if (!is_plain_text(terms.title, 0, kMaxTitle)) return no_text("a title", kMaxTitle);
+  if (!is_user_text(terms.title, 0, kMaxTitle)) return no_text("a title", kMaxTitle);
   if (!is_plain_text(terms.zone, 0, kMaxName)) return no_text("a zone's name", kMaxName);
-  if (!is_plain_lines(terms.conditions, kMaxConditions))
+  if (!is_user_lines(terms.conditions, kMaxConditions))
     return no_text(worded(released::kConditions, "the conditions of sale"), kMaxConditions);
-  if (!is_plain_lines(terms.letterhead, kMaxLetterhead)) return no_text("a letterhead", kMaxLetterhead);
+  if (!is_user_lines(terms.letterhead, kMaxLetterhead)) return no_text("a letterhead", kMaxLetterhead);
   if (!are_bands(terms.premium) || !are_bands(terms.commission) || terms.tax > kWhole)
     return fail(worded(released::kInvalidRates,
                        "premium, commission and tax rates must be 0 to 100 %, and each band must start at a higher "
@@ -129,6 +151,7 @@ Result<void> check_terms(const Terms& terms) {
     return fail(worded(released::kInvalidSaleSecret, "the sale's secret must be 32 random bytes"));
   if (terms.sale.size() > kMaxTitle || terms.endorsement.size() > 2 * kHashBytes)
     return fail("the id or the endorsement of the sale is too long");
+  if (auto sound = check_treatment_name(terms.tax_treatment, ""); !sound) return sound;
   return check_steps(terms.steps);
 }
 
@@ -147,6 +170,7 @@ Result<void> check_lot(const LotTerms& lot, const Terms& sale) {
                        {kMaxLotNumber}));
   const std::string which = "lot " + lot.number + ": ";
   if (auto sound = check_description(lot, which); !sound) return sound;
+  if (auto sound = check_billing(lot.billing, which); !sound) return sound;
   if (lot.start_price.currency != sale.limit.currency)
     return fail(which + "the sale is in " + std::string(sale.limit.currency.code()) + ", not in " +
                 std::string(lot.start_price.currency.code()));
@@ -180,7 +204,7 @@ Result<void> check_lot(const LotTerms& lot, const Terms& sale) {
 }
 
 Result<void> check_presentation(const Presentation& presentation) {
-  if (!is_plain_lines(presentation.description, kMaxSaleDescription))
+  if (!is_user_lines(presentation.description, kMaxSaleDescription))
     return no_text("a sale's description", kMaxSaleDescription);
   const std::string& video = presentation.video;
   if (!video.empty() && !is_video_address(video))
@@ -206,6 +230,7 @@ Result<void> check_correction(const LotTerms& before, State state, bool has_bids
   LotTerms retaxed = before;
   retaxed.taxed = after.taxed;
   retaxed.seller = after.seller;
+  retaxed.billing = after.billing;
   if ((state == State::sold || state == State::passed) && has_bids && !is_same_offer(retaxed, after))
     return fail(worded(released::kEndedLotFixed,
                        "lot {0} has ended, so you can change only its descriptive fields, its seller and its tax",

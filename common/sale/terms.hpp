@@ -10,6 +10,11 @@ namespace gavel::sale {
 /// The step of the row in which the price lies, its lower bound included; of the first row for prices below it.
 Amount step_at(const Steps& steps, Amount price);
 
+/// Rates are at most 100 %, and each band starts above the previous one.
+bool are_bands(const Bands& bands);
+/// Whether a tax treatment or a tax status can have this name: 1 to 32 of a-z, 0-9, "-" and ".".
+bool is_tax_name(std::string_view name);
+
 Result<void> check_steps(const Steps& steps);
 Result<void> check_terms(const Terms& terms);
 /// As the directory keeps them; checked.

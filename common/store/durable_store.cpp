@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <iterator>
 #include <system_error>
 #include <tuple>
 #include <utility>
@@ -101,13 +102,18 @@ Result<void> DurableStore::write(std::span<const Operation> operations) {
   GAVEL_CHECK(mark_, "store: a store is recovered before it is written to");
   GAVEL_CHECK(!round_, "store: a round ends before the next is written");
   if (scrubber_) corrupt_segment_ = scrubber_->corrupt_segment();
-  written_.insert(written_.end(), operations.begin(), operations.end());
+  for (const Operation& operation : operations) {
+    if (operation.kind == Operation::Kind::purge)
+      purge_requested_ = true;
+    else
+      written_.push_back(operation);
+  }
   return {};
 }
 
 Result<void> DurableStore::sync() {
   if (failure_) return tl::unexpected(*failure_);
-  if (written_.empty()) return {};
+  if (written_.empty() && !purge_requested_) return {};
   auto done = write_round();
   if (!done && !failure_) return stop(done.error(), Condition::failed);
   return done;
@@ -207,7 +213,7 @@ Result<void> DurableStore::begin_round() {
 Result<void> DurableStore::write_round() {
   if (!round_) {
     if (auto retired = retires() ? retire_all() : Result<void>(); !retired) return retired;
-    if (written_.empty()) return {};
+    if (written_.empty() && !purge_requested_) return {};
     if (auto begun = begin_round(); !begun) return begun;
   }
   auto& file = log_.live.at(log_.head()).file;
@@ -228,6 +234,8 @@ Result<void> DurableStore::end_round() {
   if (scrubber_) scrubber_->advance({round.floor, log_.head(), log_.end});
   recycle(round.floor);
   if (spares_are_made()) collect_spares();
+  if (std::exchange(purge_requested_, false)) begin_purge();
+  if (auto advanced = advance_purge(); !advanced) return advanced;
   if (log_.spare.empty() && round.opens_segment && log_.live.begin()->first == floor())
     make_spares(1);  // the log still grows
   return {};
@@ -236,7 +244,7 @@ Result<void> DurableStore::end_round() {
 /// Whether something older than the head is to be carried to it: the log is over its bound, or a trifle makes it grow.
 bool DurableStore::carries(std::uint64_t floor) const {
   if (floor >= log_.head()) return false;
-  if (floor <= corrupt_segment_) return true;
+  if (floor <= last_segment_to_leave()) return true;
   const bool outgrows = options_.ready_bytes != 0 && log_bytes() + options_.segment_bytes >= options_.ready_bytes;
   if (outgrows && index_.live_bytes(floor) <= options_.carry_bytes / 2) return true;
   return log_bytes() > std::max(options_.log_bytes, 3 * index_.live_bytes());
@@ -291,7 +299,8 @@ Result<void> DurableStore::read_live(const Segment& segment, std::span<const Ext
 
 bool DurableStore::head_has_room(std::uint64_t body) const {
   const auto head = log_.head();
-  return head > corrupt_segment_ && log_.end + round_up_to_block(kHeaderBytes + body) <= log_.live.at(head).capacity;
+  return head > last_segment_to_leave() &&
+         log_.end + round_up_to_block(kHeaderBytes + body) <= log_.live.at(head).capacity;
 }
 
 /// Bytes of a segment that is to begin with a frame of `body` bytes.
@@ -306,6 +315,7 @@ Result<std::optional<SegmentHeader>> DurableStore::make_room(std::uint64_t body,
   auto segment = take_spare(capacity_for(body));
   if (!segment) return tl::unexpected(segment.error());
   segment->header = {head + 1, mark_->mark().store, head == 0 ? 0 : log_.end, log_.round + 1, floor};
+  segment->is_blank = false;
   const auto header = segment->header;
   log_.live.emplace(head + 1, std::move(*segment));
   log_.end = kBlock;
@@ -378,14 +388,56 @@ void DurableStore::add(const RecordHeader& record, const Rope& bytes) {
 /// A durable frame names this floor: nothing rests on the segments before it any more.
 void DurableStore::recycle(std::uint64_t floor) {
   const auto needed = log_.live.lower_bound(floor);
-  for (auto at = log_.live.begin(); at != needed; ++at) log_.spare.push_back(std::move(at->second));
+  for (auto at = log_.live.begin(); at != needed; ++at)
+    (at->first <= purged_segment_ ? to_wipe_ : log_.spare).push_back(std::move(at->second));
   log_.live.erase(log_.live.begin(), needed);
+}
+
+/// A recycled segment keeps old records behind its last frame, so the spares are overwritten too.
+void DurableStore::begin_purge() {
+  purged_segment_ = log_.head();
+  const auto used = std::stable_partition(log_.spare.begin(), log_.spare.end(),
+                                          [](const Segment& segment) { return segment.is_blank; });
+  std::move(used, log_.spare.end(), std::back_inserter(to_wipe_));
+  log_.spare.erase(used, log_.spare.end());
+  if (log_.spare.empty()) make_spares(1);
+}
+
+/// A thread overwrites one segment at a time, so that no round waits for it.
+Result<void> DurableStore::advance_purge() {
+  if (purged_segment_ == 0) return {};
+  if (wiping_.valid()) {
+    if (wiping_.wait_for(std::chrono::seconds(0)) == std::future_status::timeout) return {};
+    auto wiped = wiping_.get();
+    if (!wiped) return tl::unexpected(wiped.error());
+    log_.spare.push_back(*std::move(wiped));
+  }
+  if (!to_wipe_.empty()) {
+    const auto policy = options_.faults == nullptr ? std::launch::async | std::launch::deferred : std::launch::deferred;
+    wiping_ = std::async(policy, wipe_segment, std::move(to_wipe_.back()));
+    to_wipe_.pop_back();
+  } else if (log_.live.begin()->first > purged_segment_) {
+    purged_segment_ = 0;
+  }
+  return {};
+}
+
+/// An idle store writes a few empty rounds at a time, which carry the live records out of the purged segments.
+Result<void> DurableStore::leave_purged_segments() {
+  constexpr int kMostRounds = 4;
+  for (int i = 0; i < kMostRounds && written_.empty() && has_upkeep(); ++i) {
+    if (log_.live.begin()->first > purged_segment_) break;
+    if (auto begun = begin_round(); !begun) return begun;
+    if (auto written = write_round(); !written) return written;
+  }
+  return advance_purge();
 }
 
 Result<void> DurableStore::idle() {
   if (failure_) return tl::unexpected(*failure_);
   GAVEL_CHECK(mark_, "store: a store is recovered before it is idle");
   if (auto left = leave_corrupt_segments(); !left) return failure_ ? left : stop(left.error(), Condition::failed);
+  if (auto left = leave_purged_segments(); !left) return failure_ ? left : stop(left.error(), Condition::failed);
   if (auto synced = mark_->sync(); !synced) return stop(synced.error(), Condition::failed);
   if (auto dropped = drop_surplus(); !dropped) return stop(dropped.error(), Condition::failed);
   if (log_.spare.empty()) make_spares(1);

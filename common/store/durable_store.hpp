@@ -4,6 +4,7 @@
 // forward when the log grows over its bound, so a group that never snapshots pins nothing (invariants 6 and 10).
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <future>
 #include <memory>
@@ -47,6 +48,7 @@ class DurableStore final : public LogStore {
   std::optional<DirectWrite> begin_sync() override;
   Result<void> end_sync() override;
   Result<void> idle() override;
+  bool has_upkeep() const override { return purged_segment_ != 0; }
   Condition condition() const override { return condition_; }
   std::uint64_t written_bytes() const override { return written_bytes_; }
   std::vector<std::string> take_notes() override;
@@ -98,6 +100,10 @@ class DurableStore final : public LogStore {
   void recycle(std::uint64_t floor);
   Result<void> drop_surplus();
   Result<void> leave_corrupt_segments();
+  std::uint64_t last_segment_to_leave() const { return std::max(corrupt_segment_, purged_segment_); }
+  void begin_purge();
+  Result<void> advance_purge();
+  Result<void> leave_purged_segments();
   tl::unexpected<Error> damaged(std::string message);
   Result<void> stop(Error error, Condition condition);
 
@@ -119,6 +125,11 @@ class DurableStore final : public LogStore {
   std::uint64_t corrupt_segment_ = 0;  // The floor must move past this segment. It is fixed during a round.
   std::stop_source awaited_;           // one of them will do
   std::future<std::vector<Result<Segment>>> making_;  // the next spares, while others are written
+
+  bool purge_requested_ = false;      // The purge begins when the next round is durable.
+  std::uint64_t purged_segment_ = 0;  // The purge overwrites this segment and all before it. 0: there is no purge.
+  std::vector<Segment> to_wipe_;      // Free segments that must not be reused before they are overwritten.
+  std::future<Result<Segment>> wiping_;
 };
 
 /// Moves the log in `directory`, damaged files and all, to a new directory beside it, whose path it returns, so that it

@@ -52,6 +52,8 @@ void apply_to(Image& image, const Operation& op) {
     case Kind::retire:
       image.erase(op.group);
       return;
+    case Kind::purge:
+      return;
   }
   GAVEL_CHECK(false, "store: an operation is of a known kind");
 }

@@ -32,6 +32,7 @@ void Index::require(const Operation& op) const {
     case Kind::remove:
       return;
     case Kind::retire:
+    case Kind::purge:
       break;  // never comes as far as the log
   }
   GAVEL_CHECK(false, "store: an operation is of a known kind");
@@ -56,6 +57,8 @@ void Index::put(const RecordHeader& record, Place place, SharedBytes bytes) {
     case Kind::remove:
     case Kind::retire:
       remove(group);
+      break;
+    case Kind::purge:
       break;
   }
   if (group.empty()) groups_.erase(record.group);

@@ -33,6 +33,9 @@ struct Operation {
     /// `bytes` is kept as the archive `name`; when that is durable, the group is removed. If it cannot be, the group
     /// stays, and there is a note. Other operations go on either way.
     retire = 6,
+    /// Starts to overwrite, in the background, every record that is dead after the operations before this one. It
+    /// belongs to no group, and a crash abandons it.
+    purge = 7,
   };
 
   Kind kind = Kind::meta;
@@ -98,6 +101,8 @@ class LogStore {
   virtual bool waits() const { return true; }
   /// Called when there is nothing to do for a while: upkeep that would otherwise delay a sync.
   virtual Result<void> idle() { return {}; }
+  /// Whether idle() must be called again even if nothing is written.
+  virtual bool has_upkeep() const { return false; }
 
   virtual Condition condition() const = 0;
   /// Bytes given to the disk by sync() since recover(); a store that has none counts none.

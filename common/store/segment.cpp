@@ -68,7 +68,7 @@ Result<Segment> make_segment(const std::string& directory, std::uint64_t capacit
     fs::remove(path, ignored);  // the space that it took is better free
     return tl::unexpected(made.error());
   }
-  return Segment{std::move(*file), capacity, {}};
+  return Segment{std::move(*file), capacity, {}, true};
 }
 
 Result<Segment> segment_in(File file) {
@@ -175,6 +175,13 @@ Result<Segment> create_segment(const std::string& directory, std::uint64_t capac
 
 Result<Segment> reserve_segment(const std::string& directory, std::uint64_t capacity, Faults* faults) {
   return make_segment(directory, capacity, faults, lengthen);
+}
+
+Result<Segment> wipe_segment(Segment segment) {
+  if (auto wiped = fill_with_zeros(segment.file, segment.capacity); !wiped) return tl::unexpected(wiped.error());
+  segment.header = {};
+  segment.is_blank = true;
+  return segment;
 }
 
 }  // namespace gavel::store

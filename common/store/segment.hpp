@@ -18,6 +18,7 @@ struct Segment {
   File file;
   std::uint64_t capacity = 0;  ///< Bytes, a multiple of kBlock.
   SegmentHeader header;        ///< All zero: none that is valid.
+  bool is_blank = false;       ///< This process has filled the file with zeros, and has not used it since.
 };
 
 /// A whole frame as it was read.
@@ -53,5 +54,7 @@ Result<std::vector<Segment>> open_segments_to_read(const std::string& directory)
 Result<Segment> create_segment(const std::string& directory, std::uint64_t capacity, Faults* faults);
 /// The same without writing the zeros, for a file that its first frame fills.
 Result<Segment> reserve_segment(const std::string& directory, std::uint64_t capacity, Faults* faults);
+/// Overwrites the whole file with zeros; durable on return.
+Result<Segment> wipe_segment(Segment segment);
 
 }  // namespace gavel::store

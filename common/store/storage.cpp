@@ -64,6 +64,7 @@ Storage::Report Storage::collect() {
   report.durable = std::exchange(ready_.durable, {});
   report.notes = std::exchange(ready_.notes, {});
   report.failure = ready_.failure;
+  report.purged = std::exchange(ready_.purged, false);
   report.syncs = std::exchange(ready_.syncs, {});
   report.direct = std::exchange(ready_.direct, 0);
   report.bytes = std::exchange(ready_.bytes, 0);
@@ -144,7 +145,9 @@ void Storage::end(Result<void> outcome) {
 void Storage::report(Result<void> outcome, bool news) {
   auto notes = store_->take_notes();
   const auto bytes = store_->written_bytes();
-  news = news || !notes.empty() || (!outcome && !ready_.failure);
+  const bool purged = std::exchange(purging_, store_->has_upkeep()) && !purging_;
+  ready_.purged = ready_.purged || purged;
+  news = news || purged || !notes.empty() || (!outcome && !ready_.failure);
   if (!outcome && !ready_.failure) ready_.failure = std::move(outcome.error());
   std::move(notes.begin(), notes.end(), std::back_inserter(ready_.notes));
   ready_.bytes += bytes - std::exchange(reported_bytes_, bytes);
@@ -182,7 +185,8 @@ void Storage::run() {
       auto outcome = store_->idle();
       lock.lock();
       holder_ = Holder::nobody;
-      rested_ = true;
+      rested_ = !outcome || !store_->has_upkeep();
+      if (!rested_) ended_ = std::chrono::steady_clock::now();
       report(std::move(outcome), false);
       if (!waiting_.empty()) begin();
     }

@@ -50,6 +50,7 @@ class Storage {
     Histogram syncs;                 ///< How long each sync took, from taking up what waits until its end was seen.
     std::uint64_t direct = 0;        ///< Of them, those that the kernel carried out while nobody waited.
     std::uint64_t bytes = 0;         ///< Written for them.
+    bool purged = false;             ///< An Operation::Kind::purge has finished.
   };
   /// What waits now.
   struct Queue {
@@ -116,6 +117,7 @@ class Storage {
   std::uint64_t reported_bytes_ = 0;
   bool news_ = false;
   bool rested_ = false;  ///< the store was told that it is idle, and nothing happened since
+  bool purging_ = false;
   bool stopping_ = false;
 
   std::thread thread_;

@@ -26,7 +26,7 @@ bool is_auctioneer(std::string_view name) {
                     [](char a, char b) { return (a >= 'A' && a <= 'Z' ? a - 'A' + 'a' : a) == b; });
 }
 
-bool is_member_name(std::string_view name) { return is_plain_text(name, 1, chat::kMaxName) && !is_auctioneer(name); }
+bool is_member_name(std::string_view name) { return is_user_text(name, 1, chat::kMaxName) && !is_auctioneer(name); }
 
 bool is_secret(const chat::Secret& secret) { return secret.bytes.size() == chat::kSecretBytes; }
 
@@ -44,7 +44,7 @@ bool is_sayable(std::string_view text, std::size_t most) {
   if (text.size() > most) return false;
   const auto first = text.find_first_not_of(' ');
   if (first == std::string_view::npos) return false;
-  return is_plain_text(text.substr(first, text.find_last_not_of(' ') - first + 1), 1, most);
+  return is_user_text(text.substr(first, text.find_last_not_of(' ') - first + 1), 1, most);
 }
 
 bool is_entry_time(WallTime time) { return time.micros >= 0 && time.micros <= kLastMicros; }

@@ -8,6 +8,12 @@
 
 namespace gavel {
 
+/// Like is_plain_text and is_plain_lines, but from feature level 3 on they also accept a zero-width non-joiner (U+200C)
+/// between two letters of an Arabic or Indic script, where it is part of the spelling. The level is that of the
+/// WordingScope.
+bool is_user_text(std::string_view text, std::size_t min, std::size_t max);
+bool is_user_lines(std::string_view text, std::size_t max);
+
 /// Lower-case letters, digits and single dashes within, at most directory::kMaxItemId bytes; so it needs no quotes in a
 /// shell, is good as a file's name, and no room is left for look-alikes.
 bool is_item_id(std::string_view id);

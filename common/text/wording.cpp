@@ -15,6 +15,8 @@ WordingScope::WordingScope(Level level) : outer_(std::exchange(wording_level, le
 
 WordingScope::~WordingScope() { wording_level = outer_; }
 
+Level scope_level() { return wording_level; }
+
 void WordingArgument::append_to(std::string& out) const {
   if (kind_ == Kind::text)
     out += text_;

@@ -33,6 +33,9 @@ class WordingScope {
   Level outer_;
 };
 
+/// The level of the innermost scope on this thread, or kLevel outside any scope.
+Level scope_level();
+
 /// A value for a placeholder: an integer, or text that outlives the call of worded().
 class WordingArgument {
  public:

@@ -55,6 +55,7 @@ inline std::string shown(const SharedBytes& bytes) { return bytes ? shown(BytesV
 inline std::string shown(const Rope& bytes) { return shown(BytesView(*bytes.joined())); }
 inline std::string shown(const Term& term) { return std::to_string(term.round) + "." + print(term.uid); }
 inline std::string shown(const Money& money) { return format(money); }
+inline std::string shown(const Currency& currency) { return std::string(currency.code()); }
 template <class T>
 std::string shown(const std::optional<T>& value);
 template <class T>

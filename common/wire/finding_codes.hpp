@@ -61,9 +61,15 @@ inline constexpr const char* kConnectionLimit = "connection_limit";
 inline constexpr const char* kClockOffset = "clock_offset";
 inline constexpr const char* kClusterTimeOffset = "cluster_time_offset";
 
+// E-mail
+inline constexpr const char* kMailBacklog = "mail_backlog";
+inline constexpr const char* kMailFailed = "mail_failed";
+
 // Payments
 inline constexpr const char* kPaymentsPending = "payments_pending";
 inline constexpr const char* kNoPaymentService = "no_payment_service";
 inline constexpr const char* kRefundFailed = "refund_failed";
+inline constexpr const char* kPaymentDisputed = "payment_disputed";
+inline constexpr const char* kPaymentFlagged = "payment_flagged";
 
 }  // namespace gavel::wire::finding

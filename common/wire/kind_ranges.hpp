@@ -25,13 +25,19 @@ struct ServiceKinds {
 
 /// "bus" stands for the frames between nodes, and between a client and its gateway. Add a new service at the end, with
 /// an empty first range and the next block of 500 numbers.
-inline constexpr std::array kServiceKinds{
-    ServiceKinds{"bus", {1, 100}, {1000, 1500}},         ServiceKinds{"directory", {100, 150}, {1500, 2000}},
-    ServiceKinds{"auction", {150, 200}, {2000, 2500}},   ServiceKinds{"chat", {200, 260}, {2500, 3000}},
-    ServiceKinds{"likes", {260, 290}, {3000, 3500}},     ServiceKinds{"products", {300, 360}, {3500, 4000}},
-    ServiceKinds{"customers", {360, 400}, {4000, 4500}}, ServiceKinds{"payment", {400, 420}, {4500, 5000}},
-    ServiceKinds{"desk", {420, 440}, {5000, 5500}},      ServiceKinds{"rows", {440, 450}, {5500, 6000}},
-    ServiceKinds{"sale", {500, 580}, {6000, 6500}}};
+inline constexpr std::array kServiceKinds{ServiceKinds{"bus", {1, 100}, {1000, 1500}},
+                                          ServiceKinds{"directory", {100, 150}, {1500, 2000}},
+                                          ServiceKinds{"auction", {150, 200}, {2000, 2500}},
+                                          ServiceKinds{"chat", {200, 260}, {2500, 3000}},
+                                          ServiceKinds{"likes", {260, 290}, {3000, 3500}},
+                                          ServiceKinds{"products", {300, 360}, {3500, 4000}},
+                                          ServiceKinds{"customers", {360, 400}, {4000, 4500}},
+                                          ServiceKinds{"payment", {400, 420}, {4500, 5000}},
+                                          ServiceKinds{"desk", {420, 440}, {5000, 5500}},
+                                          ServiceKinds{"rows", {440, 450}, {5500, 6000}},
+                                          ServiceKinds{"sale", {500, 580}, {6000, 6500}},
+                                          ServiceKinds{"people", {}, {6500, 7000}},
+                                          ServiceKinds{"ledger", {}, {7000, 7500}}};
 
 /// Every message has a number below this.
 inline constexpr std::uint64_t kKindLimit = kServiceKinds.back().further.end;

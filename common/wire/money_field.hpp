@@ -34,4 +34,24 @@ inline bool take(Cursor& from, Money& out) {
   return currency.has_value();
 }
 
+/// A currency alone is its code.
+inline void put(Writer& w, const Currency& currency) { w.bin(currency.code()); }
+
+inline bool get(Value v, Currency& out, Fault& fault) {
+  const auto code = v.bin();
+  if (!code) return fault.expected("a currency, a byte string,", v);
+  const auto currency = Currency::parse(*code, fault.level());
+  if (!currency) return fault.set(currency.error().message);
+  out = *currency;
+  return true;
+}
+
+inline bool take(Cursor& from, Currency& out) {
+  BytesView code;
+  if (!from.bin(code)) return false;
+  const auto currency = Currency::parse(code, from.level());
+  if (currency) out = *currency;
+  return currency.has_value();
+}
+
 }  // namespace gavel::wire

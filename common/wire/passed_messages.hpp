@@ -29,6 +29,29 @@ struct PassedAnswers {
   std::vector<Answer> answers;
   GAVEL_FIELDS(life, answers);
 };
-using Passed = std::variant<PassedCalls, PassedAnswers>;
+/// An outbox command for a group of which the sender has no replica. The receiver proposes it.
+struct ForwardedJob {
+  static constexpr std::uint64_t kKind = 1031;
+  static constexpr Level kSince = 3;
+  GroupId group = {};
+  std::uint64_t ticket = 0;  ///< Identifies the command at the sender.
+  Bytes command = {};
+  bool question = false;  ///< `command` is a linearizable read.
+  GAVEL_FIELDS(group, ticket, command, question);
+};
+struct ForwardedJobReply {
+  static constexpr std::uint64_t kKind = 1032;
+  static constexpr Level kSince = 3;
+  Incarnation life = {};  ///< The incarnation of the node that sent the command.
+  std::uint64_t ticket = 0;
+  Bytes reply = {};
+  GAVEL_FIELDS(life, ticket, reply);
+};
+using Passed = std::variant<PassedCalls, PassedAnswers, ForwardedJob, ForwardedJobReply>;
+
+constexpr bool is_passed(std::uint64_t kind) {
+  return kind == PassedCalls::kKind || kind == PassedAnswers::kKind || kind == ForwardedJob::kKind ||
+         kind == ForwardedJobReply::kKind;
+}
 
 }  // namespace gavel::wire

@@ -4,6 +4,9 @@
 // overtakes the Charge. So who knows of no answer asks again. A decline is the service's to remember, too: under its
 // key the answer stays `declined`, also when the payer has money again, and another attempt has another key. Kinds 400
 // to 419; a number on the wire is never reused.
+//
+// Level 3 adds hosted checkouts, partial refunds and disputes (kinds from 4500). A node first sends AskProvider, and
+// uses the additions only if the response is Provider. A service uses them only for a caller of level 3.
 #pragma once
 
 #include <algorithm>
@@ -13,6 +16,7 @@
 #include <string>
 #include <string_view>
 #include <variant>
+#include <vector>
 
 #include "common/wire/codec.hpp"
 #include "common/wire/money_field.hpp"
@@ -27,6 +31,21 @@ inline constexpr std::size_t kMaxReason = 200;
 /// Longest frame that the service takes.
 inline constexpr std::int64_t kMaxRequestBytes = 4096;
 
+/// The longest checkout address, and the longest description of a charge, in bytes.
+inline constexpr std::size_t kMaxUrl = 2048;
+inline constexpr std::size_t kMaxDescription = 200;
+/// The longest time for which a checkout may stay open.
+inline constexpr Duration kMaxCheckout = std::chrono::hours(24);
+/// The number of payments in one Updates, and of refunds or disputes in one Status.
+inline constexpr std::size_t kMaxUpdates = 16;
+inline constexpr std::size_t kMaxRefunds = 100;
+
+/// Whether a browser may be sent to this address: HTTP or HTTPS, in visible ASCII.
+inline bool is_checkout_url(std::string_view url) {
+  const auto visible = [](char c) { return c > ' ' && c < '\x7f'; };
+  return (url.starts_with("https://") || url.starts_with("http://")) && url.size() <= kMaxUrl &&
+         std::all_of(url.begin(), url.end(), visible);
+}
 /// Visible ASCII without spaces: keys stand in logs and on command lines.
 inline bool is_key(std::string_view text) {
   const auto visible = [](char c) { return c > ' ' && c < '\x7f'; };
@@ -66,6 +85,61 @@ enum class Outage : std::uint8_t {
 inline constexpr std::array<std::string_view, 5> kOutageNames{"none", "silent", "mute", "refusing", "refunds"};
 constexpr bool is_known(Outage outage) { return static_cast<std::size_t>(outage) < kOutageNames.size(); }
 
+/// A refund only moves down this list. Even one that has succeeded can still fail.
+enum class RefundState : std::uint8_t { requested = 0, pending = 1, succeeded = 2, failed = 3 };
+inline constexpr std::array<std::string_view, 4> kRefundStateNames{"requested", "pending", "succeeded", "failed"};
+constexpr bool is_known(RefundState state) { return state <= RefundState::failed; }
+constexpr std::string_view words_for(RefundState state) { return kRefundStateNames[static_cast<std::size_t>(state)]; }
+
+enum class DisputeState : std::uint8_t { open = 0, won = 1, lost = 2 };
+inline constexpr std::array<std::string_view, 3> kDisputeStateNames{"open", "won", "lost"};
+constexpr bool is_known(DisputeState state) { return state <= DisputeState::lost; }
+constexpr std::string_view words_for(DisputeState state) { return kDisputeStateNames[static_cast<std::size_t>(state)]; }
+
+/// Amounts are in minor units of the payment's currency.
+struct RefundStatus {
+  std::string key = {};  ///< From RefundPart. The service chooses the key of any other refund.
+  std::int64_t amount = 0;
+  RefundState state = RefundState::requested;
+  std::string reason = {};  ///< Why it failed.
+  bool operator==(const RefundStatus&) const = default;
+  GAVEL_FIELDS(key, amount, state, reason);
+};
+/// The key under which a Status lists the refund that follows from a Refund.
+inline std::string whole_refund_key(const std::string& payment) { return payment + "/all"; }
+struct DisputeStatus {
+  std::string key = {};
+  std::int64_t amount = 0;
+  DisputeState state = DisputeState::open;
+  std::string reason = {};
+  bool operator==(const DisputeStatus&) const = default;
+  GAVEL_FIELDS(key, amount, state, reason);
+};
+/// Everything that has happened to a payment whose money arrived. It is a state, so it may be applied twice.
+struct Status {
+  std::string key = {};
+  std::string payer = {};
+  std::string description = {};
+  Money amount = {};  ///< What arrived.
+  std::vector<RefundStatus> refunds = {};
+  std::vector<DisputeStatus> disputes = {};
+  /// The key had ended before the money arrived, or a Refund ended it later. The service refunds it without a request.
+  bool ended = false;
+  bool operator==(const Status&) const = default;
+  GAVEL_FIELDS(key, payer, description, amount, refunds, disputes, ended);
+};
+
+/// Which provider a cluster uses, as its groups record it and its pages show it.
+struct ProviderInfo {
+  /// "simulator", "stripe", or "unknown" for a service that predates AskProvider. Empty if no service has responded.
+  std::string name = {};
+  bool test = false;      ///< No real money moves.
+  bool checkout = false;  ///< The buyer pays on the provider's page.
+  bool operator==(const ProviderInfo&) const = default;
+  GAVEL_FIELDS(name, test, checkout);
+};
+inline constexpr std::string_view kUnknownProvider = "unknown";
+
 // Requests.
 
 /// Takes `amount`, more than 0, from `payer`: once for each key.
@@ -74,7 +148,11 @@ struct Charge {
   std::string key;
   std::string payer;  ///< as the cluster calls them
   Money amount;
-  GAVEL_FIELDS(key, payer, amount);
+  /// What the payer sees on the checkout page. Only a caller that can handle Pending sends one.
+  std::string description = {};
+  std::string return_path = {};  ///< The page of the site to which the payer returns, such as "/shop".
+  GAVEL_FIELDS(key, payer, amount, description, return_path);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 5; }
 };
 /// Gives back what was charged under the key; if that was nothing, nothing is charged under it from now on.
 struct Refund {
@@ -82,8 +160,44 @@ struct Refund {
   std::string key;
   GAVEL_FIELDS(key);
 };
+/// Returns a part of the payment `payment`, or all of it: once for each `key`. The response is PartRefunded.
+struct RefundPart {
+  static constexpr std::uint64_t kKind = 4500;
+  static constexpr Level kSince = 3;
+  std::string key = {};
+  std::string payment = {};
+  Money amount = {};
+  GAVEL_FIELDS(key, payment, amount);
+};
+/// Lists the payments that changed after the position `after` in the service's journal. The response is Updates.
+struct AskUpdates {
+  static constexpr std::uint64_t kKind = 4501;
+  static constexpr Level kSince = 3;
+  std::string key = {};  ///< Comes back in the response.
+  std::uint64_t after = 0;
+  GAVEL_FIELDS(key, after);
+};
+/// The response is Provider. A node repeats this request, to learn when there are updates.
+struct AskProvider {
+  static constexpr std::uint64_t kKind = 4502;
+  static constexpr Level kSince = 3;
+  GAVEL_FIELDS();
+};
+/// What a buyer or a bank can do to a payment.
+enum class Incident : std::uint8_t { pay, decline, expire, fail_refund, dispute, win_dispute, lose_dispute };
+inline constexpr std::array<std::string_view, 7> kIncidentNames{"pay",     "decline",     "expire",      "fail-refund",
+                                                                "dispute", "win-dispute", "lose-dispute"};
+constexpr bool is_known(Incident incident) { return incident <= Incident::lose_dispute; }
+/// Only for a simulator that was started with --allow-faults. The response is FaultsSet.
+struct Simulate {
+  static constexpr std::uint64_t kKind = 4503;
+  static constexpr Level kSince = 3;
+  std::string key = {};
+  Incident incident = Incident::pay;
+  GAVEL_FIELDS(key, incident);
+};
 /// What a cluster asks for.
-using Call = std::variant<Charge, Refund>;
+using Call = std::variant<Charge, Refund, RefundPart, AskUpdates>;
 /// Faults from now on, all others end; only for a service that was started with --allow-faults.
 struct SetFaults {
   static constexpr std::uint64_t kKind = 402;
@@ -92,7 +206,7 @@ struct SetFaults {
   Duration length{};  ///< when all of that ends by itself; 0: never
   GAVEL_FIELDS(delay, outage, length);
 };
-using Request = std::variant<Charge, Refund, SetFaults>;
+using Request = std::variant<Charge, Refund, SetFaults, RefundPart, AskUpdates, AskProvider, Simulate>;
 
 // Answers, in whatever order.
 
@@ -112,7 +226,44 @@ struct Refunded {
   std::string message;
   GAVEL_FIELDS(key, verdict, amount, message);
 };
-using Outcome = std::variant<Charged, Refunded>;
+/// A response to Charge: the payer must visit `url`. The node repeats the Charge until the response is Charged, whose
+/// verdict is `undone` if the checkout expired.
+struct Pending {
+  static constexpr std::uint64_t kKind = 4510;
+  static constexpr Level kSince = 3;
+  std::string key = {};
+  std::string url = {};
+  Duration left = {};  ///< Until the checkout expires.
+  GAVEL_FIELDS(key, url, left);
+};
+/// The state `requested` means that the provider has not accepted the refund yet, and the node sends it again.
+struct PartRefunded {
+  static constexpr std::uint64_t kKind = 4511;
+  static constexpr Level kSince = 3;
+  std::string key = {};
+  RefundState state = RefundState::requested;
+  std::string message = {};
+  GAVEL_FIELDS(key, state, message);
+};
+/// Payments with a refund or a dispute that changed, or whose money arrived after their key had ended.
+struct Updates {
+  static constexpr std::uint64_t kKind = 4512;
+  static constexpr Level kSince = 3;
+  std::string key = {};
+  std::string journal = {};    ///< See Provider.
+  std::uint64_t position = 0;  ///< Of the last payment in the list.
+  std::vector<Status> payments = {};
+  GAVEL_FIELDS(key, journal, position, payments);
+};
+struct Provider {
+  static constexpr std::uint64_t kKind = 4513;
+  static constexpr Level kSince = 3;
+  ProviderInfo info = {};
+  std::string journal = {};    ///< Identifies the service's journal. Positions of different journals are unrelated.
+  std::uint64_t position = 0;  ///< Of the latest update, or 0.
+  GAVEL_FIELDS(info, journal, position);
+};
+using Outcome = std::variant<Charged, Refunded, Pending, PartRefunded, Updates, Provider>;
 struct FaultsSet {
   static constexpr std::uint64_t kKind = 412;
   bool done = false;
@@ -125,6 +276,6 @@ struct Refused {
   std::string message;
   GAVEL_FIELDS(message);
 };
-using Answer = std::variant<Charged, Refunded, FaultsSet, Refused>;
+using Answer = std::variant<Charged, Refunded, FaultsSet, Refused, Pending, PartRefunded, Updates, Provider>;
 
 }  // namespace gavel::payment

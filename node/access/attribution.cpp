@@ -10,6 +10,7 @@
 #include "common/wire/services/auction.hpp"
 #include "common/wire/services/chat.hpp"
 #include "node/access/likeness.hpp"
+#include "node/access/people_access.hpp"
 #include "node/access/sale_attribution.hpp"
 #include "node/services/mistakes.hpp"
 
@@ -45,7 +46,7 @@ std::string of_room(Bytes& body, const Author& author, const directory::HouseRul
       [&]<class One>(One& one) {
         if (auto* who = speaker_in(one)) {
           *who = speaker_for(*who, author, rules);
-          if (author.name_in_room && is_plain_text(who->name, 1, shop::kMaxAccountBytes))
+          if (author.name_in_room && is_user_text(who->name, 1, shop::kMaxAccountBytes))
             who->name = author.name_in_room(*who);
         }
         if constexpr (std::same_as<One, chat::Appoint> || std::same_as<One, chat::SetRules>) {
@@ -87,6 +88,9 @@ bool Attribution::depends_on_log_in(BytesView body) { return wire::claims_to_be<
 std::string Attribution::attribute(std::uint64_t kind, Bytes& body, GroupId group, const Author& author,
                                    const DirectoryState& directory) {
   const bool has_name = permission_for(kind).name != nullptr;
+  if (is_own_person_message(kind)) return attribute_to_account(kind, body, author.log_in);
+  if (kind == sale::Enrol::kKind)
+    if (auto lacking = check_enrolment(body, author.log_in); !lacking.empty()) return lacking;
   if (has_name && wire::claims_to_be<auction::Command>(body)) return of_auction(body, group, author, directory);
   if (has_name && wire::claims_to_be<directory::Command>(body))
     return author.log_in ? of_directory(body, *author.log_in, directory) : std::string();

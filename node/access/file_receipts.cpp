@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "common/wire/family.hpp"
+#include "common/wire/ledger/files.hpp"
 #include "common/wire/services/catalogue.hpp"
 
 namespace gavel::access {
@@ -27,6 +28,10 @@ std::vector<files::Receipt> receipts_in(std::uint64_t kind, BytesView body) {
       return receipts_of<directory::Command, directory::SetHouseProfile>(body);
     case products::SetItemPhotos::kKind:
       return receipts_of<products::Command, products::SetItemPhotos>(body);
+    case filing::AttachFile::kKind:
+      return receipts_of<filing::Command, filing::AttachFile>(body);
+    case filing::AttachFileAsOperator::kKind:
+      return receipts_of<filing::Command, filing::AttachFileAsOperator>(body);
     default:
       return {};
   }

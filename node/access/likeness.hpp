@@ -13,5 +13,6 @@ shop::Likeness likeness_of(std::string_view name);
 bool look_alike(const shop::Likeness& one, const shop::Likeness& other);
 /// Nobody is to be taken for the auctioneer.
 bool is_reserved(std::string_view name);
+inline constexpr std::string_view kReservedName = "that name is reserved for the auctioneer; choose another";
 
 }  // namespace gavel::access

@@ -64,9 +64,13 @@ class PermissionTable {
       static_assert(kService == "chat", "the gateway fills in speakers only in the messages of rooms");
       permission.speaker = [](void* message) -> chat::Speaker& { return static_cast<Message*>(message)->*Field; };
     } else {
-      static_assert(kService == "sale" || kService == "auction" || std::same_as<Message, directory::AddItem> ||
-                        std::same_as<Message, directory::StartAuction>,
+      static_assert(kService == "sale" || kService == "auction" || kService == "people" || kService == "ledger" ||
+                        std::same_as<Message, directory::AddItem> || std::same_as<Message, directory::StartAuction>,
                     "teach attribution.cpp to check account names in this message");
+      static_assert(
+          (kService != "people" && kService != "ledger") || wire::field_name(Message::kFieldNames, 0) == "account",
+          "the gateway fills in the first field of a message to the people group or the ledger");
+      permission.names_person = wire::field_name(Message::kFieldNames, 1) == "person";
       permission.name = [](void* message) -> std::string& { return static_cast<Message*>(message)->*Field; };
     }
     add(Message::kKind, permission);

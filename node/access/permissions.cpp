@@ -1,5 +1,7 @@
 #include "node/access/permissions.hpp"
 
+#include "common/wire/ledger/cards.hpp"
+#include "common/wire/people/links.hpp"
 #include "common/wire/services/catalogue.hpp"
 #include "node/access/permission_table.hpp"
 #include "node/services/mistakes.hpp"
@@ -22,7 +24,18 @@ constexpr PermissionTable all_permissions() {
   table.allow_own<everybody, &chat::AskRoom::who, &chat::AskRooms::who>("reading");
   table.allow<everybody, products::AskItem, products::AskItems, products::AskItemsOf, products::Search,
               products::AskCategories, customers::AskRating>("reading");
-  table.allow<everybody, desk::Enrol, desk::Enter>("logging in");
+  table.allow<everybody, desk::Enrol, desk::Enter, desk::SignUp, desk::SignIn, desk::FinishReset,
+              customers::AskSignInPolicy, people::VerifyAddress, people::RequestReset>("logging in");
+  table.allow_own<guest, &desk::ChangePassword::by, &desk::EnableTotp::by, &desk::DisableTotp::by,
+                  &customers::AskLogins::by, &customers::RevokeLogin::by, &people::RequestVerification::account>(
+      "using an account");
+  table.allow<managers, customers::SetSignInPolicy>("changing the sign-in policy");
+  table.allow<owners, customers::ResetTotp>("removing a second factor");
+  table.allow<owners, people::IssueLink>("issuing a link");
+  table
+      .allow<nodes, customers::BeginLogin, customers::OpenAccount, customers::SetPassword, customers::SetPasswordByLink,
+             customers::SetTotp, customers::AskCredentials, people::AskAddressOwner, people::AskResetLink>(
+          "an internal message");
 
   table.allow_own<guest, &customers::LogOut::by, &customers::Stay::by, &customers::TakeAlias::by,
                   &customers::AskSession::by, &customers::AddToCart::by, &customers::RemoveFromCart::by,
@@ -55,11 +68,21 @@ constexpr PermissionTable all_permissions() {
   table.allow_own<guest, &sale::AskMine::bidder, &sale::AskNotices::bidder, &sale::AskInvoices::bidder,
                   &sale::AskReceipt::bidder, &sale::Pay::bidder>("using an account");
   table.allow_own<bidder, &sale::Enrol::bidder, &sale::Bid::bidder, &sale::Respond::bidder>("bidding");
-  table.allow_own<house, &sale::Register::bidder>("running a sale");
+  table.allow_own<clerk, &sale::Register::bidder>("running a sale");
+  table.allow<clerk, sale::Intervene, sale::Desk, sale::AskBidders, sale::AskCatalogue, sale::AskBook>(
+      "running a sale");
   table.allow<house, directory::AddSale, sale::SetTerms, sale::PutLot, sale::Import, sale::PutPicture, sale::Schedule,
-              sale::Intervene, sale::VoidBid, sale::Desk, sale::IssueInvoices, sale::EnterPayment, sale::Archive,
-              sale::AskBidders, sale::AskCatalogue, sale::AskBook>("running a sale");
+              sale::VoidBid, sale::IssueInvoices, sale::EnterPayment, sale::Archive>("running a sale");
   table.allow<nodes, directory::SaleArchived, sale::Tick, sale::Charged, sale::Query>("an internal message");
+
+  // The ledger's documents hold addresses, so an account reads its own only after a login.
+  table.allow<house, sale::IssueSettlements, sale::PassResults, sale::AskArchivedDocuments, ledger::RecordPayment,
+              ledger::AskDocuments>("keeping the books");
+  table.allow_own<guest, &ledger::AskOwnDocuments::account>("using an account");
+  table.allow<nodes, sale::RequestFinished, sale::InvoicesMoved, sale::KeepDocuments, sale::AskOutcome,
+              ledger::OfferResults, ledger::PutResults, ledger::MoveInvoices, ledger::RunSaleRequest,
+              ledger::ExportDocuments, ledger::RecordPurchases, ledger::CheckUnpaid, ledger::AskSaleInvoices,
+              ledger::AskUnrecordedPurchases, ledger::PurchasesRecorded>("an internal message");
 
   // A permit is given only for a file that its owner shows (gateway/file_requests.cpp).
   table.allow<everybody, files::AskPermit, files::ReadFile>("reading");
@@ -70,9 +93,23 @@ constexpr PermissionTable all_permissions() {
   table.allow<owners, directory::SetFileStore, files::PrepareStore, files::CloseFormerStore, files::RemoveFile>(
       "moving or removing files");
 
+  table.allow<everybody, ledger::AskTaxTable>("reading");
+  table.allow<house, ledger::PutSettings, ledger::AddExtra, ledger::RemoveExtra, ledger::PutAgreement,
+              ledger::CorrectDocument, ledger::MarkLots, ledger::AskSettings, ledger::AskSaleEntries>(
+      "keeping the books");
+
   table.allow<everybody, directory::AskPlacement>("reading");
   table.allow<house, directory::SetSaleReplicas>("running a sale");
   table.allow<managers, directory::SetHouseRules, directory::SetReplicas>("changing the cluster settings");
+
+  // Card payments.
+  table.allow<everybody, products::AskShopProvider, cards::AskCardProvider>("reading");
+  table.allow_own<guest, &products::AskCheckouts::by, &products::CancelCheckout::by, &cards::AskMyCheckouts::account>(
+      "using an account");
+  table.allow<house, cards::RefundCard, cards::ClearCardFlag, cards::AskCardPayments>("managing card payments");
+  table.allow<nodes, products::CheckoutOpened, products::SetShopProvider, cards::CardCheckoutOpened, cards::CardEnded,
+              cards::CardRefundChanged, cards::RecordCardUpdates, cards::SetCardProvider, cards::AskCardWork>(
+      "an internal message");
 
   // Photographs, drafts, the house's profile and watchlists.
   table.allow<everybody, directory::AskHouseProfile, sale::AskDescribedLots, sale::AskListedLots, sale::AskPhoto,
@@ -82,7 +119,8 @@ constexpr PermissionTable all_permissions() {
   table.allow_own<seller, &products::SetItemPhotos::by>("selling");
   table.allow<house, directory::PublishSale, sale::SetPhotos, sale::SetPresentation>("running a sale");
   table.allow<managers, directory::SetHouseProfile>("changing the house's profile");
-  table.allow<managers, desk::AddAccount, customers::SetRights, customers::AskAccounts>("managing accounts");
+  table.allow<managers, desk::AddAccount, customers::SetRights>("managing accounts");
+  table.allow<staff, customers::AskAccounts>("listing accounts");
   table.allow<owners, desk::ResetPassword>("resetting a password");
 
   table.allow<operators, directory::DrainNode, directory::RemoveNode>("draining or removing a node");
@@ -103,6 +141,32 @@ constexpr PermissionTable all_permissions() {
               products::Expire, products::AskDue, customers::CreateAccount, customers::LogIn,
               customers::ReplacePassword, customers::RecordPurchase, customers::FeedbackCounted, customers::Sweep,
               customers::AskPassword, customers::AskUncounted, customers::AskHolder>("an internal message");
+
+  // People's details are never open to everybody, even where names are free.
+  table.allow_own<guest, &people::PutOwnDetails::account, &people::DeleteOwnAccount::account,
+                  &people::AskOwnPerson::account>("using an account");
+  table.allow<staff, people::PutPeople, people::ApprovePerson, people::AskPeople, people::AskListedPeople>(
+      "managing people");
+  table.allow<managers, people::LinkAccount, people::MergePeople, people::DeletePerson>(
+      "linking, merging or deleting people");
+  table.allow<everybody, customers::AskRegistrationRules>("reading");
+  table.allow<managers, customers::SetRegistrationRules>("changing the cluster settings");
+  table.allow<nodes, people::LookUpPeople, people::AccountUpdated, people::DeletionChecked, people::Sweep,
+              people::AskDueWork, customers::SetPerson, sale::AskObligations>("an internal message");
+  // E-mail.
+  table.allow<everybody, mail::Unsubscribe>("unsubscribing");
+  table.allow_own<guest, &mail::AskMailPreferences::account, &mail::SetMailPreferences::account>("using an account");
+  table.allow<managers, mail::AskMailStatus, mail::AskMailJobs, mail::RetryMail, mail::DiscardMail>(
+      "managing the mail queue");
+  table.allow<owners, mail::TakeMail, mail::AddUnsubscribeLink, mail::ReportMail, mail::AskMailRecipient,
+              sale::AskMailLots>("sending e-mail");
+  table.allow<nodes, mail::QueueMail, sale::MailQueued, customers::ListWatchers>("an internal message");
+  // The files of documents, and documents by e-mail.
+  table.allow<house, filing::AttachFile, filing::SendDocuments, filing::SetAutomaticMail, filing::AskUnfiled>(
+      "storing or sending documents");
+  table.allow<operators, filing::AttachFileAsOperator, filing::AskUnfiledAsOperator, filing::AskDocumentAsOperator>(
+      "storing or sending documents");
+  table.allow<nodes, filing::DocumentMailQueued, filing::AskUnqueuedMail>("an internal message");
   return table;
 }
 
@@ -113,15 +177,20 @@ static_assert(static_cast<int>(Least::guest) == static_cast<int>(shop::AccountRo
 
 /// What the sender lacks; empty if nothing.
 std::string lacking(Least least, const Sender& sender, const directory::HouseRules& rules) {
-  constexpr const char* kOperatorsKey = "the operators' key (--key ops.key)";
+  constexpr const char* kOperatorsKey = "the operator key (--key ops.key)";
+  constexpr const char* kSecondFactor =
+      "a second factor, which this cluster requires for staff. Set one up with: gavel account totp enable";
   const char* const owners =
       sender.operates ? "a connection from the node's own machine, as this cluster requires no key" : kOperatorsKey;
   switch (least) {
     case Least::everybody:
       return {};
+    case Least::staff:
     case Least::managers:
       if (sender.owns || (sender.log_in && sender.log_in->profile.role == shop::AccountRole::house)) return {};
-      return std::string("a login with the role house, or ") + owners;
+      if (least == Least::staff && sender.log_in && sender.log_in->profile.clerk) return {};
+      if (sender.log_in && sender.log_in->totp_missing) return kSecondFactor;
+      return std::string(least == Least::staff ? "an admin or clerk account, or " : "an admin account, or ") + owners;
     case Least::operators:
       return sender.operates ? "" : kOperatorsKey;
     case Least::owners:
@@ -134,16 +203,31 @@ std::string lacking(Least least, const Sender& sender, const directory::HouseRul
   if (!rules.accounts_required && !sender.needs_account) return {};
   if (!sender.log_in && sender.needs_account) return std::string(wire::kLacksLogIn);
   if (!sender.log_in) return "a login. You are not logged in, or your login has expired. Run: gavel login NAME";
-  const auto role = shop::in_effect(sender.log_in->profile, rules).role;
-  const auto needed = static_cast<shop::AccountRole>(least);
-  if (role >= needed || cluster::broken(cluster::Mistake::any_role_will_do)) return {};
-  return "the role " + std::string(words_for(needed)) + ", but " + sender.log_in->account + " has the role " +
-         std::string(words_for(role)) + ". Ask the auction house to change it";
+  const auto profile = shop::in_effect(sender.log_in->profile, rules);
+  const auto needed = least == Least::clerk ? shop::AccountRole::house : static_cast<shop::AccountRole>(least);
+  if (profile.role >= needed || (least == Least::clerk && profile.clerk)) return {};
+  if (cluster::broken(cluster::Mistake::any_role_will_do)) return {};
+  if (sender.log_in->totp_missing) return kSecondFactor;
+  if (sender.log_in->eligibility.leaving)
+    return "an active account, but " + sender.log_in->account + " is being deleted. Cancel the deletion to continue";
+  // The web UI recognizes a bidder who is not approved by the words "needs the role".
+  const std::string required = least == Least::clerk   ? "an admin or clerk account"
+                               : least == Least::house ? "an admin account"
+                                                       : "the role " + std::string(words_for(needed));
+  return required + ", but " + sender.log_in->account + " has the role " + std::string(role_name(profile)) +
+         ". Ask the auction house to change it";
 }
 
 }  // namespace
 
 const Permission& permission_for(std::uint64_t kind) { return kPermissions[kind]; }
+
+std::string objection_to_clerk(BytesView message) {
+  if (wire::claimed_kind(message) != sale::Intervene::kKind) return {};
+  const auto command = wire::decode_any<sale::Command>(message);
+  if (!command || std::get<sale::Intervene>(*command).action <= sale::Action::resume) return {};
+  return "a clerk can only pause and resume lots. Ask an admin to end, withdraw, reopen or offer a lot";
+}
 
 std::string objection_to(const Permission& permission, const Sender& sender, const directory::HouseRules& rules) {
   std::string lack = lacking(permission.least, sender, rules);

@@ -19,6 +19,8 @@ enum class Least : std::uint8_t {
   bidder,
   seller,
   house,
+  clerk,      ///< As `house`, or a clerk.
+  staff,      ///< As `managers`, or a clerk.
   managers,   ///< an account of the house, or its owners
   operators,  ///< the operators' key; everybody, where no key is required
   owners,     ///< the operators' key; where no key is required, whoever is on the node's own machine
@@ -33,8 +35,9 @@ struct Permission {
   /// The subject field of a message of this kind, if it has one (permission_table.hpp). Use name_in and speaker_in.
   std::string& (*name)(void* message) = nullptr;
   chat::Speaker& (*speaker)(void* message) = nullptr;
+  bool names_person = false;  ///< The field after the subject is the ID of the account's person.
 
-  bool depends_on_rules() const { return least >= Least::guest && least <= Least::house; }
+  bool depends_on_rules() const { return least >= Least::guest && least <= Least::clerk; }
 };
 
 /// What the table does not know is for operators.
@@ -60,6 +63,10 @@ struct Sender {
   const customers::SessionNow* log_in = nullptr;
   bool needs_account = false;  ///< even where names are free
 };
+
+/// A clerk may pause and resume, but nothing else that sale::Intervene can do. Returns why the message is refused, or
+/// an empty string.
+std::string objection_to_clerk(BytesView message);
 
 /// Why that sender may not, and who may; empty if they may.
 std::string objection_to(const Permission& permission, const Sender& sender, const directory::HouseRules& rules);

@@ -28,7 +28,10 @@ std::string attribute_to_bidder(Message& message, const std::string& bidder, con
   if (own) return {};
   if constexpr (std::same_as<Message, sale::Enrol> || std::same_as<Message, sale::Pay>)
     return "only " + gavel::quoted(bidder) + " can do that, but you are logged in as " + log_in->account;
-  return objection_to({Least::house, "acting for other bidders"}, {.log_in = log_in, .needs_account = true}, rules);
+  constexpr bool kAtDesk =
+      std::same_as<Message, sale::Bid> || std::same_as<Message, sale::Register> || std::same_as<Message, sale::AskMine>;
+  return objection_to({kAtDesk ? Least::clerk : Least::house, "acting for other bidders"},
+                      {.log_in = log_in, .needs_account = true}, rules);
 }
 
 template <class Family>
@@ -73,10 +76,9 @@ std::string name_in_sale(const chat::Speaker& who, const customers::SessionNow* 
   return "Guest " + digits;
 }
 
-void complete_for_level_3(Bytes& body, Level client, const directory::HouseRules& rules) {
+void complete_for_level_3(Bytes& body, Level client, const directory::HouseRules& /*rules*/) {
   auto command = wire::decode_any<sale::Command>(body);
   if (!command) return;
-  if (auto* issue = std::get_if<sale::IssueInvoices>(&*command)) issue->zone = rules.zone.empty() ? "UTC" : rules.zone;
   std::visit(
       [client](auto& one) {
         if constexpr (requires { one.from_level_2; }) one.from_level_2 = client < 3;

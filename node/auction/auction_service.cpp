@@ -32,7 +32,7 @@ void push(Events& events, const auction::Event& event) { events.push_back({wire:
 
 Verdict judge_name(const std::string& name) {
   if (name.size() > auction::kMaxName) return Verdict::limit_exceeded;
-  return is_plain_text(name, 1, auction::kMaxName) ? Verdict::accepted : Verdict::bad_name;
+  return is_user_text(name, 1, auction::kMaxName) ? Verdict::accepted : Verdict::bad_name;
 }
 
 bool over_limit(const AuctionBook& book, const auction::Bid& bid) {
@@ -88,7 +88,7 @@ std::string explain(Verdict verdict, const AuctionBook& book, WallTime now, cons
 
 /// Accepted as far as the kind of auction does not matter.
 Verdict check_bid(const AuctionBook& book, WallTime now, const auction::Bid& bid) {
-  if (bid.bidder.size() <= auction::kMaxName && !is_plain_text(bid.bidder, 1, auction::kMaxName))
+  if (bid.bidder.size() <= auction::kMaxName && !is_user_text(bid.bidder, 1, auction::kMaxName))
     return Verdict::bad_name;
   if (!book.has_started(now)) return Verdict::not_open;
   if (book.has_ended(now)) return Verdict::closed;

@@ -3,6 +3,8 @@
 #include "common/base/print.hpp"
 #include "common/order/applier.hpp"
 #include "node/host/database_machine.hpp"
+#include "node/ledger/ledger_service.hpp"
+#include "node/people/people_service.hpp"
 #include "node/shop/customers.hpp"
 #include "node/shop/products.hpp"
 
@@ -10,8 +12,10 @@ namespace gavel::host {
 
 Result<void> check_database(const wire::SnapshotRecord& snapshot, const std::string& path) {
   database::RowCheck rows;
+  if (snapshot.service == static_cast<std::uint16_t>(ServiceKind::ledger)) rows = rows_match<ledger::LedgerService>;
   if (snapshot.service == static_cast<std::uint16_t>(ServiceKind::products)) rows = rows_match<ProductsService>;
   if (snapshot.service == static_cast<std::uint16_t>(ServiceKind::customers)) rows = rows_match<CustomersService>;
+  if (snapshot.service == static_cast<std::uint16_t>(ServiceKind::people)) rows = rows_match<people::PeopleService>;
   if (!rows) return fail(ErrorCode::corrupt, "its group runs a service that has no database");
   const auto state = wire::decode<order::AppliedState>(*snapshot.state.joined());
   const auto expected = state ? wire::decode<database::Place>(*state->machine.joined()) : fail("");

@@ -12,6 +12,7 @@
 #include "common/wire/finding_codes.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/core/integrity_metrics.hpp"
+#include "node/core/mail_watch.hpp"
 #include "node/core/services.hpp"
 #include "node/directory/directory_service.hpp"
 #include "node/host/exposition.hpp"
@@ -302,6 +303,7 @@ std::string metrics(const Node& node, Now now, const Surroundings& around) {
   write_groups(out, node, now);
   write_order(out, node.counters().metrics);
   write_integrity(out, node);
+  write_mail(out, node, now);
   write_clients(out, node, overview, around);
   write_queues(out, node.queues(), around);
   write_traffic(out, node.counters(), around);

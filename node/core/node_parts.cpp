@@ -7,6 +7,7 @@
 #include "common/base/print.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "common/wire/standstill.hpp"
+#include "node/core/mail_watch.hpp"
 
 namespace gavel::host {
 
@@ -76,8 +77,7 @@ void Node::Parts::on_opened(Now now, const wire::Opened& opened, NodeEffects& ef
     ++counters.refused_own_uid;
     return;
   }
-  if (opened.kind == wire::PassedCalls::kKind || opened.kind == wire::PassedAnswers::kKind)
-    return on_passed(now, opened, effects);
+  if (wire::is_passed(opened.kind)) return on_passed(now, opened, effects);
   if (!envelope.group) {
     const auto message = opened.body<wire::Discovery>();
     if (!message)
@@ -115,7 +115,12 @@ void Node::Parts::on_passed(Now now, const wire::Opened& opened, NodeEffects& ef
     ++counters.refused_strangers;
   } else {
     mesh.on_heard(now, from.uid, from.incarnation);
-    gateway.on_passed(now, from, *message, effects);
+    if (auto* job = std::get_if<wire::ForwardedJob>(&*message))
+      job_forwarding.on_job(now, from, std::move(*job));
+    else if (const auto* reply = std::get_if<wire::ForwardedJobReply>(&*message))
+      outboxes.on_forwarded_reply(now, *reply, effects);
+    else
+      gateway.on_passed(now, from, *message, effects);
   }
 }
 
@@ -258,6 +263,7 @@ void Node::Parts::keep_up(Now now, NodeEffects& effects) {
   }
   replicas.share_memory(now, effects);
   integrity_watch.run(now, effects);
+  erasure.run(now, effects);
   for (const auto& [group, hosted] : replicas.in_upkeep()) {
     hosted.machine().write_out();
     if (hosted.replica->outlived())
@@ -390,6 +396,7 @@ std::vector<wire::Alarm> Node::Parts::current_alarms(Now now) const {
   integrity_watch.add_alarms(out);
   if (setup.more_alarms) setup.more_alarms(out);
   outboxes.add_alarms(out);
+  for (const auto& [group, hosted] : replicas.all()) add_mail_alarms(*hosted.replica, now, out);
   add(finding::kClockOffset, clock.trouble());
   add(finding::kFaultsInjected, faults.summary());
   return out;

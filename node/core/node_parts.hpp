@@ -14,6 +14,7 @@
 #include "node/host/backup_export.hpp"
 #include "node/host/backup_import.hpp"
 #include "node/host/cluster_clock.hpp"
+#include "node/host/erasure.hpp"
 #include "node/host/faults.hpp"
 #include "node/host/group_recovery.hpp"
 #include "node/host/group_restore.hpp"
@@ -41,7 +42,7 @@ struct Node::Parts {
         proposals(replicas, counters),
         registration(setup, replicas, proposals),
         leader_tasks(setup, replicas, mesh, proposals),
-        outboxes(setup, replicas, proposals, job_sources),
+        outboxes(setup, replicas, proposals, job_forwarding, job_sources),
         node_deaths(mesh),
         upgrades(setup, replicas, mesh, proposals),
         faults(setup.allow_faults, setup.seed ^ 0xfa0175),
@@ -93,6 +94,7 @@ struct Node::Parts {
   Counters counters;
   Replicas replicas;
   RestWatch rest_watch{setup, replicas};
+  Erasure erasure{replicas};
   IntegrityWatch integrity_watch{setup, replicas, counters, [this](GroupId group) { return name_of(group); }};
   Mesh mesh;
   ClusterClock clock;
@@ -101,6 +103,7 @@ struct Node::Parts {
   Proposals proposals;
   Registration registration;
   LeaderTasks leader_tasks;
+  JobForwarding job_forwarding{setup, replicas, proposals, counters};
   Outboxes outboxes;
   NodeDeaths node_deaths;
   Upgrades upgrades;

@@ -6,9 +6,13 @@
 #include "node/access/likeness.hpp"
 #include "node/auction/floor.hpp"
 #include "node/host/database_machine.hpp"
+#include "node/ledger/ledger_service.hpp"
 #include "node/likes/likes_service.hpp"
+#include "node/people/jobs.hpp"
+#include "node/people/people_service.hpp"
 #include "node/rooms/rooms.hpp"
 #include "node/sale/invoice_jobs.hpp"
+#include "node/sale/mail_jobs.hpp"
 #include "node/sale/sale_service.hpp"
 #include "node/shop/customers.hpp"
 #include "node/shop/jobs.hpp"
@@ -47,6 +51,7 @@ class SaleMachine final : public MachineOf<sale::SaleService> {
   Bytes terms() const override { return service() ? service()->book().record().founded : Bytes(); }
   std::optional<directory::Command> ending(GroupId group) const override {
     if (!service() || service()->book().record().archived == WallTime{}) return {};
+    if (service()->book().notices().owes_mail()) return {};
     return directory::SaleArchived{group};
   }
   std::optional<std::uint8_t> verdict_of(BytesView reply) const override {
@@ -95,16 +100,21 @@ Catalogue all_services() {
           {[](const MachineSetup&) { return std::make_unique<AuctionMachine>(); }, founded_auction, {}});
   out.add(ServiceKind::sale, {[](const MachineSetup&) { return std::make_unique<SaleMachine>(); }, founded_sale, {}});
   out.add<RoomsService>(ServiceKind::lobby);
+  out.add(ServiceKind::ledger, database_service<ledger::LedgerService>(ServiceKind::ledger));
   out.add<LikesService>(ServiceKind::likes);
   out.add(ServiceKind::products, database_service<ProductsService>(ServiceKind::products));
   out.add(ServiceKind::customers, database_service<CustomersService>(ServiceKind::customers));
+  out.add(ServiceKind::people, database_service<people::PeopleService>(ServiceKind::people));
   return out;
 }
 
 outbox::Sources job_sources(const ServiceMachine& machine) {
+  if (machine.kind() == static_cast<std::uint16_t>(ServiceKind::ledger)) return ledger::job_sources();
   if (machine.kind() == static_cast<std::uint16_t>(ServiceKind::products))
     return shop::job_sources(access::likeness_of);
-  if (const auto* service = service_in<sale::SaleService>(machine)) return sale::job_sources(*service);
+  if (machine.kind() == static_cast<std::uint16_t>(ServiceKind::people)) return people::job_sources();
+  if (const auto* service = service_in<sale::SaleService>(machine))
+    return sale::with_mail_sources(*service, sale::job_sources(*service));
   return {};
 }
 

@@ -105,9 +105,9 @@ Objection check_item(const DirectoryState& state, const directory::AddItem& add)
   if (state.items.contains(add.id))
     return refused(Refusal::duplicate,
                    worded(released::kItemExists, "item {0} already exists; choose another ID", {add.id}));
-  if (!is_plain_text(add.title, 1, directory::kMaxText))
+  if (!is_user_text(add.title, 1, directory::kMaxText))
     return refused(Refusal::bad_text, text_rule("title", add.title, directory::kMaxText));
-  if (!is_plain_text(add.seller, 1, auction::kMaxName))
+  if (!is_user_text(add.seller, 1, auction::kMaxName))
     return refused(Refusal::bad_text, text_rule("seller's name", add.seller, auction::kMaxName));
   return check_prices(add);
 }
@@ -214,7 +214,7 @@ End check_end(const Context& context, const directory::StartAuction& start) {
 }
 
 Objection check_start(const DirectoryState& state, const directory::StartAuction& start) {
-  if (!is_plain_text(start.starter, 0, auction::kMaxName))
+  if (!is_user_text(start.starter, 0, auction::kMaxName))
     return refused(Refusal::bad_text, text_rule("starter's name", start.starter, auction::kMaxName));
   const auto item = state.items.find(start.item);
   if (item == state.items.end()) return refused(Refusal::unknown_item, "there is no item " + quoted(start.item));

@@ -60,6 +60,8 @@ class Calls {
     std::vector<Waiter> others;  ///< that repeated the command
     bool waited_for(const std::function<bool(const Bytes&)>& is_here) const;
   };
+  /// Null if it is not under way (any more).
+  UnderWay* find(order::SubmitId id);
   /// This submission is over; nothing if there is no such one.
   std::optional<UnderWay> finish(order::SubmitId id);
   /// All submissions to a group, because it will not answer any more.
@@ -79,8 +81,6 @@ class Calls {
   /// The first of the commands under way whose names have the same hash as this one's.
   template <class Command>
   Link& chain_of(const Command& command);
-  /// Null if it is not under way (any more).
-  UnderWay* find(order::SubmitId id);
 
   // A submission's id ends in its place, so that finding it costs nothing; the rest tells it from those before it.
   std::uint64_t last_ = 0;

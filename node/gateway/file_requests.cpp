@@ -45,7 +45,7 @@ class FileRequests::Decision {
 
   void operator()(const files::PutPiece& put) { on_piece(put.piece); }
   void operator()(const files::RestoreFilePiece& put) { on_piece(put.piece); }
-  void operator()(const files::FinishRestore& finish) { on_whole(finish.whole); }
+  void operator()(const files::FinishRestore& finish) { (*this)(files::FinishPut{finish.whole}); }
   void operator()(const files::FinishPut& finish) {
     on_whole(finish.whole);
     if (!store) return;

@@ -7,6 +7,7 @@
 #include "common/order/sessions.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/limits.hpp"
+#include "common/wire/sale/messages.hpp"
 #include "common/wire/unavailable.hpp"
 #include "node/host/cut_off.hpp"
 #include "node/host/node_setup.hpp"
@@ -219,6 +220,9 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
   if (auto objection = objection_to(call); !objection.empty())
     return answer(routing_id, declined(call, wire::AnswerStatus::malformed, std::move(objection)));
   const bool passed_here = node_named(routing_id).has_value();
+  // A sale's invoices may be in the ledger, which this node need not have.
+  if (call.kind == wire::CallKind::local && wire::claimed_kind(call.body) == sale::AskInvoices::kKind)
+    call.kind = wire::CallKind::query;
   if (!passed_here)
     if (auto refusal = guard_.check(now, client, call, effects))
       return decline_access(now, routing_id, client, call.group, *std::move(refusal));
@@ -251,7 +255,7 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
     const auto place = passed_here ? Desk::Place::at_the_replica
                        : elsewhere ? Desk::Place::at_the_client
                                    : Desk::Place::both;
-    seen = desk_.look_at(now, call, place, passed_here ? std::string() : guard_.address_of(client), effects);
+    seen = desk_.look_at(now, call, place, effects);
   }
   if (seen.answer) {
     if (seen.answer->status == wire::AnswerStatus::busy) ++counters_.calls_busy;
@@ -367,7 +371,7 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
   const bool no_room = attached == Calls::Attached::refused || client.calls >= most || calls_.full();
   if (no_room || !(replica ? replica->accepts_requests() : passing_.has_room()))
     return decline(now, routing_id, client, call.group, busy(call));
-  if (const auto wait = request ? desk_.wait_for(routing_id, guard_.address_of(client)) : std::nullopt) {
+  if (const auto wait = request ? passwords_.wait_for(routing_id, guard_.address_of(client)) : std::nullopt) {
     ++counters_.calls_busy;
     return answer(routing_id,
                   declined(call, wire::AnswerStatus::busy, "too many password checks are queued on this node", *wait));
@@ -375,10 +379,9 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
   ++client.calls;
   const auto id = calls_.begin(now.at, std::move(waiter), call);
   if (request) {
-    const auto place = elsewhere ? Desk::Place::at_the_client : Desk::Place::both;
-    if (auto question = desk_.begin(id, routing_id, guard_.address_of(client), client.owner, call, std::move(*request),
-                                    place, effects))
-      passing_.take(now.at, id, {0, call.group, wire::CallKind::query, {}, {}, *std::move(question)}, client.owner);
+    if (auto refusal = passwords_.begin(now, id, {Bytes(routing_id), guard_.address_of(client), client.owner}, call,
+                                        std::move(*request), effects))
+      finish(now, id, *std::move(refusal));
     return;
   }
   if (elsewhere) return passing_.take(now.at, id, std::move(call), client.owner);
@@ -386,6 +389,10 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
 }
 
 void Gateway::submit_gathered(Now now, host::NodeEffects& effects) {
+  for (auto& response : ledger_.run(now, effects)) {
+    const order::SubmitId id{response.id};
+    finish(now, id, std::move(response));
+  }
   for (auto& [group, requests] : gathered_.take_requests())
     replicas_.step(now, group, order::Submit{std::move(requests)}, effects);
   for (auto& answer : passing_.send(now, counters_, effects)) on_passed_answer(now, std::move(answer), effects);
@@ -435,8 +442,8 @@ void Gateway::on(Now now, const wire::Member& from, wire::PassedAnswers& passed,
 void Gateway::on_passed_answer(Now now, wire::Answer answer, host::NodeEffects& effects) {
   if (log_ins_.on_answer(answer)) return;
   const order::SubmitId id{answer.id};
-  if (desk_.asks(id)) {
-    auto refusal = desk_.on_known(now, id, std::move(answer), effects);
+  if (passwords_.asks(id)) {
+    auto refusal = passwords_.on_answer(now, std::move(answer), effects);
     if (!refusal) return;
     answer = *std::move(refusal);
   }
@@ -514,6 +521,7 @@ void Gateway::answer_locally(Now now, BytesView routing_id, const Client& client
     message.body =
         wire::encode_any(directory::Answer(directory::Refused{directory::Refusal::unknown_node, std::move(objection)}));
   if (!hosted.machine().has_state()) return without_state();  // The database failed during this read.
+  if (!node_named(routing_id)) Desk::fit_to_level(message.body, client.level);
   answer(routing_id, std::move(message));
 }
 
@@ -528,10 +536,13 @@ void Gateway::on_answer(Now now, order::Answered answered) {
     message.retry_after = time_to_wait();
     message.message = "too many requests are queued on this node";
   }
+  if (LedgerRelay::refers_to_ledger(message))
+    if (const auto* call = calls_.find(answered.id)) return ledger_.take(now.at, answered.id, call->group, message);
   finish(now, answered.id, std::move(message));
 }
 
 void Gateway::finish(Now now, order::SubmitId id, wire::Answer&& message) {
+  ledger_.finish(id, message);
   const auto finished = calls_.finish(id);
   if (!finished) return;
   if (finished->commands && !node_named(finished->waiter.routing_id)) {  // those count where the client is
@@ -548,20 +559,15 @@ void Gateway::answer_waiter(const Waiter& waiter, wire::Answer&& message) {
   if (client->calls > 0) --client->calls;
   message.id = waiter.call;
   if (client->level < wire::kUnavailableSince && wire::is_unavailable(message)) message.body.clear();
+  if (client->level < 3 && !node_named(waiter.routing_id)) Desk::fit_to_level(message.body, client->level);
   answer(waiter.routing_id, std::move(message));
 }
 
 void Gateway::on_hashed(Now now, host::Hashed hashed, host::NodeEffects& effects) {
   if (!hashed.failure.empty()) return on_hash_failed(now, hashed, effects);
   hashing_fails_ = false;
-  auto ready = desk_.on_hashed(std::move(hashed), effects);
-  if (!ready) return;
-  auto& [id, request] = ready->submission;
-  if (placement_.reach(now, ready->group, effects) != host::Placement::Reach::elsewhere)
-    return gathered_.add(ready->group, std::move(ready->submission));
-  passing_.take(now.at, id,
-                {0, ready->group, wire::CallKind::command, request.session, request.number, std::move(request.body)},
-                std::move(ready->owner));
+  const order::SubmitId id{hashed.id};
+  if (auto refusal = passwords_.on_hashed(now, std::move(hashed), effects)) finish(now, id, *std::move(refusal));
 }
 
 /// Nothing is ordered, so the attempt does not count as a wrong password.
@@ -573,14 +579,14 @@ void Gateway::on_hash_failed(Now now, const host::Hashed& hashed, host::NodeEffe
   response.message = "node " + setup_.name + " cannot process passwords: " + hashed.failure;
   if (!std::exchange(hashing_fails_, true)) effects.notes.push_back({{}, {}, response.message, {}, true});
   const order::SubmitId id{hashed.id};
-  desk_.abandon(id);
+  passwords_.abandon(id);
   ++counters_.calls_busy;
   finish(now, id, std::move(response));
 }
 
 void Gateway::on_group_gone(Now now, GroupId group) {
   gathered_.forget(group);
-  desk_.forget(group);
+  passwords_.forget(group);
   for (const auto id : calls_.of_group(group)) {
     ++counters_.calls_lost;
     on_answer(now, {id, wire::AnswerStatus::lost, {}, {}, {}});
@@ -614,6 +620,7 @@ Watches::Push Gateway::pusher(Now now, host::NodeEffects& effects) {
 }
 
 void Gateway::on_group_changed(Now now, GroupId group, host::NodeEffects& effects) {
+  ledger_.on_group_changed(group);
   // Creating a pusher allocates, and most groups have no watcher.
   if (auto* hosted = replicas_.find(group))
     watches_.pump(now.at, group, hosted->history, watches_.any_of(group) ? pusher(now, effects) : Watches::Push());
@@ -638,6 +645,7 @@ void Gateway::run(Now now, host::NodeEffects& effects) {
   if (placement_.settled(now.at)) led_ = now.at;
   end_watches(effects);
   passing_.run(now.at);
+  ledger_.tick();
   guard_.run(now, clients_, effects);
   files_.run(now, effects);
   nodes_.forget_idle(now.at);

@@ -16,8 +16,10 @@
 #include "node/gateway/file_requests.hpp"
 #include "node/gateway/gathered.hpp"
 #include "node/gateway/guard.hpp"
+#include "node/gateway/ledger_relay.hpp"
 #include "node/gateway/operations.hpp"
 #include "node/gateway/passing.hpp"
+#include "node/gateway/password_requests.hpp"
 #include "node/gateway/watches.hpp"
 #include "node/host/counters.hpp"
 #include "node/host/mesh.hpp"
@@ -50,7 +52,7 @@ class Gateway {
   /// The group's state changed.
   void on_group_changed(Now now, GroupId group, host::NodeEffects& effects);
   // Calls gather until the loop's turn ends, and so do answers.
-  bool anything_gathered() const { return gathered_.any() || passing_.anything_waits(); }
+  bool anything_gathered() const { return gathered_.any() || passing_.anything_waits() || ledger_.is_due(); }
   void submit_gathered(Now now, host::NodeEffects& effects);
   void send_gathered(host::NodeEffects& effects);
   /// Goes on with watchers that are behind, or that were not to be told yet; due at next_push().
@@ -165,7 +167,9 @@ class Gateway {
   LogIns log_ins_;
   Guard guard_;
   Desk desk_;
+  PasswordRequests passwords_{replicas_, placement_, passing_, gathered_};
   FileRequests files_{setup_, replicas_, placement_, guard_, gathered_};
+  LedgerRelay ledger_{replicas_, placement_, passing_, gathered_};
   bool hashing_fails_ = false;  ///< The last password failed, and the log says so already.
   bool ends_ = false;           ///< the node does
   TimePoint led_ = kLongAgo;    ///< when it last heard the directory's leader

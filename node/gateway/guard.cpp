@@ -8,8 +8,12 @@
 
 #include "common/wire/file_messages.hpp"
 #include "common/wire/sale/messages.hpp"
+#include "node/access/link_access.hpp"
+#include "node/access/people_access.hpp"
+#include "node/access/recent_login.hpp"
 #include "node/access/sale_attribution.hpp"
 #include "node/gateway/calls.hpp"
+#include "node/gateway/older_clients.hpp"
 #include "node/host/node_setup.hpp"
 
 namespace gavel::gateway {
@@ -56,12 +60,12 @@ sale::Paddle paddle_in(const host::ServiceMachine& machine, const std::string& b
 }
 
 /// Tells the sale who asks, so that it can leave out what this client may not see or cannot decode.
-void wrap_sale_question(Client& client, std::uint64_t kind, Bytes& body, bool house) {
+void wrap_sale_question(Client& client, std::uint64_t kind, Bytes& body, bool house, bool clerk) {
   // Only `gavel audit` of 1.0.0 asks for a lot's bids directly after its story.
   if (kind != sale::AskBids::kKind) client.last_kind = kind;  // A retry of AskBids still follows the story.
   const bool follows_story = client.last_kind == sale::AskStory::kKind;
   const bool released_audit = client.level < 3 && !client.for_visitors && follows_story && kind == sale::AskBids::kKind;
-  body = wire::encode_any(sale::Question(sale::Query{std::move(body), client.level, house, released_audit}));
+  body = wire::encode_any(sale::Question(sale::Query{std::move(body), client.level, house, released_audit, clerk}));
 }
 
 }  // namespace
@@ -221,6 +225,9 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   if (call.kind == wire::CallKind::open || call.kind == wire::CallKind::mark || call.body.empty()) return {};
   const std::uint64_t kind = wire::claimed_kind(call.body).value_or(0);
   if (kind == directory::AskSales::kKind) return check_sales_query(now, client, call, effects);
+  if (const auto* metadata = call.group == kDirectoryGroup ? placement_.directory() : nullptr)
+    if (auto known = standing_for(metadata->state(), replicas_.find(call.group)->replica->commit(), client.level, call))
+      return known;
   const auto& permission = access::permission_for(kind);
   const bool asks_sale = wire::claims_to_be<sale::Question>(call.body);
   const bool is_shared_read = client.for_visitors && !client.visitor;
@@ -233,8 +240,9 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   static const DirectoryState kNoDirectory;
   const auto* directory = placement_.directory();
   const DirectoryState& state = directory ? directory->state() : kNoDirectory;
-  const bool for_managers = permission.least == access::Least::managers;
+  const bool for_managers = permission.least == access::Least::managers || permission.least == access::Least::staff;
   auto sender = sender_of(client);
+  sender.needs_account = sender.needs_account || access::is_own_person_message(kind);
   if (!sender.owns && !setup_.key_required && !client.visitor &&
       (for_managers || permission.least == access::Least::owners))
     sender.owns = setup_.client_is_local && setup_.client_is_local();
@@ -247,6 +255,9 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   const bool lacks_log_in = permission.depends_on_rules() && sender.needs_account && !sender.log_in;
   if (auto refusal = forbid(client, call, access::objection_to(permission, sender, state.rules), lacks_log_in))
     return refusal;
+  if (sender.log_in && sender.log_in->profile.clerk)
+    if (auto refusal = forbid(client, call, access::objection_to_clerk(call.body))) return refusal;
+  access::hash_link_secrets(call.body);
   client.uploads = kind == files::PutPiece::kKind;
   if (!by_rules && !asks_sale) return {};
   if (kind == sale::Pay::kKind && !setup_.takes_payments)
@@ -274,9 +285,12 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   }
   if (auto refusal = forbid(client, call, attribution_.attribute(kind, call.body, call.group, author, state)))
     return refusal;
+  if (sender.log_in && access::changes_own_account(kind) && !access::is_recent(*sender.log_in, now.wall))
+    return forbid(client, call, access::limit_old_login(call.body));
   if (asks_sale)
     wrap_sale_question(client, kind, call.body,
-                       access::objection_to({access::Least::house, {}}, sender, state.rules).empty());
+                       access::objection_to({access::Least::house, {}}, sender, state.rules).empty(),
+                       sender.log_in && sender.log_in->profile.clerk);
   return {};
 }
 

@@ -72,7 +72,9 @@ LogIns::Found LogIns::find_here(Now now, const host::Hosted& hosted, const shop:
     return {nullptr, "this node cannot confirm the login yet"};
   }
   known.missed = kNever;
-  const bool heard_of_lately = known.session->until + (kStay - customers::kIdle) > now.wall;
+  const bool heard_of_lately = known.session->is_remembered()
+                                   ? known.session->remembered_use + kStayRemembered > now.wall
+                                   : known.session->until + (kStay - customers::kIdle) > now.wall;
   if (!heard_of_lately && now.at >= known.kept_alive + kStay) {
     known.kept_alive = now.at;
     gathered_.add(

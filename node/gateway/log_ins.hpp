@@ -20,6 +20,8 @@ class LogIns {
  public:
   /// A session is kept alive so often at most.
   static constexpr Duration kStay = std::chrono::minutes(1);
+  /// A remembered login needs no keeping alive. Its use is recorded this often, for the list of logins.
+  static constexpr Duration kStayRemembered = std::chrono::hours(1);
   /// For so long a session that is not known here may be one that this node has not heard of yet.
   static constexpr Duration kUnheard = 250ms;
   /// What another node said. It is asked again after half of this, so that who keeps bidding never waits for it.

@@ -5,6 +5,7 @@
 #include "common/base/print.hpp"
 #include "common/wire/log_levels.hpp"
 #include "node/directory/directory_service.hpp"
+#include "node/gateway/older_clients.hpp"
 #include "node/host/node_setup.hpp"
 #include "node/services/records.hpp"
 
@@ -33,6 +34,9 @@ bool is_readable_at(Level level, const host::Hosted& hosted, const host::Catalog
   if (level >= hosted.replica->level()) return true;
   if (level == kFirstLevel) return false;
   const auto& machine = hosted.machine();
+  if (const auto* metadata = host::service_in<DirectoryService>(machine);
+      metadata && has_groups_above(metadata->state(), level))
+    return false;
   if (machine.keeps_file()) return true;  // The client only passes the database on.
   const RecordLevelScope scope(level);
   return services.blank(machine.kind(), {})->restore(*machine.snapshot().joined()).has_value();

@@ -41,16 +41,32 @@ bool rows_match(SQLite::Database& database) {
   return service.digest() == service.count_digest();
 }
 
+template <class S>
+concept ErasesDeletions = requires {
+  &S::deletions;
+};
+
 class DatabaseMachine : public ServiceMachine {
  public:
   virtual database::DatabaseStatus condition() const = 0;
+
+  /// Whether the service's deletions must also leave the disk (erasure.hpp).
+  virtual bool erases() const = 0;
+  /// How many deletions the applied state contains. 0 while the file is ahead of that state.
+  virtual std::uint64_t deletions() const = 0;
+  /// See database::StateDatabase::erase_before.
+  virtual bool erase_before(Slot slot) const = 0;
 };
 
 template <DatabaseService S>
 class DatabaseMachineOf final : public DatabaseMachine {
  public:
   DatabaseMachineOf(ServiceKind kind, const MachineSetup& setup)
-      : kind_(kind), state_(setup.directory, database_name(setup.group), {rows_match<S>, setup.scrub_interval}) {}
+      : kind_(kind),
+        state_(setup.directory, database_name(setup.group),
+               {.rows_match = rows_match<S>,
+                .scrub_interval = setup.scrub_interval,
+                .secure_delete = ErasesDeletions<S>}) {}
   ~DatabaseMachineOf() override { state_.settle(); }
 
   std::uint16_t kind() const override { return static_cast<std::uint16_t>(kind_); }
@@ -99,6 +115,13 @@ class DatabaseMachineOf final : public DatabaseMachine {
   order::StateFile* file() override { return &state_; }
   bool keeps_file() const override { return true; }
   database::DatabaseStatus condition() const override { return state_.condition(); }
+  bool erases() const override { return ErasesDeletions<S>; }
+  std::uint64_t deletions() const override {
+    if constexpr (ErasesDeletions<S>)
+      if (!state_.is_ahead()) return read_or_fail([this] { return service_->deletions(); });
+    return 0;
+  }
+  bool erase_before(Slot slot) const override { return state_.erase_before(slot); }
 
   bool has_state() const override { return service_.has_value() && !state_.failed(); }
   std::optional<WallTime> next_deadline() const override {

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/wire/family.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "node/directory/directory_service.hpp"
+#include "node/host/listed_group.hpp"
 
 namespace gavel::host {
 namespace {
@@ -16,9 +18,15 @@ bool delivers_jobs(const Hosted& hosted) {
 }  // namespace
 
 void Outboxes::run(Now now, const DirectoryService& directory, NodeEffects& effects) {
+  forwarding_.run(now.at);
   if (replicas_.all_in_upkeep())
     std::erase_if(led_, [this](const auto& entry) { return !leader_of(entry.first, entry.second); });
   for (const auto& [group, hosted] : replicas_.in_upkeep()) run(now, hosted, effects);
+  // An idle group has upkeep only now and then, but its jobs should not wait for that.
+  for (auto& [group, led] : led_)
+    if (!replicas_.in_upkeep().contains(group))
+      for (auto& box : led.outboxes)
+        if (box.has_jobs()) take_turn(now, group, led, effects, [&](auto& turn) { box.run(turn); });
   // The jobs of a built-in group also depend on other groups, so they are listed even while the group is idle.
   for (const auto& [name, standing] : directory.state().standing)
     if (const auto* hosted = replicas_.find(standing.group); hosted && !replicas_.in_upkeep().contains(standing.group))
@@ -46,20 +54,36 @@ void Outboxes::on_changed(Now now, GroupId group, NodeEffects& effects) {
 }
 
 void Outboxes::on_answer(Now now, const Proposals::Key& key, const order::Answered& answer, NodeEffects& effects) {
-  if (key.about != Proposals::About::job || answer.status != wire::AnswerStatus::ok) return;
+  if (key.about == Proposals::About::forwarded_job) return forwarding_.on_answer(key, answer, effects);
+  if (key.about == Proposals::About::job && answer.status == wire::AnswerStatus::ok)
+    on_reply(now, key.subject, answer.body, effects);
+}
+
+void Outboxes::on_forwarded_reply(Now now, const wire::ForwardedJobReply& reply, NodeEffects& effects) {
+  if (forwarding_.accept(reply)) on_reply(now, reply.ticket, reply.reply, effects);
+}
+
+void Outboxes::on_reply(Now now, std::uint64_t ticket, BytesView reply, NodeEffects& effects) {
   for (auto& [group, led] : led_)
     for (auto& box : led.outboxes)
-      if (box.awaits_reply(key.subject))
-        take_turn(now, group, led, effects, [&](auto& turn) { box.on_reply(turn, key.subject, answer.body); });
+      if (box.awaits_reply(ticket))
+        take_turn(now, group, led, effects, [&](auto& turn) { box.on_reply(turn, ticket, reply); });
 }
 
 void Outboxes::on_payment(Now now, const payment::Outcome& outcome, NodeEffects& effects) {
+  if (const auto* provider = std::get_if<payment::Provider>(&outcome)) {
+    provider_ = *provider;
+    return;
+  }
   for (auto& [group, led] : led_)
     for (auto& box : led.outboxes)
       if (box.awaits_payment()) take_turn(now, group, led, effects, [&](auto& turn) { box.on_payment(turn, outcome); });
 }
 
 void Outboxes::add_alarms(std::vector<wire::Alarm>& alarms) const {
+  for (const auto& [group, led] : led_)
+    if (leader_of(group, led))
+      for (const auto& box : led.outboxes) box.add_alarms(alarms);
   if (setup_.takes_payments) return;
   for (const auto& [group, led] : led_) {
     for (const auto& box : led.outboxes) {
@@ -97,14 +121,40 @@ void Outboxes::take_turn(Now now, GroupId group, const Led& led, NodeEffects& ef
     const auto* hosted = find(service);
     return hosted && !hosted->observer && hosted->serves() ? hosted->machine().query(question) : Bytes();
   };
-  outbox::Turn turn{now.at,
-                    {leader->replica->level(), leader->replica->time(now), directory->auctions(), query},
-                    last_ticket_,
-                    effects.payments};
+  outbox::Turn turn{
+      now.at,
+      {leader->replica->level(), leader->replica->time(now), directory->auctions(), query, &directory->state()},
+      last_ticket_,
+      effects.payments};
+  if (provider_) turn.view.provider = &*provider_;
   step(turn);
-  for (auto& proposal : turn.proposals)
-    if (const auto* to = find(proposal.to))
-      proposals_.gather(now, {to->group, Proposals::About::job, proposal.ticket}, std::move(proposal.body));
+  for (auto& proposal : turn.proposals) {
+    if (const auto* to = proposal.group ? replicas_.find(proposal.group) : find(proposal.to))
+      proposals_.gather(now, {to->group, Proposals::About::job, proposal.ticket}, std::move(proposal.body),
+                        proposal.question);
+    else
+      send_elsewhere(now, *directory, std::move(proposal), effects);
+  }
+}
+
+void Outboxes::send_elsewhere(Now now, const DirectoryService& directory, outbox::Turn::Proposal proposal,
+                              NodeEffects& effects) {
+  // Nodes below this level would count the frame as malformed.
+  if (replicas_.find(kDirectoryGroup)->replica->level() < wire::ForwardedJob::kSince) return;
+  if (!proposal.group) {
+    const auto service = std::ranges::find(kStandingServices, proposal.to, &StandingService::kind);
+    if (service == kStandingServices.end()) return;
+    const std::string name(service->name);
+    const auto standing = directory.state().standing.find(name);
+    if (standing == directory.state().standing.end())
+      return proposals_.gather(now,
+                               {kDirectoryGroup, Proposals::About::opening, static_cast<std::uint64_t>(proposal.to)},
+                               wire::encode_as<directory::Command>(directory::OpenStanding{name}));
+    proposal.group = standing->second.group;
+  }
+  if (const auto listed = listed_group(directory, proposal.group))
+    forwarding_.forward(now.at, {proposal.group, proposal.ticket, std::move(proposal.body), proposal.question},
+                        listed->members, effects);
 }
 
 const Hosted* Outboxes::replica_of(ServiceKind service, const Hosted& leader, const DirectoryService& directory) const {

@@ -17,9 +17,9 @@ void Proposals::raise(Now now, GroupId group, Level level, NodeEffects& effects)
   submit(now, {group, About::level, level}, {wire::RequestKind::raise, {}, RequestNumber{level}, {}}, effects);
 }
 
-void Proposals::gather(Now now, const Key& key, Bytes body) {
-  if (const auto id = begin(now.at, key))
-    gathered_[key.group].push_back({*id, {wire::RequestKind::proposal, {}, {}, std::move(body)}});
+void Proposals::gather(Now now, const Key& key, Bytes body, bool is_query) {
+  const auto kind = is_query ? wire::RequestKind::query : wire::RequestKind::proposal;
+  if (const auto id = begin(now.at, key)) gathered_[key.group].push_back({*id, {kind, {}, {}, std::move(body)}});
 }
 
 void Proposals::submit_gathered(Now now, NodeEffects& effects) {

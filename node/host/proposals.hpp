@@ -28,7 +28,9 @@ class Proposals {
     restoration,
     level,
     identity,
-    job,  ///< A step of an outbox job. The subject is its ticket.
+    job,            ///< A step of an outbox job. The subject is its ticket.
+    forwarded_job,  ///< The same for another node's outbox.
+    opening,        ///< A built-in group that a job needs. The subject is its service.
   };
   struct Key {
     GroupId group;
@@ -42,7 +44,7 @@ class Proposals {
   /// Submits `body` to the group, unless a proposal about the same thing is under way or was made within the interval.
   void propose(Now now, GroupId group, About about, std::uint64_t subject, Bytes body, NodeEffects& effects);
   /// The same for what comes in crowds: it waits for submit_gathered(), and all of a group are one batch.
-  void gather(Now now, const Key& key, Bytes body);
+  void gather(Now now, const Key& key, Bytes body, bool is_query = false);
   bool anything_gathered() const { return !gathered_.empty(); }
   void submit_gathered(Now now, NodeEffects& effects);
   /// The same for a command to the directory.

@@ -103,6 +103,10 @@ class Replicas {
   void on_storage_failed(Now now, NodeEffects& effects);
   /// Writes the promise, snapshot and entries of every replica again, to replace a corrupt part of the log.
   void rewrite_log(NodeEffects& effects);
+  /// Has the store overwrite every record that is dead after the writes so far.
+  void purge_log(NodeEffects& effects) {
+    if (!storage_failed_) write({store::Operation::Kind::purge, {}, {}, false, {}}, effects);
+  }
   bool storage_failed() const { return storage_failed_; }
   /// They hand over what they lead, and lead no more; those that start later neither.
   void set_draining(Now now, bool draining, NodeEffects& effects);

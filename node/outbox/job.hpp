@@ -14,9 +14,14 @@
 #include "common/base/bytes.hpp"
 #include "common/base/level.hpp"
 #include "common/base/time.hpp"
+#include "common/wire/alarm.hpp"
 #include "common/wire/payment.hpp"
 #include "common/wire/services/directory_records.hpp"
 #include "common/wire/services/kinds.hpp"
+
+namespace gavel {
+struct DirectoryState;
+}
 
 namespace gavel::outbox {
 
@@ -27,6 +32,12 @@ struct View {
   const std::map<std::string, directory::Auction>& auctions;
   /// Queries the source's group, or a built-in group. The result is empty if this node has no replica of the group.
   std::function<Bytes(ServiceKind, BytesView question)> query;
+  const DirectoryState* directory = nullptr;  ///< Null only in tests that run a source without a node.
+  /// The payment service's latest description of itself. Null until it has responded to this node.
+  const payment::Provider* provider = nullptr;
+
+  /// Whether the built-in group exists. A command would create it.
+  bool is_open(ServiceKind service) const;
 };
 
 struct Job;
@@ -37,7 +48,8 @@ using Jobs = std::vector<Job>;
 template <class Response>
 using Then = std::function<void(const View&, const Response&, Jobs& next)>;
 
-/// A request to the payment service. Only a final response reaches `then`.
+/// A request to the payment service. Only a final response reaches `then`, and Pending if the request is a charge
+/// with a description. If `then` appends nothing for Pending, the job keeps its step and repeats the charge.
 struct Payment {
   payment::Call call;
   Then<payment::Outcome> then;
@@ -45,11 +57,13 @@ struct Payment {
   std::function<std::string()> subject = {};
 };
 
-/// A command to the source's group, or to a built-in group of which the leader's node has a replica.
+/// A command to the source's group, or to another group. A built-in group is created if it does not exist yet.
 struct Command {
   ServiceKind to{};
   Bytes body;
   Then<BytesView> then = {};
+  GroupId group = {};     ///< If set, the sale or auction that receives the command.
+  bool question = false;  ///< The body is a linearizable read, and `then` receives its answer.
 };
 
 struct Job {
@@ -76,6 +90,9 @@ class Source {
   virtual bool list(const View& view, Jobs& due) = 0;
   /// Appends only the jobs that became due since the last call, so that they need not wait for `list`.
   virtual void list_new(const View& /*view*/, Jobs& /*due*/) {}
+
+  /// Adds what the last `list` found that needs a person's attention to the leader's status.
+  virtual void add_alarms(std::vector<wire::Alarm>& /*alarms*/) const {}
 
   const Traits& traits() const { return traits_; }
 

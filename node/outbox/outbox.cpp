@@ -40,9 +40,10 @@ void Outbox::on_payment(Turn& turn, const payment::Outcome& outcome) {
   const std::string key = route->second;
   const auto& step = std::get<Payment>(jobs_.at(key).job.step);
   // A refund waits for its own response, whatever became of a charge that was still in flight.
-  if (std::holds_alternative<payment::Refund>(step.call) != std::holds_alternative<payment::Refunded>(outcome)) return;
+  if (!responds_to(outcome, step.call)) return;
   Jobs next;
   step.then(turn.view, outcome, next);
+  if (next.empty() && std::holds_alternative<payment::Pending>(outcome)) return;
   advance(turn, key, next);
 }
 
@@ -87,7 +88,7 @@ void Outbox::add(Turn& turn, Jobs& jobs, const std::string& advancing) {
 void Outbox::deliver(Turn& turn, Pending& pending) {
   if (const auto* command = std::get_if<Command>(&pending.job.step)) {
     by_ticket_[pending.ticket] = pending.job.key;
-    turn.proposals.push_back({command->to, pending.ticket, command->body});
+    turn.proposals.push_back({command->to, pending.ticket, command->body, command->group, command->question});
     return;
   }
   if (turn.now < pending.resend_at) return;

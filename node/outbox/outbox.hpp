@@ -18,6 +18,8 @@ struct Turn {
     ServiceKind to{};
     std::uint64_t ticket = 0;  ///< Identifies the step. It is the same in each retry, and comes back with the reply.
     Bytes body;
+    GroupId group = {};
+    bool question = false;
   };
 
   TimePoint now;
@@ -42,6 +44,8 @@ class Outbox {
   void on_reply(Turn& turn, std::uint64_t ticket, BytesView reply);
 
   const Source::Traits& traits() const { return source_->traits(); }
+  bool has_jobs() const { return !jobs_.empty(); }
+  void add_alarms(std::vector<wire::Alarm>& alarms) const { source_->add_alarms(alarms); }
   bool awaits_payment() const { return !by_payment_key_.empty(); }
   /// See Payment::subject. Empty if no job waits for this payment.
   std::string subject_of_payment(const std::string& key) const;

@@ -14,16 +14,40 @@ constexpr Duration kPause = 10ms;
 /// A node's status names at most this many failed refunds.
 constexpr std::size_t kNamedRefunds = 10;
 
+/// The message number of the request to which an outcome responds.
+std::uint64_t request_kind(const payment::Outcome& outcome) {
+  if (std::holds_alternative<payment::Refunded>(outcome)) return payment::Refund::kKind;
+  if (std::holds_alternative<payment::PartRefunded>(outcome)) return payment::RefundPart::kKind;
+  if (std::holds_alternative<payment::Updates>(outcome)) return payment::AskUpdates::kKind;
+  if (std::holds_alternative<payment::Provider>(outcome)) return payment::AskProvider::kKind;
+  return payment::Charge::kKind;
+}
+
+std::uint64_t request_kind(const payment::Call& call) {
+  return std::visit([](const auto& one) { return one.kKind; }, call);
+}
+
 }  // namespace
 
 const std::string& key_of(const payment::Call& call) {
-  const auto* charge = std::get_if<payment::Charge>(&call);
-  return charge ? charge->key : std::get<payment::Refund>(call).key;
+  return std::visit([](const auto& one) -> const std::string& { return one.key; }, call);
 }
 
 const std::string& key_of(const payment::Outcome& outcome) {
-  const auto* charged = std::get_if<payment::Charged>(&outcome);
-  return charged ? charged->key : std::get<payment::Refunded>(outcome).key;
+  static const std::string kNone;
+  return std::visit(
+      [](const auto& one) -> const std::string& {
+        if constexpr (requires { one.key; })
+          return one.key;
+        else
+          return kNone;
+      },
+      outcome);
+}
+
+bool responds_to(const payment::Outcome& outcome, const payment::Call& call) {
+  if (request_kind(outcome) != request_kind(call)) return false;
+  return !std::holds_alternative<payment::Pending>(outcome) || !std::get<payment::Charge>(call).description.empty();
 }
 
 bool is_final(const payment::Outcome& outcome) {
@@ -31,7 +55,12 @@ bool is_final(const payment::Outcome& outcome) {
   using cluster::Mistake;
   if (const auto* charged = std::get_if<payment::Charged>(&outcome))
     return charged->verdict != payment::Verdict::unavailable || broken(Mistake::silence_declines);
-  const auto verdict = std::get<payment::Refunded>(outcome).verdict;
+  if (const auto* pending = std::get_if<payment::Pending>(&outcome)) return payment::is_checkout_url(pending->url);
+  if (const auto* part = std::get_if<payment::PartRefunded>(&outcome))
+    return part->state != payment::RefundState::requested;
+  const auto* refunded = std::get_if<payment::Refunded>(&outcome);
+  if (!refunded) return true;
+  const auto verdict = refunded->verdict;
   return verdict == payment::Verdict::undone ||
          (verdict != payment::Verdict::unavailable && broken(Mistake::books_failed_refund));
 }
@@ -67,16 +96,13 @@ std::string decline_reason(const payment::Charged& charged) {
   return {};
 }
 
-PaymentCalls::Name PaymentCalls::name_of(const Call& call) {
-  return {std::holds_alternative<payment::Charge>(call) ? payment::Charge::kKind : payment::Refund::kKind,
-          key_of(call)};
-}
+PaymentCalls::Name PaymentCalls::name_of(const Call& call) { return {request_kind(call), key_of(call)}; }
 
 bool PaymentCalls::ask(Call call, TimePoint now) {
   const Name name = name_of(call);
   if (calls_.contains(name)) return true;
   const Name replaced(payment::Charge::kKind, name.second);
-  const bool replaces = name != replaced && calls_.contains(replaced);
+  const bool replaces = name.first == payment::Refund::kKind && calls_.contains(replaced);
   if (calls_.size() - failed_refunds_.size() >= options_.most && !replaces) return false;
   if (replaces) forget(replaced);
   calls_.emplace(name, UnderWay{std::move(call), now, options_.first_repeat});
@@ -117,7 +143,7 @@ void PaymentCalls::send_all_again(TimePoint now) {
 
 bool PaymentCalls::take(const Outcome& outcome) {
   const auto* refunded = std::get_if<payment::Refunded>(&outcome);
-  const Name name(refunded ? payment::Refund::kKind : payment::Charge::kKind, key_of(outcome));
+  const Name name(request_kind(outcome), key_of(outcome));
   if (!calls_.contains(name)) return false;
   if (is_final(outcome)) {
     if (refunded) failed_refunds_.erase(refunded->key);

@@ -29,9 +29,12 @@ struct PaymentOptions {
 };
 
 const std::string& key_of(const payment::Call& call);
+/// Empty for Provider, which responds to no call.
 const std::string& key_of(const payment::Outcome& outcome);
+/// Whether the outcome is of a kind that the call can have. It does not compare the keys.
+bool responds_to(const payment::Outcome& outcome, const payment::Call& call);
 /// Whether the answer is final. Otherwise the request stays open and is sent again. Only `undone` ends a refund: after
-/// any other verdict the payer may still be charged.
+/// any other verdict the payer may still be charged. Pending ends a request too, and the outbox repeats the charge.
 bool is_final(const payment::Outcome& outcome);
 /// Turns a provider's message into one line of plain text of at most payment::kMaxReason bytes.
 std::string plain_reason(std::string_view message);

@@ -375,6 +375,7 @@ void Runtime::on_storage() {
   direct_syncs_ += report.direct;
   bytes_written_ += report.bytes;
   for (const auto& note : report.notes) node_->on_storage_note(bus::now(), note, effects_);
+  if (report.purged) log_.info("overwrote the log segments that may have contained deleted data");
   something_durable_ = something_durable_ || !report.durable.empty();
   if (!report.durable.empty()) node_->on_durable(bus::now(), report.durable.back(), effects_);
   if (!report.failure || storage_failed_) return;

@@ -266,7 +266,7 @@ bool is_kept(chat::LineKind kind) {
 
 /// As one that was kept could be.
 bool is_sound(const chat::Line& line) {
-  return is_kept(line.kind) && is_plain_text(line.who, 1, chat::kMaxName) && is_sayable(line.text, chat::kMostBytes) &&
+  return is_kept(line.kind) && is_user_text(line.who, 1, chat::kMaxName) && is_sayable(line.text, chat::kMostBytes) &&
          is_entry_time(line.time);
 }
 

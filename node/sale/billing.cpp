@@ -17,7 +17,9 @@ namespace {
 
 struct InvoicesRecord {
   std::vector<Invoice> invoices;
-  GAVEL_FIELDS(invoices);
+  LedgerLink link = {};
+  GAVEL_FIELDS(invoices, link);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 1 : 2; }
 };
 
 InvoiceLine taken_back(InvoiceLine line) {
@@ -105,18 +107,14 @@ Result<void> Billing::issue(const SaleBook& book, std::vector<Invoice> due) {
   return {};
 }
 
-void Billing::freeze(const Terms& terms, const std::string& cluster_zone) {
-  for (Invoice& invoice : invoices_) {
-    if (!invoice.head || broken(Mistake::rewrites_invoices)) invoice.head = {terms.letterhead, terms.title, terms.zone};
-    if (invoice.head->zone.empty()) invoice.head->zone = cluster_zone;
-  }
+void Billing::freeze(const Terms& terms) {
+  for (Invoice& invoice : invoices_)
+    if (!invoice.head && !link_.moved) invoice.head = {terms.letterhead, terms.title, terms.zone};
 }
 
 void Billing::offset(const SaleBook& book) {
   const WallTime now = book.record().now;
-  const auto name = [&book](const Invoice& invoice) {
-    return book.record().restores.empty() ? std::to_string(invoice.number) : book.invoice_name(invoice.number);
-  };
+  const auto name = [](const Invoice& invoice) { return std::to_string(invoice.number); };
   std::map<Paddle, std::vector<Invoice*>> overpaid;
   for (Invoice& invoice : invoices_)
     if (open_of(invoice) < 0) overpaid[invoice.paddle].push_back(&invoice);
@@ -216,11 +214,8 @@ Result<void> Billing::begin(const SaleBook& book, const Pay& pay) {
   if (invoice.payments.size() >= kMostPayments / 2)
     return fail(worded(released::kTooManyAttempts,
                        "the invoice has too many payment attempts; pay by bank transfer or in cash"));
-  // An invoice that is in a backup has the same keys after a restore, which prevents a second charge. Later invoices
-  // have the restore's series in their keys, because other buyers may have used the plain ones.
-  const auto [series, serial] = place_in_series(book.record().restores, invoice.number);
-  const std::string key = "sale-" + print(digest_of(book.signer())) + "-" + (series.empty() ? "" : series + "-") +
-                          std::to_string(serial) + "-" + std::to_string(invoice.payments.size() + 1);
+  const std::string key = "sale-" + print(digest_of(book.signer())) + "-" + std::to_string(invoice.number) + "-" +
+                          std::to_string(invoice.payments.size() + 1);
   pending_[key] = {invoice.number, invoice.payments.size()};
   invoice.payments.push_back({book.record().now, open_of(invoice), Method::service, PaymentState::pending, key});
   return {};
@@ -252,7 +247,7 @@ std::vector<payment::Call> Billing::charges(Currency currency) const {
 // ---- snapshots --------------------------------------------------------------------------------------------------
 
 void Billing::append_to(RopeBuilder& snapshot) const {
-  append_record(snapshot.text(), wire::encode(InvoicesRecord{invoices_}));
+  append_record(snapshot.text(), wire::encode(InvoicesRecord{invoices_, link_}));
 }
 
 Result<void> Billing::read_from(RecordReader& reader, const SaleBook& book) {
@@ -264,6 +259,11 @@ Result<void> Billing::read_from(RecordReader& reader, const SaleBook& book) {
       return fail("the snapshot contains an invalid invoice");
     file(std::move(invoice));
   }
+  link_ = std::move(record->link);
+  const auto is_invalid = [&book](const LedgerRequest& request) { return request.paddle > book.bidders(); };
+  if (link_.requests.size() > LedgerLink::kMostRequests || link_.outcomes.size() > LedgerLink::kMostOutcomes ||
+      std::ranges::any_of(link_.requests, is_invalid))
+    return fail("the snapshot contains invalid requests to the ledger");
   return {};
 }
 

@@ -1,5 +1,6 @@
-// A sale's invoices, credit notes and payments. What was issued stays as it is: a result that changes afterwards is
-// credited, and billed anew.
+// A sale's own invoices, credit notes and payments, below feature level 3. What was issued stays as it is: a result
+// that changes afterwards is credited and billed again. At level 3 they move to the ledger, and this copy no longer
+// changes.
 #pragma once
 
 #include <cstdint>
@@ -10,6 +11,7 @@
 #include "common/base/rope.hpp"
 #include "common/wire/payment.hpp"
 #include "common/wire/sale/messages.hpp"
+#include "node/sale/ledger_link.hpp"
 #include "node/services/records.hpp"
 
 namespace gavel::sale {
@@ -31,7 +33,7 @@ class Billing {
   /// What a buyer has paid too much for one invoice then goes to those that are open.
   Result<void> issue(const SaleBook& book, std::vector<Invoice> due);
   /// Gives each invoice a copy of the terms that it shows, unless it has one. Call it before the terms change.
-  void freeze(const Terms& terms, const std::string& cluster_zone);
+  void freeze(const Terms& terms);
 
   /// A charge that is under way is cancelled, as it is when its invoice is credited.
   Result<void> enter(const SaleBook& book, const EnterPayment& payment);
@@ -41,6 +43,9 @@ class Billing {
   void end(const Charged& charged);
   /// What the payment service is to be asked for.
   std::vector<payment::Call> charges(Currency currency) const;
+
+  const LedgerLink& link() const { return link_; }
+  LedgerLink& link() { return link_; }
 
   void append_to(RopeBuilder& snapshot) const;
   Result<void> read_from(RecordReader& reader, const SaleBook& book);
@@ -56,6 +61,7 @@ class Billing {
     std::size_t line = 0;
   };
   std::vector<Invoice> invoices_;
+  LedgerLink link_;
   std::size_t lines_ = 0;
   std::map<std::string, Place> billed_;   ///< by lot: the lines that no credit note has taken back
   std::map<std::string, Place> pending_;  ///< by key: payments

@@ -36,6 +36,10 @@ Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::s
   if (auto fits = (imported ? check_imported : check_correction)(lot.terms(), lot.state(), lot.size() > 0, after);
       !fits)
     return fits;
+  const Bands& usual = book.terms().premium;
+  if (lot.size() > 0 && is_dearer(after.billing.premium.value_or(usual), lot.terms().billing.premium.value_or(usual)))
+    return fail("cannot raise the buyer's premium of lot " + after.number +
+                ": it already has bids; you can only lower it");
   for (const Paddle paddle : lot.paddles())
     if (is_seller(book.bidder(paddle).name, after) && lot.highest_of(paddle) != 0)
       return fail(worded(released::kSellerHasBid, "lot {0}: the new seller has bid on this lot; void those bids first",
@@ -68,7 +72,10 @@ std::string words_for_correction(const LotTerms& a, const LotTerms& b) {
   name("steps", a.steps != b.steps || a.floor != b.floor || a.fall != b.fall || a.every != b.every);
   name("seller", a.seller != b.seller);
   name("quantity", a.quantity != b.quantity);
-  name("tax", a.taxed != b.taxed);
+  name("tax", a.taxed != b.taxed || a.billing.tax_treatment != b.billing.tax_treatment);
+  name("premium", a.billing.premium != b.billing.premium);
+  name("resale right", a.billing.resale_right != b.billing.resale_right);
+  name("consignment terms", a.billing.commission != b.billing.commission || a.billing.ownership != b.billing.ownership);
   return what + " corrected";
 }
 
@@ -99,7 +106,10 @@ Reply SaleService::on(const Context& context, const SetTerms& set, Events& event
   after.sale = record.terms.sale;
   after.secret = record.terms.secret;
   after.endorsement = record.terms.endorsement;
-  if (set.from_level_2) after.full_disclosure = record.terms.full_disclosure;
+  if (set.from_level_2) {
+    after.full_disclosure = record.terms.full_disclosure;
+    after.tax_treatment = record.terms.tax_treatment;
+  }
   if (after == record.terms) return Done{};
   if (auto sound = check_terms(after); !sound) return done_if(sound);
   if (set.revision != record.revision)
@@ -118,7 +128,7 @@ Reply SaleService::on(const Context& context, const SetTerms& set, Events& event
     if (book_->lot(i).state() != State::planned)
       return refused(worded(released::kCapFixed, "cannot change the soft-close cap: lots have already opened"));
   if ((book_->offers() > 0 || !set.reason.empty()) && !is_reason(set.reason)) return refused(reason_required());
-  if (context.level >= 3) book_->billing().freeze(record.terms, {});
+  if (context.level >= 3) book_->billing().freeze(record.terms);
   const bool discloses = after.full_disclosure && !record.terms.full_disclosure;
   record.terms = std::move(after);
   ++record.revision;

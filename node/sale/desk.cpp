@@ -156,12 +156,12 @@ std::string SaleService::check_floor(const Lot& lot, const Standing& standing, P
     return paddle == 0 || paddle == standing.leader
                ? ""
                : worded(released::kWrongPaddle, "that paddle is not the high bidder; check the paddle number");
-  if (paddle > book_->bidders())
+  if (paddle != 0 && !book_->has_paddle(paddle))
     return worded(released::kUnknownPaddle, "paddle {0} is not registered; check the number or register the bidder",
                   {paddle});
   if (paddle == 0)
     return worded(released::kPaddleRequired, "the high bid came from the floor; enter the buyer's paddle number");
-  if (is_seller(book_->bidder(paddle).name, lot.terms())) return "the seller cannot buy the lot";
+  if (is_seller(book_->bidder(paddle), lot.terms())) return "the seller cannot buy the lot";
   const Amount limit = book_->limit(paddle);
   if (limit != 0 && book_->committed(paddle) + standing.price > limit)
     return worded(released::kHammerOverLimit,

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "node/outbox/payment_calls.hpp"
+#include "node/sale/ledger_jobs.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
@@ -13,7 +14,8 @@ class InvoiceJobs final : public outbox::Source {
   explicit InvoiceJobs(const SaleService& sale)
       : Source({.unpaid_alarm = "invoice payments are pending: this node leads their sale"}), sale_(sale) {}
 
-  bool list(const outbox::View& /*view*/, outbox::Jobs& due) override {
+  bool list(const outbox::View& view, outbox::Jobs& due) override {
+    if (view.level >= 3) return true;  // The ledger continues these payments under the same keys.
     for (auto& call : sale_.book().billing().charges(sale_.book().terms().limit.currency)) {
       std::string key = job_key(outbox::key_of(call), std::holds_alternative<payment::Refund>(call));
       auto subject = [this, payment_key = outbox::key_of(call)] { return invoice_paid_by(payment_key); };
@@ -53,6 +55,7 @@ class InvoiceJobs final : public outbox::Source {
 outbox::Sources job_sources(const SaleService& sale) {
   outbox::Sources sources;
   sources.push_back(std::make_unique<InvoiceJobs>(sale));
+  sources.push_back(ledger_jobs(sale));
   return sources;
 }
 

@@ -1,4 +1,5 @@
-// The outbox jobs of a sale: each invoice payment that is in flight is a charge, or a refund once it is cancelled.
+// The billing jobs of a sale. Below feature level 3, each invoice payment that is in flight is a charge, or a refund
+// once it is cancelled. From level 3 on, the sale's results and billing commands go to the ledger.
 #pragma once
 
 #include "node/outbox/job.hpp"

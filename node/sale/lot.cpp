@@ -187,6 +187,8 @@ Outcome Lot::outcome() const {
   const auto& r = record_;
   Outcome outcome{r.terms, r.state, r.start, r.voided, r.buyer, r.price, r.offered_on};
   outcome.terms.seller.clear();
+  outcome.terms.billing.commission.reset();
+  outcome.terms.billing.ownership = Ownership::consigned;
   if (r.state == State::withdrawn) outcome.voided.clear();  // all of them
   return outcome;
 }

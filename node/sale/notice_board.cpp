@@ -9,7 +9,9 @@ namespace {
 struct NoticesRecord {
   std::uint64_t last = 0;
   std::vector<NoticeBoard::Entry> entries;
-  GAVEL_FIELDS(last, entries);
+  std::optional<MailBacklog::Record> mail = {};
+  GAVEL_FIELDS(last, entries, mail);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 2 : 3; }
 };
 
 Paddle buyer_in(const LotView& lot) { return lot.state == State::sold ? lot.leader : 0; }
@@ -21,7 +23,10 @@ void NoticeBoard::post(WallTime now, const Change& change) {
   const LotView& before = change.before;
   const LotView& after = change.after;
   const auto add = [&](Occasion occasion, Paddle to) {
-    if (entries_.size() == kMost) entries_.pop_front();
+    if (entries_.size() == kMost) {
+      if (mail_.is_active()) mail_.keep(mail_item(gone() + 1));
+      entries_.pop_front();
+    }
     entries_.push_back({now, occasion, change.index, to, after.price.minor, after.end});
     ++last_;
   };
@@ -55,8 +60,14 @@ void NoticeBoard::post(WallTime now, const Change& change) {
     tell_all(Occasion::extended);
 }
 
+MailBacklog::Item NoticeBoard::mail_item(std::uint64_t number) const {
+  const Entry& entry = at(number);
+  return {number, entry.time, entry.occasion, entry.lot, entry.to};
+}
+
 void NoticeBoard::append_to(RopeBuilder& snapshot) const {
-  append_record(snapshot.text(), wire::encode(NoticesRecord{last_, {entries_.begin(), entries_.end()}}));
+  append_record(snapshot.text(),
+                wire::encode(NoticesRecord{last_, {entries_.begin(), entries_.end()}, mail_.record()}));
 }
 
 Result<void> NoticeBoard::read_from(RecordReader& reader, std::size_t lots) {
@@ -66,6 +77,8 @@ Result<void> NoticeBoard::read_from(RecordReader& reader, std::size_t lots) {
   if (all.size() != std::min<std::uint64_t>(record->last, kMost) ||
       std::any_of(all.begin(), all.end(), [lots](const Entry& entry) { return entry.lot >= lots; }))
     return fail("the snapshot contains invalid notices");
+  if (record->mail && !mail_.restore(*record->mail, record->last, lots))
+    return fail("the snapshot contains an invalid mail backlog");
   entries_.assign(all.begin(), all.end());
   last_ = record->last;
   return {};

@@ -6,11 +6,9 @@
 #include <deque>
 
 #include "node/sale/lot.hpp"
+#include "node/sale/mail_backlog.hpp"
 
 namespace gavel::sale {
-
-/// A lot's place in the order in which lots were added.
-using LotIndex = std::uint32_t;
 
 class NoticeBoard {
  public:
@@ -41,12 +39,19 @@ class NoticeBoard {
   std::uint64_t gone() const { return last_ - entries_.size(); }
   const Entry& at(std::uint64_t number) const { return entries_[number - gone() - 1]; }
 
+  const MailBacklog& mail() const { return mail_; }
+  MailBacklog& mail() { return mail_; }
+  /// Whether the mail queue has yet to accept some of the notices.
+  bool owes_mail() const { return mail_.is_active() && mail_.position().first < last_; }
+  MailBacklog::Item mail_item(std::uint64_t number) const;
+
   void append_to(RopeBuilder& snapshot) const;
   Result<void> read_from(RecordReader& reader, std::size_t lots);
 
  private:
   std::deque<Entry> entries_;
   std::uint64_t last_ = 0;
+  MailBacklog mail_;
 };
 
 }  // namespace gavel::sale

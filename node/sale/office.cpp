@@ -10,6 +10,7 @@
 #include "common/sale/charges.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
+#include "common/wire/people/person.hpp"
 #include "node/sale/released_words.hpp"
 #include "node/sale/sale_service.hpp"
 
@@ -33,15 +34,39 @@ std::string what_happens(Action action) {
   return std::string(kWhat[static_cast<std::size_t>(action)]);
 }
 
-Done admit(SaleBook& book, Bidder bidder) {
-  if (!is_plain_text(bidder.name, 1, kMaxName))
+/// Registers a bidder, or updates a registration, which `change` then completes. A person keeps their paddle when their
+/// name changes, as it does when they get an account. `wanted` is the paddle that staff chose, or 0.
+template <class Change>
+Done admit(SaleBook& book, const std::string& name, std::uint64_t person, Paddle wanted, const Change& change) {
+  if (!is_user_text(name, 1, kMaxName))
     return refused(
         worded(released::kInvalidBidderName, "a bidder's name must be plain text of 1 to {0} bytes", {kMaxName}),
         Verdict::bad_name);
-  if (book.paddle_of(bidder.name) == 0 && book.bidders() >= kMaxBidders)
+  const Paddle by_name = book.paddle_of(name);
+  const Paddle by_person = book.paddle_of_person(person);
+  const Paddle held = by_name != 0 ? by_name : by_person;
+  if (by_person != 0 && by_person != held)
+    return refused("this person already has paddle " + std::to_string(by_person) + ", and their account has paddle " +
+                   std::to_string(held) + ". Bid with one of them");
+  if (held == 0 && book.registered() >= kMaxBidders)
     return refused(worded(released::kTooManyBidders,
                           "cannot register the bidder: the sale has reached its limit of {0} bidders", {kMaxBidders}));
-  return {Verdict::accepted, {}, {}, book.put_bidder(std::move(bidder))};
+  const Paddle paddle = wanted != 0 ? wanted : held != 0 ? held : book.lowest_free_paddle();
+  if (paddle > kMaxBidders) return refused("a paddle number must be between 1 and " + std::to_string(kMaxBidders));
+  if (paddle != held && book.has_paddle(paddle))
+    return refused("paddle " + std::to_string(paddle) + " is taken; choose another number");
+  if (paddle != held && held != 0 && book.is_in_use(held))
+    return refused("this bidder has already bid with paddle " + std::to_string(held) + ", so it cannot be changed");
+  Bidder bidder = held != 0 ? book.bidder(held) : Bidder{name};
+  if (person != 0) {
+    bidder.name = name;
+    bidder.person = person;
+    bidder.without_account = people::id_in(name) != 0;
+  }
+  change(bidder);
+  if (held != 0 && held != paddle) book.set_bidder(held, {});
+  book.set_bidder(paddle, std::move(bidder));
+  return {Verdict::accepted, {}, {}, paddle};
 }
 
 }  // namespace
@@ -55,21 +80,24 @@ Reply SaleService::on(const Context& /*context*/, const Register& registration, 
   if (registration.limit.value_or(0) < 0 || registration.limit > kMaxAmount)
     return refused(worded(released::kInvalidBidderLimit, "the bidding limit must be between 0 and {0}",
                           {format({kMaxAmount, book_->terms().limit.currency})}));
-  Bidder bidder = book_->bidder_named(registration.bidder);
-  bidder.limit = registration.limit.value_or(bidder.limit);
-  bidder.cover = book_->cover_of(registration.cover);
-  bidder.without_account = registration.without_account.value_or(bidder.without_account);
-  return admit(*book_, std::move(bidder));
+  return admit(*book_, registration.bidder, registration.person, registration.paddle, [&](Bidder& bidder) {
+    bidder.limit = registration.limit.value_or(bidder.limit);
+    bidder.cover = book_->cover_of(registration.cover);
+    bidder.without_account = registration.without_account.value_or(bidder.without_account);
+  });
 }
 
 Reply SaleService::on(const Context& context, const Enrol& enrolment, Events& /*events*/) {
   if (enrolment.revision != book_->record().revision)
     return refused(
         worded(released::kTermsOutdated, "the sale's terms have just changed; read them and register again"));
-  Bidder bidder = book_->bidder_named(enrolment.bidder);
-  bidder.cover = book_->cover_of(enrolment.cover);
-  bidder.accepted = context.time;
-  return admit(*book_, std::move(bidder));
+  // After a merge a person can have two paddles. The account then keeps its own.
+  const Paddle own = book_->paddle_of(enrolment.bidder);
+  const bool has_two = own != 0 && book_->paddle_of_person(enrolment.person) != 0;
+  return admit(*book_, enrolment.bidder, has_two ? 0 : enrolment.person, 0, [&](Bidder& bidder) {
+    bidder.cover = book_->cover_of(enrolment.cover);
+    bidder.accepted = context.time;
+  });
 }
 
 Reply SaleService::on(const Context& context, const Schedule& schedule, Events& events) {
@@ -253,15 +281,13 @@ Reply SaleService::on(const Context& context, const Respond& response, Events& e
 
 // ---- settling up ------------------------------------------------------------------------------------------------
 
-Reply SaleService::on(const Context& context, const IssueInvoices& issue, Events& /*events*/) {
+Reply SaleService::on(const Context& /*context*/, const IssueInvoices& issue, Events& /*events*/) {
   const Paddle only = book_->paddle_of(issue.bidder);
   if (only == 0 && !issue.bidder.empty())
     return refused(gavel::quoted(issue.bidder) + " is not registered", Verdict::not_registered);
   auto due = book_->billing().due(*book_, only);
   const std::uint32_t first = due.empty() ? 0 : due.front().number;
   if (auto issued = book_->billing().issue(*book_, std::move(due)); !issued) return done_if(issued);
-  if (context.level >= 3)
-    book_->billing().freeze(book_->terms(), is_plain_text(issue.zone, 1, kMaxName) ? issue.zone : "");
   return Done{Verdict::accepted, {}, {}, only, first};
 }
 

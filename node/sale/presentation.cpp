@@ -27,6 +27,7 @@ bool SaleService::shows_file(const std::string& /*key*/, const files::Hash& hash
 void SaleService::for_each_file(const files::HashVisitor& visit) const {
   if (const auto& cover = book_->record().presentation.cover) cover->for_each_file(visit);
   book_->galleries().for_each_file(visit);
+  for_each_archived_file(*book_, visit);
 }
 
 Result<void> SaleService::check_files(const Context& context, const Photos& photos,

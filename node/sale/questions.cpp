@@ -12,6 +12,8 @@
 #include "common/sale/public_fields.hpp"
 #include "common/sale/receipt.hpp"
 #include "common/text/text.hpp"
+#include "node/sale/mail_jobs.hpp"
+#include "node/sale/obligations.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/sale/sale_service.hpp"
 
@@ -47,8 +49,14 @@ LotEntry brief_entry(const SaleBook& book, const Query& reader, LotIndex index) 
   return entry;
 }
 
-LotEntry whole_entry(const SaleBook& book, LotIndex index) {
+/// A clerk needs the reserve to run the desk, but may not see the seller or the commission.
+LotEntry whole_entry(const SaleBook& book, const Query& reader, LotIndex index) {
   const Lot& lot = book.lot(index);
+  if (reader.clerk) {
+    LotTerms terms = Public(lot.terms()).record();
+    terms.reserve = lot.terms().reserve;
+    return {std::move(terms), lot.view(book.now()), lot.size() > 0, book.galleries().of(index)};
+  }
   return {lot.terms(), lot.view(book.now()), lot.size() > 0, book.galleries().of(index)};
 }
 
@@ -114,7 +122,7 @@ Answer answer(const SaleBook& book, const Query& reader, const AskSale& /*ask*/)
     ++view.lots[static_cast<std::size_t>(lot.state)];
     if (lot.state == State::sold) view.hammer += lot.price;
   }
-  view.bidders = book.bidders();
+  view.bidders = book.registered();
   if (record.live) view.live = book.lot(*record.live).terms().number;
   view.notices = book.notices().last();
   view.notes = record.notes;
@@ -160,7 +168,7 @@ Catalogue catalogue_after(const SaleBook& book, const Query& reader, const std::
   std::size_t text = 0;
   for (auto at = book.by_number().upper_bound(number);
        at != book.by_number().end() && page.lots.size() < kMaxPage && text < wire::kMaxFrameBytes / 2; ++at) {
-    page.lots.push_back(whole_entry(book, at->second));
+    page.lots.push_back(whole_entry(book, reader, at->second));
     if (reader.level >= 3) text += bulk_of(page.lots.back());
   }
   return page;
@@ -170,7 +178,7 @@ Answer answer(const SaleBook& book, const Query& reader, const AskCatalogue& ask
   if (!ask.alone) return catalogue_after(book, reader, ask.lot);
   const auto index = book.find(ask.lot);
   if (!index) return no_such_lot(book, ask.lot);
-  return Catalogue{{whole_entry(book, *index)}};
+  return Catalogue{{whole_entry(book, reader, *index)}};
 }
 
 Answer answer(const SaleBook& book, const Query& /*reader*/, const AskPicture& ask) {
@@ -231,6 +239,8 @@ Answer answer(const SaleBook& /*book*/, const Query& /*reader*/, const Query& /*
   return Refused{"a query cannot hold another query"};
 }
 
+Answer answer(const SaleBook& book, const Query& /*reader*/, const AskMailLots& ask) { return mail_lots(book, ask); }
+
 template <class Ask>
 Answer answer(const SaleBook& book, const Query& reader, const Ask& ask) {
   const auto index = book.find(ask.lot);
@@ -289,7 +299,16 @@ Answer answer(const SaleBook& book, const Query& reader, const AskNotices& ask) 
   return page;
 }
 
+Answer answer(const SaleBook& book, const Query& /*reader*/, const AskOutcome& ask) {
+  return outcome_of(book.billing().link(), ask.ticket);
+}
+
+Answer answer(const SaleBook& book, const Query& /*reader*/, const AskArchivedDocuments& ask) {
+  return archived_documents(book, ask.after);
+}
+
 Answer answer(const SaleBook& book, const Query& reader, const AskInvoices& ask) {
+  if (has_invoices_in_ledger(book)) return invoices_in_ledger(book, ask, reader.level);
   Invoices page;
   std::size_t lines = 0;
   for (const Invoice& invoice : book.billing().invoices()) {
@@ -298,21 +317,25 @@ Answer answer(const SaleBook& book, const Query& reader, const AskInvoices& ask)
       page.next = invoice.number;
       break;
     }
-    // A client of level 2 names an invoice by its position, which after a restore may be the name of a lost one.
-    if (reader.level < 3 && !place_in_series(book.record().restores, invoice.number).first.empty())
-      return Refused{"this client cannot show invoices that were issued after a restore. Upgrade the client"};
     lines += invoice.lines.size() + invoice.payments.size();
     page.invoices.push_back(invoice);
   }
   return page;
 }
 
+/// Clients find a paddle by its position in the list, so an unused paddle has an entry too, with an empty name.
 Answer answer(const SaleBook& book, const Query& /*reader*/, const AskBidders& ask) {
-  Bidders page{book.bidders(), {}};
+  Bidders page{book.registered(), {}};
   for (Paddle paddle = std::max<Paddle>(ask.from, 1); paddle <= book.bidders() && page.bidders.size() < kMaxPage;
-       ++paddle)
-    page.bidders.push_back({paddle, book.bidder(paddle).name, book.limit(paddle), book.bidder(paddle).accepted});
+       ++paddle) {
+    const Bidder& bidder = book.bidder(paddle);
+    page.bidders.push_back({paddle, bidder.name, book.limit(paddle), bidder.accepted, bidder.person});
+  }
   return page;
+}
+
+Answer answer(const SaleBook& book, const Query& /*reader*/, const AskObligations& ask) {
+  return obligations_in(book, ask);
 }
 
 /// Lines that 1.0.0 stored have account names, also in the notices of moderators.
@@ -365,7 +388,8 @@ Bytes SaleService::query(BytesView question) const {
   const auto asked = wire::decode_any<Question>(question);
   const auto* wrapped = asked ? std::get_if<Query>(&*asked) : nullptr;
   const Query reader = wrapped ? *wrapped : Query{Bytes(question), AskSale::kSince};
-  return wire::encode_any_at(answer_to(*book_, reader), reader.level);
+  const Answer response = answer_to(*book_, reader);
+  return wire::encode_any_at(response, std::holds_alternative<InLedger>(response) ? kLevel : reader.level);
 }
 
 }  // namespace gavel::sale

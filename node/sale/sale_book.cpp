@@ -6,6 +6,7 @@
 #include "common/base/check.hpp"
 #include "common/sale/charges.hpp"
 #include "common/sale/receipt.hpp"
+#include "common/wire/people/person.hpp"
 
 namespace gavel::sale {
 namespace {
@@ -100,12 +101,17 @@ std::optional<std::pair<WallTime, LotIndex>> SaleBook::next_due() const {
 
 Paddle SaleBook::paddle_of(const std::string& name) const {
   const auto found = paddles_.find(name);
-  return found == paddles_.end() ? 0 : found->second;
+  return found == paddles_.end() ? paddle_of_person(people::id_in(name)) : found->second;
 }
 
-Bidder SaleBook::bidder_named(const std::string& name) const {
-  const Paddle paddle = paddle_of(name);
-  return paddle == 0 ? Bidder{name} : bidder(paddle);
+Paddle SaleBook::paddle_of_person(std::uint64_t person) const {
+  const auto found = paddles_of_people_.find(person);
+  return found == paddles_of_people_.end() ? 0 : found->second;
+}
+
+bool SaleBook::is_in_use(Paddle paddle) const {
+  return !lots_of(paddle).empty() ||
+         std::ranges::any_of(lots_, [paddle](const auto& lot) { return lot->record().floor == paddle; });
 }
 
 Amount SaleBook::limit(Paddle paddle) const {
@@ -116,15 +122,27 @@ Amount SaleBook::limit(Paddle paddle) const {
 }
 
 Paddle SaleBook::put_bidder(Bidder bidder) {
+  const Paddle known = paddle_of(bidder.name);
+  const Paddle paddle = known != 0 ? known : lowest_free_;
+  set_bidder(paddle, std::move(bidder));
+  return paddle;
+}
+
+void SaleBook::set_bidder(Paddle paddle, Bidder bidder) {
   bidders_piece_.reset();
-  const auto [at, fresh] = paddles_.try_emplace(bidder.name, static_cast<Paddle>(bidders_.size() + 1));
-  if (fresh) {
-    bidders_.emplace_back();
-    committed_.push_back(0);
-    lots_of_.emplace_back();
+  if (paddle > bidders_.size()) {
+    bidders_.resize(paddle);
+    committed_.resize(std::size_t{paddle} + 1);
+    lots_of_.resize(std::size_t{paddle} + 1);
   }
-  bidders_[at->second - 1] = std::move(bidder);
-  return at->second;
+  Bidder& stored = bidders_[paddle - 1];
+  paddles_.erase(stored.name);
+  paddles_of_people_.erase(stored.person);
+  stored = std::move(bidder);
+  if (!stored.name.empty()) paddles_[stored.name] = paddle;
+  if (stored.person != 0) paddles_of_people_[stored.person] = paddle;
+  lowest_free_ = std::min(lowest_free_, paddle);
+  while (has_paddle(lowest_free_)) ++lowest_free_;
 }
 
 // ---- snapshots --------------------------------------------------------------------------------------------------
@@ -160,9 +178,10 @@ Result<std::unique_ptr<SaleBook>> SaleBook::read_from(RecordReader& reader) {
   if (bidders->bidders.size() > kMaxBidders) return fail("the snapshot contains too many bidders");
   auto book = std::make_unique<SaleBook>(record->terms);
   for (const auto& bidder : bidders->bidders) {
-    if (book->paddle_of(bidder.name) != 0 || bidder.limit < 0 || bidder.limit > kMaxAmount)
+    if (book->paddles_.contains(bidder.name) || book->paddle_of_person(bidder.person) != 0 || bidder.limit < 0 ||
+        bidder.limit > kMaxAmount)
       return fail("the snapshot contains an invalid bidder");
-    book->put_bidder(bidder);
+    book->set_bidder(static_cast<Paddle>(book->bidders() + 1), bidder);
   }
   for (LotIndex index = 0; index < record->lots; ++index) {
     auto lot = Lot::read_from(reader, book->terms(), book->bidders());

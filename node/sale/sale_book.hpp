@@ -23,7 +23,7 @@
 
 namespace gavel::sale {
 
-inline constexpr std::size_t kMaxBidders = 50'000;
+inline constexpr std::size_t kMaxBidders = kMaxPaddle;
 /// Bids of all lots: with them and its pictures, a sale can still be handed over from a backup.
 inline constexpr std::size_t kMaxSaleOffers = 3'000'000;
 /// What the clerk can undo, one after the other.
@@ -35,7 +35,9 @@ struct Bidder {
   Amount cover = 0;  ///< the limit of the account when it was last seen; 0: none
   WallTime accepted = {};
   bool without_account = false;  ///< whoever logs in under that name is somebody else
-  GAVEL_FIELDS(name, limit, cover, accepted, without_account);
+  std::uint64_t person = 0;      ///< 0 if the bidder was registered by name.
+  GAVEL_FIELDS(name, limit, cover, accepted, without_account, person);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 5 : 6; }
 };
 
 /// Something that the clerk did and can undo: a call, or a bid from the floor (Call::ask stands for it).
@@ -84,6 +86,7 @@ class SaleBook {
   /// The public key of its receipts.
   const Bytes& signer() const { return signer_; }
   const NoticeBoard& notices() const { return notices_; }
+  MailBacklog& mail() { return notices_.mail(); }
   const Pictures& pictures() const { return pictures_; }
   Pictures& pictures() { return pictures_; }
   const Galleries& galleries() const { return galleries_; }
@@ -122,9 +125,13 @@ class SaleBook {
   /// What happens next by itself, and to which lot.
   std::optional<std::pair<WallTime, LotIndex>> next_due() const;
 
+  /// The highest paddle. Staff can choose paddles, so a lower one may be unused. Its bidder has an empty name.
   std::size_t bidders() const { return bidders_.size(); }
-  /// 0: does not take part.
+  std::size_t registered() const { return paddles_.size(); }
+  bool has_paddle(Paddle paddle) const { return paddle != 0 && paddle <= bidders() && !bidder(paddle).name.empty(); }
+  /// 0: does not take part. A name such as "person:17" also finds that person's paddle.
   Paddle paddle_of(const std::string& name) const;
+  Paddle paddle_of_person(std::uint64_t person) const;
   /// The name is that of a bidder whom the house has registered without an account.
   bool has_no_account(const std::string& name) const {
     const Paddle paddle = paddle_of(name);
@@ -143,8 +150,12 @@ class SaleBook {
   const std::vector<LotIndex>& lots_of(Paddle paddle) const { return lots_of_[paddle]; }
   /// There is room.
   Paddle put_bidder(Bidder bidder);
-  /// As the sale has that bidder, or a new one.
-  Bidder bidder_named(const std::string& name) const;
+  /// Replaces the bidder who has this paddle, if any. No other paddle has the same name or person. An empty name frees
+  /// the paddle.
+  void set_bidder(Paddle paddle, Bidder bidder);
+  Paddle lowest_free_paddle() const { return lowest_free_; }
+  /// Whether a bid or a result refers to the paddle.
+  bool is_in_use(Paddle paddle) const;
 
   void append_to(RopeBuilder& snapshot) const;
   static Result<std::unique_ptr<SaleBook>> read_from(RecordReader& reader);
@@ -165,6 +176,8 @@ class SaleBook {
   // For each bid: looked up, never walked over.
   std::unordered_map<std::string, LotIndex> by_key_;
   std::unordered_map<std::string, Paddle> paddles_;
+  std::unordered_map<std::uint64_t, Paddle> paddles_of_people_;
+  Paddle lowest_free_ = 1;
   std::set<std::pair<WallTime, LotIndex>> due_;
   std::vector<Bidder> bidders_;
   std::vector<std::vector<LotIndex>> lots_of_{{}};  ///< by paddle, as the next

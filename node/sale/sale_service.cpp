@@ -75,7 +75,7 @@ Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& 
   if (!bid.bidder.empty() && offer.paddle == 0)
     return {Verdict::not_registered,
             worded(released::kNotRegistered, "you must register for the sale before you can bid")};
-  if (!bid.bidder.empty() && is_seller(bid.bidder, lot.terms())) return {Verdict::own_item, {}};
+  if (!bid.bidder.empty() && is_seller(book.bidder(offer.paddle), lot.terms())) return {Verdict::own_item, {}};
   if (bid.amount.currency != book.terms().limit.currency)
     return {Verdict::wrong_currency, "the sale is in " + std::string(book.terms().limit.currency.code())};
   if (offer.amount > kMaxAmount)
@@ -147,7 +147,8 @@ Reply SaleService::execute(const Context& context, BytesView bytes, Events& even
   const auto command = wire::decode_any<Command>(bytes, context.level);
   if (!command)
     return Refused{worded(released::kMalformedSaleCommand, "invalid sale command: {0}", {command.error().message})};
-  if (book_->record().archived != WallTime{} && !std::holds_alternative<Bid>(*command))
+  if (book_->record().archived != WallTime{} && !std::holds_alternative<Bid>(*command) &&
+      !std::holds_alternative<MailQueued>(*command))
     return refused("the sale is archived", Verdict::closed);
   return std::visit(
       [&](const auto& one) -> Reply {
@@ -157,7 +158,13 @@ Reply SaleService::execute(const Context& context, BytesView bytes, Events& even
                                   "a bidder with your name has a paddle but no account; if that is you, ask the "
                                   "auction house to link the paddle to your account"),
                            Verdict::not_registered);
-        return on(context, one, events);
+        using Message = std::decay_t<decltype(one)>;
+        if constexpr (BillingCommand<Message>) {
+          return on_billing(context, *command, events);
+        } else {
+          if constexpr (kMayChangeResults<Message>) book_->billing().link().touch();
+          return on(context, one, events);
+        }
       },
       *command);
 }
@@ -167,6 +174,7 @@ void SaleService::tell(const Context& context, LotIndex index, Events& events, s
     note = Note{context.slot, context.time, words_for_end(*book_, book_->lot(index).record()), {}};
   if (note) book_->change(index, [&](Lot& lot) { note = lot.add(*std::move(note)); });
   clear_desk(index);
+  book_->billing().link().touch();
   if (note) note = public_note(without_proof(*note));
   push(events, LotNews{public_view(book_->lot(index), book_->now()), std::move(note)});
 }
@@ -202,6 +210,7 @@ void SaleService::mark_restored(std::uint64_t identity, Slot slot, WallTime now)
   while (std::ranges::count(record.restores, series, &Restore::series) > 0) series = series_of(++identity);
   const auto invoices = static_cast<std::uint32_t>(book_->billing().invoices().size());
   record.restores.push_back({series, now, invoices});
+  book_->billing().link().abandon();
   digest_ = fold(digest_, {slot, now, {}, {}}, series, {});
 }
 

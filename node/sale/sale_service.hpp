@@ -11,6 +11,7 @@
 
 #include "common/base/group_view.hpp"
 #include "common/base/plain_text.hpp"
+#include "common/wire/people/person.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "node/sale/sale_book.hpp"
 #include "node/sale/sale_room.hpp"
@@ -87,6 +88,12 @@ class SaleService {
   Reply intervene_in_sale(const Context& context, const Intervene& intervene, Events& events);
   std::string act(const Context& context, LotIndex index, const Intervene& intervene);
 
+  // E-mail (mail_jobs.cpp).
+  Reply on(const Context& context, const MailQueued& queued, Events& events);
+  // Billing through the ledger (ledger_link.cpp).
+  Reply on_billing(const Context& context, const Command& command, Events& events);
+  void finish_request(const Context& context, const RequestFinished& finished, Events& events);
+
   // The clerk (desk.cpp).
   Reply on(const Context& context, const Desk& desk, Events& events);
   std::string call(const Context& context, LotIndex index, const Desk& desk);
@@ -122,6 +129,9 @@ std::string reason_required();
 inline bool is_seller(const std::string& bidder, const LotTerms& lot) {
   const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };
   return std::ranges::equal(bidder, lot.seller, {}, lower, lower);
+}
+inline bool is_seller(const Bidder& bidder, const LotTerms& lot) {
+  return is_seller(bidder.name, lot) || (bidder.person != 0 && bidder.person == people::id_in(lot.seller));
 }
 
 }  // namespace gavel::sale

@@ -59,11 +59,15 @@ namespace gavel::cluster {
   X(answers_for_drafts, "a draft answers anybody who knows its group") \
   X(pushes_draft_events, "a draft's events go to every watcher")
 
+// Of e-mail: tests/sim/mail_test.cpp looks for them.
+#define GAVEL_MAIL_MISTAKES(X) X(mail_leaves_when_taken, "a job leaves the mail queue when an adapter takes it")
+
 enum class Mistake {
 #define X(name, text) name,
   GAVEL_CLUSTER_MISTAKES(X) GAVEL_ACCESS_MISTAKES(X) GAVEL_RECOVERY_MISTAKES(X) GAVEL_DRAFT_MISTAKES(X)
+      GAVEL_MAIL_MISTAKES(X)
 #undef X
-      none
+          none
 };
 
 #ifdef GAVEL_MUTANTS

@@ -2,6 +2,6 @@
 find_package(SQLiteCpp REQUIRED GLOBAL)
 gavel_library(gavel_shop .)
 add_library(gavel::shop ALIAS gavel_shop)
-target_link_libraries(gavel_shop PUBLIC gavel_outbox gavel_service SQLiteCpp)
+target_link_libraries(gavel_shop PUBLIC gavel_outbox gavel_service SQLiteCpp PRIVATE gavel_totp_codes)
 # Their messages have the same names.
 set_source_files_properties(customers.cpp products.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -48,8 +48,12 @@ void Carts::clear(const SessionKey& session) {
   for (const auto& row : cart_.all(session)) carts_.remove(row);
 }
 
-void Carts::save(const SessionKey& session, const std::string& account) {
+void Carts::forget_saved(const std::string& account) {
   for (const auto& row : saved_cart_.all(account)) saved_.remove(row);
+}
+
+void Carts::save(const SessionKey& session, const std::string& account) {
+  forget_saved(account);
   for (const auto& line : of(session)) saved_.insert({account, line.item, line.units});
 }
 

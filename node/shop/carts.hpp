@@ -40,6 +40,7 @@ class Carts {
   Objection remove(const SessionKey& session, const customers::CartLine& line);
   void clear(const SessionKey& session);
   void save(const SessionKey& session, const std::string& account);
+  void forget_saved(const std::string& account);
   /// A new session's, from the saved one.
   void begin(const SessionKey& session, const std::string& account);
 

@@ -4,6 +4,7 @@
 
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
+#include "common/wire/people/person.hpp"
 #include "node/shop/released_words.hpp"
 #include "node/shop/text.hpp"
 
@@ -14,14 +15,11 @@ using namespace customers;
 using shop::SessionRow;
 
 Refused refused(const shop::Objection& objection) { return {objection->refusal, objection->message}; }
-Refused no_account(const std::string& name) {
-  return {Refusal::unknown_account, "there is no account " + gavel::quoted(name)};
-}
-Refused no_session() {
-  return {Refusal::no_session,
-          worded(released::kNoSession,
-                 "you are not logged in, or your session expired after {0} minutes of inactivity; log in again",
-                 {kIdle / std::chrono::minutes(1)})};
+
+/// Sales use such names for people without an account.
+shop::Objection check_not_person(const std::string& name) {
+  if (scope_level() < 3 || people::id_in(name) == 0) return {};
+  return shop::Reason{Refusal::bad_field, gavel::quoted(name) + " is reserved for a person's ID: choose another name"};
 }
 
 template <class T>
@@ -31,6 +29,18 @@ concept FromCaller = requires(T message) {
 
 }  // namespace
 
+Refused CustomersService::no_account(const std::string& name) {
+  return {Refusal::unknown_account, "there is no account " + gavel::quoted(name)};
+}
+
+Refused CustomersService::no_session() {
+  return {
+      Refusal::no_session,
+      worded(released::kNoSession,
+             "you are not logged in: your login was revoked, has expired, or was unused for {0} minutes; log in again",
+             {kIdle / std::chrono::minutes(1)})};
+}
+
 CustomersService::CustomersService(SQLite::Database& database)
     : sum_(database),
       sessions_(database, sum_),
@@ -38,7 +48,10 @@ CustomersService::CustomersService(SQLite::Database& database)
       carts_(database, sum_),
       ratings_(database, sum_),
       book_(database, sum_),
-      watchlists_(database, sum_) {}
+      watchlists_(database, sum_),
+      second_factors_(database, sum_),
+      policy_(database, sum_),
+      account_people_(database, sum_) {}
 
 Bytes CustomersService::apply(const Context& context, BytesView command, Events& /*events*/) {
   const WordingScope wording(context.level);
@@ -70,11 +83,12 @@ Reply CustomersService::execute(const Context& context, BytesView bytes) {
 }
 
 Reply CustomersService::on(const Context& context, const CreateAccount& create) {
+  if (const auto wrong = check_not_person(create.name)) return refused(wrong);
   if (!sessions_.account(create.name))  // which is refused in plainer words
     if (const auto wrong = profiles_.check_free(create.name, create.likeness)) return refused(wrong);
   if (const auto wrong = sessions_.create(context, create)) return refused(wrong);
   profiles_.reserve(create.name, create.likeness);
-  profiles_.set(create.name, {create.role});
+  profiles_.set(create.name, {create.clerk ? shop::AccountRole::bidder : create.role, {}, {}, create.clerk});
   return Done{true};
 }
 
@@ -85,29 +99,71 @@ Reply CustomersService::on(const Context& /*context*/, const SetRights& set) {
     return Refused{Refusal::bad_field, worded(released::kInvalidAccountLimit,
                                               "the bidding limit must be between 0 (the cluster's default) and {0}",
                                               {format({shop::kMaxAmount, set.limit->currency})})};
-  const auto before = profiles_.of(account->name);
-  profiles_.set(account->name, {set.role.value_or(before.role), set.limit.value_or(before.limit), before.alias});
+  auto profile = profiles_.of(account->name);
+  if (set.role || set.clerk) {
+    profile.role = set.clerk ? shop::AccountRole::bidder : *set.role;
+    profile.clerk = set.clerk;
+  }
+  profile.limit = set.limit.value_or(profile.limit);
+  profiles_.set(account->name, profile);
   return AccountNow{told(*account)};
 }
 
-Reply CustomersService::on(const Context& /*context*/, const ReplacePassword& replace) {
+Reply CustomersService::on(const Context& context, const ReplacePassword& replace) {
   const auto account = sessions_.account(replace.name);
   if (!account) return no_account(replace.name);
-  const auto ended = sessions_.replace_password(*account, replace.password);
-  for (const auto& session : ended) carts_.clear(session);
-  return LoggedOut{static_cast<std::uint32_t>(ended.size())};
+  sessions_.set_password(context, *account, replace.password);
+  return end_logins(account->name);
+}
+
+Reply CustomersService::on(const Context& /*context*/, const SetPerson& set) {
+  const auto account = sessions_.account(set.name);
+  if (!account || account->name != set.name) return no_account(set.name);
+  const bool changed = account_people_.update(set, profiles_);
+  if (changed && set.remove) remove_account(set.name);
+  return Done{changed};
+}
+
+Reply CustomersService::on(const Context& /*context*/, const SetRegistrationRules& set) {
+  return account_people_.change(set);
 }
 
 SessionNow CustomersService::told(const SessionRow& session) const {
-  return {session.account, session.until, profiles_.of(session.account)};
+  SessionNow now{session.account, session.until, profiles_.of(session.account)};
+  if (const auto login = sessions_.login(session.session); login && login->remembered)
+    now.remembered_use = login->last_used;
+  now.totp_missing = needs_totp(now.profile) && !second_factors_.is_on(session.account);
+  now.eligibility = account_people_.eligibility_of(session.account);
+  if (now.totp_missing || now.eligibility.leaving) {
+    now.profile.role = now.eligibility.leaving ? shop::AccountRole::guest : shop::AccountRole::bidder;
+    now.profile.clerk = false;
+  }
+  return now;
 }
 
 Account CustomersService::told(const shop::AccountRow& account) const {
-  return {account.name, account.made, profiles_.of(account.name), profiles_.aliases_of(account.name)};
+  return {account.name, account.made, profiles_.of(account.name), profiles_.aliases_of(account.name),
+          second_factors_.is_on(account.name)};
 }
 
 Reply CustomersService::on(const Context& context, const LogIn& log_in) {
-  const auto begun = sessions_.log_in(context, log_in);
+  const NewLogin login{log_in.session};
+  if (const auto wrong = shop::check_login(login)) return refused(wrong);
+  const auto [account, objection] =
+      sessions_.check_password(context, {log_in.name, log_in.matched, log_in.compared, log_in.place});
+  if (objection) return refused(objection);
+  if (second_factors_.is_on(account->name))
+    return Refused{Refusal::forbidden,
+                   "this account has a second factor, which this client cannot send. Upgrade the client"};
+  if (!log_in.next.bytes.empty()) {
+    if (sessions_.is_taken(log_in.session)) return refused(shop::session_key_taken());
+    sessions_.set_password(context, *account, log_in.next);
+    end_logins(account->name);
+  }
+  return reply_to(sessions_.begin(context, *account, login, log_in.place));
+}
+
+Reply CustomersService::reply_to(const shop::Sessions::Begun& begun) {
   if (begun.objection) return refused(begun.objection);
   for (const auto& ended : begun.ended) carts_.clear(ended);
   if (begun.is_new) carts_.begin(begun.session->session, begun.session->account);
@@ -146,14 +202,13 @@ Reply CustomersService::on(const SessionRow& session, const LogOut& log_out) {
     end(session);
     return LoggedOut{1};
   }
-  const auto all = sessions_.of(session.account);
-  for (const auto& one : all) end(one);
-  return LoggedOut{static_cast<std::uint32_t>(all.size())};
+  return end_logins(session.account);
 }
 
 Reply CustomersService::on(const SessionRow& session, const Stay& /*stay*/) { return told(session); }
 
 Reply CustomersService::on(const SessionRow& session, const TakeAlias& take) {
+  if (const auto wrong = check_not_person(take.alias)) return refused(wrong);
   if (sessions_.account(take.alias))
     return Refused{Refusal::name_taken, gavel::quoted(take.alias) + " is the name of an account: choose another alias"};
   if (const auto wrong = profiles_.take_alias(session.account, take.alias, take.likeness)) return refused(wrong);
@@ -236,6 +291,8 @@ Answer CustomersService::on(const AskWatchlist& ask) const {
   return list;
 }
 
+Answer CustomersService::on(const AskRegistrationRules& /*ask*/) const { return account_people_.rules(); }
+
 Answer CustomersService::on(const AskRating& ask) const { return ratings_.of(ask.seller); }
 
 Answer CustomersService::on(const AskPassword& ask) const { return sessions_.password(ask.name, ask.place); }
@@ -259,7 +316,7 @@ Digest CustomersService::digest() const { return shop::digest_from(sum_.stored()
 
 Digest CustomersService::count_digest() const {
   return shop::digest_from(sessions_.count() + profiles_.count() + carts_.count() + ratings_.count() + book_.count() +
-                           watchlists_.count());
+                           watchlists_.count() + second_factors_.count() + policy_.count() + account_people_.count());
 }
 
 }  // namespace gavel

@@ -10,12 +10,30 @@
 
 #include "common/wire/shop/customers.hpp"
 #include "node/services/service.hpp"
+#include "node/shop/account_people.hpp"
 #include "node/shop/carts.hpp"
 #include "node/shop/profiles.hpp"
 #include "node/shop/purchase_book.hpp"
 #include "node/shop/ratings.hpp"
+#include "node/shop/second_factors.hpp"
 #include "node/shop/sessions.hpp"
 #include "node/shop/watchlists.hpp"
+
+namespace gavel::shop {
+
+/// The table has no row until the policy is changed, and one row afterwards.
+struct PolicyRow {
+  static constexpr std::string_view kTable = "sign_in_policy";
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 1;
+  std::uint32_t id = 0;
+  bool strong_passwords = false;
+  std::uint32_t minimum_length = 0;
+  bool staff_totp = false;
+  GAVEL_FIELDS(id, strong_passwords, minimum_length, staff_totp);
+};
+
+}  // namespace gavel::shop
 
 namespace gavel {
 
@@ -40,6 +58,8 @@ class CustomersService {
   Digest digest() const;
   /// The same from the rows themselves.
   Digest count_digest() const;
+  /// After each deletion, the node erases the account's logins from its disk (node/host/erasure.hpp).
+  std::uint64_t deletions() const { return account_people_.removals(); }
 
  private:
   customers::Reply execute(const Context& context, BytesView bytes);
@@ -50,6 +70,11 @@ class CustomersService {
   customers::Reply on(const Context& context, const customers::Sweep& sweep);
   customers::Reply on(const Context& context, const customers::SetRights& set);
   customers::Reply on(const Context& context, const customers::ReplacePassword& replace);
+  customers::Reply on(const Context& context, const customers::SetPerson& set);
+  customers::Reply on(const Context& context, const customers::SetRegistrationRules& set);
+  customers::Reply on(const Context& /*context*/, const customers::ListWatchers& list) {
+    return watchlists_.watchers(list);
+  }
   /// Those with a caller: the session is there.
   customers::Reply on(const shop::SessionRow& session, const customers::LogOut& log_out);
   customers::Reply on(const shop::SessionRow& session, const customers::Stay& stay);
@@ -71,7 +96,29 @@ class CustomersService {
   customers::Answer on(const customers::AskAccounts& ask) const;
   customers::Answer on(const customers::AskHolder& ask) const;
   customers::Answer on(const customers::AskWatchlist& ask) const;
+  customers::Answer on(const customers::AskRegistrationRules& ask) const;
 
+  // Remembered logins, the second factor and the policy (customer_logins.cpp).
+  customers::Reply on(const Context& context, const customers::BeginLogin& begin);
+  customers::Reply on(const Context& context, const customers::OpenAccount& open);
+  customers::Reply on(const Context& context, const customers::SetPassword& set);
+  customers::Reply on(const Context& context, const customers::SetPasswordByLink& set);
+  customers::Reply on(const Context& context, const customers::SetTotp& set);
+  customers::Reply on(const Context& context, const customers::ResetTotp& reset);
+  customers::Reply on(const Context& context, const customers::SetSignInPolicy& set);
+  customers::Reply on(const shop::SessionRow& session, const customers::RevokeLogin& revoke);
+  customers::Answer on(const customers::AskLogins& ask) const;
+  customers::Answer on(const customers::AskSignInPolicy& ask) const;
+  customers::Answer on(const customers::AskCredentials& ask) const;
+  customers::SignInPolicy policy() const;
+  bool needs_totp(const shop::Profile& profile) const;
+  customers::LoggedOut end_logins(const std::string& account, const shop::SessionKey& except = {});
+  /// Removes all that the group stores about an account, except for its purchases. Its names stay reserved.
+  void remove_account(const std::string& name);
+
+  static customers::Refused no_session();
+  static customers::Refused no_account(const std::string& name);
+  customers::Reply reply_to(const shop::Sessions::Begun& begun);
   void end(const shop::SessionRow& session);
   customers::SessionNow told(const shop::SessionRow& session) const;
   customers::Account told(const shop::AccountRow& account) const;
@@ -84,6 +131,9 @@ class CustomersService {
   shop::Ratings ratings_;
   shop::PurchaseBook book_;
   shop::Watchlists watchlists_;
+  shop::SecondFactors second_factors_;
+  shop::Table<shop::PolicyRow> policy_;
+  shop::AccountPeople account_people_;
 };
 
 }  // namespace gavel

@@ -5,10 +5,12 @@
 #include <set>
 #include <utility>
 
+#include "common/wire/ledger/cards.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "common/wire/shop/products.hpp"
 #include "node/outbox/payment_calls.hpp"
 #include "node/services/mistakes.hpp"
+#include "node/shop/ledger_jobs.hpp"
 
 namespace gavel::shop {
 namespace {
@@ -62,7 +64,7 @@ class PurchaseJobs final : public outbox::Source {
       if (!found) return false;
       for (const auto& purchase : found->purchases) {
         newest_ = std::max(newest_, purchase.number);
-        add_job(purchase, due);
+        add_job(purchase, view.level, due);
       }
       cursor = found->next.value_or(0);
       if (!found->next) return true;
@@ -75,12 +77,12 @@ class PurchaseJobs final : public outbox::Source {
            std::to_string(static_cast<int>(purchase.state));
   }
 
-  static void add_job(const Purchase& purchase, Jobs& jobs) {
+  static void add_job(const Purchase& purchase, Level level, Jobs& jobs) {
     using cluster::broken;
     const std::string key = key_of(purchase);
     if (purchase.state == PurchaseState::reserved) {
       if (broken(cluster::Mistake::records_unpaid)) jobs.push_back({key + " unpaid", record(purchase)});
-      jobs.push_back({key, pay(purchase, payment::Charge{charge_key(purchase), purchase.buyer, purchase.total})});
+      jobs.push_back({key, pay(purchase, charge_of(purchase, level))});
     } else if (purchase.state == PurchaseState::cancelling && broken(cluster::Mistake::expires_unrefunded)) {
       jobs.push_back({key, report(purchase, payment::Refunded{}, kFirstLevel)});
     } else if (purchase.state == PurchaseState::cancelling) {
@@ -90,9 +92,28 @@ class PurchaseJobs final : public outbox::Source {
     }
   }
 
+  /// Below level 3 the group cannot record a checkout, so the charge has no description and never gets one.
+  static payment::Charge charge_of(const Purchase& purchase, Level level) {
+    payment::Charge charge{charge_key(purchase), purchase.buyer, purchase.total};
+    if (level < 3) return charge;
+    charge.description = "Purchase " + std::to_string(purchase.number);
+    charge.return_path = "/shop?checkout=1";
+    return charge;
+  }
+
+  static void record_checkout(const Purchase& purchase, const payment::Pending& pending, const View& view, Jobs& next) {
+    const auto known =
+        ask_products<products::Checkouts>(view, products::AskCheckouts{{purchase.buyer, {}}, {purchase.key}});
+    if (!known || !known->checkouts.empty()) return;
+    next.push_back({key_of(purchase), to_products(products::CheckoutOpened{purchase.number, purchase.attempt,
+                                                                           pending.url, pending.left})});
+  }
+
   static outbox::Payment pay(const Purchase& purchase, payment::Call call) {
     return {std::move(call),
             [purchase](const View& view, const payment::Outcome& outcome, Jobs& next) {
+              if (const auto* pending = std::get_if<payment::Pending>(&outcome))
+                return record_checkout(purchase, *pending, view, next);
               // The lot is paid only once, so the earlier charge is refunded before the order moves on to its next key.
               // A new leader gets `other_charge` or `undone` again, and resumes from there.
               if (is_other_charge(outcome) && is_of_restored_auction(purchase, view))
@@ -135,7 +156,7 @@ class PurchaseJobs final : public outbox::Source {
     const auto then = [purchase](const View& view, BytesView /*reply*/, Jobs& next) {
       const auto now =
           ask_products<products::PurchaseNow>(view, products::AskPurchase{{purchase.buyer, {}}, purchase.key});
-      if (now && key_of(now->purchase) != key_of(purchase)) add_job(now->purchase, next);
+      if (now && key_of(now->purchase) != key_of(purchase)) add_job(now->purchase, view.level, next);
     };
     return {ServiceKind::products, wire::encode_any_at(products::Command(std::move(result)), level), then};
   }
@@ -150,6 +171,29 @@ class PurchaseJobs final : public outbox::Source {
 
   std::uint64_t cursor_ = 0;  ///< The purchase after which `list` continues.
   std::uint64_t newest_ = 0;  ///< The highest purchase number that was listed.
+};
+
+/// Records which payment provider is in use. It also opens the ledger, which handles refunds and disputes, unless the
+/// provider has no checkout and has reported none of them.
+class ProviderJobs final : public outbox::Source {
+ public:
+  ProviderJobs() : Source({kListInterval}) {}
+
+  bool list(const View& view, Jobs& due) override {
+    if (!view.provider || view.level < 3) return true;
+    const payment::ProviderInfo& info = view.provider->info;
+    const auto known = ask_products<products::ShopProvider>(view, products::AskShopProvider{});
+    if (known && known->provider != info) due.push_back({"provider", to_products(products::SetShopProvider{info})});
+    if ((info.checkout || view.provider->position > 0) && !ledger_is_open_) {
+      const auto then = [this](const View&, BytesView, Jobs&) { ledger_is_open_ = true; };
+      due.push_back({"ledger", outbox::Command{ServiceKind::ledger,
+                                               wire::encode_any(cards::Command(cards::SetCardProvider{info})), then}});
+    }
+    return true;
+  }
+
+ private:
+  bool ledger_is_open_ = false;
 };
 
 /// Copies feedback from the customers to the products.
@@ -222,6 +266,8 @@ outbox::Sources job_sources(LikenessOf likeness_of) {
   sources.push_back(std::make_unique<PurchaseJobs>());
   sources.push_back(std::make_unique<FeedbackJobs>());
   sources.push_back(std::make_unique<SettlementJobs>(likeness_of));
+  sources.push_back(ledger_jobs());
+  sources.push_back(std::make_unique<ProviderJobs>());
   return sources;
 }
 

@@ -16,11 +16,19 @@ namespace gavel::shop {
   X(never_silent, "a session goes on however long nobody was heard")                             \
   X(rates_twice, "who bought an item can give feedback for it as often as they like")            \
   X(locks_everybody, "wrong passwords from one place keep the owner out of the account as well") \
+  X(accepts_used_code, "a TOTP code works again")                                                \
+  X(accepts_used_link, "a reset link works again")                                               \
   X(forgets_saved_cart, "a session begins with an empty cart although one was saved")
+
+// Of card payments: tests/property/cards_model.cpp looks for them.
+#define GAVEL_CARD_MISTAKES(X)                                                   \
+  X(ignores_checkout, "a reservation ends while its checkout is still open")     \
+  X(loses_late_payment, "money that arrives after a cancellation is not booked") \
+  X(revives_failed_refund, "a delayed response makes a failed refund count again")
 
 enum class Mistake {
 #define X(name, text) name,
-  GAVEL_SHOP_MISTAKES(X)
+  GAVEL_SHOP_MISTAKES(X) GAVEL_CARD_MISTAKES(X)
 #undef X
       none
 };

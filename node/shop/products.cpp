@@ -6,6 +6,8 @@
 
 #include "common/text/photo_rules.hpp"
 #include "common/text/wording.hpp"
+#include "common/wire/family.hpp"
+#include "common/wire/ledger/messages.hpp"
 #include "node/shop/released_words.hpp"
 #include "node/shop/text.hpp"
 
@@ -74,8 +76,10 @@ ProductsService::ProductsService(SQLite::Database& database)
       shelf_(database, sum_),
       book_(database, sum_),
       declines_(database, sum_),
-      purchasing_(shelf_, book_, declines_),
-      galleries_(database, sum_) {}
+      checkouts_(database, sum_),
+      purchasing_(shelf_, book_, declines_, checkouts_),
+      galleries_(database, sum_),
+      unrecorded_(database, sum_) {}
 
 Bytes ProductsService::apply(const Context& context, BytesView command, Events& events) {
   const WordingScope wording(context.level);
@@ -86,6 +90,12 @@ Bytes ProductsService::apply(const Context& context, BytesView command, Events& 
 }
 
 Reply ProductsService::execute(const Context& context, BytesView bytes, Events& events) {
+  if (wire::claims_to_be<ledger::ShopCommand>(bytes) && context.level >= 3) {
+    const wire::Decoded<ledger::ShopCommand> done(bytes);
+    if (const auto* recorded = done.get_if<ledger::PurchasesRecorded>())
+      for (const std::uint64_t purchase : recorded->purchases) unrecorded_.remove(purchase);
+    return Done{};
+  }
   const auto command = wire::decode_any<Command>(bytes, context.level);
   if (!command)
     return Refused{Refusal::malformed,
@@ -153,11 +163,23 @@ Reply ProductsService::on(const Context& context, const SettleAuction& settle, E
 Reply ProductsService::on(const Context& context, const Charged& charged, Events& events) {
   return purchasing_.charged(context, charged, events);
 }
-Reply ProductsService::on(const Context& /*context*/, const Recorded& recorded, Events& events) {
-  return purchasing_.recorded(recorded, events);
+Reply ProductsService::on(const Context& context, const Recorded& recorded, Events& events) {
+  Reply reply = purchasing_.recorded(recorded, events);
+  const auto* done = std::get_if<Done>(&reply);
+  if (done && done->changed && context.level >= 3) unrecorded_.add(recorded.purchase);
+  return reply;
 }
 Reply ProductsService::on(const Context& context, const Expire& /*expire*/, Events& events) {
   return purchasing_.expire(context, events);
+}
+Reply ProductsService::on(const Context& /*context*/, const CancelCheckout& cancel, Events& events) {
+  return purchasing_.cancel_checkout(cancel, events);
+}
+Reply ProductsService::on(const Context& context, const CheckoutOpened& opened, Events& events) {
+  return purchasing_.checkout_opened(context, opened, events);
+}
+Reply ProductsService::on(const Context& /*context*/, const SetShopProvider& set, Events& /*events*/) {
+  return Done{checkouts_.set_provider(set.provider)};
 }
 
 Reply ProductsService::on(const Context& /*context*/, const CountFeedback& count, Events& /*events*/) {
@@ -167,6 +189,12 @@ Reply ProductsService::on(const Context& /*context*/, const CountFeedback& count
 }
 
 Bytes ProductsService::query(BytesView question) const {
+  if (wire::claims_to_be<ledger::ShopQuestion>(question)) {
+    Purchases page;
+    for (const std::uint64_t number : unrecorded_.oldest())
+      if (auto purchase = book_.find(number)) page.purchases.push_back(*std::move(purchase));
+    return wire::encode_as<Answer>(page);
+  }
   const auto asked = wire::decode_any<Question>(question);
   if (!asked)
     return wire::encode_any(Answer{Refused{Refusal::malformed, "invalid shop query: " + asked.error().message}});
@@ -241,6 +269,19 @@ Answer ProductsService::on(const AskDeclines& ask) const {
   return found;
 }
 
+Answer ProductsService::on(const AskCheckouts& ask) const {
+  if (const auto wrong = check_number("keys", ask.keys.size(), 0, kPage)) return refused(wrong);
+  Checkouts found;
+  for (const auto& key : ask.keys) {
+    const auto purchase = book_.find_key(key);
+    if (!purchase || purchase->buyer != ask.by.account || purchase->state != shop::PurchaseState::reserved) continue;
+    if (const auto row = checkouts_.find(purchase->number)) found.checkouts.push_back({key, row->url, row->expires});
+  }
+  return found;
+}
+
+Answer ProductsService::on(const AskShopProvider& /*ask*/) const { return ShopProvider{checkouts_.provider()}; }
+
 Answer ProductsService::on(const AskItemPhotos& ask) const {
   if (const auto wrong = check_number("items", ask.items.size(), 0, kPage)) return refused(wrong);
   ItemPhotos found;
@@ -262,7 +303,8 @@ void ProductsService::for_each_file(const files::HashVisitor& visit) const {
 Digest ProductsService::digest() const { return shop::digest_from(sum_.stored()); }
 
 Digest ProductsService::count_digest() const {
-  return shop::digest_from(shelf_.count() + book_.count() + declines_.count() + galleries_.count());
+  return shop::digest_from(unrecorded_.count() + shelf_.count() + book_.count() + declines_.count() +
+                           checkouts_.count() + galleries_.count());
 }
 
 }  // namespace gavel

@@ -15,6 +15,7 @@
 #include "node/shop/purchase_book.hpp"
 #include "node/shop/purchasing.hpp"
 #include "node/shop/shelf.hpp"
+#include "node/shop/unrecorded.hpp"
 
 namespace gavel {
 
@@ -57,6 +58,9 @@ class ProductsService {
   products::Reply on(const Context& context, const products::CountFeedback& count, Events& events);
   products::Reply on(const Context& context, const products::Expire& expire, Events& events);
   products::Reply on(const Context& context, const products::SetItemPhotos& set, Events& events);
+  products::Reply on(const Context& context, const products::CancelCheckout& cancel, Events& events);
+  products::Reply on(const Context& context, const products::CheckoutOpened& opened, Events& events);
+  products::Reply on(const Context& context, const products::SetShopProvider& set, Events& events);
 
   products::Answer on(const products::AskItem& ask) const;
   products::Answer on(const products::AskItems& ask) const;
@@ -69,13 +73,17 @@ class ProductsService {
   products::Answer on(const products::AskDue& ask) const;
   products::Answer on(const products::AskDeclines& ask) const;
   products::Answer on(const products::AskItemPhotos& ask) const;
+  products::Answer on(const products::AskCheckouts& ask) const;
+  products::Answer on(const products::AskShopProvider& ask) const;
 
   shop::RowSum sum_;
   shop::Shelf shelf_;
   shop::PurchaseBook book_;
   shop::Declines declines_;
+  shop::CheckoutBook checkouts_;
   shop::Purchasing purchasing_;
   shop::ItemGalleries galleries_;
+  shop::Unrecorded unrecorded_;
 };
 
 }  // namespace gavel

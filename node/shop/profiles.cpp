@@ -13,12 +13,14 @@ Profiles::Profiles(SQLite::Database& database, RowSum& sum)
     : profiles_(database, sum),
       aliases_(database, sum, "CREATE INDEX IF NOT EXISTS aliases_by_account ON aliases (account);"),
       likenesses_(database, sum),
+      clerks_(database, sum),
       of_account_(database, "WHERE account = ? ORDER BY alias") {}
 
 Profile Profiles::of(const std::string& account) const {
   auto row = profiles_.find(account);
   if (!row) return {};
-  return {row->role, money(row->bid_limit, row->currency), std::move(row->alias)};
+  return {row->role, money(row->bid_limit, row->currency), std::move(row->alias),
+          row->role == AccountRole::bidder && clerks_.find(account)};
 }
 
 void Profiles::set(const std::string& account, const Profile& profile) {
@@ -28,6 +30,9 @@ void Profiles::set(const std::string& account, const Profile& profile) {
     profiles_.update(*before, row);
   else if (profile != Profile{})
     profiles_.insert(row);
+  const auto clerk = clerks_.find(account);
+  if (clerk && !profile.clerk) clerks_.remove(*clerk);
+  if (!clerk && profile.clerk) clerks_.insert({account, true});
 }
 
 std::optional<std::string> Profiles::name_like(const Likeness& likeness) const {

@@ -42,6 +42,15 @@ struct LikenessRow {
   GAVEL_FIELDS(likeness, name);
 };
 
+struct ClerkRow {
+  static constexpr std::string_view kTable = "clerks";
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 1;
+  std::string account = {};
+  bool clerk = false;
+  GAVEL_FIELDS(account, clerk);
+};
+
 class Profiles {
  public:
   Profiles(SQLite::Database& database, RowSum& sum);
@@ -59,12 +68,13 @@ class Profiles {
   std::vector<std::string> aliases_of(const std::string& account) const;
   std::optional<std::string> account_behind(const std::string& alias) const;
 
-  std::uint64_t count() const { return profiles_.count() + aliases_.count() + likenesses_.count(); }
+  std::uint64_t count() const { return profiles_.count() + aliases_.count() + likenesses_.count() + clerks_.count(); }
 
  private:
   Table<ProfileRow> profiles_;
   Table<AliasRow> aliases_;
   Table<LikenessRow> likenesses_;
+  Table<ClerkRow> clerks_;
   Selection<AliasRow> of_account_;
 };
 

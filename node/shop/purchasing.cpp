@@ -176,9 +176,12 @@ products::Reply Purchasing::charged(const Context& context, const products::Char
   // The refund may be on its way already, and gives back what this one says was taken.
   const bool too_late = purchase->state == PurchaseState::cancelling && charged.charge == Charge::approved;
   if (too_late && !broken(Mistake::pays_refunded)) return products::Done{false};
+  // An expired checkout also ends as `undone`, but its key was not used up by an earlier charge.
+  const bool had_checkout = context.level >= 3 && checkouts_.close(purchase->number);
   if (charged.charge == Charge::approved) {
     move(*purchase, PurchaseState::paid, {}, events);
-  } else if (charged.next_key && purchase->state == PurchaseState::reserved && purchase->key.starts_with(kAuctionKey)) {
+  } else if (charged.next_key && !had_checkout && purchase->state == PurchaseState::reserved &&
+             purchase->key.starts_with(kAuctionKey)) {
     Purchase now = *purchase;
     ++now.attempt;
     book_.update(*purchase, now);
@@ -190,6 +193,33 @@ products::Reply Purchasing::charged(const Context& context, const products::Char
     come_to_nothing(context, *purchase, declined ? PurchaseState::declined : PurchaseState::expired, events);
   }
   return products::Done{true};
+}
+
+products::Reply Purchasing::checkout_opened(const Context& context, const products::CheckoutOpened& opened,
+                                            Events& events) {
+  const auto purchase = book_.find(opened.purchase);
+  if (!purchase) return refused(Refusal::unknown_purchase, "there is no purchase " + std::to_string(opened.purchase));
+  if (!payment::is_checkout_url(opened.url)) return refused(Refusal::bad_field, "invalid checkout address");
+  if (purchase->state != PurchaseState::reserved || purchase->attempt != opened.attempt ||
+      checkouts_.find(purchase->number))
+    return products::Done{false};
+  const WallTime expires = context.time + std::clamp(opened.left, Duration{}, payment::kMaxCheckout);
+  checkouts_.open({purchase->number, opened.url, expires});
+  // The payment service normally reports the expiry. The margin lets a payment of the last second through.
+  if (!broken(Mistake::ignores_checkout))
+    move(*purchase, PurchaseState::reserved, expires + products::kReserved, events);
+  return products::Done{true};
+}
+
+products::Reply Purchasing::cancel_checkout(const products::CancelCheckout& cancel, Events& events) {
+  const auto purchase = book_.find_key(cancel.key);
+  if (!purchase || purchase->buyer != cancel.by.account)
+    return refused(Refusal::unknown_purchase, "you have no purchase " + gavel::quoted(cancel.key));
+  if (purchase->state == PurchaseState::paid || purchase->state == PurchaseState::done)
+    return refused(Refusal::conflict, "cannot cancel purchase " + std::to_string(purchase->number) +
+                                          ": it is already paid. Ask the auction house for a refund");
+  if (purchase->state == PurchaseState::reserved) move(*purchase, PurchaseState::cancelling, {}, events);
+  return PurchaseNow{*book_.find(purchase->number)};
 }
 
 products::Reply Purchasing::recorded(const products::Recorded& recorded, Events& events) {

@@ -3,6 +3,7 @@
 //   Buy -> reserved -> Charged(approved) -> paid -> Recorded -> done
 //                   -> Charged(declined) -> declined
 //                   -> Expire -> cancelling -> Charged(undone) -> expired
+//                   -> CheckoutOpened -> reserved, until the checkout ends; CancelCheckout -> cancelling
 //   SettleAuction -> due -> Pay -> reserved -> as above, but declined and expired lead back to due, until that is over
 //                               -> Charged(next_key) -> reserved, under the next attempt's key
 //
@@ -17,6 +18,7 @@
 
 #include "common/wire/shop/products.hpp"
 #include "node/services/service.hpp"
+#include "node/shop/checkouts.hpp"
 #include "node/shop/declines.hpp"
 #include "node/shop/purchase_book.hpp"
 #include "node/shop/shelf.hpp"
@@ -26,12 +28,15 @@ namespace gavel::shop {
 
 class Purchasing {
  public:
-  Purchasing(Shelf& shelf, PurchaseBook& book, Declines& declines) : shelf_(shelf), book_(book), declines_(declines) {}
+  Purchasing(Shelf& shelf, PurchaseBook& book, Declines& declines, CheckoutBook& checkouts)
+      : shelf_(shelf), book_(book), declines_(declines), checkouts_(checkouts) {}
 
   products::Reply buy(const Context& context, const products::Buy& buy, Events& events);
   products::Reply pay(const Context& context, const products::Pay& pay, Events& events);
   products::Reply settle(const Context& context, const products::SettleAuction& settle);
   products::Reply charged(const Context& context, const products::Charged& charged, Events& events);
+  products::Reply checkout_opened(const Context& context, const products::CheckoutOpened& opened, Events& events);
+  products::Reply cancel_checkout(const products::CancelCheckout& cancel, Events& events);
   products::Reply recorded(const products::Recorded& recorded, Events& events);
   products::Reply expire(const Context& context, Events& events);
 
@@ -52,6 +57,7 @@ class Purchasing {
   Shelf& shelf_;
   PurchaseBook& book_;
   Declines& declines_;
+  CheckoutBook& checkouts_;
 };
 
 }  // namespace gavel::shop

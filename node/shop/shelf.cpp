@@ -96,8 +96,8 @@ std::vector<ShopItem> Shelf::of_seller(const std::string& seller, std::uint64_t 
 }
 
 products::Found Shelf::search(const products::Search& search) const {
-  const auto ranks =
-      words_.search(folded(search.category), folded_words(search.keywords), search.after, products::kPage + 1);
+  const auto ranks = words_.search(folded(search.category), folded_words(search.keywords), search.after,
+                                   products::kPage + 1, search.cases);
   products::Found found;
   for (const auto& rank : ranks) {
     if (found.items.size() == products::kPage) {

@@ -25,7 +25,7 @@ Reason bad(std::string_view field, const std::string& what) {
 }  // namespace
 
 Objection check_text(std::string_view field, std::string_view text, std::size_t min, std::size_t max) {
-  if (!is_plain_text(text, 0, text.size()))
+  if (!is_user_text(text, 0, text.size()))
     return bad(field, worded(released::kNotPlainText,
                              "{0} is not plain text; use UTF-8 without control characters or a space at either end",
                              {quoted(text)}));
@@ -64,6 +64,10 @@ Objection check_key(std::string_view key) {
   if (sound && key.size() >= kMinKey && key.size() <= kMaxKey) return {};
   return bad("key", quoted(key) + " has " + std::to_string(key.size()) + " bytes, " + range(kMinKey, kMaxKey) +
                         " letters, digits and dashes are allowed");
+}
+
+std::string seconds_until(WallTime then, WallTime now) {
+  return std::to_string((then - now + std::chrono::seconds(1) - Duration(1)) / std::chrono::seconds(1)) + " s";
 }
 
 std::string folded(std::string_view text) {

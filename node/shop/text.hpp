@@ -38,4 +38,7 @@ std::string folded(std::string_view text);
 /// Folded, ascending, without repeats.
 std::vector<std::string> folded_words(const std::vector<std::string>& words);
 
+/// Rounded up, such as "30 s".
+std::string seconds_until(WallTime then, WallTime now);
+
 }  // namespace gavel::shop

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -25,7 +26,9 @@ struct WatchRow {
 class Watchlists {
  public:
   Watchlists(SQLite::Database& database, RowSum& sum)
-      : rows_(database, sum), of_account_(database, "WHERE account = ? ORDER BY added, sale, lot") {}
+      : rows_(database, sum, "CREATE INDEX IF NOT EXISTS watched_lots_by_lot ON watched_lots (sale, lot, account)"),
+        of_account_(database, "WHERE account = ? ORDER BY added, sale, lot"),
+        of_lot_(database, "WHERE sale = ? AND lot = ? AND account > ? ORDER BY account LIMIT ?") {}
 
   /// False if the lot is on the list already. A full list loses its oldest lot, because nothing else removes the lots
   /// of archived sales.
@@ -43,12 +46,23 @@ class Watchlists {
   }
   /// The oldest comes first.
   std::vector<WatchRow> of(const std::string& account) const { return of_account_.all(account); }
+  customers::Watchers watchers(const customers::ListWatchers& list) const {
+    customers::Watchers page;
+    for (const std::string& lot : std::set(list.lots.begin(), list.lots.end())) {
+      if (lot < list.after.lot) continue;
+      const std::string after = lot == list.after.lot ? list.after.account : "";
+      for (const WatchRow& row : of_lot_.all(list.sale, lot, after, customers::kMaxWatchers - page.watchers.size()))
+        page.watchers.push_back({lot, row.account});
+    }
+    return page;
+  }
 
   std::uint64_t count() const { return rows_.count(); }
 
  private:
   Table<WatchRow> rows_;
   Selection<WatchRow> of_account_;
+  Selection<WatchRow> of_lot_;
 };
 
 }  // namespace gavel::shop

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <bit>
 #include <map>
+#include <set>
+
+#include "node/shop/text.hpp"
 
 namespace gavel::shop {
 namespace {
@@ -95,12 +98,37 @@ void take(const Tallies& tallies, std::uint32_t matches, std::uint64_t beyond, s
     }
 }
 
+/// The spellings of a text that the index may contain. They grow letter by letter, and only while some entry begins
+/// with them, so their number is bounded by the index. `first_from` returns the first entry that is not before a text.
+template <class FirstFrom>
+std::set<std::string> spellings(std::string_view text, const WordIndex::Cases& cases, const FirstFrom& first_from) {
+  constexpr std::size_t kMost = 64;
+  if (cases.empty()) return {std::string(text)};
+  std::set<std::string> found{std::string()};
+  while (!text.empty()) {
+    const auto same = std::ranges::find_if(cases, [text](const auto& one) {
+      return !one.empty() && !one.front().empty() && text.starts_with(folded(one.front()));
+    });
+    const auto letters = same == cases.end() ? std::vector{std::string(1, text.front())} : *same;
+    text.remove_prefix(letters.front().size());
+    std::set<std::string> longer;
+    for (const auto& start : found)
+      for (const auto& letter : letters)
+        if (auto next = start + folded(letter); longer.size() < kMost && first_from(next).starts_with(next))
+          longer.insert(std::move(next));
+    found = std::move(longer);
+  }
+  return found;
+}
+
 }  // namespace
 
 WordIndex::WordIndex(SQLite::Database& database, RowSum& sum)
     : rows_(database, sum),
       blocks_(database, "SELECT block, items FROM words WHERE category = ? AND word = ? ORDER BY block"),
-      next_category_(database, "SELECT category FROM words WHERE category > ? ORDER BY category LIMIT 1") {}
+      next_category_(database, "SELECT category FROM words WHERE category > ? ORDER BY category LIMIT 1"),
+      category_from_(database, "SELECT category FROM words WHERE category >= ? ORDER BY category LIMIT 1"),
+      word_from_(database, "SELECT word FROM words WHERE category = ? AND word >= ? ORDER BY word LIMIT 1") {}
 
 void WordIndex::set(const std::string& category, const std::string& word, std::uint64_t item, bool present) {
   const std::uint64_t block = item / kBlock;
@@ -127,17 +155,30 @@ void WordIndex::remove(const std::string& category, const std::vector<std::strin
 }
 
 std::vector<Rank> WordIndex::search(const std::string& category, std::vector<std::string> words,
-                                    const std::optional<Rank>& after, std::size_t limit) const {
+                                    const std::optional<Rank>& after, std::size_t limit, const Cases& cases) const {
   if (words.empty()) words.emplace_back();
   Tallies tallies;
-  const auto add = [&tallies](const SQLite::Statement& row) {
-    std::uint64_t block = 0;
-    read(row.getColumn(0), block);
-    const SQLite::Column items = row.getColumn(1);
-    const auto* const bytes = static_cast<const char*>(items.getBlob());
-    tallies[block].add(unpacked(BytesView(bytes, static_cast<std::size_t>(items.getBytes()))));
-  };
-  for (const auto& word : words) blocks_.each(add, category, word);
+  const auto first_category = [this](const std::string& from) { return category_from_.value_or(std::string(), from); };
+  for (const auto& spelled : spellings(category, cases, first_category)) {
+    const auto first_word = [&](const std::string& from) { return word_from_.value_or(std::string(), spelled, from); };
+    std::set<std::set<std::string>> distinct;
+    for (const auto& word : words) distinct.insert(spellings(word, cases, first_word));
+    for (const auto& same : distinct) {
+      // An item counts once for a word, even if it has the word in several spellings.
+      std::map<std::uint64_t, Members> blocks;
+      const auto add = [&blocks](const SQLite::Statement& row) {
+        std::uint64_t block = 0;
+        read(row.getColumn(0), block);
+        const SQLite::Column items = row.getColumn(1);
+        const auto* const bytes = static_cast<const char*>(items.getBlob());
+        const Members members = unpacked(BytesView(bytes, static_cast<std::size_t>(items.getBytes())));
+        auto& bits = blocks[block].bits;
+        for (std::size_t i = 0; i < kWords; ++i) bits[i] |= members.bits[i];
+      };
+      for (const auto& word : same) blocks_.each(add, spelled, word);
+      for (const auto& [block, members] : blocks) tallies[block].add(members);
+    }
+  }
 
   std::vector<Rank> found;
   const auto most = static_cast<std::uint32_t>(words.size());

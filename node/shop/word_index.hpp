@@ -38,8 +38,11 @@ class WordIndex {
 
   /// At most `limit` items after that rank, each with how many words it matches; without words all of the category,
   /// which match 1.
+  /// The index folds only Latin-1. `cases` (products::Search) says which other letters are the same.
+  using Cases = std::vector<std::vector<std::string>>;
   std::vector<products::Rank> search(const std::string& category, std::vector<std::string> words,
-                                     const std::optional<products::Rank>& after, std::size_t limit) const;
+                                     const std::optional<products::Rank>& after, std::size_t limit,
+                                     const Cases& cases = {}) const;
   /// The next category in which there are items; nothing after the last.
   std::optional<std::string> category_after(const std::string& category) const;
 
@@ -51,6 +54,8 @@ class WordIndex {
   Table<WordRow> rows_;
   Statement blocks_;
   Statement next_category_;
+  Statement category_from_;
+  Statement word_from_;
 };
 
 }  // namespace gavel::shop

@@ -92,6 +92,8 @@ Result<Digest> read_service(const wire::SnapshotRecord& snapshot, BytesView mach
       return read_likes(machine, out);
     case ServiceKind::products:
     case ServiceKind::customers:
+    case ServiceKind::people:
+    case ServiceKind::ledger:
       return read_database(snapshot, machine, database, out);
     case ServiceKind::directory:
       break;

@@ -112,7 +112,7 @@ class Accounts(keys_test.KeyedClusterTest):
         self.typed("office", "room rules lobby --pace 2s")
         for line in ("drain n1", "remove n1", "log-level n1 debug", "clients", "verify shop/customers",
                      f"backup --to {self.path('stolen.gavel')}"):
-            self.assertIn("operators' key", self.typed("office", line, NOT_AUTHORISED))
+            self.assertIn("operator key", self.typed("office", line, NOT_AUTHORISED))
 
         self.kill(self.leader("lamp"))
         self.typed("office", "account set ann --limit 500")

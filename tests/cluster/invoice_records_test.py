@@ -1,11 +1,14 @@
 """Invoices on real processes: they do not change, and a restore gives no number or payment key out twice."""
 
-import re
 import shutil
+import subprocess
 
 from local_cluster import LocalCluster
 from payment_test import Service
+from processes import plain_environment, wait_until
 from sales_test import NOT_FOUND, SaleTest
+
+SERIES = r"^winter-[A-Z][A-Z0-9]{3}-0001$"
 
 
 class InvoiceRecords(SaleTest):
@@ -64,32 +67,43 @@ class InvoiceRecords(SaleTest):
         self.assertEqual(self.data(f"sale paid {number} 1 --by cash")["invoice"], number)
 
     def test_restores(self) -> None:
-        """each restore of a sale or of the cluster starts a new series of invoices, and every buyer is charged once"""
+        """a restored sale keeps the ledger, a recovered or restored ledger starts a new series, and every buyer is charged once"""
         self.winter()
         self.typed("sale start winter --for 1h")
         self.assertEqual(self.sell("7.10", 50, "ann"), "winter-0001")
         self.typed("backup --to all.gavel")
+        self.assertEqual(self.data("sale invoices winter --file all.gavel"), self.data("sale invoices winter"))
+        self.typed("backup winter --to sale.gavel")
+        self.assertIn("does not contain the ledger", self.typed("sale invoices winter --file sale.gavel", NOT_FOUND))
         self.typed("sale pay winter-0001 --as ann")
-        issued = [self.sell("12A", 1200, "ann")]
-        self.typed(f"sale pay {issued[0]} --as ann")
+        self.typed(f"sale pay {self.sell('12A', 1200, 'ann')} --as ann")
 
-        def restore_cluster() -> None:
-            self.cluster.kill_all()
-            for node in self.cluster.nodes:
-                shutil.rmtree(node.data)
-            self.cluster = self.make_cluster()
-            self.cluster.start_from(self.directory / "all.gavel", 2)
+        self.typed("restore all.gavel winter --force")
+        self.sell("12A", 1300, "bob")
+        self.typed("sale pay winter-0004 --as bob")
+        self.assertEqual([row["state"] for row in self.data("sale invoices winter")], ["settled", "to refund", "credit note", "settled"])
 
-        for restore in (lambda: self.typed("restore all.gavel winter --force"), restore_cluster):
-            restore()
-            issued.append(self.sell("12A", 1300, "bob"))
-            series = re.fullmatch(r"winter-([A-Z][A-Z0-9]{3})-0001", issued[-1])[1]
-            self.assertIn("restored", self.typed(f"sale pay {issued[-2]} --as bob", NOT_FOUND))
-            self.typed(f"sale pay {issued[-1]} --as bob")
-            self.typed("sale pay winter-0001 --as ann")
-            self.assertEqual([row["series"] for row in self.data("sale show winter")["restores"]], [series])
-            for line in ("sale show winter", "audit winter", "audit winter/12A"):
-                self.assertIn("restored from a backup", self.typed(line))
-            self.typed("verify winter")
-        self.assertEqual(len(set(issued)), 3)
+        self.typed("verify house/ledger")
+        self.kill(*self.cluster.nodes[1:])
+        wait_until("the cluster is recovered", lambda: self.try_line("cluster recover --yes") and self.try_line("ledger list --timeout 1"), 60)
+        recovered = self.sell("7.1", 300, "bob")
+        self.assertRegex(recovered, SERIES)
+
+        self.cluster.kill_all()
+        for node in self.cluster.nodes:
+            shutil.rmtree(node.data)
+        self.cluster = self.make_cluster()
+        self.cluster.start_from(self.directory / "all.gavel", 2)
+        restored = self.sell("12A", 1300, "bob")
+        self.assertRegex(restored, SERIES)
+        self.assertNotEqual(restored, recovered)
+        self.assertIn("restored", self.typed("sale pay winter-0002 --as bob", NOT_FOUND))
+        self.typed(f"sale pay {restored} --as bob")
+        self.typed("sale pay winter-0001 --as ann")
+        for line in ("sale show winter", "audit winter", "audit winter/12A"):
+            self.assertIn("restored from a backup", self.typed(line))
+        self.typed("verify winter")
         self.assertEqual(list(self.payment.journal().values()), ["approved"] * 4)
+
+    def try_line(self, line: str) -> bool:
+        return subprocess.run(self.command(line), capture_output=True, timeout=90, check=False, env=plain_environment()).returncode == 0

@@ -61,7 +61,7 @@ class Files(unittest.TestCase):
         self.output("promtool", "test", "rules", "cases.yml")
 
     def test_each_command_has_a_page_and_each_shell_completes(self) -> None:
-        for program in ("gavel", "gavel-web"):
+        for program in ("gavel", "gavel-web", "gavel-mail"):
             self.output(sys.executable, "-B", ROOT / "tools/package/from_help.py", PROGRAMS / program, self.place)
         self.assertIn(r"\-\-dry\-run", (self.place / "man/man1/gavel-sale-import.1").read_text())
         zsh = Terminal([shutil.which("zsh") or "", "-f"], **self.environment)

@@ -7,6 +7,10 @@ target_sources(property_order PRIVATE ${PROJECT_SOURCE_DIR}/tests/unit/order_pip
 # The marketplace beside a plain model of it, with mistakes that can be switched on.
 gavel_add_test(property_shop LABEL property SOURCES shop_model.cpp shop_world.cpp)
 gavel_link_mutants(property_shop node/services node/shop)
+# Card payments with the real payment simulator. Its two files of the ledger are compiled here, with their injected bugs.
+gavel_add_test(property_cards LABEL property LIBRARIES gavel_payment
+               SOURCES cards_model.cpp cards_restore.cpp ../../node/ledger/card_payments.cpp ../../node/ledger/card_jobs.cpp)
+gavel_link_mutants(property_cards node/services node/shop)
 # A sale beside its rules on paper, with mistakes that can be switched on.
 gavel_add_test(property_sale LABEL property SOURCES sale_model.cpp sale_play.cpp)
 gavel_link_mutants(property_sale common/sale node/sale)
@@ -19,3 +23,13 @@ gavel_add_test(property_spread LABEL property SOURCES spread_test.cpp LIBRARIES 
 gavel_add_test(property_recovery LABEL sim LIBRARIES gavel_host
                SOURCES recovery_model.cpp ../unit/host_cluster.cpp ../unit/host_small_world.cpp)
 gavel_link_mutants(property_recovery node/services node/host)
+# People, their accounts and a sale, connected by the real outbox jobs over a network that loses and repeats.
+gavel_add_test(property_people LABEL property SOURCES people_model.cpp LIBRARIES gavel_sale_service gavel_directory)
+gavel_link_mutants(property_people node/services node/people)
+# Passwords, links and second factors, with bugs that can be injected.
+gavel_add_test(property_sign_in LABEL property LIBRARIES gavel_host gavel_people gavel_totp gavel_totp_codes gavel_unicode sodium
+               SOURCES sign_in_cases.cpp sign_in_state.cpp ../unit/host_cluster.cpp ../unit/host_small_world.cpp)
+gavel_link_mutants(property_sign_in node/services node/shop)
+# Every cent balances on the ledger service, with a bug that can be injected.
+gavel_add_test(property_ledger LABEL property SOURCES ledger_balance.cpp LIBRARIES gavel_ledger)
+gavel_link_mutants(property_ledger common/ledger)

@@ -90,7 +90,7 @@ TEST_CASE("the seller is the seller under another spelling, and under an alias")
   CHECK(host::verdict_of(house.bid(visitor)).verdict == auction::Verdict::own_item);
 }
 
-TEST_CASE("only the operators' key operates a cluster with a key") {
+TEST_CASE("only the operator key operates a cluster with a key") {
   GuardedHouse house;
   auto boss = house.visit(1, 'a', house.account("boss", AccountRole::house));
   for (const auto& message :
@@ -98,7 +98,7 @@ TEST_CASE("only the operators' key operates a cluster with a key") {
                                      wire::BackupQuery{}, wire::SyncTime{}, wire::TransferLead{},
                                      wire::RestorePiece{1, {}, false, 0, 0, {}, std::make_shared<const Bytes>()}}) {
     house.send(boss, message);
-    CHECK_THAT(forbidden(house.world.next<wire::Answer>(boss.routing_id).value()), Contains("operators' key"));
+    CHECK_THAT(forbidden(house.world.next<wire::Answer>(boss.routing_id).value()), Contains("operator key"));
   }
   CHECK(house.world.node(1).log_level() == LogLevel::info);
   CHECK(forbidden(house.tell(boss, kDirectoryGroup, directory::DrainNode{{1}})) != "");
@@ -129,7 +129,7 @@ TEST_CASE("a web server's visitors have their own rates, and none of its rights"
   CHECK(look(web, 'a') == wire::AnswerStatus::busy);
   CHECK(look(web, 'b') == wire::AnswerStatus::ok);
   CHECK_THAT(forbidden(ask(web, 'b', house.people, customers::Question(customers::AskAccounts{}))),
-             Contains("role house"));
+             Contains("an admin account"));
   CHECK(ask(web, 'b', house.lot, auction::Command(auction::Bid{})).status == wire::AnswerStatus::needs_log_in);
 }
 
@@ -141,7 +141,7 @@ TEST_CASE("without a key accounts are managed by the house, or from the node's o
   CHECK_THAT(forbidden(house.tell(ann, house.people, desk::ResetPassword{"boss", {"my own word"}})),
              Contains("own machine"));
   CHECK_THAT(forbidden(house.tell(ann, house.people, customers::SetRights{"ann", AccountRole::house})),
-             Contains("role house"));
+             Contains("an admin account"));
   CHECK(forbidden(house.tell(boss, house.people, customers::SetRights{"ann", AccountRole::guest})) == "");
 }
 
@@ -183,8 +183,8 @@ TEST_CASE("the house keeps the public rooms, bidders talk there as themselves, a
     CHECK(room_verdict(house.tell(*one, house.lobby, chat::Enter{"lobby", who})) == chat::Verdict::done);
   CHECK_THAT(forbidden(house.tell(gus, house.lobby, chat::Say{"lobby", who, "hello"})),
              Contains("gus has the role guest"));
-  CHECK_THAT(forbidden(house.tell(ann, house.lobby, chat::SetRules{"lobby", who, {}})), Contains("role house"));
-  CHECK_THAT(forbidden(house.tell(ann, house.lot, chat::Appoint{"", who, "ann"})), Contains("role house"));
+  CHECK_THAT(forbidden(house.tell(ann, house.lobby, chat::SetRules{"lobby", who, {}})), Contains("an admin account"));
+  CHECK_THAT(forbidden(house.tell(ann, house.lot, chat::Appoint{"", who, "ann"})), Contains("an admin account"));
   CHECK(room_verdict(house.tell(ann, house.lobby, chat::Mute{"lobby", who, "gus", 1h})) ==
         chat::Verdict::not_moderator);
   CHECK(room_verdict(house.tell(boss, house.lobby, chat::Mute{"lobby", who, "ann", 1h})) == chat::Verdict::done);

@@ -25,6 +25,9 @@ class PaperProducts {
         [&]<class T>(const T& one) -> products::Reply {
           if constexpr (std::same_as<T, products::SetItemPhotos>)
             return products::Refused{Refusal::malformed, {}};  // The model draws none. unit_catalogue tests them.
+          else if constexpr (std::same_as<T, products::CancelCheckout> || std::same_as<T, products::CheckoutOpened> ||
+                             std::same_as<T, products::SetShopProvider>)
+            return products::Refused{Refusal::malformed, {}};  // cards_model.cpp covers these.
           else
             return on(now, one);
         },

@@ -110,10 +110,13 @@ inline void fill(Source& s, WallTime& out) { out.micros = s.signed_number(); }
 inline void fill(Source& s, Bytes& out) { out = s.bytes(); }
 inline void fill(Source& s, SharedBytes& out) { out = share(s.bytes()); }
 inline void fill(Source& s, Rope& out) { out = s.bytes(); }
-inline void fill(Source& s, Money& out) {
+inline void fill(Source& s, Currency& out) {
   static constexpr std::array<std::string_view, 3> kCodes{"EUR", "JPY", "USD"};
+  out = *Currency::parse(kCodes[s.number(kCodes.size() - 1)]);
+}
+inline void fill(Source& s, Money& out) {
   out.minor = s.signed_number();
-  out.currency = *Currency::parse(kCodes[s.number(kCodes.size() - 1)]);
+  fill(s, out.currency);
 }
 template <class T>
 void fill(Source& s, std::optional<T>& out);

@@ -68,6 +68,8 @@ std::string word_for(Types& types) {
     return "micros";
   } else if constexpr (std::same_as<T, WallTime>) {
     return "time";
+  } else if constexpr (std::same_as<T, Currency>) {
+    return "currency";
   } else if constexpr (std::same_as<T, Money>) {
     return "money";
   } else if constexpr (Fielded<T>) {

@@ -80,6 +80,9 @@ X(first_sealed_counts)
 X(never_credits)
 X(rewrites_invoices)
 X(charges_twice)
+X(repeats_requests)
+X(misses_corrections)
+X(loses_credit)
 X(needs_no_receipt)
 #undef X
 

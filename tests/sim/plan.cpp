@@ -153,6 +153,7 @@ Plan plan_of(const RunOptions& run, Random& random) {
   plan.keeps_replica = one_of<double, 3>(random, {0, 0.5, 1});
   if (plan.bursts) plan.options.requests_waiting = 4;
   plan.faults_for = random.between(Duration(1500ms), Duration(4000ms));
+  if (plan.mode == Mode::mail) plan.faults_for += 4s;  // The sale is set up first.
   plan.gap =
       plan.hot() ? random.between(Duration(8ms), Duration(100ms)) : random.between(Duration(20ms), Duration(200ms));
   if (plan.mode == Mode::member && random.chance(0.4)) {

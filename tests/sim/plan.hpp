@@ -38,7 +38,8 @@ class Onlooker;
   X(meet, "two clusters of one name that come to share a network")                                   \
   X(shop, "a cluster that sells at fixed prices: somebody dies between any two steps of a purchase") \
   X(sale, "a whole sale under all faults: lots of every kind, corrections, invoices and payments")   \
-  X(domains, "a cluster in failure domains, which fail as a whole; runs only with --mode")
+  X(domains, "a cluster in failure domains, which fail as a whole; runs only with --mode")           \
+  X(mail, "a sale that sends e-mail while adapters and the SMTP server fail; runs only with --mode")
 
 enum class Mode : std::uint8_t {
 #define X(name, text) name,

@@ -88,7 +88,7 @@ class Grammar(unittest.TestCase):
         self.assertLessEqual(max(map(len, lines)), 80)
         self.assertEqual(gavel("help").stdout.splitlines(), lines)
         self.assertEqual(" ".join(next(helps(GAVEL)).commands()), "bid watch status health login logout shell version help completion "
-                         "auction sale lot account room shop cluster files load")
+                         "auction sale lot ledger account person room shop cluster files mail load")
 
     def test_every_help_starts_with_examples_that_parse(self) -> None:
         for page in helps(GAVEL):

@@ -16,7 +16,7 @@ sys.path.insert(0, str(ROOT / "tools/package"))
 from from_help import helps, output  # noqa: E402
 
 BIN = pathlib.Path(sys.argv.pop(1))
-PROGRAMS = ["gavel", "gavel-node", "gavel-web", "gavel-payment", "gavel-sniff"]
+PROGRAMS = ["gavel", "gavel-node", "gavel-web", "gavel-payment", "gavel-mail", "gavel-sniff"]
 if "--tools" in sys.argv:
     sys.argv.remove("--tools")
     PROGRAMS += ["gavel-bench", "gavel-sim"]

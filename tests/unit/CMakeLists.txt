@@ -28,9 +28,21 @@ target_compile_definitions(unit_import PRIVATE GAVEL_CATALOGUES="${CMAKE_CURRENT
 gavel_add_test(unit_catalogue LABEL unit SOURCES catalogue_state_test.cpp catalogue_import_test.cpp photo_scaling_test.cpp
                LIBRARIES gavel_sale_service gavel_directory gavel_shop gavel_books gavel_photo)
 file(GLOB sale_tests CONFIGURE_DEPENDS sale_*.cpp)
-gavel_add_test(unit_sale LABEL unit SOURCES ${sale_tests} LIBRARIES gavel_sale_service gavel_directory gavel_books gavel_print xlsxwriter)
+gavel_add_test(unit_sale LABEL unit SOURCES ${sale_tests} LIBRARIES gavel_ledger gavel_sale_service gavel_directory gavel_books gavel_print xlsxwriter)
 gavel_add_test(unit_files LABEL unit LIBRARIES gavel_file_store gavel_store gavel_host
                SOURCES files_store_test.cpp ../property/files_gateway_test.cpp host_cluster.cpp host_small_world.cpp)
 gavel_add_test(unit_domains LABEL unit LIBRARIES gavel_host gavel_remote
                SOURCES domains_directory_test.cpp domains_distance_test.cpp host_cluster.cpp host_small_world.cpp)
 gavel_add_test(unit_integrity LABEL unit SOURCES integrity_database_test.cpp integrity_log_test.cpp LIBRARIES gavel_host)
+gavel_add_test(unit_people LABEL unit SOURCES people_import_test.cpp people_paddles_test.cpp people_purge_test.cpp
+               LIBRARIES gavel_people_office gavel_sale_service gavel_store)
+gavel_add_test(unit_mail LABEL unit SOURCES mail_message_test.cpp mail_queue_test.cpp
+               LIBRARIES gavel_mail gavel_people gavel_sale_service)
+gavel_add_test(unit_amounts LABEL unit SOURCES ledger_amounts_test.cpp LIBRARIES gavel_books)
+gavel_add_test(unit_documents LABEL unit SOURCES documents_test.cpp documents_ledger_test.cpp
+               LIBRARIES gavel_documents gavel_books gavel_ledger)
+target_compile_definitions(unit_documents PRIVATE GAVEL_BIN="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}"
+                                                  GAVEL_SAMPLES="${PROJECT_SOURCE_DIR}/tools/docs/sample")
+if(TARGET gavel-pdf)
+  add_dependencies(unit_documents gavel-pdf)
+endif()

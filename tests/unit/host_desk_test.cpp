@@ -191,7 +191,7 @@ TEST_CASE("P10 boundedness: passwords wait in a short row, and who finds it full
       market.world.client_sends(1, who, call);  // said again, it waits for the same hash
     }
   }
-  CHECK(work == Desk::kMostHashing);
+  CHECK(work == gateway::PasswordRequests::kMost);
   market.world.run(2s);
   std::size_t done = 0;
   std::size_t busy = 0;
@@ -202,8 +202,8 @@ TEST_CASE("P10 boundedness: passwords wait in a short row, and who finds it full
       if (answer->status == wire::AnswerStatus::busy) CHECK(answer->retry_after >= 60ms);
       ++(answer->status == wire::AnswerStatus::busy ? busy : done);
     }
-  CHECK(done == Desk::kMostHashing);
-  CHECK(busy == 2 * (kPeople * kTries - Desk::kMostHashing));
+  CHECK(done == gateway::PasswordRequests::kMost);
+  CHECK(busy == 2 * (kPeople * kTries - gateway::PasswordRequests::kMost));
 }
 
 TEST_CASE("an account that was opened elsewhere a moment ago is known when its password was compared") {

@@ -158,15 +158,21 @@ TEST_CASE("a LiveAuctioneers upload loses an excluded buy-now price and keeps it
         Texts{"1 a start=500 buy=900", "2 b start=500"});
 }
 
-TEST_CASE("an upload for the-saleroom stops until its tax and premium columns are ignored") {
+TEST_CASE("an upload for the-saleroom stops until its tax and surcharge columns are ignored") {
   const Comparison stopped = plan(sample("saleroom.csv"));
   CHECK_FALSE(stopped.can_be_imported());
-  CHECK(columns_in_question(stopped, Kind::money_column) ==
-        Texts{"Sales Tax/VAT", "BuyersPremiumRate", "InternetSurchargeRate", "BuyersPremiumVatRate",
-              "InternetSurchargeVatRate", "Artist's Resale Right Applies"});
+  CHECK(columns_in_question(stopped, Kind::money_column) == Texts{"Sales Tax/VAT", "InternetSurchargeRate",
+                                                                  "BuyersPremiumVatRate", "InternetSurchargeVatRate",
+                                                                  "Artist's Resale Right Applies"});
   CHECK(imported(sample("saleroom.csv", {"sales tax/vat=none", "Buyers*=none", "Internet*=none", "26=none"})) ==
         Texts{"1 Oak chest start=10000 low=20000 high=40000 reserve=18000 category=FUR picture=1_1.jpg",
               "2 Brass lamp start=4000 low=8000 high=12000 buy=30000 step=500 category=LIG picture=2_1.jpg"});
+}
+
+TEST_CASE("a premium that may be a fraction and a resale right without a payer are refused") {
+  const auto lots =
+      lines_of(plan({"Lot,Title,Start,Premium,ARR\n1,a,5,0.25,\n2,a,5,25,yes\n3,a,5,0.5%,no\n4,a,5,120,buyer"}));
+  CHECK(lots == Texts{"bad 1", "bad 2", "3 a start=500", "bad 4"});
 }
 
 TEST_CASE("a lot number in two columns is joined") {
@@ -293,13 +299,16 @@ TEST_CASE("headers are recognized by their words, in any spelling and order") {
       {"seller", {"Donated By", "Consignor ID", "Vendor Name"}},
       {"maker", {"Artist", "Artist/Maker", "Manufacturer", "Künstler"}},
       {"condition", {"Condition Notes", "Zustand"}},
+      {"premium", {"Buyer's Premium", "BP %", "BuyersPremiumRate", "Aufgeld"}},
+      {"commission", {"Commission", "Vendor commission rate", "Provision %"}},
+      {"resale_right", {"ARR", "Artist's resale right", "Folgerecht"}},
       {"picture", {"Photo 1", "Primary Image URL"}},
       {"",
        {"Title length", "Start Date", "Seller Email", "Image 2", "Internal notes", "Stock No", "Hammer",
         "Price Realized", "Small"}},
       {"stop",
        {"Reserve met", "Lowest acceptable", "Lowest price", "Reserve (net)", "Reserve %", "Price", "VAT",
-        "Buyer's Premium", "BP %", "Buy now enabled", "Mindestzuschlagpreis", "MwSt.", "Commission", "Minimum",
+        "Premium (EUR)", "Premium VAT", "Buy now enabled", "Mindestzuschlagpreis", "MwSt.", "Commission bid", "Minimum",
         "taxrate"}}};
   for (const auto& [field, headers] : kHeaders) {
     for (const std::string& header : headers) {

@@ -60,6 +60,8 @@ TEST_CASE("the table of lot fields exports every member of a lot, and import rea
   full.steps = {{0, 500}, {10'000, 1'000}};
   full.taxed = sale::Taxed::both;
   full.quantity = 2;
+  full.billing = {sale::Bands{{0, 25'000}, {100'000, 500}}, sale::Bands{{0, 0}}, "margin-art", sale::Ownership::own,
+                  sale::ResaleRight::seller};
   full.picture = "https://example.com/jug.jpg";
   for (const LotField& field : lot_fields()) {
     if (field.member.text) full.*field.member.text += field.type == FieldType::paragraphs ? "a\nb" : "A";
@@ -115,8 +117,8 @@ TEST_CASE("each seller gets one settlement, however the name is capitalized") {
   const auto documents = documents_of(book, records, kEveningInLondon);
   REQUIRE(documents.size() == 2);
   CHECK_THAT(documents[0].above, Catch::StartsWith("Sue\nAs of 2026-01-01\n"));
-  CHECK(documents[0].table.lines.size() == 4);  // The header, two lots and the total.
-  CHECK(documents[0].table.lines.back().cells.back().text == "892.30");
+  CHECK(documents[0].table.rows.size() == 3);  // Two lots and the total.
+  CHECK(documents[0].table.rows.back().cells.back().text == "892.30");
   records.seller = "sue";
   CHECK_THAT(exported(records, "settlements"), Contains(R"(892.30,"EUR","yes")") && !Contains("Tom"));
 }
@@ -125,24 +127,27 @@ TEST_CASE("an invoice keeps the heading and the time zone with which it was issu
   SaleRecords records = small_sale();
   records.view.restores = {{"R7K2", {}, 0}};
   records.cluster_zone = "Asia/Tokyo";
-  CHECK_THAT(as_page(records, "invoices"), Contains("Invoice winter-R7K2-0001") && Contains("2026-01-02\nWinter sale"));
+  CHECK_THAT(as_page(records, "invoices"), Contains("Invoice winter-R7K2-0001") && Contains("2 Jan 2026"));
   records.invoices[0].head = {"Old Rooms Ltd", "As issued", "Europe/London"};
-  CHECK_THAT(as_page(records, "invoices"), Contains("Old Rooms Ltd") && Contains("2026-01-01\nAs issued"));
+  CHECK_THAT(as_page(records, "invoices"),
+             Contains("Old Rooms Ltd") && Contains("1 Jan 2026") && Contains("As issued"));
 }
 
 TEST_CASE("an invoice states its balance in English or German, and a credit note names its invoice") {
   const SaleRecords records = small_sale();
   sale::Invoice invoice = records.invoices[0];
-  const auto in = [&](Language language) { return invoice_document(records.view, invoice, "", language); };
-  CHECK(in(Language::english).below == "Paid: 0.00 EUR\nTo pay: 1269.25 EUR");
-  CHECK_THAT(html_page("", std::array{in(Language::german)}, Language::german),
-             Contains("lang=de") && Contains("Rechnung winter-0001") && Contains(">1\u202f269,25") && Contains("7,7%"));
+  const auto in = [&](const char* language) {
+    return ledger_document(statement_of(records.view, invoice, ""), {.language = language});
+  };
+  CHECK(in("en").result.label + ' ' + in("en").result.value == "Amount due €1,269.25");
+  CHECK_THAT(html_page("", std::array{in("de")}), Contains("lang=\"de\"") && Contains("Rechnung winter-0001") &&
+                                                      Contains(">1.269,25") && Contains("7,7\u00a0%"));
   invoice.credited = 126'925;
   invoice.payments = {{kEveningInLondon, 5'000, {}, {}, ""}};
-  CHECK(in(Language::english).below == "Credited: 1269.25 EUR\nPaid: 50.00 EUR\nTo be paid back: 50.00 EUR");
+  CHECK(in("en").result.label + ' ' + in("en").result.value == "To be paid back €50.00");
   invoice.corrects = invoice.number++;
-  CHECK(in(Language::english).heading == "Credit note winter-0002");
-  CHECK(in(Language::english).below == "This corrects invoice winter-0001.");
+  CHECK(in("en").title() == "Credit note winter-0002");
+  CHECK(in("en").above == "This corrects invoice winter-0001.");
 }
 
 TEST_CASE("no text that a user wrote becomes markup in a document") {

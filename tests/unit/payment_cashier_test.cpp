@@ -206,7 +206,7 @@ TEST_CASE("a file that is no journal, or of a later version, is refused by name"
   auto bytes = store::read_file(path);
   constexpr std::size_t kFormatAt = 63;  // the last byte of SQLite's user_version
   REQUIRE(bytes[kFormatAt] == 1);
-  bytes[kFormatAt] = 2;
+  bytes[kFormatAt] = 3;
   for (const auto& unusable : {bytes, Bytes(8192, 'x')}) {
     store::write_file(path, unusable);
     const auto opened = Journal::open(path);

@@ -72,7 +72,9 @@ TEST_CASE("many charges at once are each answered once") {
   for (std::size_t i = 0; i < kCharges; ++i) market.charge("k" + std::to_string(i));
   REQUIRE(market.run_until([&] { return market.outcomes.size() == kCharges; }));
   for (const auto& [key, outcome] : market.outcomes) CHECK(outcome == Once{{Verdict::approved, 1}});
-  CHECK(market.client->next() == kNever);
+  CHECK_FALSE(market.client->waits());
+  // From now on, the client wakes only to ask for the provider's updates, every two seconds.
+  CHECK(market.run_until([&] { return market.client->next() > steady_now() + 1s; }));
   CHECK(market.client->trouble().empty());
 }
 

@@ -2,7 +2,7 @@
 #include "common/sale/proof.hpp"
 #include "common/sale/receipt.hpp"
 #include "node/directory/directory_service.hpp"
-#include "tests/unit/sale_driver.hpp"
+#include "tests/unit/ledger_driver.hpp"
 
 namespace gavel::sale {
 
@@ -21,7 +21,7 @@ TEST_CASE("the premium is charged by bands, and each amount is rounded half up")
 }
 
 TEST_CASE("what was paid for a lot that is taken back is owed to its buyer, also after a snapshot") {
-  Saleroom room;
+  BilledRoom room;
   room.put_up(lot_from("1", 100));
   room.bid("1", "bob", 100);
   room.bid("1", "ann", 200);
@@ -198,7 +198,7 @@ TEST_CASE("before a lot opens, nothing tells a bidder what others have left") {
 
 TEST_CASE("a buyer pays once: a charge gives way to cash, and a payment follows a corrected invoice") {
   auto terms = winter_sale();
-  Saleroom room(terms);
+  BilledRoom room(terms);
   room.put_up(lot_from("1", 100));
   room.maximum("1", "ann", 500);
   room.bid("1", "bob", 200);
@@ -206,20 +206,25 @@ TEST_CASE("a buyer pays once: a charge gives way to cash, and a payment follows 
   terms.premium = {{50'000, 1}};
   CHECK(room.refusal(SetTerms{terms, 0, "more"}) ==
         "cannot raise the buyer's premium: the sale already has bids; you can only lower it");
+  room.level = GENERATE(2U, 3U);
   room.done(IssueInvoices{});
   room.done(Pay{1, "ann"});
   room.done(EnterPayment{1, 0, false, Method::cash, {}});
-  const Billing& billing = room.sale.book().billing();
-  const auto key = std::get<payment::Refund>(billing.charges({}).at(0)).key;
+  const Payment charge = room.invoices().at(0).payments.at(0);
+  const std::string& key = charge.reference;
+  CHECK(charge.state == PaymentState::cancelling);
   room.refusal(Archive{true});
   Events events;
   for (const auto outcome : {PaymentState::made, PaymentState::cancelled})
-    room.sale.apply({++room.slot, room.now, {}, {}}, wire::encode_any(Command{Charged{key, outcome}}), events);
-  CHECK(billing.charges({}).empty());
+    room.sale.apply({++room.slot, room.now, {}, {}, room.level}, wire::encode_any(Command{Charged{key, outcome}}),
+                    events);
+  for (const auto state : {cards::CardState::paid, cards::CardState::cancelled})
+    if (room.level >= 3) room.end_card_payment(key, state);
+  CHECK_FALSE(is_being_paid(room.invoices().at(0)));
   room.done(VoidBid{"1", 2, "a shill"});
   room.done(IssueInvoices{});
-  CHECK(open_of(billing.invoices().at(0)) == -11'000);
-  CHECK(open_of(billing.invoices().at(2)) == 0);
+  CHECK(open_of(room.invoices().at(0)) == -11'000);
+  CHECK(open_of(room.invoices().at(2)) == 0);
 }
 
 TEST_CASE("nodes share sales evenly whatever their slots, and the directory tells nobody their secrets") {

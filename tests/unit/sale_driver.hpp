@@ -2,6 +2,7 @@
 #pragma once
 
 #include <catch2/catch.hpp>
+#include <functional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -48,6 +49,9 @@ struct Saleroom {
   Slot slot;
   Level level = kLevel;
   std::vector<Event> events;
+  // These stand in for the gateway in a sale that has a ledger (ledger_driver.hpp).
+  std::function<Bytes(std::uint64_t ticket)> await_outcome;
+  std::function<Bytes(BytesView question)> ask_ledger;
 
   Reply apply(const Command& command) {
     Events pushed;
@@ -55,7 +59,9 @@ struct Saleroom {
     const Bytes reply =
         sale.apply({slot, now, SessionId{7}, RequestNumber{slot.value}, level}, wire::encode_any(command), pushed);
     for (const auto& event : pushed) events.push_back(wire::decode_any<Event>(event.body).value());
-    return wire::decode_any<Reply>(reply).value();
+    Reply first = wire::decode_any<Reply>(reply).value();
+    const auto* deferred = std::get_if<Deferred>(&first);
+    return deferred ? wire::decode_any<Reply>(await_outcome(deferred->ticket)).value() : first;
   }
   Done ask(const Command& command) { return std::get<Done>(apply(command)); }
   Done done(const Command& command) {
@@ -86,9 +92,12 @@ struct Saleroom {
   BidReply maximum(const std::string& lot, const std::string& bidder, Amount amount) {
     return bid(lot, bidder, amount, true);
   }
-  Answer any_answer(const Question& asked) const {
-    return wire::decode_any<Answer>(sale.query(wire::encode_any(asked))).value();
+  Bytes query(const Question& asked) const {
+    Bytes response = sale.query(wire::encode_any(asked));
+    if (wire::claimed_kind(response) != InLedger::kKind) return response;
+    return ask_ledger(std::get<InLedger>(wire::decode_any<Answer>(response).value()).question);
   }
+  Answer any_answer(const Question& asked) const { return wire::decode_any<Answer>(query(asked)).value(); }
   template <class Expected>
   Expected answer(const Question& asked) const {
     return std::get<Expected>(any_answer(asked));

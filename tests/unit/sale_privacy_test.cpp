@@ -3,7 +3,7 @@
 
 #include "common/sale/proof.hpp"
 #include "common/sale/public_fields.hpp"
-#include "tests/unit/sale_driver.hpp"
+#include "tests/unit/ledger_driver.hpp"
 
 namespace gavel::sale {
 namespace {
@@ -34,7 +34,7 @@ void check_that_nothing_depends_on(const std::function<void(Saleroom&, Amount mo
     Terms terms = winter_sale();
     terms.factor = 0;
     terms.commission = {{0, static_cast<Rate>(10'000 + more)}};
-    Saleroom room(terms);
+    BilledRoom room(terms);
     play(room, more);
     seen.push_back(all_that_bob_sees(room));
   }
@@ -190,7 +190,7 @@ TEST_CASE("a public record has no field that its list does not name") {
 }
 
 TEST_CASE("a client of level 2 decodes every answer, and its audit is refused rather than failed") {
-  Saleroom room;
+  BilledRoom room;
   LotTerms lot = lot_from("1", 100);
   const bool has_new_field = GENERATE(false, true);
   if (has_new_field) lot.maker = "Tiffany";
@@ -199,7 +199,7 @@ TEST_CASE("a client of level 2 decodes every answer, and its audit is refused ra
   room.sale.mark_restored(1, room.slot, room.now);
   const auto ask_at_level_2 = [&](const Question& question, bool house, bool audits) {
     const Question query = Query{wire::encode_any(question), 2, house, audits};
-    return wire::decode_any<Answer>(room.sale.query(wire::encode_any(query)), 2);
+    return wire::decode_any<Answer>(room.query(query), 2);
   };
   for (const Question& question :
        std::vector<Question>{AskSale{}, AskLots{}, AskBids{"1"}, AskStory{"1"}, AskCatalogue{}, AskInvoices{}})

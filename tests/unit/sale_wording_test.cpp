@@ -1,12 +1,12 @@
 // Replies are hashed into replica digests, so a sale words them as 1.0.0 did until its group reaches level 3.
 #include "common/sale/terms.hpp"
-#include "tests/unit/sale_driver.hpp"
+#include "tests/unit/ledger_driver.hpp"
 
 namespace gavel::sale {
 namespace {
 
 /// A sale at one feature level, with lot 1 open.
-struct WordedSale : Saleroom {
+struct WordedSale : BilledRoom {
   explicit WordedSale(Level at) {
     level = at;
     put_up(lot_from("1", 100));

@@ -10,22 +10,33 @@ import { password, patience, until } from './house.js';
 export const phone = { viewport: { width: 320, height: 640 } };
 const laptop = { viewport: { width: 1280, height: 720 } };
 
+const launchOptions = () => ({
+  executablePath: process.env.CHROMIUM ?? String(execSync('command -v chromium')).trim(),
+  args: ['--disable-gpu', '--disable-quic', '--no-proxy-server', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
+});
+
+/** @param {Page} page @param {string} url */
+async function load(page, url) {
+  page.setDefaultTimeout(patience);
+  page.errors = [];
+  page.on('pageerror', error => page.errors.push(error.stack));
+  page.on('console', message => /Content Security/.test(message.text()) && page.errors.push(message.text()));
+  await page.goto(url);
+  return page;
+}
+
 /** Returns what opens an address for a new visitor. @param {import('./house.js').House} house */
 export async function browserFor(house) {
-  const browser = await chromium.launch({
-    executablePath: process.env.CHROMIUM ?? String(execSync('command -v chromium')).trim(),
-    args: ['--disable-gpu', '--disable-quic', '--no-proxy-server', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
-  });
+  const browser = await chromium.launch(launchOptions());
   house.atEnd.push(() => browser.close());
-  return async (/** @type {string} */ url, options = {}) => {
-    const page = await browser.newPage({ ...laptop, locale: 'en-GB', ...options });
-    page.setDefaultTimeout(patience);
-    page.errors = [];
-    page.on('pageerror', error => page.errors.push(error.stack));
-    page.on('console', message => /Content Security/.test(message.text()) && page.errors.push(message.text()));
-    await page.goto(url);
-    return page;
-  };
+  return async (/** @type {string} */ url, options = {}) => load(await browser.newPage({ ...laptop, locale: 'en-GB', ...options }), url);
+}
+
+/** Starts a browser whose profile stays on disk. `page.context().close()` quits it. @param {import('./house.js').House} house @param {string} url */
+export async function startOwnBrowser(house, url) {
+  const context = await chromium.launchPersistentContext(`${house.directory}/browser`, { ...launchOptions(), ...laptop, locale: 'en-GB' });
+  house.atEnd.push(() => context.close());
+  return load(context.pages()[0], url);
 }
 
 /** @param {Page} page @param {string} selector @param {string | RegExp} text */
@@ -84,7 +95,7 @@ export async function look(page, name, axeOptions = {}) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize(viewport);
     const { violations } = await page.evaluate(options => window.axe.run({ preload: false, iframes: false, resultTypes: ['violations'], ...options }), axeOptions);
-    if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/${name}-${viewport.width}-${colorScheme}.png`, fullPage: name === 'house' });
+    if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/${name}-${viewport.width}-${colorScheme}.png`, fullPage: ['house', 'home', 'settings', 'documents'].some(long => name.startsWith(long)) });
     assert.deepEqual(violations.map(({ id, nodes }) => `${name}: ${id} at ${nodes[0].html}`), []);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), viewport.width, `${name} fits ${viewport.width} pixels`);
   }

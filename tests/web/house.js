@@ -2,6 +2,7 @@
 import { execFile, spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -13,7 +14,7 @@ import { Gavel } from '../../client/js/src/gavel.js';
 export const root = fileURLToPath(new URL('../..', import.meta.url));
 export const programs = process.env.GAVEL_BIN ?? `${root}build/bin`;
 export const patience = Number(process.env.PATIENCE ?? 30000);
-export const password = 'correct horse';
+export const password = 'correct horse battery';
 export const eur = (/** @type {number} */ euros) => ({ minor: 100 * euros, currency: 'EUR' });
 
 /** Its first true value. @template T @param {() => T} condition @returns {Promise<Awaited<T>>} */
@@ -26,6 +27,14 @@ export async function until(condition) {
   throw new Error(`waited in vain for ${condition}: ${cause}`);
 }
 
+/** Returns a loopback address with a port that was free a moment ago. @returns {Promise<string>} */
+export const freeAddress = () => new Promise(resolve => {
+  const server = createServer().listen(0, '127.0.0.1', () => {
+    const { port } = server.address();
+    server.close(() => resolve(`127.0.0.1:${port}`));
+  });
+});
+
 export class House {
   directory = mkdtempSync(`${tmpdir()}/gavel-web-test-`);
   env = {
@@ -37,21 +46,27 @@ export class House {
   /** @type {(() => unknown)[]} */
   atEnd = [];
 
-  /** Its account `office` has the role house. @param {{nodes?: number, keyed?: boolean}} options */
-  async open({ nodes = 3, keyed = true } = {}) {
+  /** Its account `office` has the role house. @param {{nodes?: number, keyed?: boolean, paymentOptions?: string[]}} options */
+  async open({ nodes = 3, keyed = true, paymentOptions = [] } = {}) {
     if (keyed) await this.gavel('keygen house.key --operator ops.key --web web.key --payment pay.key');
     this.key = (file, option = '--key') => keyed ? [option, file] : [];
-    this.payment = this.start('gavel-payment', '--data-dir', 'pay', '--listen', '127.0.0.1', '--approve', '100', ...this.key('pay.key'));
-    const payment = (await this.card('pay/payment.json')).endpoint.slice('tcp://'.length);
+    this.payment = this.start('gavel-payment', '--data-dir', 'pay', '--listen', '127.0.0.1', '--approve', '100', ...this.key('pay.key'),
+      ...paymentOptions);
+    this.paymentAddress = (await this.card('pay/payment.json')).endpoint.slice('tcp://'.length);
     for (let n = 1; n <= nodes; ++n) {
-      this.nodes[`n${n}`] = this.start('gavel-node', '--data-dir', `n${n}`, '--name', `n${n}`, '--priority', n, '--payment', payment,
-        '--hold-down', '600000', '--allow-faults', ...this.key('house.key'), ...n === 1 ? ['--bootstrap'] : []);
+      this.startNode(n, ...n === 1 ? ['--bootstrap'] : []);
       await this.card(`n${n}/node.json`);
     }
     await this.allVoteIn('directory');
     await this.gavel('account add office --role house');
     await this.allVoteIn('shop/customers');
     return this;
+  }
+
+  /** @param {number} n @param {string[]} options */
+  startNode(n, ...options) {
+    this.nodes[`n${n}`] = this.start('gavel-node', '--data-dir', `n${n}`, '--name', `n${n}`, '--priority', n, '--payment', this.paymentAddress,
+      '--hold-down', '600000', '--allow-faults', ...this.key('house.key'), ...options);
   }
 
   /** @param {string} group */

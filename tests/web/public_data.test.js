@@ -35,6 +35,8 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     const response = await route.fetch();
     return route.fulfill({ status: response.status(), contentType: 'application/json', body: rewrite(new URL(response.url()).pathname, await response.json()) });
   });
+  // A cluster below feature level 3 has no ledger, and the page then reads the sale's own invoices.
+  await page.route('**/api/ledger/**', route => route.fulfill({ status: 409, json: { verdict: 'needs_upgrade', message: '' } }));
   await page.routeWebSocket(/winter/, socket => socket.connectToServer().onMessage(text => socket.send(rewrite('', JSON.parse(text)))));
   house.atEnd.push(() => page.unrouteAll({ behavior: 'ignoreErrors' }));
   await page.goto(`${url}/sales/winter#lot-1`);
@@ -44,6 +46,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
 
   await claim('a lot shows the details that it has', async () => {
     await shows(page, '#details', /^Estimate€200–300CategoryMarine instrumentsFair market value€450$/);
+    await shows(page, '#facts', 'The fair market value is €450. Only what you pay above it can count as a donation.');
     await shows(page, '#condition', /^Runs well.\sThe case is scratched.$/);
     await shows(page, '#maker', 'John Arnold & Son');
     await shows(page, '#name', '1*†');
@@ -78,6 +81,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
   await claim('an invoice whose balance has changed since it was shown is not paid', async () => {
     credited = 5000;
     await press(page, 'Pay €150.00');
+    await press(page, 'Pay now');
     await shows(page, '#notice', 'The amount due has changed');
     assert.deepEqual((await ann.get(`${api}/invoices`)).invoices[0].payments, []);
   });

@@ -163,6 +163,8 @@ await inHouse({}, async (house, claim) => {
     await shows(ann, '#bids', 'Your bids use €380 of your €6,000');
     await look(ann, 'account-invoice');
     await press(ann, 'Pay €402.23');
+    await shows(ann, 'dialog', 'Payments on this site are simulated.');
+    await press(ann, 'Simulate payment');
     await shows(ann, '.invoice', 'Paid in full');
     await press(ann, 'Log out (ann)');
     await until(async () => (await ann.context().cookies()).length === 0);

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { costsOf } from '../../client/web/pages/sale/costs.js';
 import { browserFor, goToLot, logIn, look, phone, placeBid, press, read, shows, showsLots } from './browser.js';
 import { eur, inHouse, until } from './house.js';
 
@@ -10,7 +9,7 @@ const catalogue = `lot;title;maker;category;start;estimate;description
 1;Carriage clock;Bréguet;Clocks;900;1800-2400;Strikes the hours.
 2;German violin;;Instruments;500;1200-1800;With a two-piece maple back.
 437;Porcelain vase;;Ceramics;100;600-900;Painted with peonies.
-12A;Wall clock;;Clocks;300;400-600;Made for lot owners in 1437.`;
+12A;Wall clock;;Clocks;300;400-600;Made for lot owners in 1437. Signed Павел Буре.`;
 const video = 'https://video.example/stream';
 
 /** Waits until the image has loaded a picture whose address ends like this. @param {import('./browser.js').Page} page */
@@ -65,6 +64,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await showsPicture(page, '.mast .logo', '/small');
     await shows(page, 'main', 'Winter sale');
     assert.doesNotMatch(await page.innerText('main'), /Spring sale/);
+    assert.equal(await page.isVisible('.mast a:text("Shop")'), false, 'an empty shop is not in the menu');
     await look(page, 'home');
     await page.getByRole('link', { name: 'Legal notice' }).click();
     await shows(page, 'main', 'Old Rooms Ltd <b>is</b> registered in Bristol.');
@@ -75,7 +75,8 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await page.goto(`${url}/sales/winter`);
     await showsPicture(page, '[data-lot="2"] img', `${photos[0].hash}/small`);
     await look(page, 'catalogue');
-    for (const [typed, lots] of [['BREGUET', ['1']], ['violins', ['2']], ['lot 437', ['437']], ['maple', ['2']], ['harpsichord', []]]) {
+    for (const [typed, lots] of [['BREGUET', ['1']], ['violins', ['2']], ['lot 437', ['437']], ['maple', ['2']], ['павел', ['12A']],
+      ['harpsichord', []]]) {
       await page.fill('#q', typed);
       await showsLots(page, lots);
     }
@@ -121,16 +122,6 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await look(page, 'zoom');
     await page.keyboard.press('Escape');
     await shows(page, '#views [aria-pressed=true]:first-child', '');
-  });
-
-  await claim('the page computes the total that an invoice would', async () => {
-    const { sale, lots } = await ann.get('/api/sales/winter');
-    for (const lot of ['1', '2']) {
-      for (const amount of [1, 2, 10, 99999, 100004, 123457, 99999999999]) {
-        const { premium, tax, total } = await ann.get(`/api/sales/winter/lots/${lot}/total`, { amount });
-        assert.deepEqual(costsOf(amount, lots[lot].taxed, sale.terms), { premium, tax, total });
-      }
-    }
   });
 
   await claim('bids and the watchlist span sales and devices, and include what the browser remembered', async () => {
@@ -220,6 +211,7 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await shows(page, '#notice', /Picture not added.*broken\.jpg/i);
     await press(page, 'Pictures of Brass lamp');
     await showsPicture(page, '.zoom img', `/api/shop/items/\\d+/photos/${photos[1].hash}/large`);
+    await until(async () => (await (await fetch(`${url}/`)).text()).includes('"shop":"open"'));
   });
 
   await claim('a catalogue of 5,000 lots has few cards at a time, reaches its end, and returns to the same place', async () => {

@@ -121,6 +121,7 @@ class LocalCluster:
         self.nodes = []
         self.payment = None  # a PaymentService, of a cluster that is a shop
         self.web = None  # the Process of a web server that stops with the cluster
+        self.mail = None  # the same for gavel-mail
 
     # -- its state on disk
 
@@ -138,6 +139,7 @@ class LocalCluster:
                 "address": self.payment.address, "pid": self.payment.process.pid if self.payment.process else None,
                 "started": self.payment.process.started if self.payment.process else None},
             "web": self.web and {"pid": self.web.pid, "started": self.web.started},
+            "mail": self.mail and {"pid": self.mail.pid, "started": self.mail.started},
         }
         part = self.state_file.with_suffix(".part")
         part.write_text(json.dumps(state, indent=1) + "\n")
@@ -171,6 +173,8 @@ class LocalCluster:
             cluster.payment = PaymentService(cluster.directory, payment["address"], process)
         if web := state.get("web"):
             cluster.web = Process(web["pid"], web["started"])
+        if mail := state.get("mail"):
+            cluster.mail = Process(mail["pid"], mail["started"])
         return cluster
 
     # -- nodes
@@ -269,6 +273,9 @@ class LocalCluster:
         if self.web:
             self.web.end(patience)
             self.web = None
+        if self.mail:
+            self.mail.end(patience)
+            self.mail = None
         deadline = time.monotonic() + patience
         killed = []
         for node in self.nodes:
@@ -293,6 +300,8 @@ class LocalCluster:
             self.payment.process.kill()
         if self.web:
             self.web.kill()
+        if self.mail:
+            self.mail.kill()
 
     def remove(self):
         """Its directory, when it is one (it has a cluster.json) and nothing runs in it any more."""

@@ -12,6 +12,7 @@ SAMPLE = ROOT / "tools/docs/sample"
 CATALOGUE = SAMPLE / "lots.csv"
 PASSWORD = "going-twice"
 ROLES = {"ann": "bidder", "ben": "bidder", "office": "house"}
+BIDDERS = {"ann": "Ann Lee", "ben": "Ben Okafor"}
 
 
 def add_account(client: Client, name: str, role: str) -> None:
@@ -30,6 +31,9 @@ def set_profile(client: Client) -> None:
 def create(client: Client) -> None:
     for name, role in ROLES.items():
         add_account(client, name, role)
+    for name, full_name in BIDDERS.items():
+        person = client.ask("person", "add", "--name", full_name, "--email", f"{name}@example.org")
+        client.ask("person", "link", person["id"], name)
     set_profile(client)
     client.ask("sale", "add", SALE, "Art and antiques", "--soft-close", "2m", "--premium", "25", "--tax", "19", "--commission", "15",
                "--summary", "Clocks, paintings and instruments from two collections, in twelve lots.")

@@ -8,26 +8,38 @@
 #include <array>
 #include <cerrno>
 #include <cstring>
+#include <iostream>
+#include <mutex>
 #include <string_view>
 #include <utility>
 
 #include "client/print/times.hpp"
-#include "common/base/check.hpp"
+#include "common/base/print.hpp"
+#include "common/bus/clock.hpp"
+#include "tools/payment/entry_json.hpp"
 
 namespace gavel::payment {
 namespace {
 
-/// Of the file: a program refuses what a later one wrote.
-constexpr int kFormat = 1;
+/// A program refuses a file that a later one wrote. Format 2 adds pending charges and the table `details`. A journal
+/// keeps format 1 until it needs them.
+constexpr int kFormat = 2;
 /// How long somebody else may keep the file to themselves.
 constexpr int kPatienceMs = 5'000;
 
 constexpr const char* kTable =
     "CREATE TABLE IF NOT EXISTS charges ("
     "key TEXT PRIMARY KEY, state TEXT NOT NULL, payer TEXT, minor INTEGER, currency TEXT, charged TEXT, undone TEXT"
-    ") WITHOUT ROWID";
+    ") WITHOUT ROWID;"
+    "CREATE TABLE IF NOT EXISTS details (key TEXT PRIMARY KEY, json TEXT NOT NULL, session TEXT NOT NULL,"
+    " intent TEXT NOT NULL, due INTEGER NOT NULL, position INTEGER NOT NULL DEFAULT 0);"
+    "CREATE INDEX IF NOT EXISTS details_by_session ON details (session);"
+    "CREATE INDEX IF NOT EXISTS details_by_intent ON details (intent);"
+    "CREATE INDEX IF NOT EXISTS details_by_due ON details (due);"
+    "CREATE INDEX IF NOT EXISTS details_by_position ON details (position);"
+    "CREATE TABLE IF NOT EXISTS settings (name TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID";
 
-constexpr std::array<std::string_view, 3> kStates{"approved", "declined", "undone"};
+constexpr std::array<std::string_view, 4> kStates{"approved", "declined", "undone", "pending"};
 
 std::string name_of(State state) { return std::string(kStates[static_cast<std::size_t>(state)]); }
 
@@ -67,38 +79,65 @@ class WriterLock {
 struct Journal::Open {
   explicit Open(const std::string& path)
       : file(path), lock(path + ".lock"), database(path, SQLite::OPEN_READWRITE | SQLite::OPEN_CREATE, kPatienceMs) {
-    const int format = database.execAndGet("PRAGMA user_version").getInt();
+    format = database.execAndGet("PRAGMA user_version").getInt();
     if (format > kFormat)
       throw SQLite::Exception("a newer version of gavel-payment wrote this file; upgrade gavel-payment");
     database.exec("PRAGMA journal_mode = WAL");
     database.exec("PRAGMA synchronous = FULL");  // what is committed is on the disk
     database.exec(kTable);
-    if (format != kFormat) database.exec("PRAGMA user_version = " + std::to_string(kFormat));
-    find.emplace(database, "SELECT state, payer, minor, currency FROM charges WHERE key = ?");
+    if (format == 0) database.exec("PRAGMA user_version = 1");
+    find.emplace(database,
+                 "SELECT state, payer, minor, currency, json FROM charges LEFT JOIN details USING (key) WHERE key = ?");
     add.emplace(
         database,
         "INSERT INTO charges (key, state, payer, minor, currency, charged, undone) VALUES (?, ?, ?, ?, ?, ?, ?)");
-    undo.emplace(database, "UPDATE charges SET state = 'undone', undone = ? WHERE key = ? AND state = 'approved'");
   }
 
   std::string file;
   WriterLock lock;
   SQLite::Database database;
-  std::optional<SQLite::Statement> find, add, undo;
+  std::optional<SQLite::Statement> find, add;
+  int format = 0;
+  std::string id;
+  std::mutex mutex;
 };
 
 Journal::Journal(std::unique_ptr<Open> open) : open_(std::move(open)) {}
 Journal::~Journal() = default;
 
-Result<std::unique_ptr<Journal>> Journal::open(const std::string& file) {
+Result<std::unique_ptr<Journal>> Journal::open(const std::string& file, const std::string& provider) {
   try {
-    return std::unique_ptr<Journal>(new Journal(std::make_unique<Open>(file)));
+    std::unique_ptr<Journal> journal(new Journal(std::make_unique<Open>(file)));
+    journal->claim_for(provider);
+    return journal;
   } catch (const SQLite::Exception& error) {
     return fail(file + ": cannot open the journal: " + error.what());
   }
 }
 
+void Journal::claim_for(const std::string& provider) {
+  SQLite::Transaction transaction(open_->database);
+  std::string owner = setting("provider");
+  if (owner.empty()) owner = "the simulator";
+  if (owner != provider && open_->database.execAndGet("SELECT EXISTS (SELECT 1 FROM charges)").getInt() != 0)
+    throw SQLite::Exception("it has payments of " + owner + ". Use another --data-dir for " + provider);
+  if (owner != provider) set_setting("provider", provider);
+  if (setting("id").empty()) set_setting("id", hex(bus::random_seed()));
+  open_->id = setting("id");
+  transaction.commit();
+}
+
+const std::string& Journal::id() const { return open_->id; }
+
+void Journal::together_or_exit(const std::function<void()>& work) {
+  const auto done = together(work);
+  if (done) return;
+  std::cerr << "gavel-payment: " + done.error().message + "\n";
+  ::_exit(1);
+}
+
 Result<void> Journal::together(const std::function<void()>& work) {
+  const std::lock_guard lock(open_->mutex);
   try {
     SQLite::Transaction transaction(open_->database, SQLite::TransactionBehavior::IMMEDIATE);
     work();
@@ -119,8 +158,19 @@ std::optional<Entry> Journal::find(const std::string& key) {
     entry.payer = row.getColumn(1).getString();
     entry.amount = money_of(row.getColumn(2).getInt64(), row.getColumn(3).getString());
   }
+  if (!row.isColumnNull(4)) {
+    auto details = details_from_json(row.getColumn(4).getString());
+    if (!details) throw SQLite::Exception("invalid details of payment " + key);
+    entry.details = *std::move(details);
+  }
   row.reset();
   return entry;
+}
+
+std::optional<Entry> Journal::find_remote(const std::string& name) {
+  SQLite::Statement row(open_->database, "SELECT key FROM details WHERE session = ?1 OR intent = ?1");
+  row.bind(1, name);
+  return !name.empty() && row.executeStep() ? find(row.getColumn(0).getString()) : std::nullopt;
 }
 
 void Journal::add(const Entry& entry, WallTime now) {
@@ -137,16 +187,81 @@ void Journal::add(const Entry& entry, WallTime now) {
   row.bind(entry.state == State::undone ? 7 : 6, cli::iso(now));
   row.exec();
   row.reset();
+  if (entry.details != Details{}) write_details(entry);
 }
 
-void Journal::undo(const std::string& key, WallTime now) {
-  auto& row = *open_->undo;
-  row.reset();
-  row.bind(1, cli::iso(now));
-  row.bind(2, key);
-  const int changed = row.exec();
-  row.reset();
-  GAVEL_CHECK(changed == 1, "only an approved charge is undone");
+void Journal::update(const Entry& before, const Entry& entry, WallTime now) {
+  if (entry.state != before.state) {
+    SQLite::Statement row(open_->database, "UPDATE charges SET state = ?, undone = ? WHERE key = ?");
+    row.bind(1, name_of(entry.state));
+    if (entry.state == State::undone) row.bind(2, cli::iso(now));
+    row.bind(3, entry.key);
+    row.exec();
+  }
+  if (entry.details != before.details) write_details(entry);
+  if (status_of(entry) == status_of(before)) return;
+  // Positions follow the clock, so that they keep rising even if the journal is restored from a copy.
+  SQLite::Statement row(open_->database, "UPDATE details SET position = ? WHERE key = ?");
+  row.bind(1, std::max(static_cast<std::int64_t>(last_update()) + 1, now.micros));
+  row.bind(2, entry.key);
+  row.exec();
+}
+
+void Journal::write_details(const Entry& entry) {
+  if (std::exchange(open_->format, kFormat) != kFormat)
+    open_->database.exec("PRAGMA user_version = " + std::to_string(kFormat));
+  SQLite::Statement row(open_->database,
+                        "INSERT INTO details (key, json, session, intent, due) VALUES (?1, ?2, ?3, ?4, ?5) "
+                        "ON CONFLICT (key) DO UPDATE SET json = ?2, session = ?3, intent = ?4, due = ?5");
+  row.bind(1, entry.key);
+  row.bind(2, details_to_json(entry.details));
+  row.bind(3, entry.details.session);
+  row.bind(4, entry.details.intent);
+  row.bind(5, entry.details.due.micros);
+  row.exec();
+}
+
+std::uint64_t Journal::last_update() {
+  return static_cast<std::uint64_t>(open_->database.execAndGet("SELECT max(position) FROM details").getInt64());
+}
+
+std::vector<std::pair<std::string, std::uint64_t>> Journal::updates(std::uint64_t after, std::size_t limit) {
+  SQLite::Statement rows(open_->database,
+                         "SELECT key, position FROM details WHERE position > ? ORDER BY position LIMIT ?");
+  rows.bind(1, static_cast<std::int64_t>(std::min(after, last_update())));
+  rows.bind(2, static_cast<std::int64_t>(limit));
+  std::vector<std::pair<std::string, std::uint64_t>> found;
+  while (rows.executeStep())
+    found.emplace_back(rows.getColumn(0).getString(), static_cast<std::uint64_t>(rows.getColumn(1).getInt64()));
+  return found;
+}
+
+std::vector<std::pair<std::string, WallTime>> Journal::next_due(std::size_t limit) {
+  SQLite::Statement rows(open_->database, "SELECT key, due FROM details WHERE due > 0 ORDER BY due LIMIT ?");
+  rows.bind(1, static_cast<std::int64_t>(limit));
+  std::vector<std::pair<std::string, WallTime>> found;
+  while (rows.executeStep()) found.emplace_back(rows.getColumn(0).getString(), WallTime{rows.getColumn(1).getInt64()});
+  return found;
+}
+
+std::vector<std::string> Journal::paid_remotely() {
+  SQLite::Statement rows(open_->database, "SELECT key FROM details WHERE intent != ''");
+  std::vector<std::string> keys;
+  while (rows.executeStep()) keys.push_back(rows.getColumn(0).getString());
+  return keys;
+}
+
+std::string Journal::setting(const std::string& name) {
+  SQLite::Statement row(open_->database, "SELECT value FROM settings WHERE name = ?");
+  row.bind(1, name);
+  return row.executeStep() ? row.getColumn(0).getString() : std::string();
+}
+
+void Journal::set_setting(const std::string& name, const std::string& value) {
+  SQLite::Statement row(open_->database, "INSERT OR REPLACE INTO settings VALUES (?, ?)");
+  row.bind(1, name);
+  row.bind(2, value);
+  row.exec();
 }
 
 }  // namespace gavel::payment

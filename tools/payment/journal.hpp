@@ -1,36 +1,24 @@
 // What was charged, by key: an SQLite file, one row a key, which is never removed. What is written together() is on the
 // disk when that returns, by one sync, or not there at all. Anybody may read the file meanwhile (`sqlite3`).
+// Threads take turns in together().
 #pragma once
 
 #include <functional>
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
-#include "common/base/money.hpp"
 #include "common/base/result.hpp"
-#include "common/base/time.hpp"
+#include "tools/payment/entry.hpp"
 
 namespace gavel::payment {
 
-enum class State : std::uint8_t {
-  approved,
-  declined,
-  undone,  ///< given back, or ended before anything was charged
-};
-
-/// What a key stands for.
-struct Entry {
-  std::string key;
-  State state = State::approved;
-  std::string payer;
-  std::optional<Money> amount;  ///< none: the key was ended before a charge came
-};
-
 class Journal {
  public:
-  /// Makes the file if it is not there.
-  static Result<std::unique_ptr<Journal>> open(const std::string& file);
+  /// Creates the file if it does not exist. A journal with payments belongs to one `provider`, and refuses any other.
+  static Result<std::unique_ptr<Journal>> open(const std::string& file, const std::string& provider = "the simulator");
   ~Journal();
   Journal(const Journal&) = delete;
   Journal& operator=(const Journal&) = delete;
@@ -38,16 +26,37 @@ class Journal {
   /// `work` reads and writes by the functions below, which are for it alone. After an error it is not known what the
   /// disk has: nobody may be told what `work` found, until the file was opened anew.
   Result<void> together(const std::function<void()>& work);
+  /// For other threads than the main one: exits with code 1 if the journal fails.
+  void together_or_exit(const std::function<void()>& work);
+  /// A random name of this journal. It needs no transaction.
+  const std::string& id() const;
 
   std::optional<Entry> find(const std::string& key);
-  /// There is none of that key.
+  /// By the provider's name for the checkout session or for the payment.
+  std::optional<Entry> find_remote(const std::string& name);
+  /// The key must be new.
   void add(const Entry& entry, WallTime now);
-  /// Of an approved one.
-  void undo(const std::string& key, WallTime now);
+  /// `before` is what the journal has now. If `status_of` changes, the entry moves to the end of the updates.
+  void update(const Entry& before, const Entry& entry, WallTime now);
+
+  /// The position of the latest update, or 0.
+  std::uint64_t last_update();
+  /// The keys of the first updates after a position, with their positions.
+  std::vector<std::pair<std::string, std::uint64_t>> updates(std::uint64_t after, std::size_t limit);
+  /// The keys with the earliest Details::due.
+  std::vector<std::pair<std::string, WallTime>> next_due(std::size_t limit);
+  std::vector<std::string> paid_remotely();
+
+  /// Empty if it was never set.
+  std::string setting(const std::string& name);
+  void set_setting(const std::string& name, const std::string& value);
 
  private:
   struct Open;
   explicit Journal(std::unique_ptr<Open> open);
+  void write_details(const Entry& entry);
+  void claim_for(const std::string& provider);
+
   std::unique_ptr<Open> open_;
 };
 

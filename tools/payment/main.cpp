@@ -34,19 +34,20 @@ int end_signals() {
 }
 
 /// For tools: where this life of the service listens.
-Result<void> write_card(const std::string& directory, const std::string& endpoint) {
-  return store::replace_file(directory, "payment.json",
-                             R"({"pid": )" + std::to_string(::getpid()) + R"(, "endpoint": ")" + endpoint + "\"}\n");
+Result<void> write_card(const std::string& directory, const Service& service) {
+  const std::string http = service.http_url().empty() ? "" : R"(", "http": ")" + service.http_url();
+  return store::replace_file(
+      directory, "payment.json",
+      R"({"pid": )" + std::to_string(::getpid()) + R"(, "endpoint": ")" + service.endpoint() + http + "\"}\n");
 }
 
 Result<void> run(const Settings& settings) {
   const int end = end_signals();
   auto service = Service::open(settings);
   if (!service) return tl::unexpected<Error>(service.error());
-  if (auto written = write_card(settings.data_directory, (*service)->endpoint()); !written) return written;
+  if (auto written = write_card(settings.data_directory, **service); !written) return written;
   (*service)->stop_at(end);
-  say("serving cluster '" + settings.cluster + "' at " + (*service)->endpoint() + ", approving " +
-      std::to_string(settings.chances.percent) + "% of charges");
+  say("serving cluster '" + settings.cluster + "' at " + (*service)->endpoint() + ", " + (*service)->description());
   while (!(*service)->stopped())
     if (auto turned = (*service)->turn(kNever); !turned) return turned;
   say("stopped");

@@ -16,15 +16,19 @@ namespace gavel::payment {
 namespace {
 
 constexpr const char* kAbout =
-    "Simulate a payment provider for a Gavel cluster. It approves or declines each charge once, and moves no money.\n\n"
+    "Take card payments for a Gavel cluster, through Stripe Checkout or through a simulator. The simulator is the\n"
+    "default. It approves or declines each charge once, and moves no money.\n\n"
     "Examples:\n"
     "  gavel-payment --data-dir /var/lib/gavel-payment                       Approve 90% of charges\n"
     "  gavel-payment --data-dir pay --approve 100 --delay 200ms              Approve all charges, slowly\n"
     "  gavel-payment --data-dir pay --allow-faults                           Accept the commands below\n"
     "  gavel-payment faults 127.0.0.1:7430 --outage silent --duration 10s    Ignore requests for 10 seconds\n"
     "  gavel-payment faults 127.0.0.1:7430 --outage refunds                  Fail every refund\n"
-    "  gavel-payment faults 127.0.0.1:7430                                   Clear all faults\n\n"
-    "Exit codes: 0 ok, 1 cannot use the data directory or the address, 2 usage, 3 the service does not accept faults,\n"
+    "  gavel-payment faults 127.0.0.1:7430                                   Clear all faults\n"
+    "  gavel-payment --data-dir pay --checkout --allow-faults                Send buyers to a simulated checkout\n"
+    "  gavel-payment simulate 127.0.0.1:7430 dispute KEY                     Dispute a simulated payment\n"
+    "  gavel-payment --data-dir pay --provider stripe --stripe-key stripe.key --site-url https://example.com\n\n"
+    "Exit codes: 0 ok, 1 cannot use a file or an address, 2 usage, 3 the service refused the fault or incident,\n"
     "5 no response, 130 interrupted.";
 
 std::string check_cluster(const std::string& name) {
@@ -73,6 +77,105 @@ void add_faults(args::Command& app, SetFaults& faults) {
       ->type_name("TIME");
 }
 
+std::string check_url(const std::string& text) {
+  const bool has_host = is_checkout_url(text) && text.find_first_not_of('/', text.find("//")) != std::string::npos;
+  if (has_host && text.find_first_of("?#@") == std::string::npos) return {};
+  return "expected an address such as https://auctions.example.com";
+}
+
+/// The API key must not cross a network unencrypted.
+std::string check_api_url(const std::string& text) {
+  if (auto wrong = check_url(text); !wrong.empty() || text.starts_with("https://")) return wrong;
+  const std::size_t host = text.find("//") + 2;
+  const auto address = bus::parse_address(text.substr(host, text.find('/', host) - host));
+  return address && bus::is_loopback(address->host) ? "" : "use https://, or http:// with a loopback IP address";
+}
+
+void add_url(args::Command& app, const std::string& name, std::string& url, const std::string& help,
+             std::string (*check)(const std::string&)) {
+  app.add_option_function<std::string>(
+         name, [&url](const std::string& text) { url = text.substr(0, text.find_last_not_of('/') + 1); }, help)
+      ->check(check)
+      ->type_name("URL");
+}
+
+void add_time(args::Command& app, const std::string& name, Duration& time, const std::string& help) {
+  app.add_option_function<std::string>(
+         name, [&time](const std::string& text) { time = *cli::parse_duration(text); }, help)
+      ->check(check_time)
+      ->type_name("TIME");
+}
+
+void add_provider(args::Command& app, Settings& settings) {
+  app.add_option("--provider", settings.provider, "Take payments through this provider: simulator or stripe")
+      ->check([](const std::string& name) -> std::string {
+        return name == "simulator" || name == "stripe" ? "" : "unknown provider; use simulator or stripe";
+      })
+      ->capture_default_str()
+      ->type_name("NAME");
+  app.add_flag("--checkout", settings.checkout, "Make the simulator send buyers to a checkout page of its own");
+  add_time(app, "--checkout-time", settings.checkout_time,
+           "Keep each checkout open for this time, up to 24h. Stripe requires at least 30m (default: 30m)");
+  add_url(app, "--site-url", settings.site_url, "Return buyers to gavel-web at this address after a checkout",
+          check_url);
+  app.add_option("--http", settings.http, "Serve Stripe's webhooks or the simulated checkout on ADDRESS:PORT")
+      ->check(check_address)
+      ->capture_default_str()
+      ->type_name("ADDRESS");
+  app.add_option("--stripe-key", settings.stripe_key, "Read Stripe's secret or restricted API key from this file")
+      ->check(cli::given)
+      ->type_name("FILE");
+  app.add_option("--stripe-webhook-secret", settings.webhook_secret,
+                 "Accept webhooks that are signed with a secret in this file. Without it, only poll Stripe")
+      ->check(cli::given)
+      ->type_name("FILE");
+  add_url(app, "--stripe-api", settings.stripe_api,
+          "Call Stripe's API at this address (default: https://api.stripe.com)", check_api_url);
+  add_time(app, "--poll", settings.poll,
+           "Poll Stripe about a new checkout at this interval, and less often later (default: 10s)");
+}
+
+/// Why the options do not fit together, or an empty string.
+std::string conflict_in(const Settings& settings) {
+  if (settings.checkout_time <= Duration{} || settings.poll <= Duration{})
+    return "--checkout-time and --poll must be more than 0";
+  if (settings.provider != "stripe") {
+    const bool means_stripe = !settings.stripe_key.empty() || !settings.webhook_secret.empty();
+    return means_stripe ? "the --stripe options require --provider stripe" : "";
+  }
+  if (settings.stripe_key.empty()) return "--provider stripe requires --stripe-key";
+  if (settings.site_url.empty()) return "--provider stripe requires --site-url, the address to which buyers return";
+  if (settings.checkout_time < 30min) return "Stripe requires a --checkout-time of at least 30m";
+  if (settings.allow_faults || settings.faults.outage != Outage::none || settings.faults.delay > Duration{})
+    return "only the simulator can inject faults; remove --allow-faults, --outage and --delay";
+  return {};
+}
+
+args::Command* add_simulate(args::Command& app, FaultsOrder& order, Simulate& simulate) {
+  args::Command* command = app.add_subcommand("simulate", "Act as the buyer or the bank of a simulated payment");
+  command->add_option("address", order.address, "Connect to the service at this address")
+      ->required()
+      ->type_name("HOST:PORT");
+  const auto index_of = [](const std::string& name) {
+    return static_cast<std::size_t>(std::ranges::find(kIncidentNames, name) - kIncidentNames.begin());
+  };
+  constexpr const char* kNames = "pay, decline, expire, fail-refund, dispute, win-dispute or lose-dispute";
+  command
+      ->add_option_function<std::string>(
+          "incident",
+          [&simulate, index_of](const std::string& name) { simulate.incident = static_cast<Incident>(index_of(name)); },
+          std::string("Make this happen: ") + kNames)
+      ->check([index_of](const std::string& name) {
+        return index_of(name) < kIncidentNames.size() ? std::string() : std::string("unknown incident; use ") + kNames;
+      })
+      ->required()
+      ->type_name("INCIDENT");
+  command->add_option("payment", simulate.key, "Choose the payment by its key, as gavel ledger card list shows it")
+      ->required()
+      ->type_name("KEY");
+  return command;
+}
+
 int refuse(const std::string& what) {
   std::cerr << "gavel-payment: " << cli::harmless(what) << "; see gavel-payment --help\n";
   return static_cast<int>(cli::Exit::usage);
@@ -105,26 +208,32 @@ std::variant<int, Settings, FaultsOrder> parse_options(int argc, char** argv) {
       ->envname("GAVEL_PAYMENT_KEY")
       ->check(cli::given)
       ->type_name("FILE");
+  add_provider(app, settings);
   app.add_option("--approve", settings.chances.percent, "Approve this percentage of charges")
       ->check(args::Range(0, 100))
       ->capture_default_str();
   app.add_option("--seed", settings.chances.seed, "Seed the choice of which charges are approved")
       ->capture_default_str();
   add_faults(app, settings.faults);
-  app.add_flag("--allow-faults", settings.allow_faults, "Accept gavel-payment faults commands from any client");
+  app.add_flag("--allow-faults", settings.allow_faults,
+               "Accept gavel-payment faults and simulate commands from any client");
   app.add_flag("-v,--verbose", settings.verbose, "Log each response to stderr");
   args::Command* faults = app.add_subcommand("faults", "Replace the injected faults of a running service");
   faults->add_option("address", order.address, "Connect to the service at this address")
       ->required()
       ->type_name("HOST:PORT");
   add_faults(*faults, order.faults);
+  Simulate incident;
+  const args::Command* simulate = add_simulate(app, order, incident);
   if (const auto stop = app.parse(argc, argv)) return stop->is_error() ? refuse(cli::what_is_wrong(app, *stop)) : 0;
-  if (&app.chosen() == faults) {
+  if (&app.chosen() == faults || &app.chosen() == simulate) {
+    if (&app.chosen() == simulate) order.incident = incident;
     order.cluster = settings.cluster;
     order.key = settings.key;
     return order;
   }
   if (settings.data_directory.empty()) return refuse("--data-dir is required");
+  if (const auto conflict = conflict_in(settings); !conflict.empty()) return refuse(conflict);
   return settings;
 }
 

@@ -1,6 +1,7 @@
 // The command line of `gavel-payment`: a service to run, or faults for one that runs.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <variant>
 
@@ -14,6 +15,7 @@ struct FaultsOrder {
   std::string cluster;
   std::string key;  ///< the service's, a file; empty: it has none
   SetFaults faults;
+  std::optional<Simulate> incident;  ///< Sent instead of the faults.
 };
 
 /// Or, when there is nothing to do, the exit code.

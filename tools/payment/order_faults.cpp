@@ -57,7 +57,8 @@ int order_faults(const FaultsOrder& order) {
   if (const auto begun = socket.connect(bus::to_endpoint(*address)); !begun)
     return failed(cli::Exit::usage, begun.error().message);
   Listening listening(order.cluster);
-  socket.send(wire::seal({order.cluster, {}, {}, {kLevel}}, order.faults));
+  const Request request = order.incident ? Request(*order.incident) : Request(order.faults);
+  socket.send(wire::seal({order.cluster, {}, {}, {kLevel}}, request));
   const TimePoint end = bus::steady_now() + kPatience;
   while (!listening.answer && !listening.lost && bus::steady_now() < end) socket.poll(end, listening);
   if (!listening.answer)

@@ -1,12 +1,17 @@
 #include "tools/payment/service.hpp"
 
+#include <sys/eventfd.h>
+#include <unistd.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <system_error>
 
+#include "common/base/check.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/describe.hpp"
 #include "common/wire/envelope.hpp"
+#include "tools/payment/checkout_page.hpp"
 #include "tools/payment/key.hpp"
 #include "tools/payment/log.hpp"
 
@@ -21,13 +26,34 @@ std::string words_for(const SetFaults& faults) {
   return words + (faults.length > Duration{} ? ", for " + cli::print(faults.length) : "");
 }
 
+std::string name_of(const ProviderInfo& provider) {
+  if (provider.name != "stripe") return "the simulator";
+  return provider.test ? "Stripe in test mode" : "Stripe in live mode";
+}
+
+/// The payment key that a request waits for, and the request's own key. A Refund takes the place of its Charge.
+std::pair<std::string, std::string> place_of(const Request& request) {
+  if (const auto* part = std::get_if<RefundPart>(&request)) return {part->payment, part->key};
+  const auto* charge = std::get_if<Charge>(&request);
+  return {charge ? charge->key : std::get<Refund>(request).key, {}};
+}
+
 }  // namespace
 
 Result<std::unique_ptr<Service>> Service::open(const Settings& settings) {
+  Method method;
+  method.provider.checkout = settings.checkout;
+  std::optional<stripe::Secrets> secrets;
+  if (settings.provider == "stripe") {
+    auto read = stripe::read_secrets(settings);
+    if (!read) return tl::unexpected<Error>(read.error());
+    method = stripe::method_for(secrets.emplace(*std::move(read)));
+  }
+  method.checkout_time = settings.checkout_time;
   std::error_code error;
   std::filesystem::create_directories(settings.data_directory, error);
   if (error) return fail("cannot create " + settings.data_directory + ": " + error.message());
-  auto journal = Journal::open(settings.data_directory + kJournalFile);
+  auto journal = Journal::open(settings.data_directory + kJournalFile, name_of(method.provider));
   if (!journal) return tl::unexpected<Error>(journal.error());
   bus::ServerOptions options;
   options.listen = settings.listen;
@@ -39,19 +65,90 @@ Result<std::unique_ptr<Service>> Service::open(const Settings& settings) {
   }
   auto socket = bus::ServerSocket::open(options);
   if (!socket) return tl::unexpected<Error>(socket.error());
-  return std::unique_ptr<Service>(new Service(settings, *std::move(journal), *std::move(socket)));
+  std::unique_ptr<Service> service(new Service(settings, *std::move(journal), *std::move(socket), std::move(method)));
+  if (auto started = service->start_provider(std::move(secrets)); !started)
+    return tl::unexpected<Error>(started.error());
+  return service;
 }
 
-Service::Service(const Settings& settings, std::unique_ptr<Journal> journal, std::unique_ptr<bus::ServerSocket> socket)
+Service::Service(const Settings& settings, std::unique_ptr<Journal> journal, std::unique_ptr<bus::ServerSocket> socket,
+                 Method method)
     : settings_(settings),
       journal_(std::move(journal)),
       socket_(std::move(socket)),
-      cashier_(*journal_, settings.chances) {
+      provider_(method.provider),
+      cashier_(*journal_, settings.chances, [&] {
+        method.page = [this](const std::string& key) { return http_url() + checkout_path(key); };
+        return std::move(method);
+      }()) {
   troubles_.set(settings.faults, bus::steady_now());
 }
 
+Service::~Service() {
+  http_.reset();
+  stripe_.reset();
+  if (reconciled_fd_ >= 0) ::close(reconciled_fd_);
+}
+
+Result<void> Service::start_provider(std::optional<stripe::Secrets> secrets) {
+  HttpServer::Handler handler;
+  if (secrets) {
+    reconciled_fd_ = ::eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
+    GAVEL_CHECK(reconciled_fd_ >= 0, "the kernel gives an eventfd");
+    socket_->watch_fd(reconciled_fd_);
+    if (!secrets->webhook.empty())
+      handler = [this](const HttpRequest& request) { return stripe_->serve_webhook(request); };
+    stripe_ = std::make_unique<stripe::Adapter>(*journal_, settings_, *std::move(secrets),
+                                                [this](const std::string& key) { on_reconciled(key); });
+  } else if (settings_.checkout) {
+    handler = [this](const HttpRequest& request) {
+      return serve_checkout_page(*journal_, settings_.site_url, request);
+    };
+  }
+  if (!handler) return {};
+  auto server = HttpServer::open(settings_.http, std::move(handler));
+  if (!server) return tl::unexpected<Error>(server.error());
+  http_ = *std::move(server);
+  return {};
+}
+
+std::string Service::description() const {
+  if (stripe_)
+    return "using " + name_of(provider_) +
+           (http_ ? ", with webhooks at " + http_url() + "/stripe/webhook" : ", without webhooks");
+  if (http_) return "simulating a checkout at " + http_url();
+  return "approving " + std::to_string(settings_.chances.percent) + "% of charges";
+}
+
 void Service::stop_at(int fd) { socket_->watch_fd(fd); }
-void Service::on_fd(int /*fd*/) { stopped_ = true; }
+
+void Service::on_reconciled(const std::string& key) {
+  const std::lock_guard lock(reconciled_mutex_);
+  reconciled_.push_back(key);
+  ::eventfd_write(reconciled_fd_, 1);
+}
+
+void Service::on_fd(int fd) {
+  if (fd != reconciled_fd_) {
+    stopped_ = true;
+    return;
+  }
+  const std::lock_guard lock(reconciled_mutex_);
+  eventfd_t count = 0;
+  ::eventfd_read(reconciled_fd_, &count);
+  for (const auto& key : std::exchange(reconciled_, {})) {
+    for (auto one = held_.lower_bound({key, {}}); one != held_.end() && one->first.first == key;
+         one = held_.erase(one)) {
+      callers_.push_back(std::move(one->second.first));
+      requests_.push_back(std::move(one->second.second));
+    }
+  }
+}
+
+/// A request that finds no room gets no response, and its node sends it again.
+void Service::hold(const Caller& caller, const Request& request) {
+  if (held_.size() < kMostLate) held_.insert_or_assign(place_of(request), std::pair(caller, request));
+}
 
 Result<void> Service::turn(TimePoint until) {
   socket_->poll(late_.empty() ? until : std::min(until, late_.begin()->first), *this);
@@ -73,14 +170,24 @@ void Service::on_message(BytesView routing_id, BytesView payload) {
 /// An outage ends by SetFaults too, which therefore is heard in any.
 void Service::take(const Caller& caller, Request request, TimePoint now) {
   if (const auto* faults = std::get_if<SetFaults>(&request)) return answer(caller, set_faults(*faults, now));
-  const Outage outage = troubles_.outage(now);
+  const bool simulates = std::holds_alternative<Simulate>(request);
+  if (simulates && !settings_.allow_faults)
+    return answer(caller,
+                  FaultsSet{false, "this payment service does not accept incidents; restart it with --allow-faults"});
+  const Outage outage = simulates ? Outage::none : troubles_.outage(now);
   if (outage == Outage::silent) return;
   if (outage == Outage::refusing) {
     const std::string why = "simulated outage";
     if (const auto* charge = std::get_if<Charge>(&request))
       return answer(caller, Charged{charge->key, Verdict::unavailable, {}, why});
-    return answer(caller, Refunded{std::get<Refund>(request).key, Verdict::unavailable, {}, why});
+    if (const auto* refund = std::get_if<Refund>(&request))
+      return answer(caller, Refunded{refund->key, Verdict::unavailable, {}, why});
   }
+  if (const auto* part = std::get_if<RefundPart>(&request);
+      part && (outage == Outage::refusing || outage == Outage::refunds))
+    return answer(caller,
+                  PartRefunded{part->key, RefundState::requested,
+                               outage == Outage::refusing ? "simulated outage" : "the merchant's balance is too low"});
   if (const auto* refund = std::get_if<Refund>(&request); refund && outage == Outage::refunds) {
     // A node below level 3 books every verdict but `unavailable` as a successful refund.
     const Verdict verdict = caller.level < 3 ? Verdict::unavailable : Verdict::declined;
@@ -104,13 +211,21 @@ FaultsSet Service::set_faults(const SetFaults& faults, TimePoint now) {
 Result<void> Service::serve() {
   if (requests_.empty()) return {};
   const auto callers = std::exchange(callers_, {});
-  const auto answers = cashier_.serve(std::exchange(requests_, {}), bus::wall_now());
+  const auto requests = std::exchange(requests_, {});
+  const auto answers = cashier_.serve(requests, bus::wall_now());
   if (!answers) return tl::unexpected<Error>(answers.error());
   const TimePoint now = bus::steady_now();
   const Duration delay = troubles_.delay(now);
+  if (stripe_) stripe_->notify();
   for (std::size_t i = 0; i < answers->size(); ++i) {
-    if (settings_.verbose) say(std::visit([](const auto& one) { return wire::describe(one); }, (*answers)[i]));
-    if (delay == Duration{})
+    if (is_provisional((*answers)[i])) {
+      hold(callers[i], requests[i]);
+      continue;
+    }
+    const bool is_probe = std::holds_alternative<AskProvider>(requests[i]);
+    if (settings_.verbose && !is_probe)
+      say(std::visit([](const auto& one) { return wire::describe(one); }, (*answers)[i]));
+    if (delay == Duration{} || is_probe)
       answer(callers[i], (*answers)[i]);
     else if (late_.size() < kMostLate)
       late_.emplace(now + delay, std::pair(callers[i], (*answers)[i]));

@@ -7,6 +7,7 @@
 #include "client/cli/terminal/question.hpp"
 #include "client/print/times.hpp"
 #include "client/remote/shop_rows.hpp"
+#include "client/remote/sign_in_calls.hpp"
 #include "common/bus/clock.hpp"
 
 namespace gavel::cli {
@@ -109,15 +110,17 @@ void create_account(Context& context, const std::string& name) {
                           "created account " + harmless(name) + "; log in with: gavel login " + harmless(name));
 }
 
-void log_in(Context& context, const std::string& typed) {
+void log_in(Context& context, const std::string& typed, bool remember) {
   const std::string name = typed.empty() ? context.settings.as : typed;
   Shopping shopping(context);
-  const auto session =
-      need(shopping.calls().log_in(name, ask_password(context, "password for " + harmless(name) + ": ")));
+  const auto password = ask_password(context, "password for " + harmless(name) + ": ");
+  const auto [session, until] =
+      need(SignInCalls(context.cluster()).log_in(name, password, remember, [&context] { return ask_code(context); }));
   keep_log_in(context, shopping, session);
-  context.output().record({{"account", session.account}}, "you are logged in as " + harmless(session.account) +
-                                                              "; the login expires when it is unused for " +
-                                                              print(customers::kIdle));
+  Row row{{"account", session.account}};
+  if (remember) row["until"] = iso(until);
+  context.output().record(row, "you are logged in as " + harmless(session.account) + "; the login expires " +
+                                   (remember ? "in 30 days" : "when it is unused for " + print(customers::kIdle)));
 }
 
 void log_out(Context& context, bool everywhere) {
@@ -147,8 +150,10 @@ void show_account(Context& context) {
           {"thumbs_up", rating.thumbs_up},
           {"thumbs_down", rating.thumbs_down}};
   all.update(profile_row(profile));
-  std::string text = "you are logged in as " + harmless(now.account) + ", at least until " + moment(now.until);
+  std::string text = "you are logged in as " + harmless(now.account) +
+                     (now.is_remembered() ? ", until " : ", at least until ") + moment(now.until);
   if (rules.accounts_required || now.profile != shop::Profile{}) text += "\n" + describe_profile(profile);
+  if (now.totp_missing) text += "\nyour staff role applies once you have run: gavel account totp enable";
   context.output().record(all, text);
 }
 
@@ -168,7 +173,7 @@ void change_password(Context& context) {
   const auto present = ask_password(context, "current password for " + harmless(name) + ": ");
   const auto next = ask_new_password(context, name);
   need(check_password(next));
-  keep_log_in(context, shopping, need(shopping.calls().log_in(name, present, next)));
+  keep_log_in(context, shopping, need(SignInCalls(context.cluster()).change_password(shopping.by(), present, next)));
   context.output().record({{"account", name}},
                           "changed the password of " + harmless(name) + " and ended the account's other sessions");
 }
@@ -179,12 +184,14 @@ void add_login_and_logout(args::Command& under, Context& context, const std::str
   auto* enter = under.add_subcommand("login",
                                      "Log in to an account\n\n"
                                      "Examples:\n" +
-                                         path + "login ann\n" + path +
+                                         path + "login ann\n" + path + "login ann@example.org --remember\n" + path +
                                          "login ann < password.txt\n\n"
                                          "Later commands act as this account. If you are logged in to several "
                                          "accounts, they use the latest login, or the one that --as names.");
-  enter->add_option("NAME", *name, "The account (default: --as)")->check(given);
-  enter->callback(context.deferred([&context, name] { log_in(context, *name); }));
+  enter->add_option("NAME", *name, "The account's name or verified e-mail address (default: --as)")->check(given);
+  auto* remember = under.keep<bool>(false);
+  enter->add_flag("--remember", *remember, "Stay logged in for 30 days");
+  enter->callback(context.deferred([&context, name, remember] { log_in(context, *name, *remember); }));
 
   auto* leave = under.add_subcommand("logout",
                                      "Log out\n\n"
@@ -251,6 +258,7 @@ void add_account_commands(args::Command& app, Context& context) {
                        "  gavel account password\n\n"
                        "Gavel prompts for the current and the new password, or reads two lines from standard input.")
       ->callback(context.deferred([&context] { change_password(context); }));
+  add_sign_in_commands(*account, context);
   add_account_management(*account, context);
 
   add_login_and_logout(app, context, "  gavel ");

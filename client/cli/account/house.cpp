@@ -5,6 +5,7 @@
 #include "client/print/zones.hpp"
 #include "client/remote/placement.hpp"
 #include "client/remote/shop_rows.hpp"
+#include "client/remote/sign_in_calls.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -24,9 +25,15 @@ std::optional<Money> typed_limit(const std::string& text, const std::string& non
 }
 
 std::optional<shop::AccountRole> typed_role(const std::string& text) {
+  if (text == "clerk") return shop::AccountRole::bidder;
   for (std::uint8_t i = 0; is_known(shop::AccountRole{i}); ++i)
     if (words_for(shop::AccountRole{i}) == text) return shop::AccountRole{i};
   return {};
+}
+
+bool is_clerk(Context& context, const HouseOptions& options) {
+  if (options.role == "clerk") need(SignInCalls(context.cluster()).check_upgraded());
+  return options.role == "clerk";
 }
 
 /// Adds the chosen numbers of replicas to the settings.
@@ -76,12 +83,15 @@ Row account_row(const customers::Account& account, const directory::HouseRules& 
   all.update(profile_row(shop::in_effect(account.profile, rules)));
   all["aliases"] = account.aliases;
   all["made"] = iso(account.made);
+  all["totp"] = account.totp;
   return all;
 }
 
 void add_account(Context& context, const HouseOptions& options) {
   const auto role = typed_role(options.role).value();
-  need(ShopCalls(context.cluster()).add(desk::AddAccount{options.name, ask_new_password(context, options.name), role}));
+  const bool clerk = is_clerk(context, options);
+  need(ShopCalls(context.cluster())
+           .add(desk::AddAccount{options.name, ask_new_password(context, options.name), role, clerk}));
   const std::string name = harmless(options.name);
   context.output().record(
       {{"account", options.name}, {"role", options.role}},
@@ -89,7 +99,8 @@ void add_account(Context& context, const HouseOptions& options) {
 }
 
 void set_rights(Context& context, const HouseOptions& options) {
-  const customers::SetRights rights{options.name, typed_role(options.role), typed_limit(options.limit, "usual")};
+  const customers::SetRights rights{options.name, typed_role(options.role), typed_limit(options.limit, "usual"),
+                                    is_clerk(context, options)};
   if (!rights.role && !rights.limit) fail_with(Exit::usage, "nothing to change; give --role, --limit or both");
   const auto rules = need(context.cluster().house_rules());
   const auto account = need(ShopCalls(context.cluster()).set(rights));
@@ -107,9 +118,10 @@ void list_accounts(Context& context, const HouseOptions& options) {
                   {{"account", "ACCOUNT"}, {"role", "ROLE"}, {"limit", "LIMIT"}, {"aliases", "ALIASES", names}},
                   {},
                   options.role.empty() ? "no accounts yet" : "no account has that role"};
-  const auto wanted = typed_role(options.role);
+  const std::string& wanted = options.role;
   for (const auto& account : need(ShopCalls(context.cluster()).accounts()))
-    if (!wanted || wanted == account.profile.role || wanted == shop::in_effect(account.profile, rules).role)
+    if (wanted.empty() || wanted == role_name(account.profile) ||
+        wanted == role_name(shop::in_effect(account.profile, rules)))
       section.rows.push_back(account_row(account, rules));
   context.output().list(section);
 }
@@ -129,7 +141,7 @@ struct HouseCommand {
   void takes_name() const { app->add_option("NAME", options->name, "The account")->required()->check(given); }
   args::Option* takes_role(const std::string& about) const {
     return app->add_option("--role", options->role, about)
-        ->check(args::IsMember({"guest", "bidder", "seller", "house", "usual"}));
+        ->check(args::IsMember({"guest", "bidder", "seller", "clerk", "house", "usual"}));
   }
   void takes_limit(const std::string& about) const {
     app->add_option("--limit", options->limit, about)->check(given)->type_name("AMOUNT");
@@ -164,8 +176,8 @@ void add_house_command(args::Command& app, Context& context) {
 
 void add_account_management(args::Command& account, Context& context) {
   const std::string roles =
-      "Set the role. Each role includes those before it; house is the admin role, and usual follows the cluster "
-      "settings";
+      "Set the role. A clerk runs the desk and registers bidders, house is the admin role, and usual follows the "
+      "cluster settings";
   const HouseCommand add(account, context, add_account, "add",
                          "Create an account with a role (admin)\n\n"
                          "Examples:\n"

@@ -59,6 +59,9 @@ void start(Context& context, const StartOptions& options) {
 void refuse_group(const std::string& name) {
   if (!is_database(name)) return;
   const bool sells = standing_service(name) == ServiceKind::products;
+  if (name.starts_with("house/"))
+    fail_with(Exit::not_found, name + " is not an auction: it is a built-in group. See gavel " +
+                                   (name == "house/ledger" ? "ledger" : "person") + " --help");
   fail_with(Exit::not_found,
             name + " is not an auction: it is the group that stores " +
                 (sells ? "the shop's items (see gavel shop search)" : "accounts and carts (see gavel shop cart)") +

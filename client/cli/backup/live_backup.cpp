@@ -19,7 +19,7 @@ namespace {
 
 /// Customers before products, and both before the directory and its auctions: so whatever is begun in one of them and
 /// goes on in the next is found there, and taken up again (node/shop/rejoined.hpp).
-constexpr std::array<std::string_view, 2> kDatabases{"shop/customers", "shop/products"};
+constexpr std::array<std::string_view, 4> kDatabases{"shop/customers", "shop/products", "house/ledger", "house/people"};
 
 class Copier {
  public:

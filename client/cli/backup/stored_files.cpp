@@ -23,10 +23,12 @@ std::set<files::Hash> files_named_in(const std::vector<UnpackedGroup>& groups) {
   return hashes;
 }
 
-/// With the metadata or the shop, a backup contains the whole store. That includes the files of archived sales.
+/// With the metadata, the shop or the ledger, a backup contains the whole store. That includes the files of archived
+/// sales.
 bool needs_whole_store(const std::vector<UnpackedGroup>& groups) {
   return std::ranges::any_of(groups, [](const UnpackedGroup& one) {
-    return one.directory ? one.directory->file_store.current.has_value() : one.title() == "shop/products";
+    return one.directory ? one.directory->file_store.current.has_value()
+                         : one.title() == "shop/products" || one.title() == "house/ledger";
   });
 }
 

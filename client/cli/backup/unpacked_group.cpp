@@ -92,8 +92,9 @@ Row row(const UnpackedGroup& one) {
   } else if (one.sale) {
     const auto& book = one.sale->book();
     all["bids"] = book.offers();
-    all["what"] = "a sale: " + counted_things(book.size(), "lot") + ", " + counted_things(book.bidders(), "bidder") +
-                  ", " + counted_things(book.billing().invoices().size(), "invoice");
+    all["what"] =
+        "a sale: " + counted_things(book.size(), "lot") + ", " + counted_things(book.bidders(), "bidder") +
+        (has_invoices_in_ledger(book) ? "" : ", " + counted_things(book.billing().invoices().size(), "invoice"));
   } else if (one.auction) {
     const auto& a = *one.auction;
     all["bids"] = a.bids.size();

@@ -91,7 +91,10 @@ constexpr const char* kWordsOfSales = R"bash(  case $whole in
       for i in $(gavel --timeout 1 sale list -o jsonl 2>/dev/null | cut -d'"' -f4); do
         [[ $i == "$word"* || $word == "$i"* ]] && words+=" $(gavel --timeout 1 sale invoices "$i" -o jsonl 2>/dev/null | cut -d'"' -f4)"
       done ;;
-    "sale "*|"lot "*|"receipt get"|view|clerk|mine|audit|bid|show|history|watch|result|bidders|members|verify|backup|transfer-leader|ring)
+    "ledger show"|"ledger credit"|"ledger payout"|"ledger pdf"|"ledger send"|"ledger remind")
+      words+=" $(gavel --timeout 1 ledger list -o jsonl 2>/dev/null | cut -d'"' -f4)" ;;
+    "ledger house"|"ledger tax"*|"ledger journal") ;;
+    "ledger "*|"sale "*|"lot "*|"receipt get"|view|clerk|mine|audit|bid|show|history|watch|result|bidders|members|verify|backup|transfer-leader|ring)
       if [[ $word == */* ]]; then
         words+=" $(gavel --timeout 1 lot list "${word%%/*}" -o jsonl 2>/dev/null | sed -n 's|^{"sale":"\([^"]*\)","lot":"\([^"]*\)".*|\1/\2|p')"
       elif [[ $command != sale && $command != lot || $before == "${whole#* }" ]]; then
@@ -101,7 +104,7 @@ constexpr const char* kWordsOfSales = R"bash(  case $whole in
         words+=" $values"
       fi ;;
   esac
-  case $command in sale|lot|receipt|audit) compopt -o default 2>/dev/null ;; esac
+  case $command in sale|lot|ledger|receipt|audit) compopt -o default 2>/dev/null ;; esac
 )bash";
 
 /// Commands and options from their declarations; ids of items and auctions from the cluster, if one answers quickly.

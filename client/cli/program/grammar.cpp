@@ -184,6 +184,8 @@ void add_commands(args::Command& app, Context& context) {
   app.set_help_flag("-h,--help", "Show this help");
   declare_released_commands(app, context);
   add_files_commands(app, context);
+  add_mail_commands(app, context);
+  add_ledger_commands(app, context);
   for (const Noun& noun : kNewNouns) app.add_subcommand(noun.name, noun.description)->require_subcommand(1);
 
   // A command has one parent, so the second spelling needs a second declaration.
@@ -192,9 +194,11 @@ void add_commands(args::Command& app, Context& context) {
   spare.set_help_flag("-h,--help", "Show this help");
   declare_released_commands(spare, context);
   for (const Spelling& spelling : kSpellings) place_under_noun(app, spare, spelling);
+  add_cancel_command(*app.find_subcommand("shop"), context);
   add_sync_time_command(*app.find_subcommand("cluster"), context);
   add_recover_command(*app.find_subcommand("cluster"), context);
   add_site_commands(app, context);
+  add_person_commands(app, context);
 
   for (args::Command* command : app.subcommands())
     if (!is_in_overview(command->get_name())) command->hide();

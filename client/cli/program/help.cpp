@@ -37,11 +37,14 @@ constexpr auto kOverview = std::to_array<OverviewLine>({
     {"auction", "Sell single items by auction", true},
     {"sale", "Run a sale of many lots, or take part in one", true},
     {"lot", "Show and manage the lots of a sale", true},
+    {"ledger", "Manage tax, settlements, payouts and pickups", true},
     {"account", "Manage accounts, roles and limits", true},
+    {"person", "Manage the records of bidders and consignors", true},
     {"room", "Chat, and moderate chat rooms", true},
     {"shop", "Buy and sell at fixed prices", true},
     {"cluster", "Inspect, maintain and back up the cluster", true},
     {"files", "Manage the file store for photographs", true},
+    {"mail", "Inspect the mail queue, and choose your e-mail", true},
     {"load", "Generate test load", true},
 });
 

@@ -1,9 +1,11 @@
 // Taking part: sale register, bid, mine.
+#include "client/cli/person/registrar.hpp"
 #include "client/cli/sale/command.hpp"
 #include "client/cli/sale/lots.hpp"
 #include "client/cli/sale/receipts.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
+#include "client/remote/ledger_calls.hpp"
 #include "client/remote/shop_calls.hpp"
 #include "common/sale/charges.hpp"
 #include "common/sale/lot_number.hpp"
@@ -28,11 +30,16 @@ void accept_terms(Context& context, const OpenedSale& opened) {
   if (!agrees(context, terms + "\n\naccept these terms?")) fail_with(Exit::rejected, "you were not registered");
 }
 
+std::optional<sale::Amount> limit_in(const TypedWords& typed, const OpenedSale& opened) {
+  if (!typed.has("--limit")) return {};
+  return typed["--limit"] == "usual" ? 0 : typed.amount("--limit", opened.currency());
+}
+
 /// Who has no account now is not whoever opens one of that name later, unless the house says so.
 void register_by_house(Context& context, OpenedSale& opened, const TypedWords& typed) {
   sale::Register registration{typed["--for"]};
-  if (typed.has("--limit"))
-    registration.limit = typed["--limit"] == "usual" ? 0 : typed.amount("--limit", opened.currency());
+  registration.limit = limit_in(typed, opened);
+  registration.paddle = typed_paddle(typed);
   if (const auto rules = need(context.cluster().house_rules()); rules.accounts_required) {
     const auto accounts = need(ShopCalls(context.cluster()).accounts());
     const auto account = std::ranges::find(accounts, registration.bidder, &customers::Account::name);
@@ -49,11 +56,18 @@ void register_by_house(Context& context, OpenedSale& opened, const TypedWords& t
 }
 
 void register_bidder(Context& context, const TypedWords& typed) {
-  if ((typed.has("--limit") || typed.has("--link")) && !typed.has("--for"))
+  const bool by_staff = typed.has("--for") || typed.has("--person");
+  if ((typed.has("--limit") || typed.has("--link")) && !by_staff)
     fail_with(Exit::usage, "--limit and --link require --bidder NAME and the admin role");
+  if (typed.has("--paddle") && !by_staff) fail_with(Exit::usage, "--paddle requires --person ID or --bidder NAME");
+  if (typed.has("--for") && typed.has("--person")) fail_with(Exit::usage, "give either --person or --bidder");
   auto opened = open_sale(context, typed["SALE"]);
-  const std::string name = typed.has("--for") ? typed["--for"] : own_bidder(context);
-  if (!typed.has("--for")) {
+  std::string name = by_staff ? typed["--for"] : own_bidder(context);
+  if (typed.has("--person") || people::id_in(typed["--for"]) != 0) {
+    const auto person =
+        need(PeopleCalls(context.cluster()).find(person_named(name.empty() ? typed["--person"] : name)));
+    name = Registrar(context, opened).add(person, typed_paddle(typed), limit_in(typed, opened)).name;
+  } else if (!by_staff) {
     if (!typed.has("--accept")) accept_terms(context, opened);
     need(opened.calls.tell(sale::Enrol{name, opened.view.revision}, Remedy::see_mine));
   } else {
@@ -134,13 +148,15 @@ std::string what_bid_did(const OpenedSale& opened, const sale::Bid& bid, const s
          (lot.reserve == sale::Reserve::not_met ? "; the reserve is not met" : "");
 }
 
-void add_standing(OpenedSale& opened, const std::string& bidder, sale::Mine mine, Section& lots, Section& sums) {
+void add_standing(Context& context, OpenedSale& opened, const std::string& bidder, sale::Mine mine, Section& lots,
+                  Section& sums) {
   std::ranges::sort(mine.lots, sale::LotNumberLess(),
                     [](const sale::MyLot& lot) { return std::string_view(lot.view.number); });
-  sale::Amount won = 0;
+  const auto invoices = need(opened.calls.invoices(bidder));
+  auto totals = need(LedgerCalls(context.cluster()).totals_won(opened.calls, opened.view.terms, mine, invoices));
+  sale::Amount won = totals[""];
   for (const auto& lot : mine.lots) {
-    const sale::Amount total =
-        lot.fate == sale::Fate::won ? sale::charges_for(lot.view.price.minor, lot.taxed, opened.view.terms).total() : 0;
+    const sale::Amount total = totals[lot.view.number];
     won += total;
     lots.rows.push_back(
         lot_row(opened.id(), lot.view, lot.title)
@@ -150,7 +166,7 @@ void add_standing(OpenedSale& opened, const std::string& bidder, sale::Mine mine
             .row);
   }
   sale::Amount paid = 0;
-  for (const auto& invoice : need(opened.calls.invoices(bidder))) paid += sale::paid_of(invoice);
+  for (const auto& invoice : invoices) paid += sale::paid_of(invoice);
   sums.rows.push_back(SaleRow(opened.currency())
                           .text("sale", opened.id())
                           .number("paddle", mine.paddle)
@@ -182,7 +198,7 @@ void show_mine(Context& context, const TypedWords& typed) {
   for (const std::string& id : ids) {
     auto opened = open_sale(context, id);
     if (auto mine = need(opened.calls.mine(bidder)); mine.paddle != 0)
-      add_standing(opened, bidder, std::move(mine), lots, sums);
+      add_standing(context, opened, bidder, std::move(mine), lots, sums);
   }
   context.output().lists({lots, sums});
 }
@@ -237,10 +253,13 @@ void bid_for_lot(Context& context, const BidOptions& options) {
 
 void add_sale_bidding(const SaleGroups& under, Context& context) {
   SaleCommand(under.sale, context, register_bidder, "register", "Accept a sale's terms and get a paddle",
-              "sale register winter\nsale register winter --bidder ann --limit 5000")
+              "sale register winter\nsale register winter --bidder ann --limit 5000\n"
+              "sale register winter --person 17 --paddle 101")
       .of_sale()
       .flag("--accept", "Accept the terms without a prompt")
       .takes("--for NAME", "Register this bidder, or change their limit (admin)")
+      .takes("--person ID", "Register this person, who needs no account (staff)")
+      .takes("--paddle NUMBER", "With --person or --bidder, choose the paddle (default: the lowest free number)")
       .flag("--link", "With --bidder, link the paddle to an account of that name that was created later")
       .takes("--limit AMOUNT",
              "With --bidder, limit the total of their winning and high bids; 'usual' restores the default");

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "client/cli/sale/command.hpp"
+#include "client/cli/sale/import_preview.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/site/photo_import.hpp"
 #include "client/cli/terminal/question.hpp"
@@ -16,56 +17,7 @@
 namespace gavel::cli {
 namespace {
 
-constexpr std::size_t kMostOfCatalogue = std::size_t{64} << 20U;
-constexpr std::array<const char*, 4> kFindingNames{"new", "changed", "same", "bad"};
-
 using QuestionKind = office::OpenQuestion::Kind;
-
-std::string sample_of(const std::string& value) {
-  constexpr std::size_t kSampleWidth = 24;
-  const std::string text = harmless(value);
-  return width_of(text) > kSampleWidth ? fitted(text, kSampleWidth) : text;
-}
-
-const char* status_of(const office::ImportColumn& column) {
-  return column.field ? "mapped" : column.ignored ? "ignored" : column.samples.empty() ? "empty" : "unmapped";
-}
-
-Section mapping_of(const office::Comparison& comparison) {
-  Section section = sale_section("columns", "column header field samples");
-  for (const auto& column : comparison.columns) {
-    if (column.header.empty() && column.samples.empty()) continue;
-    std::vector<std::string> samples;
-    for (const std::string& sample : column.samples) samples.push_back(sample_of(sample));
-    std::string field = column.field ? std::string(column.field->key) : "(" + std::string(status_of(column)) + ")";
-    if (column.field && column.field->is_money && column.per_piece) field += " (per piece)";
-    section.rows.push_back(SaleRow()
-                               .count("column", column.index + 1)
-                               .text("header", harmless(column.header))
-                               .text("field", field)
-                               .text("samples", joined(samples, " | "))
-                               .row);
-  }
-  section.ink = [](const Row& one, const std::string& /*key*/) {
-    return cell(one["field"]).starts_with('(') ? Ink::faint : Ink::plain;
-  };
-  return section;
-}
-
-/// JSON output is an array of lines, so each line carries the mapping, with its own values as the samples.
-Row mapping_in(const office::CatalogueLine& line, const office::Comparison& comparison) {
-  Row all = Row::array();
-  for (const auto& column : comparison.columns)
-    if (!column.header.empty() || !column.samples.empty())
-      all.push_back(SaleRow()
-                        .count("column", column.index + 1)
-                        .text("header", column.header)
-                        .text("field", column.field ? column.field->key : "")
-                        .text("status", status_of(column))
-                        .text("sample", sample_of(line.cells.at(column.index)))
-                        .row);
-  return all;
-}
 
 Section findings_of(const office::Comparison& comparison, Currency currency, bool with_mapping) {
   Section section = sale_section("lines", "line lot finding title start reserve what");
@@ -74,21 +26,16 @@ Section findings_of(const office::Comparison& comparison, Currency currency, boo
     section.rows.push_back(SaleRow(currency)
                                .count("line", line.number)
                                .text("lot", line.lot.number.substr(0, 24))
-                               .text("finding", kFindingNames.at(static_cast<std::size_t>(line.finding)))
+                               .text("finding", finding_name(line.finding))
                                .text("title", line.lot.title)
                                .money_if_any("start", bad ? 0 : line.lot.start_price.minor)
                                .money_if_any("reserve", bad ? 0 : line.lot.reserve)
                                .text("what", line.words)
                                .row);
     if (!bad && line.lot.start_price.minor == 0) section.rows.back().update(SaleRow(currency).money("start", 0).row);
-    if (with_mapping) section.rows.back()["columns"] = mapping_in(line, comparison);
+    if (with_mapping) section.rows.back()["columns"] = mapping_in(line.cells, comparison);
   }
-  // What is wrong stands last, where it is seen.
-  std::stable_partition(section.rows.begin(), section.rows.end(),
-                        [](const Row& one) { return one["finding"] != "bad"; });
-  section.ink = [](const Row& one, const std::string& /*key*/) {
-    return one["finding"] == "bad" ? Ink::bad : one["finding"] == "same" ? Ink::faint : Ink::plain;
-  };
+  highlight_findings(section);
   return section;
 }
 
@@ -201,33 +148,11 @@ std::vector<LotFiles> photos_to_import(const TypedWords& typed, const office::Co
 }
 
 office::CatalogueFile catalogue_file_of(const TypedWords& typed) {
-  const std::string& name = typed["FILE"];
-  office::CatalogueFile file{{}, pictures_in(picture_folder(typed)), typed["--sheet"], typed["--encoding"]};
+  office::CatalogueFile file = spreadsheet_of(typed, office::lot_vocabulary());
+  file.find_picture = pictures_in(picture_folder(typed));
   if (typed.has("--decimal")) file.decimal_mark = typed["--decimal"] == "comma" ? ',' : '.';
   if (typed.has("--number-from")) file.number_from = static_cast<std::uint32_t>(typed.number("--number-from"));
-  // Mappings come last, so that they can make exceptions to an ignored pattern.
-  for (std::string& header : sheet::split_at(typed["--ignore"], "\n")) file.choices.push_back({std::move(header)});
-  for (const std::string& mapping : sheet::split_at(typed["--map"], "\n"))
-    file.choices.push_back(typed_right("--map", office::parse_column_choice(mapping)));
-  auto bytes = sheet::read_file(name, kMostOfCatalogue);
-  if (!bytes)
-    fail_with(bytes.error().code == ErrorCode::too_large ? Exit::rejected : Exit::not_found, bytes.error().message);
-  file.bytes = *std::move(bytes);
   return file;
-}
-
-/// Returns the option that the answer stands for, or nothing if the user left the question open.
-std::string settle_question(Context& context, const office::OpenQuestion& question, const office::Comparison& plan,
-                            Currency currency, office::CatalogueFile& file) {
-  constexpr int kAttempts = 5;
-  std::cerr << harmless(question.problem) << '\n';
-  for (int attempt = 0; attempt < kAttempts; ++attempt) {
-    const std::string answer = read_answer(context, harmless(office::prompt_for(question, plan)));
-    const auto option = office::apply_answer(question, sheet::tidied(answer, ' '), plan, currency, file);
-    if (option) return *option;
-    std::cerr << harmless(option.error().message) << '\n';
-  }
-  fail_with(Exit::rejected, "no valid answer; nothing was imported");
 }
 
 /// At a terminal, asks each open question once, and plans again after every answer.
@@ -249,7 +174,9 @@ office::Comparison plan_import(Context& context, const TypedWords& typed, Opened
   std::vector<std::string> options;
   for (auto next = std::ranges::find_if(plan.questions, is_new); next != plan.questions.end();
        next = std::ranges::find_if(plan.questions, is_new)) {
-    std::string option = settle_question(context, *next, plan, opened.currency(), file);
+    std::string option = settle_question(
+        context, *next, office::prompt_for(*next, plan),
+        [&](const std::string& answer) { return office::apply_answer(*next, answer, plan, opened.currency(), file); });
     if (option.empty() && next->kind != QuestionKind::guessed_column) break;
     if (option.empty()) continue;
     options.push_back(std::move(option));

@@ -8,6 +8,7 @@
 
 #include "client/cli/backup/archive_file.hpp"
 #include "client/cli/sale/lots.hpp"
+#include "client/cli/sale/saved_sale.hpp"
 #include "client/remote/private_file.hpp"
 #include "client/remote/shop_calls.hpp"
 #include "common/text/text.hpp"
@@ -20,20 +21,6 @@ std::string with_examples(const char* about, const char* examples) {
   std::istringstream lines(examples);
   for (std::string line; std::getline(lines, line);) text += "\n  gavel " + line;
   return text;
-}
-
-SaleCalls sale_in_file(const std::string& file, const std::string& id) {
-  std::vector<std::string> others;
-  for (const auto& group : read_archive(file).groups) {
-    const auto parts = take_apart(group);
-    if (!parts) fail_with(Exit::internal, file + ": " + parts.error().message);
-    if (!parts->sale) continue;
-    if (parts->title() == id)
-      return SaleCalls::in_backup(id, [state = parts->sale](BytesView question) { return state->query(question); });
-    others.push_back(harmless(parts->title()));
-  }
-  fail_with(Exit::not_found, file + " contains no sale " + gavel::quoted(id) +
-                                 (others.empty() ? "" : "; it contains " + joined(others)));
 }
 
 }  // namespace

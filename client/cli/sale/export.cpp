@@ -1,19 +1,22 @@
 // A sale's books as tables: sale export, sale bidders, lot bids.
-#include <unistd.h>
+#include "client/cli/sale/export.hpp"
 
-#include <filesystem>
+#include <algorithm>
 
-#include "client/cli/backup/archive_file.hpp"
+#include "client/cli/ledger/commands.hpp"
+#include "client/cli/sale/book_file.hpp"
 #include "client/cli/sale/command.hpp"
-#include "client/cli/sale/rows.hpp"
-#include "client/cli/terminal/question.hpp"
+#include "client/cli/sale/document_source.hpp"
 #include "client/files/file_client.hpp"
 #include "client/office/books/printed_books.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/bus/clock.hpp"
+#include "common/ledger/released.hpp"
 
 namespace gavel::cli {
 namespace {
+
+constexpr const char* kLedgerBooks = "journal pickup receipts reminders";
 
 /// `only` is one buyer or seller, or empty for all.
 office::SaleRecords fetch_records(Context& context, OpenedSale& opened, const office::BookType& type,
@@ -58,69 +61,109 @@ void name_photos(office::SaleRecords& records) {
   }
 }
 
-/// A table leaves out the currency, which each amount shows, and text of several lines.
-void list_book(Output output, office::Book book) {
-  std::string columns;
-  for (const std::string& key : sheet::split_at(book.columns, " "))
-    if (key != "currency" && !is_paragraphs(key)) columns += key + ' ';
-  Section section = sale_section(book.name.c_str(), columns, book.if_empty);
-  section.rows = std::move(book.rows);
-  output.list(section);
+/// Replaces the sale's own invoices or settlement previews with the ledger's documents, where it has them.
+Documents printed_documents(Context& context, OpenedSale& opened, office::Book book, office::SaleRecords records,
+                            bool is_live) {
+  const bool is_invoices = book.name == "invoices";
+  LedgerDocuments source(context, is_live ? nullptr : &opened.calls);
+  const office::Statements issued =
+      is_invoices || book.name == "settlements" ? source.of_sale(opened.id()) : office::Statements();
+  Documents documents;
+  if (is_invoices) {
+    ProgressLine progress("laying out the invoices");
+    for (const sale::Invoice& invoice : records.invoices) {
+      const auto found = std::ranges::find_if(
+          issued, [&](const ledger::Statement& one) { return one.document.number == invoice.name; });
+      const ledger::Statement statement =
+          found != issued.end() ? *found : office::statement_of(records.view, invoice, records.cluster_zone);
+      documents.push_back(office::ledger_document(statement, source.options_for(statement.document)));
+      progress.show(documents.size(), records.invoices.size());
+    }
+    return documents;
+  }
+  for (const ledger::Statement& one : issued) {
+    const std::wstring seller = office::seller_key(one.document.party.account);
+    if (!is_for_consignor(one.document.kind) ||
+        (!records.seller.empty() && seller != office::seller_key(records.seller)))
+      continue;
+    documents.push_back(office::ledger_document(one, source.options_for(one.document)));
+    std::erase_if(book.rows, [&](const Row& row) { return office::seller_key(cell(row.at("seller"))) == seller; });
+  }
+  if (book.name == "catalogue") fetch_pictures(context, opened, records, is_live);
+  for (office::Document& list : documents_of(book, records, bus::wall_now()))
+    documents.push_back(source.on_house_paper(std::move(list)));
+  return documents;
 }
 
-/// The library writes to a file by its name: that one is made first, for its owner alone.
-void save_workbook(const std::string& named, const sheet::Table& table) {
-  const std::string file = place_for_archive(named);
-  const std::string temporary = file + ".new-" + std::to_string(::getpid());
-  save_file(temporary, {});
-  const auto written = sheet::write_xlsx(table, temporary);
-  if (written && std::rename(temporary.c_str(), file.c_str()) == 0) return;
-  const std::string why = written ? std::strerror(errno) : written.error().message;
-  ::unlink(temporary.c_str());
-  fail_with(Exit::internal, "cannot write " + named + ": " + why);
+void export_sale_book(Context& context, OpenedSale& opened, const TypedWords& typed, const BookFile& file) {
+  const bool is_live = !typed.has("--file");
+  const office::BookType& type = office::book_type(typed["WHAT"]);
+  office::SaleRecords records = fetch_records(context, opened, type, typed["--for"]);
+  if ((type.needs & office::kNeedsLedger) != 0) records.ledger = ledger_books_of(context, opened, is_live);
+  if (is_live) records.cluster_zone = need(context.cluster().house_rules()).zone;
+  if (!file.is_printed()) name_photos(records);
+  const office::Book book = type.make(records);
+  if (book.rows.empty() && !records.seller.empty())
+    fail_with(Exit::not_found, "no lot has the seller " + harmless(records.seller));
+  file.write(context, book, opened.currency(), opened.view.terms.title + ": " + book.name,
+             [&] { return printed_documents(context, opened, book, records, is_live); });
+}
+
+void export_ledger_book(Context& context, OpenedSale& opened, const TypedWords& typed, const BookFile& file) {
+  const std::string& what = typed["WHAT"];
+  const bool is_live = !typed.has("--file");
+  office::SaleRecords records{opened.view};
+  if (is_live) records.cluster_zone = need(context.cluster().house_rules()).zone;
+  LedgerDocuments source(context, is_live ? nullptr : &opened.calls);
+  office::Statements statements = source.of_sale(opened.id(), what == "receipts");
+  if (statements.empty() && what != "receipts") {
+    // The sale may still keep its own invoices, as before feature level 3.
+    statements = ledger::from_released(need(opened.calls.invoices({})), opened.view.restores,
+                                       ledger::terms_of(opened.view.terms));
+    for (ledger::Statement& one : statements)
+      if (one.document.zone.empty()) one.document.zone = records.cluster_zone;
+  }
+  if (typed.has("--for"))
+    std::erase_if(statements, [buyer = office::seller_key(typed["--for"])](const ledger::Statement& one) {
+      return office::seller_key(one.document.party.account) != buyer;
+    });
+
+  const WallTime now = is_live ? need(context.cluster().now()) : bus::wall_now();
+  const auto write = [&](const office::Book& book, const std::function<Documents()>& lay_out) {
+    file.write(context, book, opened.currency(), opened.view.terms.title + ": " + what, lay_out);
+  };
+  if (what == "journal") {
+    const office::Book book = office::journal_book(statements);
+    return write(book, [&] { return Documents{source.on_house_paper(office::printed_journal(book, now))}; });
+  }
+  if (what == "pickup") {
+    const auto rows = ledger::pickup_list(statements, source.deliveries(opened.id()));
+    return write(office::pickup_book(rows, opened.currency()), [&] {
+      return Documents{source.on_house_paper(office::printed_pickup_list(rows, records, source.issuer(), now))};
+    });
+  }
+  write(what == "receipts" ? office::receipts_book(statements) : office::reminders_book(statements, now), [&] {
+    Documents documents;
+    for (const ledger::Statement& one : statements) {
+      if (what == "receipts" && office::has_receipt(one))
+        documents.push_back(office::receipt_document(office::after_corrections(one, statements), {source.brand()}));
+      if (what == "reminders" && office::is_overdue(one, now))
+        documents.push_back(office::reminder_document(one, now, {source.brand()}));
+    }
+    return documents;
+  });
 }
 
 void export_book(Context& context, const TypedWords& typed) {
-  const std::string& to = typed["TO"];
   const std::string& what = typed["WHAT"];
-  const std::string form = sheet::bare_word(std::filesystem::path(to).extension());
-  if (!to.empty() && !sheet::is_among(form, "csv tsv xlsx json html"))
-    fail_with(Exit::usage,
-              "unknown file format. End the file name with .csv, .tsv, .xlsx, .json, or .html for a printable page");
-  if (typed.has("--for") && what != "invoices" && what != "payments" && what != "settlements")
-    fail_with(Exit::usage, "--bidder applies only to invoices, payments and settlements");
+  const BookFile file(typed["TO"], typed["--decimal"]);
+  if (typed.has("--for") && !sheet::is_among(what, "invoices payments settlements pickup receipts reminders"))
+    fail_with(Exit::usage, "--bidder applies only to invoices, payments, settlements, pickup, receipts and reminders");
   auto opened = open_sale(context, typed["SALE"], typed["--file"]);
-  if (std::error_code none;
-      std::filesystem::exists(to, none) && somebody_is_there(context) && !agrees(context, "replace " + to + "?"))
-    fail_with(Exit::rejected, "nothing was written");
-  const office::BookType& type = office::book_type(what);
-  office::SaleRecords records = fetch_records(context, opened, type, typed["--for"]);
-  if (!typed.has("--file")) records.cluster_zone = need(context.cluster().house_rules()).zone;
-  if (form != "html") name_photos(records);
-  office::Book book = type.make(records);
-  const std::size_t rows = book.rows.size();
-  if (rows == 0 && !records.seller.empty())
-    fail_with(Exit::not_found, "no lot has the seller " + harmless(records.seller));
-  if (!to.empty() || !context.output().for_people()) amounts_as_numbers(book, opened.currency());
-  if (to.empty()) return list_book(context.output(), std::move(book));
-  if (form == "xlsx") {
-    save_workbook(to, as_table(book, opened.currency()));
-  } else if (form == "html") {
-    if (what == "catalogue") fetch_pictures(context, opened, records, !typed.has("--file"));
-    save_file(to,
-              office::html_page(opened.view.terms.title + ": " + what, documents_of(book, records, bus::wall_now())));
-  } else if (form == "json") {
-    std::ostringstream text;
-    list_book(Output(text, Format::json), book);
-    save_file(to, text.str());
-  } else {
-    const bool comma = typed["--decimal"] == "comma";
-    const char separator = form == "tsv" ? '\t' : comma ? ';' : ',';
-    save_file(to, sheet::write_csv(as_table(book, opened.currency()), separator, comma ? ',' : '.'));
-  }
-  if (rows == 0) context.output().text(book.if_empty);
-  context.output().record(SaleRow().text("file", to).count("rows", rows).row,
-                          plural(rows, "row") + " written to " + to);
+  confirm_replacing(context, typed["TO"]);
+  (sheet::is_among(what, kLedgerBooks) ? export_ledger_book : export_sale_book)(context, opened, typed, file);
+  if (file.is_pdf() && !typed.has("--file") && sheet::is_among(what, "invoices settlements"))
+    store_issued_files(context, opened.id());
 }
 
 void list_bidders(Context& context, const TypedWords& typed) {
@@ -143,6 +186,7 @@ void list_bids_of_lot(Context& context, const TypedWords& typed) {
 void add_sale_export(const SaleGroups& under, Context& context) {
   std::vector<std::string> books;
   for (const office::BookType& type : office::book_types()) books.emplace_back(type.name);
+  for (const std::string& name : sheet::split_at(kLedgerBooks, " ")) books.push_back(name);
   SaleCommand(under.sale, context, list_bidders, "bidders",
               "List the registered bidders with their paddles and limits (staff only)", "sale bidders winter")
       .of_sale();
@@ -151,12 +195,12 @@ void add_sale_export(const SaleGroups& under, Context& context) {
       .of_lot();
   SaleCommand(under.sale, context, export_book, "export",
               "Export a sale's books to a file. Buyers can export their own invoices",
-              "sale export winter results results.xlsx\nsale export winter invoices invoices.html\nsale export winter "
+              "sale export winter results results.xlsx\nsale export winter invoices invoices.pdf\nsale export winter "
               "settlements sue.csv --bidder sue --decimal comma")
       .of_sale()
       .needs("WHAT", "What to export")
       .one_of(books)
-      .takes("TO", "The file to write: .csv, .tsv, .xlsx, .json, or .html to print (default: show a table)")
+      .takes("TO", "The file to write: .csv, .tsv, .xlsx, .json, or .pdf or .html to print (default: show a table)")
       .takes("--for NAME", "Export only this buyer or seller")
       .takes("--decimal MARK", "Decimal mark for CSV. With a comma, semicolons separate the cells")
       .one_of({"comma", "point"})

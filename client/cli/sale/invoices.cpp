@@ -1,56 +1,100 @@
 // sale bill, invoices, pay, paid.
+#include <algorithm>
 #include <cctype>
 
-#include "client/cli/sale/command.hpp"
+#include "client/cli/ledger/commands.hpp"
+#include "client/cli/sale/export.hpp"
 #include "client/cli/sale/lots.hpp"
 #include "client/cli/sale/rows.hpp"
+#include "client/office/books/ledger_rows.hpp"
+#include "client/remote/card_calls.hpp"
 #include "common/bus/clock.hpp"
+#include "common/ledger/released.hpp"
+#include "common/ledger/totals.hpp"
 #include "common/sale/charges.hpp"
 #include "common/text/text.hpp"
 
 namespace gavel::cli {
 namespace {
 
-Row invoice_row(const OpenedSale& opened, const sale::Invoice& invoice) {
-  const sale::Amount open = sale::open_of(invoice);
-  const char* state = invoice.corrects != 0                               ? "credit note"
-                      : sale::is_being_paid(invoice)                      ? "being paid"
-                      : open > 0                                          ? "open"
-                      : open < 0                                          ? "to refund"
-                      : invoice.credited == sale::sum_of(invoice).total() ? "credited"
-                                                                          : "settled";
-  return SaleRow(opened.currency())
-      .text("invoice", invoice_name(opened.view, invoice.number))
-      .text("state", state)
-      .text("corrects", invoice_name(opened.view, invoice.corrects))
-      .time("time", invoice.time)
-      .number("paddle", invoice.paddle)
-      .text("buyer", invoice.bidder)
-      .count("lots", invoice.lines.size())
-      .charges(sale::sum_of(invoice))
-      .money("credited", invoice.credited)
-      .money("paid", sale::paid_of(invoice))
-      .money("open", open)
-      .text("decline_reason", invoice.payments.empty() ? "" : invoice.payments.back().reason)
-      .row;
+using Statements = std::vector<ledger::Statement>;
+
+Statements statements_of(const OpenedSale& opened, const std::vector<sale::Invoice>& invoices) {
+  return ledger::from_released(invoices, opened.view.restores, ledger::terms_of(opened.view.terms));
 }
 
-void print_invoices(Context& context, const OpenedSale& opened, const std::vector<sale::Invoice>& invoices,
-                    const char* if_empty = "") {
-  Section section = sale_section("invoices", "invoice buyer lots total paid open state corrects", if_empty);
-  for (const auto& invoice : invoices) section.rows.push_back(invoice_row(opened, invoice));
+/// Staff can read the ledger's own records, which also have the buyers' names. Other users keep what they have.
+void add_ledger_details(Context& context, const OpenedSale& opened, Statements& statements) {
+  if (statements.empty()) return;
+  ledger::AskDocuments filter{.sale = opened.id()};
+  const sale::Paddle first = statements.front().document.paddle;
+  if (std::ranges::all_of(statements, [first](const ledger::Statement& one) { return one.document.paddle == first; }))
+    filter.paddle = first;
+  auto stored = LedgerCalls(context.cluster()).statements(filter);
+  if (!stored) return;
+  std::map<std::string, ledger::Statement*> by_number;
+  for (ledger::Statement& one : *stored) by_number[one.document.number] = &one;
+  for (ledger::Statement& one : statements)
+    if (const auto found = by_number.find(one.document.number); found != by_number.end()) one = *found->second;
+}
+
+void print_invoices(Context& context, const Statements& statements, const char* if_empty) {
+  const bool has_names = std::ranges::any_of(statements, [](const ledger::Statement& one) {
+    return ledger::display_name(one.document.party) != one.document.party.account;
+  });
+  Section section = sale_section(
+      "invoices", std::string("invoice buyer lots total paid open state corrects") + (has_names ? " name" : ""),
+      if_empty);
+  for (const auto& statement : statements) section.rows.push_back(office::invoice_row(statement));
   context.output().list(section);
 }
 
+Statements preview_invoices(Context& context, OpenedSale& opened, const std::string& buyer) {
+  sale::Paddle paddle = 0;
+  if (!buyer.empty() && (paddle = need(opened.calls.mine(buyer)).paddle) == 0)
+    fail_with(Exit::not_found, harmless(buyer) + " is not registered in " + opened.id());
+  const auto drafts = ledger::invoices_due(need(LedgerCalls(context.cluster()).books_of(opened.calls)), paddle,
+                                           need(context.cluster().now()));
+  if (!drafts) fail_with(Exit::rejected, harmless(drafts.error().message));
+  Statements statements;
+  for (const ledger::Document& draft : *drafts) statements.push_back({draft});
+  return statements;
+}
+
+Statements issue_due_invoices(Context& context, OpenedSale& opened, const std::string& buyer) {
+  std::uint32_t first = 0;
+  {
+    ProgressLine progress("issuing the invoices");
+    first = need(issue_invoices(opened.calls, buyer, [&](auto done, auto all) { progress.show(done, all); }));
+  }
+  if (first == 0) return {};
+  store_issued_files(context, opened.id());
+  Statements issued = statements_of(opened, need(opened.calls.invoices({}, first)));
+  add_ledger_details(context, opened, issued);
+  return issued;
+}
+
 void bill_sale(Context& context, const TypedWords& typed) {
+  if (typed.has("--for") && typed.has("--paddle")) fail_with(Exit::usage, "specify either --bidder or --paddle");
   auto opened = open_sale(context, typed["SALE"]);
-  const auto first = need(opened.calls.tell(sale::IssueInvoices{typed["--for"]}, Remedy::see_invoices)).invoice;
-  print_invoices(context, opened, need(opened.calls.invoices({}, first)), "there are no sold lots left to bill");
+  const std::string buyer =
+      typed.has("--paddle") ? buyer_with(opened, typed_paddle(typed, "--paddle")).account : typed["--for"];
+  const Statements statements =
+      (typed.has("--preview") ? preview_invoices : issue_due_invoices)(context, opened, buyer);
+  print_invoices(context, statements, "there are no sold lots left to bill");
+  warn_about_drafts(context, statements);
 }
 
 void list_invoices(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"], typed["--file"]);
-  print_invoices(context, opened, invoices_in_sight(context, opened, typed["--for"]), "there are no invoices yet");
+  Statements statements = statements_of(opened, invoices_in_sight(context, opened, typed["--for"]));
+  if (const sale::Paddle paddle = typed_paddle(typed, "--paddle"); paddle != 0) {
+    std::erase_if(statements, [paddle](const ledger::Statement& one) { return one.document.paddle != paddle; });
+    if (statements.empty())
+      fail_with(Exit::not_found, "paddle " + std::to_string(paddle) + " has no invoice in " + opened.id());
+  }
+  if (!typed.has("--file")) add_ledger_details(context, opened, statements);
+  print_invoices(context, statements, "there are no invoices yet");
 }
 
 std::string in_case(std::string text, int (*convert)(int)) {
@@ -59,7 +103,8 @@ std::string in_case(std::string text, int (*convert)(int)) {
 }
 
 /// Opens the sale of an invoice such as "winter-0007" or "winter-R7K2-0001", and returns the invoice's position in it.
-std::pair<OpenedSale, std::uint32_t> open_invoice(Context& context, const std::string& name) {
+/// With `is_own`, only the user's own invoices are searched.
+std::pair<OpenedSale, std::uint32_t> open_invoice(Context& context, const std::string& name, bool is_own) {
   const auto dash = name.find_last_not_of("0123456789");
   if (dash == std::string::npos || name[dash] != '-' || dash + 1 == name.size() || name.size() - dash > 9)
     fail_with(Exit::usage,
@@ -72,9 +117,15 @@ std::pair<OpenedSale, std::uint32_t> open_invoice(Context& context, const std::s
   const bool has_series = front != whole && ((name.starts_with(front) && !name.starts_with(whole)) ||
                                              (!is_of_sale(context, whole) && is_of_sale(context, front)));
   auto opened = open_sale(context, has_series ? front : whole);
-  const std::uint32_t number =
-      sale::invoice_at(opened.view.restores, has_series ? in_case(whole.substr(front.size() + 1), ::toupper) : "",
-                       static_cast<std::uint32_t>(std::stoul(name.substr(dash + 1))));
+  const std::string series = has_series ? in_case(whole.substr(front.size() + 1), ::toupper) : "";
+  const auto serial = static_cast<std::uint32_t>(std::stoul(name.substr(dash + 1)));
+  std::uint32_t number = sale::invoice_at(opened.view.restores, series, serial);
+  // The ledger has its own series, so an invoice that it has named is found by that name.
+  const std::string wanted = sale::invoice_name(opened.id() + (has_series ? "-" + series : ""), {}, serial);
+  for (const sale::Invoice& one : need(opened.calls.invoices(is_own ? own_bidder(context) : ""))) {
+    if (one.name == wanted) return {std::move(opened), one.number};
+    if (!one.name.empty() && one.number == number) number = 0;
+  }
   if (number == 0)
     fail_with(
         Exit::not_found,
@@ -94,36 +145,60 @@ ClusterResult<sale::Invoice> invoice_numbered(OpenedSale& opened, const std::str
   return page->invoices.front();
 }
 
-void tell_invoice(Context& context, const OpenedSale& opened, const sale::Invoice& invoice) {
-  const Row all = invoice_row(opened, invoice);
-  const sale::Amount open = sale::open_of(invoice);
-  const std::string balance = open == 0  ? "nothing is due"
-                              : open > 0 ? opened.money(open) + " is still due"
-                                         : "a refund of " + opened.money(-open) + " is due";
-  context.output().record(all, "invoice " + cell(all["invoice"]) + ": " + cell(all["buyer"]) + " has paid " +
+void tell_invoice(Context& context, const ledger::Statement& invoice) {
+  const Row all = office::invoice_row(invoice);
+  const Money open{ledger::balance_of(invoice), invoice.document.currency};
+  const std::string balance = open.minor == 0  ? "nothing is due"
+                              : open.minor > 0 ? format(open) + " is still due"
+                                               : "a refund of " + format({-open.minor, open.currency}) + " is due";
+  context.output().record(all, "invoice " + cell(all["invoice"]) + ": " + cell(all["name"]) + " has paid " +
                                    cell(all["paid"]) + "; " + balance);
 }
 
-void enter_payment(Context& context, const TypedWords& typed) {
-  auto [opened, number] = open_invoice(context, typed["INVOICE"]);
-  const std::string id = opened.id();
-  const bool was_being_paid = sale::is_being_paid(need(invoice_numbered(opened, {}, number)));
-  need(opened.calls.tell(
-      sale::EnterPayment{number, typed.amount("AMOUNT", opened.currency()), typed.has("--refund"),
-                         typed["--by"] == "cash" ? sale::Method::cash : sale::Method::bank, typed["--reference"]},
-      Remedy::see_invoices));
-  if (was_being_paid) std::cerr << "gavel: the pending charge at the payment service is being cancelled\n";
-  const auto now = invoice_numbered(opened, {}, number);
-  if (now && typed.has("--refund") && sale::open_of(*now) > 0)
-    std::cerr << "gavel: the refund is recorded. It is more than was due, so the buyer owes "
-              << opened.money(sale::open_of(*now)) << " now\n";
-  if (now)
-    tell_invoice(context, opened, *now);
-  else
-    std::cerr << "gavel: the payment is recorded. See the balance with gavel sale invoices " << id << "\n";
+void tell_invoice(Context& context, const OpenedSale& opened, const sale::Invoice& invoice) {
+  tell_invoice(context, statements_of(opened, {invoice}).front());
 }
 
-std::string why_unpaid(const sale::Payment& payment) {
+void tell_payment(Context& context, const TypedWords& typed, const ledger::Statement& before,
+                  const std::optional<ledger::Statement>& now) {
+  if (ledger::is_being_paid(before))
+    std::cerr << "gavel: the pending charge at the payment service is being cancelled\n";
+  if (!now) return;
+  if (typed.has("--refund") && ledger::balance_of(*now) > 0)
+    std::cerr << "gavel: the refund is recorded. It is more than was due, so the buyer owes "
+              << format({ledger::balance_of(*now), now->document.currency}) << " now\n";
+  tell_invoice(context, *now);
+}
+
+void enter_in_ledger(Context& context, const TypedWords& typed, const ledger::Statement& before) {
+  if (is_for_consignor(before.document.kind))
+    fail_with(Exit::rejected, before.document.number + " is a settlement. Record a payout with gavel ledger payout");
+  tell_payment(context, typed, before, record_typed_payment(context, typed, before.document, typed.has("--excess")));
+}
+
+void enter_payment(Context& context, const TypedWords& typed) {
+  LedgerCalls calls(context.cluster());
+  if (const auto stored = calls.statement(typed["INVOICE"])) return enter_in_ledger(context, typed, *stored);
+  // The invoice may still be in its sale, from before the upgrade to feature level 3.
+  auto [opened, number] = open_invoice(context, typed["INVOICE"], false);
+  const ledger::Statement before = statements_of(opened, {need(invoice_numbered(opened, {}, number))}).front();
+  const bool is_cash = typed["--by"] == "cash";
+  if (typed.has("--excess") || (!is_cash && typed["--by"] != "bank")) {
+    need(opened.calls.tell(sale::PassResults{}));
+    return enter_in_ledger(context, typed, need(calls.statement(before.document.number)));
+  }
+  need(opened.calls.tell(sale::EnterPayment{number, typed.amount("AMOUNT", opened.currency()), typed.has("--refund"),
+                                            is_cash ? sale::Method::cash : sale::Method::bank, typed["--reference"]},
+                         Remedy::see_invoices));
+  const auto now = invoice_numbered(opened, {}, number);
+  tell_payment(context, typed, before, now ? std::optional(statements_of(opened, {*now}).front()) : std::nullopt);
+  if (!now)
+    std::cerr << "gavel: the payment is recorded. See the balance with gavel sale invoices " << opened.id() << "\n";
+}
+
+std::string why_unpaid(const sale::Payment& payment, bool had_checkout) {
+  if (payment.state != sale::PaymentState::declined && had_checkout)
+    return "the checkout has expired, or the invoice has changed. Any payment is refunded. To pay, rerun the command";
   if (payment.state != sale::PaymentState::declined)
     return "the payment was cancelled, because the invoice has changed. You were not charged";
   return "the payment was declined" + (payment.reason.empty() ? "" : ": " + harmless(payment.reason)) +
@@ -131,19 +206,28 @@ std::string why_unpaid(const sale::Payment& payment) {
 }
 
 void pay_invoice(Context& context, const TypedWords& typed) {
-  auto [opened, number] = open_invoice(context, typed["INVOICE"]);
+  auto [opened, number] = open_invoice(context, typed["INVOICE"], true);
   const std::string id = opened.id();
   const std::string bidder = own_bidder(context);
   need(invoice_numbered(opened, bidder, number));
   need(opened.calls.tell(sale::Pay{number, bidder}, Remedy::see_invoices));
-  for (const TimePoint give_up = bus::steady_now() + context.settings.timeout;
+  std::optional<cards::CardPayment> checkout;
+  for (TimePoint give_up = bus::steady_now() + context.settings.timeout;
        bus::steady_now() < give_up && !interrupted();) {
-    context.cluster().connection().turn(bus::steady_now() + 40ms);
+    context.cluster().connection().turn(bus::steady_now() + (checkout ? 500ms : 40ms));
     const auto invoice = invoice_numbered(opened, bidder, number);
+    if (invoice && sale::is_being_paid(*invoice) && !checkout && !invoice->name.empty()) {
+      checkout = CardCalls(context.cluster()).checkout_of(invoice->name);
+      if (checkout) show_checkout(checkout->url, checkout->amount, checkout->expires);
+      if (checkout) give_up += checkout->expires - checkout->started + 1min;
+    }
     if (!invoice || sale::is_being_paid(*invoice)) continue;
-    if (sale::open_of(*invoice) > 0) fail_with(Exit::rejected, why_unpaid(invoice->payments.back()));
+    if (sale::open_of(*invoice) > 0)
+      fail_with(Exit::rejected, why_unpaid(invoice->payments.back(), checkout.has_value()));
     return tell_invoice(context, opened, *invoice);
   }
+  if (checkout && interrupted())
+    fail_with(Exit::interrupted, "the checkout stays open. To wait for it, rerun the command");
   fail_with({ErrorKind::unknown,
              "the payment service has not responded yet. The cluster keeps retrying, and you are charged only once",
              {Remedy::see_invoices, id}});
@@ -162,25 +246,27 @@ std::vector<sale::Invoice> invoices_in_sight(Context& context, OpenedSale& opene
 
 void add_sale_invoices(const SaleGroups& under, Context& context) {
   SaleCommand(under.sale, context, bill_sale, "bill",
-              "Issue invoices for sold lots, and credit notes for corrections (staff only)", "sale bill winter")
+              "Issue invoices for sold lots, and credit notes for corrections (staff only)",
+              "sale bill winter --preview\nsale bill winter\nsale bill winter --paddle 218")
       .of_sale()
-      .takes("--for NAME", "Bill only this buyer");
+      .takes("--for NAME", "Bill only this buyer")
+      .takes("--paddle N", "Bill only the buyer with this paddle")
+      .flag("--preview", "Show the invoices without issuing them");
   SaleCommand(under.sale, context, list_invoices, "invoices",
               "List your invoices and their balances. Staff see all invoices", "sale invoices winter")
       .of_sale()
       .takes("--for NAME", "List only this buyer's invoices")
+      .takes("--paddle N", "List only this paddle's invoices")
       .or_of_file();
   SaleCommand(under.sale, context, pay_invoice, "pay", "Pay your invoice through the payment service",
               "sale pay winter-0007")
       .needs("INVOICE", "The invoice number, such as winter-0007");
-  SaleCommand(under.sale, context, enter_payment, "paid", "Record a payment by bank transfer or in cash (staff only)",
-              "sale paid winter-0007 --by cash\nsale paid winter-0007 500 --by bank --reference 2026-1187")
-      .needs("INVOICE", "The invoice number, such as winter-0007")
-      .takes("AMOUNT", "The amount paid (default: the open balance)")
-      .needs("--by METHOD", "The payment method")
-      .one_of({"bank", "cash"})
-      .takes("--reference TEXT", "The bank's reference. An invoice accepts each reference once")
-      .flag("--refund", "Record a refund, or reverse a payment that was recorded by mistake");
+  SaleCommand paid(under.sale, context, enter_payment, "paid",
+                   "Record a payment by bank transfer, cash, card terminal or cheque (staff only)",
+                   "sale paid winter-0007 --by cash\nsale paid winter-0007 500 --by bank --reference 2026-1187");
+  takes_payment(paid.needs("INVOICE", "The invoice number, such as winter-0007"),
+                "Record a refund, or reverse a payment that was recorded by mistake")
+      .flag("--excess", "Accept more than the open balance. The rest is due as a refund");
 }
 
 }  // namespace gavel::cli

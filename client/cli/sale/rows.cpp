@@ -94,7 +94,8 @@ SaleRow sale_row(const sale::SaleView& view, bool draft) {
       .flag("draft", draft)
       .text("summary", view.presentation.description)
       .text("video", view.presentation.video)
-      .text("cover", view.presentation.cover ? view.presentation.cover->name : "");
+      .text("cover", view.presentation.cover ? view.presentation.cover->name : "")
+      .text("tax_treatment", terms.tax_treatment);
 }
 
 Row restore_rows(const sale::SaleView& view) {

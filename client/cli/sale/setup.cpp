@@ -1,12 +1,15 @@
 // sale add, set, publish, list, start, archive.
 #include "client/cli/sale/command.hpp"
+#include "client/cli/sale/export.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/site/photo_import.hpp"
 #include "client/cli/site/site_commands.hpp"
 #include "client/office/import/cell_values.hpp"
 #include "client/print/zones.hpp"
+#include "client/remote/ledger_calls.hpp"
 #include "client/remote/placement.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/ledger/lines.hpp"
 #include "common/sale/terms.hpp"
 
 namespace gavel::cli {
@@ -35,6 +38,8 @@ sale::Terms with_typed_terms(sale::Terms terms, const TypedWords& typed) {
   if (typed.has("--commission"))
     terms.commission = typed_right("--commission", office::parse_bands(typed["--commission"], currency));
   if (typed.has("--tax")) terms.tax = typed_right("--tax", office::parse_rate(typed["--tax"]));
+  if (typed.has("--tax-treatment"))
+    terms.tax_treatment = typed["--tax-treatment"] == "none" ? "" : typed["--tax-treatment"];
   if (typed.has("--limit")) terms.limit.minor = typed.amount("--limit", currency);
   if (typed.has("--soft-close")) terms.window = typed.duration("--soft-close");
   if (typed.has("--cap")) terms.cap = typed.duration("--cap");
@@ -63,6 +68,8 @@ void takes_terms(SaleCommand& command) {
       .takes("--premium BANDS", "Buyer's premium in percent: \"25 100000:20\" is 25, and 20 on the part above 100,000")
       .takes("--commission BANDS", "Seller's commission in percent, written like --premium")
       .takes("--tax PERCENT", "Tax on premium and commission, and on the hammer price of lots with --tax-on both")
+      .takes("--tax-treatment NAME",
+             "Tax lots by this row of gavel ledger tax show instead of --tax, unless a lot names its own")
       .takes("--conditions FILE", "Conditions of sale, which bidders accept when they register")
       .takes("--letterhead FILE", "Text at the top of invoices and settlements. Issued invoices keep theirs")
       .takes("--zone NAME", "Time zone, such as Europe/Berlin (default: the zone in gavel cluster settings)")
@@ -136,7 +143,7 @@ void set_sale(Context& context, const TypedWords& typed) {
   const Row all = sale_row(need(opened.calls.view()), !draft_sales(context, opened.id()).empty()).row;
   context.output().record(all, as_lines(all,
                                         "title zone steps soft_close cap limit factor patience premium commission tax "
-                                        "disclosure summary video cover"));
+                                        "tax_treatment disclosure summary video cover"));
 }
 
 void publish_sale(Context& context, const TypedWords& typed) {
@@ -171,6 +178,23 @@ void list_sales(Context& context, const TypedWords& typed) {
   context.output().list(section);
 }
 
+/// Otherwise staff would find a misspelled treatment only when they bill, and bidders would see no total.
+void warn_about_tax(Context& context, OpenedSale& opened) {
+  std::optional<ledger::TaxTable> table;
+  for (const sale::LotEntry& lot : opened.calls.lots().value_or(std::vector<sale::LotEntry>())) {
+    if (!ledger::needs_tax_table(lot.terms, opened.view.terms)) continue;
+    if (!table) {
+      auto read = LedgerCalls(context.cluster()).tax_table();
+      if (!read) return;
+      table = std::move(*read);
+    }
+    if (const auto line = ledger::quote_for(0, lot.terms, opened.view.terms, *table); !line) {
+      std::cerr << "gavel: the sale has started, but cannot be billed yet: " << harmless(line.error().message) << '\n';
+      return;
+    }
+  }
+}
+
 void start_sale(Context& context, const TypedWords& typed) {
   const bool live = typed.has("--live");
   if (int{live} + int{typed.has("--for")} + int{typed.has("--until")} != 1)
@@ -188,6 +212,7 @@ void start_sale(Context& context, const TypedWords& typed) {
   if (!draft_sales(context, opened.id()).empty())
     std::cerr << "gavel: the sale is a draft, so bidders cannot see it. Run: gavel sale publish " << opened.id()
               << '\n';
+  warn_about_tax(context, opened);
   const WallTime start = need(opened.calls.view()).start;
   const auto lots = opened.view.lots.at(static_cast<std::size_t>(sale::State::planned));
   if (live)
@@ -214,6 +239,7 @@ void start_sale(Context& context, const TypedWords& typed) {
 
 void archive_sale(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
+  store_issued_files(context, opened.id());  // The archive names the files that exist now.
   auto done = opened.calls.tell(sale::Archive{typed.has("--unsettled")});
   const auto unended = std::span(opened.view.lots).first(static_cast<std::size_t>(sale::State::sold));
   if (!done && done.error().kind == ErrorKind::rejected && !typed.has("--unsettled") &&

@@ -97,6 +97,7 @@ void list_notices(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   std::vector<sale::BidderEntry> bidders;
   const auto name_of = [&](sale::Paddle paddle) {
+    if (paddle <= bidders.size() && bidders[paddle - 1].name.empty()) bidders.clear();  // It was unused until now.
     if (paddle > bidders.size()) need(opened.calls.more_bidders(bidders));
     return bidders.at(paddle - 1).name;
   };

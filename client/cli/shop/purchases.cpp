@@ -5,6 +5,7 @@
 
 #include "client/cli/shop/shopping.hpp"
 #include "client/remote/auction_ids.hpp"
+#include "client/remote/card_calls.hpp"
 #include "client/remote/shop_rows.hpp"
 #include "common/bus/clock.hpp"
 
@@ -128,15 +129,26 @@ void take_from_cart(Shopping& shopping, const shop::Purchase& purchase) {
   }
 }
 
-shop::Purchase follow(Shopping& shopping, Told<shop::Purchase> begun) {
+struct Followed {
+  shop::Purchase purchase;
+  bool had_checkout = false;
+};
+
+Followed follow(Shopping& shopping, Told<shop::Purchase> begun) {
   const std::string number = std::to_string(begun.value.number);
-  auto ended = shopping.calls().follow(shopping.by(), std::move(begun), bus::steady_now() + kUntilItEnds, [&number] {
-    std::cerr << "gavel: purchase " << number << " is waiting for the payment service\n";
-  });
+  const Money total = begun.value.total;
+  bool had_checkout = false;
+  auto ended = shopping.calls().follow(
+      shopping.by(), std::move(begun), bus::steady_now() + kUntilItEnds,
+      [&number] { std::cerr << "gavel: purchase " << number << " is waiting for the payment service\n"; },
+      [&](const products::Checkout& checkout) {
+        had_checkout = true;
+        show_checkout(checkout.url, total, checkout.expires);
+      });
   if (!ended)
     fail_open(shopping, std::move(ended.error()),
               "purchase " + number + " was placed, but its status is not available");
-  return *std::move(ended);
+  return {*std::move(ended), had_checkout};
 }
 
 using Reasons = std::map<std::string, std::string>;
@@ -155,7 +167,8 @@ Row row_with_reason(const shop::Purchase& purchase, const Reasons& reasons) {
 }
 
 /// Says what became of it. Throws Failure if it was not paid.
-void tell(Context& context, Shopping& shopping, const shop::Purchase& purchase) {
+void tell(Context& context, Shopping& shopping, const Followed& followed) {
+  const shop::Purchase& purchase = followed.purchase;
   const bool is_paid = purchase.state == shop::PurchaseState::paid || purchase.state == shop::PurchaseState::done;
   const Reasons reasons = reasons_for(shopping, {purchase});
   if (is_paid || !context.output().for_people())
@@ -168,6 +181,10 @@ void tell(Context& context, Shopping& shopping, const shop::Purchase& purchase) 
                                    : " is still waiting for the payment service";
     fail_with(ClusterError{ErrorKind::unknown, number + status, {Remedy::see_purchases}, {}, {}});
   }
+  if (followed.had_checkout && purchase.state != shop::PurchaseState::declined && reasons.empty())
+    fail_with(Exit::rejected,
+              "the checkout of " + number +
+                  " has expired or was cancelled. Any payment is refunded. To try again, rerun the command");
   const std::string declined = "the payment was declined" +
                                (reasons.empty() ? "" : " (" + harmless(reasons.begin()->second) + ")") +
                                ": nothing was charged. ";
@@ -191,13 +208,14 @@ void purchase(Context& context, const std::vector<std::uint64_t>& items) {
     if (is_made || !beginning.is_undone_by(told.error().kind)) fail_open(shopping, std::move(told.error()), kMaybe);
     forget(shopping, items, beginning);
   }
-  const auto ended = follow(shopping, shopping.done(std::move(told)));
+  const Followed followed = follow(shopping, shopping.done(std::move(told)));
+  const shop::Purchase& ended = followed.purchase;
   if (!is_under_way(ended.state) || ended.state == shop::PurchaseState::paid) {
     if (ended.state == shop::PurchaseState::done || ended.state == shop::PurchaseState::paid)
       take_from_cart(shopping, ended);
     forget(shopping, items, beginning);
   }
-  tell(context, shopping, ended);
+  tell(context, shopping, followed);
 }
 
 /// Under which key the lot is to be paid: lot-7 means the newest auction of the item that the caller won.
@@ -244,16 +262,45 @@ void list_purchases(Context& context) {
   Section section = purchases_section();
   const auto purchases = shopping.done(shopping.calls().purchases(shopping.by()));
   const Reasons reasons = reasons_for(shopping, purchases);
-  for (const auto& one : purchases) section.rows.push_back(row_with_reason(one, reasons));
+  std::map<std::string, std::string> addresses;
+  for (auto& one : shopping.calls().checkouts(shopping.by(), purchases).value_or(std::vector<products::Checkout>()))
+    addresses[one.key] = std::move(one.url);
+  for (const auto& one : purchases) {
+    Row& added = section.rows.emplace_back(row_with_reason(one, reasons));
+    if (addresses.contains(one.key)) added["checkout_url"] = addresses[one.key];
+  }
   context.output().list(section);
   if (!context.output().for_people()) return;
+  for (const auto& one : purchases)
+    if (addresses.contains(one.key))
+      context.output().text("pay for purchase " + std::to_string(one.number) + " at " + harmless(addresses[one.key]));
   for (const auto& one : purchases)
     if (const auto reason = reasons.find(one.key); reason != reasons.end())
       context.output().text("the payment for purchase " + std::to_string(one.number) +
                             " was declined: " + harmless(reason->second));
 }
 
+void cancel_purchase(Context& context, std::uint64_t number) {
+  Shopping shopping(context);
+  const std::string name = "purchase " + std::to_string(number);
+  const auto purchases = shopping.done(shopping.calls().purchases(shopping.by()));
+  const auto found = std::ranges::find(purchases, number, &shop::Purchase::number);
+  if (found == purchases.end()) fail_with(Exit::not_found, "you have no " + name + "; see gavel shop purchases");
+  const auto ended = follow(shopping, shopping.done(shopping.calls().cancel({shopping.by(), found->key})));
+  if (is_under_way(ended.purchase.state)) return tell(context, shopping, ended);
+  context.output().record(row(ended.purchase), "the payment for " + name + " is cancelled. Any charge is refunded");
+}
+
 }  // namespace
+
+void add_cancel_command(args::Command& shop, Context& context) {
+  auto* cancel = shop.add_subcommand("cancel",
+                                     "Abandon the checkout of a purchase, and release its items\n\n"
+                                     "Examples:\n  gavel shop cancel 12");
+  auto* number = shop.keep<std::uint64_t>();
+  cancel->add_option("PURCHASE", *number, "Cancel the purchase with this number")->required();
+  cancel->callback(context.deferred([&context, number] { cancel_purchase(context, *number); }));
+}
 
 void add_purchase_commands(args::Command& buyer, Context& context) {
   auto* buy = buyer.add_subcommand("purchase",

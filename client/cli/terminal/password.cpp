@@ -56,21 +56,39 @@ std::string typed_unseen(Context& context, const std::string& prompt) {
 
 }  // namespace
 
-desk::Password ask_password(Context& context, const std::string& prompt) {
+desk::Password ask_password(Context& context, const std::string& prompt, const std::string& what) {
   std::string typed = context.next_line             ? context.next_line().value_or("")
                       : ::isatty(STDIN_FILENO) != 0 ? typed_unseen(context, prompt)
                                                     : piped_line(line_of_input(context));
   if (typed.empty())
-    fail_with(Exit::usage, "no password was given; type it at the prompt, or pass it on standard input");
+    fail_with(Exit::usage, "no " + what + " was given; type it at the prompt, or pass it on standard input");
   return {std::move(typed)};
 }
+
+desk::Password ask_code(Context& context) {
+  return ask_password(context, "code from your authenticator app, or a recovery code: ", "second-factor code");
+}
+
+namespace {
+
+void confirm_password(Context& context, const desk::Password& password) {
+  const bool is_typed = !context.next_line && ::isatty(STDIN_FILENO) != 0;
+  if (is_typed && ask_password(context, "repeat the password: ").bytes != password.bytes)
+    fail_with(Exit::usage, "the passwords do not match; nothing was changed");
+}
+
+}  // namespace
 
 desk::Password ask_new_password(Context& context, const std::string& name) {
   auto password = ask_password(context, "new password for " + harmless(name) + ": ");
   need(check_password(password));
-  const bool is_typed = !context.next_line && ::isatty(STDIN_FILENO) != 0;
-  if (is_typed && ask_password(context, "repeat the password: ").bytes != password.bytes)
-    fail_with(Exit::usage, "the passwords do not match; nothing was changed");
+  confirm_password(context, password);
+  return password;
+}
+
+desk::Password ask_repeated_password(Context& context, const std::string& name) {
+  auto password = ask_password(context, "new password for " + harmless(name) + ": ");
+  confirm_password(context, password);
   return password;
 }
 

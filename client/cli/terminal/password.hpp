@@ -10,8 +10,12 @@
 namespace gavel::cli {
 
 /// Throws Failure if there is none.
-desk::Password ask_password(Context& context, const std::string& prompt);
+desk::Password ask_password(Context& context, const std::string& prompt, const std::string& what = "password");
+/// Asks for a TOTP code or a recovery code.
+desk::Password ask_code(Context& context);
 /// For a new account: at a terminal twice, since nobody sees what was typed.
 desk::Password ask_new_password(Context& context, const std::string& name);
+/// The same, but it leaves all checks to the cluster.
+desk::Password ask_repeated_password(Context& context, const std::string& name);
 
 }  // namespace gavel::cli

@@ -64,9 +64,9 @@ export class Gavel {
       return await this.#call(path, fields, { 'Gavel-Request': name });
     } catch (error) {
       // 400: the session may be that of a former log-in, which another tab has replaced.
-      const over = error instanceof Refusal && [400, 410].includes(error.status);
+      const over = error instanceof Refusal && (error.status === 410 || error.verdict === 'malformed');
       if ((over || !name) && this.#sessions.get(scope) === session) this.#sessions.delete(scope);
-      if (over && known && error.status === 410) return this.command(path, fields);
+      if (over && known) return this.command(path, fields);
       throw error;
     }
   }
@@ -97,10 +97,25 @@ export class Gavel {
 
   /** @param {string} name @param {string} password @returns {Promise<Api['LoggedIn']>} */
   async logIn(name, password) {
-    const me = await this.#call('/api/account/login', { name, password }, this.#options.cookie ? {} : { 'Gavel-Token': '1' });
-    this.token = me.token;
-    this.#sessions.clear();
-    return me;
+    return this.#adopt(await this.#call('/api/account/login', { name, password }, this.#tokenRequest()));
+  }
+
+  /**
+   * Logs in by name or verified e-mail address. The verdict `code_needed` means that the account has a second factor.
+   * @param {{name: string, password: string, code?: string, remember?: boolean, device?: string}} fields with `remember`, the login lasts 30 days
+   * @returns {Promise<Api['LoggedIn']>}
+   */
+  async signIn(fields) {
+    return this.#adopt(await this.#call('/api/account/sign-in', fields, this.#tokenRequest()));
+  }
+
+  /**
+   * Creates an account and logs in. The request is sent once.
+   * @param {{name?: string, password: string, remember?: boolean, device?: string}} fields without `name`, the cluster generates one
+   * @returns {Promise<Api['LoggedIn']>}
+   */
+  async signUp(fields) {
+    return this.#adopt(await this.#attempt('/api/account/sign-up', fields, this.#tokenRequest()));
   }
 
   async logOut() {
@@ -120,6 +135,18 @@ export class Gavel {
       const url = urlOf(this.#servers[failures % this.#servers.length], `${path}?from=${place}`);
       return new Socket(url.href.replace(/^http/, 'ws'), [], { headers: this.#authorization() });
     });
+  }
+
+  /** @param {Api['LoggedIn']} me */
+  #adopt(me) {
+    this.token = me.token;
+    this.#sessions.clear();
+    return me;
+  }
+
+  /** @returns {Record<string, string>} */
+  #tokenRequest() {
+    return this.#options.cookie ? {} : { 'Gavel-Token': '1' };
   }
 
   /** @returns {Record<string, string>} */

@@ -184,12 +184,28 @@ export interface components {
             hammer: number;
             premium: number;
             tax: number;
+            /** @description The artist's resale right */
+            royalty: number;
             total: number;
             currency: string;
-            /** @description Thousandths of a percent */
+            /** @description On the premium, in thousandths of a percent */
             tax_rate: number;
             /** @enum {string} */
             taxed: "premium" | "both";
+        };
+        LotRates: {
+            /** @description Thousandths of a percent */
+            hammer_rate: number;
+            /** @description Thousandths of a percent */
+            premium_rate: number;
+            /** @description An invoice includes the tax in its amounts and does not show it */
+            included: boolean;
+            /** @description The quoted premium already contains its tax */
+            gross_premium: boolean;
+            /** @description The sale's tax rate applies, and is rounded once on the sum */
+            is_single_rate: boolean;
+            wording: string;
+            royalty: components["schemas"]["RoyaltyScale"];
         };
         HistoryRow: {
             ordinal: number;
@@ -248,6 +264,35 @@ export interface components {
             now: components["schemas"]["Time"];
             sales: components["schemas"]["BidsInSale"][];
         };
+        RegistrationRules: {
+            /** @description A verified e-mail address */
+            email: boolean;
+            /** @description A billing address */
+            address: boolean;
+            /** @description Approval by staff */
+            approval: boolean;
+        };
+        NewTotp: {
+            /** @description In base32 */
+            secret: string;
+            /** @description The otpauth URI for an authenticator app */
+            uri: string;
+            /** @description The rows of the URI's QR code, in which 1 is a dark module */
+            qr: string[];
+            recovery_codes: string[];
+        };
+        OwnDocument: {
+            total: number;
+            paid: number;
+            /** @description What the buyer still owes, or the consignor is still owed */
+            balance: number;
+            statement: components["schemas"]["Statement"];
+        };
+        OwnDocuments: {
+            documents: components["schemas"]["OwnDocument"][];
+            /** @description 0 on the last page */
+            next: number;
+        };
         Watchlist: {
             now: components["schemas"]["Time"];
             lots: components["schemas"]["WatchedLot"][];
@@ -282,6 +327,7 @@ export interface components {
             secret: components["schemas"]["Bytes"];
             endorsement: components["schemas"]["Bytes"];
             full_disclosure: boolean;
+            tax_treatment: string;
         };
         Note: {
             slot: components["schemas"]["Id"];
@@ -345,6 +391,15 @@ export interface components {
             text: string;
             node: components["schemas"]["Id"];
         };
+        LotBilling: {
+            premium: components["schemas"]["Band"][] | null;
+            commission: components["schemas"]["Band"][] | null;
+            tax_treatment: string;
+            /** @enum {string} */
+            ownership: "consigned" | "own" | "donated";
+            /** @enum {string} */
+            resale_right: "none" | "buyer" | "seller";
+        };
         LotTerms: {
             number: string;
             title: string;
@@ -371,6 +426,7 @@ export interface components {
             condition: string;
             fair_value: number;
             marks: string;
+            billing: components["schemas"]["LotBilling"];
         };
         Outcome: {
             terms: components["schemas"]["LotTerms"];
@@ -440,6 +496,7 @@ export interface components {
             lot: components["schemas"]["LotView"] | null;
             paddle: number;
             invoice: number;
+            remaining: number;
         };
         BidReply: {
             /** @enum {string} */
@@ -533,6 +590,8 @@ export interface components {
             credited: number;
             payments: components["schemas"]["Payment"][];
             head: components["schemas"]["InvoiceHead"] | null;
+            name: string;
+            corrects_name: string;
         };
         Invoices: {
             invoices: components["schemas"]["Invoice"][];
@@ -561,6 +620,7 @@ export interface components {
             name: string;
             limit: number;
             accepted: components["schemas"]["Time"];
+            person: number;
         };
         Bidders: {
             total: number;
@@ -580,14 +640,55 @@ export interface components {
             role: "usual" | "guest" | "bidder" | "seller" | "house";
             limit: components["schemas"]["Money"];
             alias: string;
+            clerk: boolean;
+        };
+        Eligibility: {
+            person: number;
+            lacks_email: boolean;
+            lacks_address: boolean;
+            leaving: boolean;
         };
         SessionNow: {
             account: string;
             until: components["schemas"]["Time"];
             profile: components["schemas"]["Profile"];
+            remembered_use: components["schemas"]["Time"];
+            totp_missing: boolean;
+            eligibility: components["schemas"]["Eligibility"];
         };
         LoggedOut: {
             sessions: number;
+        };
+        Login: {
+            id: string;
+            current: boolean;
+            remembered: boolean;
+            device: string;
+            address: string;
+            began: components["schemas"]["Time"];
+            last_used: components["schemas"]["Time"];
+            until: components["schemas"]["Time"];
+        };
+        Logins: {
+            logins: components["schemas"]["Login"][];
+            totp: boolean;
+            totp_required: boolean;
+            recovery_codes_left: number;
+        };
+        SignInPolicy: {
+            strong_passwords: boolean;
+            minimum_length: number;
+            staff_totp: boolean;
+        };
+        Account: {
+            name: string;
+            made: components["schemas"]["Time"];
+            profile: components["schemas"]["Profile"];
+            aliases: string[];
+            totp: boolean;
+        };
+        AccountNow: {
+            account: components["schemas"]["Account"];
         };
         CartLine: {
             item: number;
@@ -673,12 +774,219 @@ export interface components {
             purchases: components["schemas"]["Purchase"][];
             next: number | null;
         };
+        Checkout: {
+            key: string;
+            url: string;
+            expires: components["schemas"]["Time"];
+        };
+        Checkouts: {
+            checkouts: components["schemas"]["Checkout"][];
+        };
+        ProviderInfo: {
+            name: string;
+            test: boolean;
+            checkout: boolean;
+        };
+        ShopProvider: {
+            provider: components["schemas"]["ProviderInfo"];
+        };
         Decline: {
             key: string;
             reason: string;
         };
         Declines: {
             declines: components["schemas"]["Decline"][];
+        };
+        Address: {
+            street: string;
+            postcode: string;
+            city: string;
+            region: string;
+            country: string;
+        };
+        Details: {
+            name: string;
+            company: string;
+            email: string;
+            phone: string;
+            billing: components["schemas"]["Address"];
+            delivery: components["schemas"]["Address"];
+            vat_number: string;
+            tax_exemption: string;
+            language: string;
+        };
+        StaffNotes: {
+            reference: string;
+            notes: string;
+        };
+        Person: {
+            id: number;
+            account: string;
+            details: components["schemas"]["Details"];
+            staff: components["schemas"]["StaffNotes"];
+            email_verified: boolean;
+            approved: boolean;
+            /** @enum {string} */
+            state: "active" | "deleting" | "deleted";
+            created: components["schemas"]["Time"];
+            revision: number;
+            merged_ids: number[];
+            waits_for: string;
+        };
+        People: {
+            people: components["schemas"]["Person"][];
+            next: number;
+        };
+        Saved: {
+            ids: number[];
+            changed: boolean;
+        };
+        LinkOutcome: {
+            /** @enum {string} */
+            verdict: "ok" | "link_invalid" | "no_address" | "already_verified" | "address_taken" | "wait";
+            message: string;
+        };
+        MailPreferences: {
+            on: ("verify" | "reset" | "approved" | "outbid" | "closing" | "won" | "withdrawn" | "offered" | "invoice" | "credit_note" | "reminder" | "settlement")[];
+            off: ("verify" | "reset" | "approved" | "outbid" | "closing" | "won" | "withdrawn" | "offered" | "invoice" | "credit_note" | "reminder" | "settlement")[];
+        };
+        RefundStatus: {
+            key: string;
+            amount: number;
+            /** @enum {string} */
+            state: "requested" | "pending" | "succeeded" | "failed";
+            reason: string;
+        };
+        DisputeStatus: {
+            key: string;
+            amount: number;
+            /** @enum {string} */
+            state: "open" | "won" | "lost";
+            reason: string;
+        };
+        CardPayment: {
+            key: string;
+            document: string;
+            description: string;
+            payer: string;
+            amount: components["schemas"]["Money"];
+            /** @enum {string} */
+            state: "pending" | "cancelling" | "paid" | "declined" | "cancelled" | "returned";
+            started: components["schemas"]["Time"];
+            url: string;
+            expires: components["schemas"]["Time"];
+            reason: string;
+            /** @enum {string} */
+            flag: "none" | "refund_failed" | "disputed" | "dispute_lost" | "unmatched";
+            note: string;
+            refunds: components["schemas"]["RefundStatus"][];
+            disputes: components["schemas"]["DisputeStatus"][];
+        };
+        CardPayments: {
+            payments: components["schemas"]["CardPayment"][];
+            next: number | null;
+        };
+        CardProvider: {
+            provider: components["schemas"]["ProviderInfo"];
+        };
+        Party: {
+            person: number;
+            account: string;
+            name: string;
+            company: string;
+            address: string;
+            delivery_address: string;
+            email: string;
+            phone: string;
+            vat_id: string;
+            tax_exemption: string;
+            language: string;
+        };
+        Issuer: {
+            party: components["schemas"]["Party"];
+            bank: string;
+            note: string;
+            footer: string;
+            tax_name: string;
+            letter_paper: boolean;
+            charity: boolean;
+            due_days: number;
+        };
+        Translation: {
+            language: string;
+            text: string;
+        };
+        Treatment: {
+            name: string;
+            hammer_rate: number;
+            premium_rate: number;
+            included: boolean;
+            gross_premium: boolean;
+            commission_rate: number;
+            payout_rate: number;
+            wording: string;
+            translations: components["schemas"]["Translation"][];
+        };
+        LedgerLine: {
+            /** @enum {string} */
+            kind: "lot" | "shipping" | "fee" | "discount" | "donation" | "royalty" | "goods" | "allowance" | "unsold";
+            lot: string;
+            description: string;
+            quantity: number;
+            amount: number;
+            premium: number;
+            amount_tax: number;
+            premium_tax: number;
+            treatment: components["schemas"]["Treatment"];
+            fair_value: number;
+            /** @enum {string} */
+            ownership: "consigned" | "own" | "donated";
+            extra: number;
+        };
+        Document: {
+            id: number;
+            number: string;
+            position: number;
+            /** @enum {string} */
+            kind: "invoice" | "credit_note" | "settlement" | "settlement_correction";
+            corrects: number;
+            corrects_number: string;
+            reason: string;
+            sale: string;
+            sale_title: string;
+            letterhead: string;
+            zone: string;
+            currency: string;
+            issued: components["schemas"]["Time"];
+            supplied: components["schemas"]["Time"];
+            due: components["schemas"]["Time"];
+            issuer: components["schemas"]["Issuer"];
+            party: components["schemas"]["Party"];
+            paddle: number;
+            lines: components["schemas"]["LedgerLine"][];
+        };
+        LedgerPayment: {
+            id: number;
+            document: number;
+            time: components["schemas"]["Time"];
+            amount: number;
+            /** @enum {string} */
+            method: "bank" | "cash" | "service" | "offset" | "terminal" | "cheque" | "netting";
+            /** @enum {string} */
+            state: "made" | "pending" | "declined" | "cancelling" | "cancelled";
+            reference: string;
+            reason: string;
+        };
+        Statement: {
+            document: components["schemas"]["Document"];
+            credited: number;
+            payments: components["schemas"]["LedgerPayment"][];
+        };
+        RoyaltyScale: {
+            currency: string;
+            bands: components["schemas"]["Band"][];
+            threshold: number;
+            cap: number;
         };
     };
     responses: {

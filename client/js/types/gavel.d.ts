@@ -50,6 +50,29 @@ export class Gavel {
     url(path: string): string;
     /** @param {string} name @param {string} password @returns {Promise<Api['LoggedIn']>} */
     logIn(name: string, password: string): Promise<Api["LoggedIn"]>;
+    /**
+     * Logs in by name or verified e-mail address. The verdict `code_needed` means that the account has a second factor.
+     * @param {{name: string, password: string, code?: string, remember?: boolean, device?: string}} fields with `remember`, the login lasts 30 days
+     * @returns {Promise<Api['LoggedIn']>}
+     */
+    signIn(fields: {
+        name: string;
+        password: string;
+        code?: string;
+        remember?: boolean;
+        device?: string;
+    }): Promise<Api["LoggedIn"]>;
+    /**
+     * Creates an account and logs in. The request is sent once.
+     * @param {{name?: string, password: string, remember?: boolean, device?: string}} fields without `name`, the cluster generates one
+     * @returns {Promise<Api['LoggedIn']>}
+     */
+    signUp(fields: {
+        name?: string;
+        password: string;
+        remember?: boolean;
+        device?: string;
+    }): Promise<Api["LoggedIn"]>;
     logOut(): Promise<void>;
     /**
      * Reads a board, and keeps it up to date, across breaks and servers, until it is closed.

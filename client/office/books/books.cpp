@@ -1,5 +1,6 @@
 #include "client/office/books/books.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cwctype>
 #include <stdexcept>
@@ -7,13 +8,82 @@
 #include "client/office/invoice.hpp"
 #include "client/print/zones.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/ledger/released.hpp"
+#include "common/ledger/totals.hpp"
 #include "common/sale/charges.hpp"
 
 namespace gavel::office {
 namespace {
 
 std::string_view bidder_name(const SaleRecords& records, sale::Paddle paddle) {
-  return paddle == 0 ? std::string_view() : records.bidders.at(paddle - 1).name;
+  const auto found = std::ranges::lower_bound(records.bidders, paddle, {}, &sale::BidderEntry::paddle);
+  return found == records.bidders.end() || found->paddle != paddle ? std::string_view() : found->name;
+}
+
+ledger::Books books_of(const SaleRecords& records) {
+  ledger::Books books = records.ledger;
+  books.terms = ledger::terms_of(records.view.terms);
+  if (!books.results.empty()) return books;
+  for (const auto& [lot, view, has_bids, photos] : records.lots)
+    books.results.push_back(ledger::result_of(lot, view.state, view.leader, view.price.minor, view.end));
+  return books;
+}
+
+/// Adds the printed lot lines of a document of this kind, or removes those that a correction cancels.
+void add_lot_lines(std::map<std::string, ledger::Line>& lines, const ledger::Document& document,
+                   ledger::DocumentKind kind) {
+  if (is_for_consignor(document.kind) != is_for_consignor(kind)) return;
+  for (const ledger::Line& line : document.lines) {
+    if (line.kind != ledger::LineKind::lot) continue;
+    if (document.kind == kind)
+      lines[line.lot] = ledger::as_printed(line);
+    else
+      lines.erase(line.lot);
+  }
+}
+
+/// The lines that the invoices will have after the next billing. Without the tax table, which a backup of one sale
+/// lacks, they are those that the invoices have now.
+std::map<std::string, ledger::Line> purchases_of(const SaleRecords& records) {
+  const ledger::Books books = books_of(records);
+  std::map<std::string, ledger::Line> lines;
+  for (const ledger::Statement& one : books.statements)
+    add_lot_lines(lines, one.document, ledger::DocumentKind::invoice);
+  for (const ledger::Document& draft : ledger::invoices_due(books, 0, {}).value_or(std::vector<ledger::Document>()))
+    add_lot_lines(lines, draft, ledger::DocumentKind::invoice);
+  return lines;
+}
+
+/// A settled lot has the line of its settlement.
+std::map<std::string, ledger::Line> proceeds_of(const SaleRecords& records) {
+  const ledger::Books books = books_of(records);
+  std::map<std::string, ledger::Line> lines;
+  for (const ledger::Statement& one : books.statements)
+    add_lot_lines(lines, one.document, ledger::DocumentKind::settlement);
+  for (const ledger::LotResult& lot : books.results) {
+    const auto settled = lines.find(lot.lot);
+    if (lot.state != sale::State::sold || lot.billing.ownership != sale::Ownership::consigned)
+      lines.erase(lot.lot);
+    else if (settled == lines.end() || settled->second.amount != lot.hammer)
+      if (const auto line = ledger::proceeds_of(books, lot)) lines[lot.lot] = ledger::as_printed(*line);
+  }
+  return lines;
+}
+
+/// The invoices with their numbers. The ledger's own records also tell all payment methods apart.
+std::vector<ledger::Statement> statements_of(const SaleRecords& records) {
+  auto statements =
+      ledger::from_released(records.invoices, records.view.restores, ledger::terms_of(records.view.terms));
+  std::map<std::string, const ledger::Statement*> stored;
+  for (const ledger::Statement& one : records.ledger.statements) stored[one.document.number] = &one;
+  for (ledger::Statement& one : statements)
+    if (const auto found = stored.find(one.document.number); found != stored.end()) one = *found->second;
+  return statements;
+}
+
+/// A journal's rows may differ in currency.
+Currency currency_of(const cli::Row& row, Currency otherwise) {
+  return Currency::parse(cli::cell(row.value("currency", cli::Row()))).value_or(otherwise);
 }
 
 Book catalogue_book(const SaleRecords& records) {
@@ -25,6 +95,7 @@ Book catalogue_book(const SaleRecords& records) {
 
 Book results_book(const SaleRecords& records) {
   Book book{"results", "lot title state bids paddle buyer hammer premium tax total currency seller"};
+  const auto purchases = purchases_of(records);
   for (const auto& [lot, view, has_bids, photos] : records.lots) {
     SaleRow one(records.currency());
     one.text("lot", lot.number)
@@ -32,10 +103,13 @@ Book results_book(const SaleRecords& records) {
         .text("state", words_for(view.state))
         .count("bids", view.bids)
         .text("seller", lot.seller);
-    if (view.state == sale::State::sold)
+    if (view.state == sale::State::sold) {
       one.number("paddle", view.leader)
           .text("buyer", bidder_name(records, view.leader))
-          .charges(sale::charges_for(view.price.minor, lot.taxed, records.view.terms));
+          .money("hammer", view.price.minor);
+      if (const auto line = purchases.find(lot.number); line != purchases.end())
+        one.charges({line->second.amount, line->second.premium, line->second.tax()});
+    }
     book.rows.push_back(std::move(one.row));
   }
   return book;
@@ -53,12 +127,14 @@ Book bids_book(const SaleRecords& records) {
 Book bidders_book(const SaleRecords& records) {
   Book book{"bidders", "paddle bidder limit currency accepted", "no bidders are registered yet"};
   for (const auto& bidder : records.bidders)
-    book.rows.push_back(SaleRow(records.currency())
-                            .number("paddle", bidder.paddle)
-                            .text("bidder", bidder.name)
-                            .money_if_any("limit", bidder.limit)
-                            .time("accepted", bidder.accepted)
-                            .row);
+    if (!bidder.name.empty())
+      book.rows.push_back(SaleRow(records.currency())
+                              .number("paddle", bidder.paddle)
+                              .text("bidder", bidder.name)
+                              .money_if_any("limit", bidder.limit)
+                              .time("accepted", bidder.accepted)
+                              .number("person", bidder.person)
+                              .row);
   return book;
 }
 
@@ -68,29 +144,31 @@ Book invoices_book(const SaleRecords& records) {
             "there are no invoices yet. Issue them with gavel sale bill"};
   for (const auto& invoice : records.invoices)
     for (const auto& line : invoice.lines)
-      book.rows.push_back(SaleRow(records.currency())
-                              .text("invoice", invoice_name(records.view, invoice.number))
-                              .text("type", invoice.corrects == 0 ? "invoice" : "credit note")
-                              .text("corrects", invoice_name(records.view, invoice.corrects))
-                              .text("date", invoice_date(records.view, invoice, records.cluster_zone))
-                              .number("paddle", invoice.paddle)
-                              .text("buyer", invoice.bidder)
-                              .text("lot", line.lot)
-                              .text("title", line.title)
-                              .charges(line.charges)
-                              .text("tax_rate", print_rate(line.tax_rate))
-                              .text("tax_on", words_for(line.taxed))
-                              .row);
+      book.rows.push_back(
+          SaleRow(records.currency())
+              .text("invoice", invoice.name.empty() ? invoice_name(records.view, invoice.number) : invoice.name)
+              .text("type", invoice.corrects == 0 ? "invoice" : "credit note")
+              .text("corrects",
+                    invoice.name.empty() ? invoice_name(records.view, invoice.corrects) : invoice.corrects_name)
+              .text("date", invoice_date(records.view, invoice, records.cluster_zone))
+              .number("paddle", invoice.paddle)
+              .text("buyer", invoice.bidder)
+              .text("lot", line.lot)
+              .text("title", line.title)
+              .charges(line.charges)
+              .text("tax_rate", print_rate(line.tax_rate))
+              .text("tax_on", words_for(line.taxed))
+              .row);
   return book;
 }
 
 Book payments_book(const SaleRecords& records) {
   Book book{"payments", "invoice buyer date amount currency method state reference", "there are no payments yet"};
-  for (const auto& invoice : records.invoices)
-    for (const auto& payment : invoice.payments)
+  for (const auto& [invoice, credited, payments] : statements_of(records))
+    for (const auto& payment : payments)
       book.rows.push_back(SaleRow(records.currency())
-                              .text("invoice", invoice_name(records.view, invoice.number))
-                              .text("buyer", invoice.bidder)
+                              .text("invoice", invoice.number)
+                              .text("buyer", invoice.party.account)
                               .text("date", records.date_of(payment.time))
                               .money("amount", payment.amount)
                               .text("method", words_for(payment.method))
@@ -112,6 +190,7 @@ Book settlements_book(const SaleRecords& records) {
     if (records.seller.empty() || seller_key(lot.terms.seller) == seller_key(records.seller))
       by_seller.emplace(seller_key(lot.terms.seller), &lot);
   Book book{"settlements", "seller lot title state hammer commission tax payout currency buyer_paid"};
+  const auto proceeds = proceeds_of(records);
   for (const auto& [seller, entry] : by_seller) {
     const auto& [lot, view, has_bids, photos] = *entry;
     SaleRow one(records.currency());
@@ -119,25 +198,25 @@ Book settlements_book(const SaleRecords& records) {
         .text("lot", lot.number)
         .text("title", lot.title)
         .text("state", words_for(view.state));
-    const auto proceeds = sale::proceeds_of(view.price.minor, records.view.terms);
     if (view.state == sale::State::sold)
-      one.money("hammer", proceeds.hammer)
-          .money("commission", proceeds.commission)
-          .money("tax", proceeds.tax)
-          .money("payout", proceeds.payout())
-          .flag("buyer_paid", paid_by[lot.number] == view.leader);
+      one.money("hammer", view.price.minor).flag("buyer_paid", paid_by[lot.number] == view.leader);
+    if (const auto line = proceeds.find(lot.number); line != proceeds.end())
+      one.money("commission", -line->second.premium)
+          .money("tax", -line->second.tax())
+          .money("payout", line->second.total());
     book.rows.push_back(std::move(one.row));
   }
   return book;
 }
 
-constexpr std::array<BookType, 7> kBookTypes{{{"bidders", kNeedsBidders, bidders_book},
-                                              {"bids", kNeedsBids | kNeedsBidders, bids_book},
-                                              {"catalogue", kNeedsLots, catalogue_book},
-                                              {"invoices", kNeedsInvoices, invoices_book},
-                                              {"payments", kNeedsInvoices, payments_book},
-                                              {"results", kNeedsLots | kNeedsBidders, results_book},
-                                              {"settlements", kNeedsLots | kNeedsInvoices, settlements_book}}};
+constexpr std::array<BookType, 7> kBookTypes{
+    {{"bidders", kNeedsBidders, bidders_book},
+     {"bids", kNeedsBids | kNeedsBidders, bids_book},
+     {"catalogue", kNeedsLots, catalogue_book},
+     {"invoices", kNeedsInvoices, invoices_book},
+     {"payments", kNeedsInvoices | kNeedsLedger, payments_book},
+     {"results", kNeedsLots | kNeedsBidders | kNeedsLedger, results_book},
+     {"settlements", kNeedsLots | kNeedsInvoices | kNeedsLedger, settlements_book}}};
 
 }  // namespace
 
@@ -162,7 +241,7 @@ sheet::Table as_table(const Book& book, Currency currency) {
     for (const std::string& key : keys) {
       const cli::Row value = one.value(key, cli::Row());
       if (const auto minor = one.find(key + "_minor"); minor != one.end())
-        cells.push_back({format_amount({minor->get<sale::Amount>(), currency}), true});
+        cells.push_back({format_amount({minor->get<sale::Amount>(), currency_of(one, currency)}), true});
       else
         cells.push_back({value.is_string() ? value.get<std::string>() : cli::cell(value), value.is_number()});
     }
@@ -174,7 +253,7 @@ void amounts_as_numbers(Book& book, Currency currency) {
   for (const std::string& key : sheet::split_at(book.columns, " "))
     for (cli::Row& one : book.rows)
       if (const auto minor = one.find(key + "_minor"); minor != one.end())
-        one[key] = minor->get<double>() / static_cast<double>(currency.scale());
+        one[key] = minor->get<double>() / static_cast<double>(currency_of(one, currency).scale());
 }
 
 std::wstring seller_key(const std::string& name) {

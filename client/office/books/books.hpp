@@ -8,6 +8,7 @@
 
 #include "client/office/books/sale_row.hpp"
 #include "client/sheet/table.hpp"
+#include "common/ledger/books.hpp"
 
 namespace gavel::office {
 
@@ -27,6 +28,8 @@ struct SaleRecords {
   std::map<Bytes, Bytes> pictures = {};  ///< By hash. Only the printed catalogue needs them.
   std::string seller = {};               ///< If set, the settlements cover only this seller.
   std::string cluster_zone = {};         ///< Applies to a sale without a time zone.
+  /// What the ledger has of the sale. Whatever is empty here comes from the fields above.
+  ledger::Books ledger = {};
 
   Currency currency() const { return view.terms.limit.currency; }
   /// "2026-12-20", in the sale's time zone.
@@ -44,6 +47,7 @@ inline constexpr unsigned kNeedsLots = 1;
 inline constexpr unsigned kNeedsBids = 2;
 inline constexpr unsigned kNeedsBidders = 4;
 inline constexpr unsigned kNeedsInvoices = 8;
+inline constexpr unsigned kNeedsLedger = 16;
 
 struct BookType {
   std::string_view name;

@@ -1,6 +1,8 @@
 #include "client/office/books/printed_books.hpp"
 
-#include <sodium.h>
+#include <algorithm>
+#include <cctype>
+#include <utility>
 
 #include "client/office/invoice.hpp"
 #include "client/sheet/text_file.hpp"
@@ -8,37 +10,85 @@
 namespace gavel::office {
 namespace {
 
-/// Prints the given columns of the rows. The book's name becomes the heading.
-Document printed(const SaleRecords& records, Book book, bool with_sums = false) {
-  if (with_sums) {
-    cli::Row sums = SaleRow().text("title", "Total").row;
-    for (const std::string& column : sheet::split_at(book.columns, " ")) {
-      const std::string key = column + "_minor";
-      for (const cli::Row& one : book.rows)
-        if (one.contains(key)) sums[key] = sums.value(key, sale::Amount{0}) + one[key].get<sale::Amount>();
+/// A list with more columns is printed in landscape.
+constexpr std::size_t kMaxUprightColumns = 7;
+
+Column column_for(std::string key) {
+  const ColumnStyle style = key == "lot" ? ColumnStyle::key : key == "title" ? ColumnStyle::title : ColumnStyle::text;
+  std::ranges::replace(key, '_', ' ');
+  key.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(key.front())));
+  return {std::move(key), style};
+}
+
+void finish(Document& document) {
+  document.table.drop_empty_columns();
+  document.is_landscape = document.table.columns.size() > kMaxUprightColumns;
+}
+
+Document list_with_all_columns(const Book& book, Currency currency, std::string heading, WallTime now) {
+  const Language english;
+  Document document{.created = now, .heading = std::move(heading), .page_label = english.say("page")};
+  const sheet::Table table = as_table(book, currency);
+  const std::vector<sheet::Cell>& keys = table.lines.front().cells;
+  for (const sheet::Cell& key : keys) document.table.columns.push_back(column_for(key.text));
+  for (auto line = table.lines.begin() + 1; line != table.lines.end(); ++line) {
+    TableRow& row = document.table.rows.emplace_back();
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+      const sheet::Cell& cell = line->cells[i];
+      if (cell.is_number) document.table.columns[i].style = ColumnStyle::number;
+      row.cells.push_back({cell.is_number && keys[i].text != "paddle" ? english.number(cell.text) : cell.text});
     }
-    book.rows.push_back(sums);
   }
+  return document;
+}
+
+void add_sums(Book& book) {
+  cli::Row sums = SaleRow().text("title", "Total").row;
+  for (const std::string& column : sheet::split_at(book.columns, " ")) {
+    const std::string key = column + "_minor";
+    for (const cli::Row& one : book.rows)
+      if (one.contains(key)) sums[key] = sums.value(key, sale::Amount{0}) + one[key].get<sale::Amount>();
+  }
+  book.rows.push_back(sums);
+}
+
+/// Prints the given columns of the rows. The book's name becomes the heading.
+Document printed(const SaleRecords& records, Book book, WallTime now, bool with_sums = false) {
+  if (with_sums) add_sums(book);
   const sale::Terms& terms = records.view.terms;
-  return {terms.letterhead, book.name, terms.title + ". Amounts in " + std::string(records.currency().code()) + ".",
-          as_table(book, records.currency()), with_sums};
+  Document document = list_with_all_columns(book, records.currency(), book.name, now);
+  if (with_sums) document.table.rows.back().style = RowStyle::total;
+  const std::size_t first_line = std::min(terms.letterhead.find('\n'), terms.letterhead.size());
+  document.brand.name = terms.letterhead.substr(0, first_line);
+  if (first_line < terms.letterhead.size())
+    document.addresses = {{"", document.brand.name, terms.letterhead.substr(first_line + 1)}};
+  document.above = terms.title + ". Amounts in " + std::string(records.currency().code()) + ".";
+  return document;
 }
 
-/// Browsers detect the format from the bytes.
-std::string data_url(const Bytes& picture) {
-  std::string digits(sodium_base64_encoded_len(picture.size(), sodium_base64_VARIANT_ORIGINAL), '\0');
-  return std::string("data:image/*;base64,") + sodium_bin2base64(digits.data(), digits.size(),
-                                                                 reinterpret_cast<const unsigned char*>(picture.data()),
-                                                                 picture.size(), sodium_base64_VARIANT_ORIGINAL);
-}
-
-Document printed_catalogue(const SaleRecords& records, std::vector<cli::Row> rows) {
-  for (std::size_t i = 0; i < rows.size(); ++i)
-    if (const Bytes& hash = records.lots[i].terms.picture_hash; !hash.empty())
-      rows[i]["picture"] = data_url(records.pictures.at(hash));
+/// The picture and the description share the title's column.
+Document printed_catalogue(const SaleRecords& records, const std::vector<cli::Row>& rows, WallTime now) {
   constexpr const char* kOrder =
       "lot marks picture title maker description condition quantity kind estimate_low estimate_high fair_value start";
-  return printed(records, {"Catalogue", field_keys(kPrinted, kOrder), {}, std::move(rows)});
+  const Book book{"Catalogue", field_keys(kPrinted, kOrder), {}, rows};
+  const std::vector<std::string> keys = sheet::split_at(book.columns, " ");
+  Document document = printed(records, book, now);
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const auto cell = [&](const char* key) -> TableCell& {
+      return document.table.rows[i].cells.at(static_cast<std::size_t>(std::ranges::find(keys, key) - keys.begin()));
+    };
+    TableCell& title = cell("title");
+    title.picture_url = std::exchange(cell("picture").text, {});
+    if (const Bytes& hash = records.lots[i].terms.picture_hash; !hash.empty()) {
+      title.picture = records.pictures.at(hash);
+      title.picture_url.clear();
+    }
+    if (!cell("condition").text.empty()) cell("condition").text.insert(0, "Condition: ");
+    for (const char* key : {"maker", "description", "condition"})
+      if (const std::string text = std::exchange(cell(key).text, {}); !text.empty())
+        title.note += (title.note.empty() ? "" : "\n") + text;
+  }
+  return document;
 }
 
 std::vector<Document> printed_settlements(const SaleRecords& records, const std::vector<cli::Row>& rows, WallTime now) {
@@ -49,32 +99,42 @@ std::vector<Document> printed_settlements(const SaleRecords& records, const std:
     Book own{"Settlement", "lot title state buyer_paid hammer commission tax payout"};
     while (next != rows.end() && seller_key(cli::cell(next->at("seller"))) == seller_key(seller))
       own.rows.push_back(*next++);
-    Document& document = documents.emplace_back(printed(records, std::move(own), true));
+    Document& document = documents.emplace_back(printed(records, std::move(own), now, true));
     document.above.insert(
         0, (seller.empty() ? "Lots without a seller" : seller) + "\nAs of " + records.date_of(now) + "\n");
     if (!terms.commission.empty())
-      document.below =
-          "Commission: " + print_bands(terms.commission, records.currency()) + "\nTax on it: " + print_rate(terms.tax);
+      document.notes = {"Commission: " + print_bands(terms.commission, records.currency()) +
+                        "\nTax on it: " + print_rate(terms.tax)};
+    document.table.drop_empty_columns();
   }
   return documents;
 }
 
 }  // namespace
 
+Document printed_list(const Book& book, Currency currency, std::string heading, WallTime now) {
+  Document document = list_with_all_columns(book, currency, std::move(heading), now);
+  finish(document);
+  return document;
+}
+
 std::vector<Document> documents_of(const Book& book, const SaleRecords& records, WallTime now) {
   if (book.name == "settlements") return printed_settlements(records, book.rows, now);
   std::vector<Document> documents;
+  if (book.name == "invoices") {
+    for (const sale::Invoice& invoice : records.invoices)
+      documents.push_back(ledger_document(statement_of(records.view, invoice, records.cluster_zone)));
+    return documents;
+  }
   const auto add = [&](const char* heading, const char* columns, bool with_sums = false) {
-    documents.push_back(printed(records, {heading, columns, {}, book.rows}, with_sums));
+    documents.push_back(printed(records, {heading, columns, {}, book.rows}, now, with_sums));
   };
-  if (book.name == "catalogue") documents.push_back(printed_catalogue(records, book.rows));
+  if (book.name == "catalogue") documents.push_back(printed_catalogue(records, book.rows, now));
   if (book.name == "results") add("Results", "lot title state paddle hammer", true);
   if (book.name == "bids") add("Bids", "lot ordinal time paddle bidder amount maximum via voided");
   if (book.name == "bidders") add("Bidders", "paddle bidder limit");
   if (book.name == "payments") add("Payments", "invoice buyer date amount method state reference");
-  if (book.name == "invoices")
-    for (const sale::Invoice& invoice : records.invoices)
-      documents.push_back(invoice_document(records.view, invoice, records.cluster_zone));
+  for (Document& document : documents) finish(document);
   return documents;
 }
 

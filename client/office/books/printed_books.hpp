@@ -8,7 +8,11 @@
 
 namespace gavel::office {
 
-/// Returns one document for each invoice or seller, and one in all for any other book. Settlements are dated `now`.
+/// Lays out a book with its own columns, as a list for staff.
+Document printed_list(const Book& book, Currency currency, std::string heading, WallTime now);
+
+/// Returns one document for each invoice or seller, and one in all for any other book. Settlements are previews that
+/// are dated `now`.
 std::vector<Document> documents_of(const Book& book, const SaleRecords& records, WallTime now);
 
 }  // namespace gavel::office

@@ -12,6 +12,14 @@ std::string from_price(sale::Amount from, Currency currency) {
   return from == 0 ? "" : format_amount({from, currency}) + ":";
 }
 
+/// "25% 1000.00:20%", which parse_bands() reads.
+std::string bands_as_typed(const std::optional<sale::Bands>& bands, Currency currency) {
+  if (!bands) return {};
+  std::vector<std::string> words;
+  for (const auto& band : *bands) words.push_back(from_price(band.from, currency) + print_rate(band.rate));
+  return words.empty() ? print_rate(0) : cli::joined(words, " ");
+}
+
 SaleRow& add_field(SaleRow& row, const LotField& field, const sale::LotTerms& lot) {
   const std::string name(field.key);
   const char* key = name.c_str();
@@ -35,6 +43,17 @@ SaleRow& add_field(SaleRow& row, const LotField& field, const sale::LotTerms& lo
       return row.text(key, words_for(lot.taxed));
     case FieldType::interval:
       return row.span(key, lot.every);
+    case FieldType::premium:
+      return row.text(key, bands_as_typed(lot.billing.premium, lot.start_price.currency));
+    case FieldType::commission:
+      return row.text(key, bands_as_typed(lot.billing.commission, lot.start_price.currency));
+    case FieldType::tax_treatment:
+      return row.text(key, lot.billing.tax_treatment);
+    case FieldType::ownership:
+      return row.text(key, lot.billing.ownership == sale::Ownership::consigned ? "" : words_for(lot.billing.ownership));
+    case FieldType::resale_right:
+      return row.text(key,
+                      lot.billing.resale_right == sale::ResaleRight::none ? "" : words_for(lot.billing.resale_right));
     case FieldType::currency:  // Each amount adds it.
     case FieldType::estimate:  // These three exist only in imports.
     case FieldType::lot_suffix:

@@ -10,11 +10,12 @@ namespace gavel::office {
 namespace {
 
 /// The sheets that may hold the lots: those with the most certain header, and any with lot numbers and more fields.
-std::vector<Table*> likely_sheets(std::vector<Table>& sheets, const std::vector<ColumnChoice>& choices) {
+std::vector<Table*> likely_sheets(std::vector<Table>& sheets, const std::vector<ColumnChoice>& choices,
+                                  const Vocabulary& vocabulary) {
   std::vector<HeaderRow> headers;
   HeaderRow best;
   for (const Table& one : sheets) {
-    headers.push_back(find_header(one, choices));
+    headers.push_back(find_header(one, choices, vocabulary));
     if (headers.back().evidence > best.evidence) best = headers.back();
   }
   std::vector<Table*> likely;
@@ -25,7 +26,7 @@ std::vector<Table*> likely_sheets(std::vector<Table>& sheets, const std::vector<
   return likely;
 }
 
-Result<Table> choose_sheet(const CatalogueFile& file) {
+Result<Table> choose_sheet(const CatalogueFile& file, const Vocabulary& vocabulary) {
   auto sheets = sheet::read_xlsx(file.bytes);
   if (!sheets) return tl::unexpected(sheets.error());
   std::string names;
@@ -34,7 +35,7 @@ Result<Table> choose_sheet(const CatalogueFile& file) {
     names += (names.empty() ? "" : ", ") + gavel::quoted(one.name);
     if (one.name == file.sheet) chosen.push_back(&one);
   }
-  if (file.sheet.empty()) chosen = likely_sheets(*sheets, file.choices);
+  if (file.sheet.empty()) chosen = likely_sheets(*sheets, file.choices, vocabulary);
   if (chosen.size() > 1 || (chosen.empty() && !file.sheet.empty()))
     return fail("the workbook has the sheets " + names + "; choose one with --sheet");
   if (chosen.empty()) return Table{};
@@ -44,7 +45,7 @@ Result<Table> choose_sheet(const CatalogueFile& file) {
 }
 
 /// Uses the separator that yields the best header.
-Table split_text(const std::string& text, const std::vector<ColumnChoice>& choices) {
+Table split_text(const std::string& text, const std::vector<ColumnChoice>& choices, const Vocabulary& vocabulary) {
   const auto quality = [](const HeaderRow& row) {
     return std::tuple(row.evidence > HeaderRow::Evidence::only_text ? row.fields : 0, row.evidence, row.cells);
   };
@@ -52,7 +53,7 @@ Table split_text(const std::string& text, const std::vector<ColumnChoice>& choic
   HeaderRow best_header;
   for (const char separator : {',', ';', '\t', '|'}) {
     Table table = sheet::read_csv(text, separator);
-    const HeaderRow header = find_header(table, choices);
+    const HeaderRow header = find_header(table, choices, vocabulary);
     if (quality(header) <= quality(best_header)) continue;
     best = std::move(table);
     best_header = header;
@@ -62,14 +63,14 @@ Table split_text(const std::string& text, const std::vector<ColumnChoice>& choic
 
 }  // namespace
 
-Result<Table> table_in(const CatalogueFile& file) {
-  if (file.bytes.starts_with("PK\x03\x04")) return choose_sheet(file);
+Result<Table> table_in(const CatalogueFile& file, const Vocabulary& vocabulary) {
+  if (file.bytes.starts_with("PK\x03\x04")) return choose_sheet(file, vocabulary);
   if (file.bytes.starts_with("\xd0\xcf\x11\xe0"))
     return fail("the file is an old xls workbook or has a password; save it as xlsx or CSV without a password");
   if (!file.sheet.empty()) return fail("--sheet applies only to xlsx workbooks, and this file is not one");
   const auto text = sheet::decode_text(file.bytes, file.encoding);
   if (!text) return tl::unexpected(text.error());
-  Table table = split_text(text->utf8, file.choices);
+  Table table = split_text(text->utf8, file.choices, vocabulary);
   if (text->guessed)
     table.remarks.emplace_back(
         "the file is not UTF-8, so it is read as Windows-1252; if letters look wrong, use --encoding");

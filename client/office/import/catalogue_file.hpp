@@ -24,6 +24,6 @@ struct CatalogueFile {
   std::function<Result<void>(const std::string& path)> find_photo = {};
 };
 
-Result<Table> table_in(const CatalogueFile& file);
+Result<Table> table_in(const CatalogueFile& file, const Vocabulary& vocabulary = lot_vocabulary());
 
 }  // namespace gavel::office

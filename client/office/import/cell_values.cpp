@@ -154,6 +154,45 @@ Result<void> read_taxed(const Cell& cell, LotTerms& lot) {
   return {};
 }
 
+/// An empty cell means the sale's rate. A spreadsheet stores 25 % as 0.25, so a bare number below 1 is ambiguous.
+Result<void> read_bands(const Cell& cell, std::optional<sale::Bands>& bands, const Reading& reading) {
+  bands.reset();
+  if (cell.text.empty()) return {};
+  auto read = parse_bands(cell.is_number ? without_last_zeros(cell.text) : cell.text, reading.currency);
+  if (!read) return fail(read.error().message);
+  const sale::Rate rate = read->size() == 1 ? read->front().rate : 0;
+  if (rate > 0 && rate < sale::kWhole / 100 && cell.text.find('%') == std::string::npos)
+    return fail(gavel::quoted(cell.text) + " may be a fraction or a percentage; write it as text, such as 25% or 0.5%");
+  bands = *std::move(read);
+  return {};
+}
+
+Result<void> read_ownership(const Cell& cell, LotTerms& lot) {
+  const std::string word = bare_word(cell.text);
+  if (word.empty() || is_among(word, "consigned consignment kommission"))
+    lot.billing.ownership = sale::Ownership::consigned;
+  else if (is_among(word, "own house stock eigen eigenware"))
+    lot.billing.ownership = sale::Ownership::own;
+  else if (is_among(word, "donated donation spende gespendet"))
+    lot.billing.ownership = sale::Ownership::donated;
+  else
+    return fail(gavel::quoted(cell.text) + " is not a kind of ownership; use consigned, own or donated");
+  return {};
+}
+
+Result<void> read_resale_right(const Cell& cell, LotTerms& lot) {
+  const std::string word = bare_word(cell.text);
+  if (is_among(word, "buyer kaeufer"))
+    lot.billing.resale_right = sale::ResaleRight::buyer;
+  else if (is_among(word, "seller consignor einlieferer verkaeufer"))
+    lot.billing.resale_right = sale::ResaleRight::seller;
+  else if (word == "none" || !parse_yes_no(cell.text).value_or(true))
+    lot.billing.resale_right = sale::ResaleRight::none;
+  else
+    return fail(gavel::quoted(cell.text) + " does not say who pays the resale royalty; use buyer, seller or none");
+  return {};
+}
+
 Result<void> read_steps(const Cell& cell, LotTerms& lot, Reading& reading) {
   // A single increment is an ordinary amount, such as "$1,000" or "10 €". Platforms export 0 for the sale's table.
   if (std::ranges::count_if(split_at(cell.text, " :;"), [](const std::string& word) {
@@ -262,6 +301,18 @@ Result<void> read_field(const LotField& field, Cell cell, LotTerms& lot, Reading
       break;
     case FieldType::no_buy_now:
       return read_no_buy_now(cell, lot);
+    case FieldType::premium:
+      return read_bands(cell, lot.billing.premium, reading);
+    case FieldType::commission:
+      return read_bands(cell, lot.billing.commission, reading);
+    case FieldType::tax_treatment:
+      for (char& c : cell.text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+      lot.billing.tax_treatment = cell.text;
+      break;
+    case FieldType::ownership:
+      return read_ownership(cell, lot);
+    case FieldType::resale_right:
+      return read_resale_right(cell, lot);
   }
   return {};
 }

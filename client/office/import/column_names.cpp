@@ -65,6 +65,9 @@ constexpr auto kNamingRules = std::to_array<NamingRule>({
      "name code id"},
     {"condition", Match::words, "condition", "lot item report notes description details"},
     {"marks", Match::words, "marks", "lot"},
+    {"premium", Match::words, "premium|aufgeld", "lot buyer buyers rate percent"},
+    {"commission", Match::words, "commission|provision", "lot seller rate percent"},
+    {"resale_right", Match::words, "resale right|arr|folgerecht", "maker"},
     {"currency", Match::words, "currency", "code"},
 });
 
@@ -229,10 +232,14 @@ ColumnName recognize_column(const std::string& header) {
     name.field = find_field(rule->field);
     name.match = rule->match;
   }
+  // "Premium (EUR)" is an amount, and the field is a rate.
+  if (name.field && name.field->type >= FieldType::premium && !name.unit.empty()) name = {.unit = name.unit};
   name.per_piece = words.contains("each") || words.contains("unit") ||
                    (words.contains("per") && words.contains("piece")) ||
                    (words.contains("per") && words.contains("item"));
-  name.is_money_term = name.field ? name.field->is_money && name.field->key != "fair_value" : has_money_term(words);
+  name.is_money_term =
+      name.field ? (name.field->is_money && name.field->key != "fair_value") || name.field->type >= FieldType::premium
+                 : has_money_term(words);
   return name;
 }
 

@@ -40,16 +40,17 @@ std::vector<std::string> texts_of_line(const Line& line) {
 
 bool is_listed(const ColumnName& name) { return name.match == Match::name || name.match == Match::vague_name; }
 
-HeaderRow judge_as_header(const Table& table, std::size_t line, const std::vector<ColumnChoice>& choices) {
+HeaderRow judge_as_header(const Table& table, std::size_t line, const std::vector<ColumnChoice>& choices,
+                          const Vocabulary& vocabulary) {
   const auto texts = texts_of_line(table.lines[line]);
-  const LotField* lot = find_field("lot");
+  const LotField* lot = &*std::ranges::find(vocabulary.fields, vocabulary.main_field, &LotField::key);
   std::set<const LotField*> fields;
   std::size_t listed = 0;
   bool lot_is_listed = false;
   bool has_number = false;
   HeaderRow row{.line = line};
   for (const std::string& text : texts) {
-    const ColumnName name = recognize_column(text);
+    const ColumnName name = vocabulary.recognize(text);
     if (name.field) fields.insert(name.field);
     listed += is_listed(name) ? 1 : 0;
     lot_is_listed = lot_is_listed || (is_listed(name) && name.field == lot);
@@ -71,11 +72,11 @@ HeaderRow judge_as_header(const Table& table, std::size_t line, const std::vecto
   return row;
 }
 
-std::vector<ImportColumn> columns_below(const Table& table, const HeaderRow& header) {
+std::vector<ImportColumn> columns_below(const Table& table, const HeaderRow& header, const Vocabulary& vocabulary) {
   constexpr std::size_t kSamples = 3;
   std::vector<ImportColumn> columns;
   for (const std::string& text : texts_of_line(table.lines[header.line]))
-    columns.push_back({recognize_column(text), columns.size(), text});
+    columns.push_back({vocabulary.recognize(text), columns.size(), text});
   for (const Line& line : std::span(table.lines).subspan(header.line + 1)) {
     for (std::size_t i = 0; i < line.cells.size(); ++i) {
       if (i < columns.size() && columns[i].samples.size() == kSamples) continue;
@@ -175,29 +176,35 @@ void question_guess(ColumnPlan& plan, const ImportColumn& column) {
 
 }  // namespace
 
-Result<ColumnChoice> parse_column_choice(const std::string& text) {
+const Vocabulary& lot_vocabulary() {
+  static const Vocabulary kVocabulary{lot_fields(), recognize_column, "lot"};
+  return kVocabulary;
+}
+
+Result<ColumnChoice> parse_column_choice(const std::string& text, const Vocabulary& vocabulary) {
   const auto equals = text.rfind('=');
   if (equals == std::string::npos || equals == 0)
-    return fail("invalid mapping " + gavel::quoted(text) + ": expected HEADER=FIELD, such as \"Lo Est=estimate_low\"");
+    return fail("invalid mapping " + gavel::quoted(text) + ": expected HEADER=FIELD, such as " +
+                (vocabulary.main_field == "lot" ? "\"Lo Est=estimate_low\"" : "\"Mobile=phone\""));
   const std::string name = tidied(text.substr(equals + 1), ' ');
   ColumnChoice choice{text.substr(0, equals)};
   if (is_among(bare_word(name), "none ignore")) return choice;
   std::string keys;
-  for (const LotField& field : lot_fields()) {
+  for (const LotField& field : vocabulary.fields) {
     if (bare_word(std::string(field.key)) == bare_word(name)) choice.field = &field;
     keys.append(field.key).append(", ");
   }
-  if (const ColumnName known = recognize_column(name); !choice.field && known.match >= Match::words)
+  if (const ColumnName known = vocabulary.recognize(name); !choice.field && known.match >= Match::words)
     choice.field = known.field;
   if (!choice.field) return fail("unknown field " + gavel::quoted(name) + "; use one of " + keys + "none");
   return choice;
 }
 
-HeaderRow find_header(const Table& table, const std::vector<ColumnChoice>& choices) {
+HeaderRow find_header(const Table& table, const std::vector<ColumnChoice>& choices, const Vocabulary& vocabulary) {
   constexpr std::size_t kMostTitleLines = 50;
   HeaderRow best;
   for (std::size_t i = 0; i < std::min(table.lines.size(), kMostTitleLines); ++i) {
-    const HeaderRow row = judge_as_header(table, i, choices);
+    const HeaderRow row = judge_as_header(table, i, choices, vocabulary);
     // A lot whose cells read "No" and "High" looks like a header too, but names fewer fields than the real one.
     if (row.evidence == Evidence::listed_names) return best.fields > row.fields ? best : row;
     const bool is_better = row.evidence == Evidence::only_text
@@ -225,13 +232,13 @@ std::vector<std::size_t> ColumnPlan::columns_named(const std::string& header) co
 }
 
 Result<ColumnPlan> plan_columns(const Table& table, const HeaderRow& header, const std::vector<ColumnChoice>& choices,
-                                bool many_pictures) {
-  ColumnPlan plan{columns_below(table, header), {}};
+                                bool many_pictures, const Vocabulary& vocabulary) {
+  ColumnPlan plan{columns_below(table, header, vocabulary), {}};
   if (many_pictures) std::ranges::for_each(plan.columns, recognize_further_picture);
   if (auto applied = apply_choices(plan, choices); !applied) return tl::unexpected(applied.error());
   for (ImportColumn& column : plan.columns)
     if (describes_hallmarks(column)) static_cast<ColumnName&>(column) = {};
-  for (const LotField& field : lot_fields())
+  for (const LotField& field : vocabulary.fields)
     if (!many_pictures || field.type != FieldType::picture) settle_rivals(plan, field);
   for (const ImportColumn& column : plan.columns) {
     question_guess(plan, column);

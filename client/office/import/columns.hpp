@@ -1,8 +1,9 @@
-// Finds a table's header row and decides which column supplies which field of a lot.
+// Finds a table's header row and decides which column supplies which field of a lot or a person.
 #pragma once
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -11,13 +12,21 @@
 
 namespace gavel::office {
 
+/// The fields that a kind of spreadsheet has. The import of people uses only the key and the names of each.
+struct Vocabulary {
+  std::span<const LotField> fields;
+  ColumnName (*recognize)(const std::string& header);
+  std::string_view main_field;  ///< A header row that names this field and one more is certain.
+};
+const Vocabulary& lot_vocabulary();
+
 /// The user's decision about a column. A later choice overrides an earlier one for the same column.
 struct ColumnChoice {
   std::string header;               ///< Its text, a pattern with '*', or its position counted from 1.
   const LotField* field = nullptr;  ///< Null ignores the column.
 };
 /// Parses "Header=field". The field "none" ignores the column.
-Result<ColumnChoice> parse_column_choice(const std::string& text);
+Result<ColumnChoice> parse_column_choice(const std::string& text, const Vocabulary& vocabulary = lot_vocabulary());
 
 struct HeaderRow {
   /// From the least to the most certain.
@@ -28,7 +37,8 @@ struct HeaderRow {
   std::size_t fields = 0;  ///< How many different fields it names.
   std::size_t cells = 0;
 };
-HeaderRow find_header(const Table& table, const std::vector<ColumnChoice>& choices);
+HeaderRow find_header(const Table& table, const std::vector<ColumnChoice>& choices,
+                      const Vocabulary& vocabulary = lot_vocabulary());
 
 struct ImportColumn : ColumnName {
   std::size_t index = 0;
@@ -49,7 +59,8 @@ struct OpenQuestion {
     no_title,
     no_lot_numbers,
     no_start_price,
-    decimal_mark
+    decimal_mark,
+    no_name
   };
 
   Kind kind = Kind::guessed_column;
@@ -69,7 +80,7 @@ struct ColumnPlan {
 /// Fails with ErrorCode::not_found if a choice names no column. With `many_pictures`, several columns can have the
 /// field `picture`.
 Result<ColumnPlan> plan_columns(const Table& table, const HeaderRow& header, const std::vector<ColumnChoice>& choices,
-                                bool many_pictures = false);
+                                bool many_pictures = false, const Vocabulary& vocabulary = lot_vocabulary());
 
 /// The option that ignores this column and no other, quoted for a shell. With a field, the option that maps it.
 std::string option_for_column(const std::vector<ImportColumn>& columns, std::size_t index, std::string_view field = {});

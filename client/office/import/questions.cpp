@@ -8,26 +8,38 @@
 namespace gavel::office {
 namespace {
 
-Result<std::string> choose_field(std::size_t column, const std::string& answer, const Comparison& plan,
-                                 CatalogueFile& file) {
+Result<std::string> choose_field(std::size_t column, const std::string& answer, const ColumnPlan& plan,
+                                 CatalogueFile& file, const Vocabulary& vocabulary = lot_vocabulary()) {
   // The header helps to find the header row again. Only the position is exact where headers repeat.
   const std::string& header = plan.columns.at(column).header;
   const bool is_unique = !header.empty() && std::ranges::count(plan.columns, header, &ImportColumn::header) == 1;
-  const auto choice = parse_column_choice((is_unique ? header : std::to_string(column + 1)) + "=" + answer);
+  const auto choice = parse_column_choice((is_unique ? header : std::to_string(column + 1)) + "=" + answer, vocabulary);
   if (!choice) return tl::unexpected(choice.error());
   file.choices.push_back(*choice);
   return option_for_column(plan.columns, column, choice->field ? choice->field->key : "");
 }
 
-Result<std::string> choose_column(const char* field, const std::string& answer, const Comparison& plan,
-                                  CatalogueFile& file) {
+Result<std::string> choose_column(const char* field, const std::string& answer, const ColumnPlan& plan,
+                                  CatalogueFile& file, const Vocabulary& vocabulary = lot_vocabulary()) {
   const auto named = plan.columns_named(answer);
   if (named.size() != 1)
     return fail(gavel::quoted(answer) + " does not name exactly one column; type its header or position");
-  return choose_field(named.front(), field, plan, file);
+  return choose_field(named.front(), field, plan, file, vocabulary);
 }
 
 }  // namespace
+
+std::string prompt_for_column(const OpenQuestion& question, const ColumnPlan& plan) {
+  if (question.kind == OpenQuestion::Kind::no_name) return "Type the header or position of the name column:";
+  return "Type the field for " + plan.columns.at(question.column).label() + ", or 'ignore':";
+}
+
+Result<std::string> apply_column_answer(const OpenQuestion& question, const std::string& answer, const ColumnPlan& plan,
+                                        CatalogueFile& file, const Vocabulary& vocabulary) {
+  if (answer.empty()) return "";
+  if (question.kind == OpenQuestion::Kind::no_name) return choose_column("name", answer, plan, file, vocabulary);
+  return choose_field(question.column, answer, plan, file, vocabulary);
+}
 
 std::string prompt_for(const OpenQuestion& question, const Comparison& plan) {
   switch (question.kind) {
@@ -35,7 +47,8 @@ std::string prompt_for(const OpenQuestion& question, const Comparison& plan) {
       return "Press Enter to accept, or type another field or 'ignore':";
     case OpenQuestion::Kind::money_column:
     case OpenQuestion::Kind::rival_column:
-      return "Type the field for " + plan.columns.at(question.column).label() + ", or 'ignore':";
+    case OpenQuestion::Kind::no_name:
+      return prompt_for_column(question, plan);
     case OpenQuestion::Kind::no_title:
       return "Type the header or position of the title column:";
     case OpenQuestion::Kind::no_lot_numbers:
@@ -56,7 +69,8 @@ Result<std::string> apply_answer(const OpenQuestion& question, const std::string
     case OpenQuestion::Kind::guessed_column:
     case OpenQuestion::Kind::money_column:
     case OpenQuestion::Kind::rival_column:
-      return choose_field(question.column, answer, plan, file);
+    case OpenQuestion::Kind::no_name:
+      return apply_column_answer(question, answer, plan, file, lot_vocabulary());
     case OpenQuestion::Kind::no_title:
       return choose_column("title", answer, plan, file);
     case OpenQuestion::Kind::no_lot_numbers: {

@@ -5,6 +5,8 @@
 #include "client/print/output.hpp"
 #include "client/web/api/log_in.hpp"
 #include "client/web/reader.hpp"
+#include "common/wire/people/mail.hpp"
+#include "common/wire/people/messages.hpp"
 #include "common/wire/shop/customers.hpp"
 #include "common/wire/shop/desk.hpp"
 #include "common/wire/shop/products.hpp"
@@ -38,6 +40,7 @@ Result<Bytes> message_for(const Operation& operation, Fields named, const Reques
   if (!json) return tl::unexpected(json.error());
   const Json own{{"by", {{"account", log_in.account}, {"session", in_hex(log_in.id)}}},
                  {"session", in_hex(log_in.id)},
+                 {"account", log_in.account},
                  {"bidder", log_in.account},
                  {"thing", named["sale"] + "/" + named["lot"]}};
   for (const Shape& part : operation.request.parts) {
@@ -54,17 +57,52 @@ Result<Bytes> message_for(const Operation& operation, Fields named, const Reques
 }
 
 unsigned status_of(const std::string& verdict) {
-  static constexpr std::pair<std::string_view, unsigned> kStatus[]{
-      {"accepted", 200},      {"outbid", 200},     {"done", 200},           {"counted", 200},   {"malformed", 400},
-      {"bad_field", 400},     {"no_session", 401}, {"wrong_password", 401}, {"forbidden", 403}, {"not_yours", 403},
-      {"not_moderator", 403}, {"wait", 429},       {"too_fast", 429}};
+  static constexpr std::pair<std::string_view, unsigned> kStatus[]{{"accepted", 200},
+                                                                   {"outbid", 200},
+                                                                   {"done", 200},
+                                                                   {"counted", 200},
+                                                                   {"malformed", 400},
+                                                                   {"bad_field", 400},
+                                                                   {"no_session", 401},
+                                                                   {"wrong_password", 401},
+                                                                   {"forbidden", 403},
+                                                                   {"not_yours", 403},
+                                                                   {"not_moderator", 403},
+                                                                   {"wait", 429},
+                                                                   {"too_fast", 429},
+                                                                   {"ok", 200},
+                                                                   {"code_needed", 401},
+                                                                   {"wrong_code", 401},
+                                                                   {"link_invalid", 404},
+                                                                   {"password_too_short", 422},
+                                                                   {"password_too_common", 422}};
   for (const auto& [known, status] : kStatus)
     if (known == verdict) return status;
   return verdict.starts_with("unknown_") ? 404 : 409;
 }
 
+/// In this API, the verdict `unknown` means that the outcome is unknown, so the mail queue's verdicts are renamed.
+Response refusal_of_mail(wire::Value body) {
+  const Json done = read_as(shape_of(mail::MailDone{}), body);
+  const auto message = done["message"].get<std::string>();
+  if (done["verdict"] == "unknown") return refusal(404, "not_found", message);
+  return done["verdict"] == "full" ? refusal(429, "busy", message) : refusal(400, "malformed", message);
+}
+
+/// Also names the invalid field, so that a form can mark it.
+Response refusal_of_people(wire::Value body) {
+  const Json refused = read_as(shape_of(people::Refused{}), body);
+  Json json;
+  json["verdict"] = refused["refusal"];
+  json["message"] = refused["message"];
+  json["field"] = refused["field"];
+  return json_response(text_of(json), status_of(refused["refusal"].get<std::string>()));
+}
+
 /// A service's reply of another kind than the expected one.
 Response refusal_in(bool of_query, std::uint64_t kind, wire::Value body) {
+  if (kind == mail::MailDone::kKind) return refusal_of_mail(body);
+  if (kind == people::Refused::kKind) return refusal_of_people(body);
   const auto fields = body.elements().value_or(0);
   if (fields == 1) {
     const auto message = body[0].bin().value_or("");
@@ -86,11 +124,11 @@ Response response_to(const Operation& operation, const Request& request, LogIn l
   std::ranges::replace(verdict, '_', ' ');
   if (status != 200 && reply["message"] == "") reply["message"] = verdict;
   Fields headers;
-  if (operation.kind == desk::Enter::kKind) {
+  if (operation.logs_in()) {
     log_in.account = reply["account"].get<std::string>();
     // No script of the site's own pages is to see it.
     if (request.header("gavel-token").empty())
-      headers["Set-Cookie"] = cookie_with(request, log_in.token());
+      headers["Set-Cookie"] = cookie_with(request, log_in.token(), reply["remembered_use"] != 0);
     else
       reply["token"] = log_in.token();
   }
@@ -101,8 +139,9 @@ Response response_to(const Operation& operation, const Request& request, LogIn l
 void in_group(Link& link, const Scope& scope, const Fields& named, const Visit& visit,
               const std::function<void(const Reader&)>& go_on) {
   if (scope.standing.empty()) return find_sale(link, visit, named.at("sale"), or_refuse(visit, go_on));
-  link.find_standing(std::string(scope.standing), visit->request.method == "POST",
-                     or_refuse(visit, [&link, go_on](GroupId group) {
+  // A visitor without a login has no data in the people group, and so no reason to create it.
+  const bool opens = visit->request.method == "POST" && (scope.path != kPersonScope.path || LogIn::of(visit->request));
+  link.find_standing(std::string(scope.standing), opens, or_refuse(visit, [&link, go_on](GroupId group) {
                        go_on({&link, group});
                      }));
 }
@@ -208,6 +247,8 @@ void watch_lot(Link& link, const Operation& operation, const Fields& named, cons
 void open_session(Link& link, const Scope& scope, const Fields& named, const Visit& visit) {
   const auto log_in = LogIn::of(visit->request);
   if (!log_in) return visit->answer(without_log_in());
+  if (scope.path == kPersonScope.path && !link.has_level(people::PutOwnDetails::kSince))
+    return visit->answer(needs_upgrade("this request"));
   in_group(link, scope, named, visit, [&link, visit, log_in](const Reader& reader) {
     open_for(link, log_in->visitor(visit->request), reader.group, [visit](const client::Outcome& opened) {
       visit->answer(opened.session ? json_response(text_of({{"session", std::to_string(opened.session.value)}}))
@@ -220,7 +261,7 @@ void if_of_house(Link& link, const Visit& visit, const Task& go_on) {
   find_session(
       link, visit->request, or_refuse(visit, [visit, go_on](const customers::SessionNow& session) {
         if (session.profile.role == shop::AccountRole::house) return go_on();
-        visit->answer(refusal(403, "forbidden", "this request needs the role house; log in with a staff account"));
+        visit->answer(refusal(403, "forbidden", "only admins can make this request; log in with an admin account"));
       }));
 }
 

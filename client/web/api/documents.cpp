@@ -7,6 +7,8 @@
 #include "client/office/invoice.hpp"
 #include "client/web/api/json.hpp"
 #include "client/web/api/log_in.hpp"
+#include "client/web/customer/routes.hpp"
+#include "common/wire/ledger/messages.hpp"
 
 namespace gavel::web {
 namespace {
@@ -28,12 +30,18 @@ struct InvoiceRequest {
   Visit visit;
   LogIn log_in;
   sale::AskInvoices question;
-  office::Language language = office::Language::english;
+  std::string language = "en";
   GroupId group = {};
   std::string cluster_zone = {};
   sale::SaleView view = {};
 };
 using PendingInvoice = std::shared_ptr<InvoiceRequest>;
+
+void send_page(const Visit& visit, const ledger::Statement& statement, const std::string& language) {
+  const office::Document document = office::ledger_document(statement, {.language = language});
+  visit->headers["Content-Security-Policy"] = document_policy();
+  visit->answer({200, {"text/html; charset=utf-8", share(office::html_page(document.title(), {&document, 1}))}});
+}
 
 void send_invoice(const InvoiceRequest& request, const client::Outcome& outcome) {
   const auto page = answer_in<sale::Invoices, sale::Answer>(outcome);
@@ -41,10 +49,15 @@ void send_invoice(const InvoiceRequest& request, const client::Outcome& outcome)
   if (page->invoices.empty() || page->invoices.front().number != request.question.from)
     return request.visit->answer(
         refusal(404, "not_found", "invoice not found; use a number from the list of invoices"));
-  const auto document = invoice_document(request.view, page->invoices.front(), request.cluster_zone, request.language);
-  request.visit->headers["Content-Security-Policy"] = document_policy();
-  request.visit->answer(
-      {200, {"text/html; charset=utf-8", share(html_page(document.heading, {&document, 1}, request.language))}});
+  const sale::Invoice& invoice = page->invoices.front();
+  if (invoice.name.empty())
+    return send_page(request.visit, office::statement_of(request.view, invoice, request.cluster_zone),
+                     request.language);
+  // Only the ledger's own document has the addresses and the tax treatments.
+  find_document(request.link, request.visit, invoice.name,
+                [visit = request.visit, language = request.language](const ledger::DocumentView& view) {
+                  send_page(visit, view.statement, language);
+                });
 }
 
 void read_sale_and_invoice(const PendingInvoice& request) {
@@ -83,7 +96,7 @@ void serve_invoice(Link& link, const Fields& named, const Visit& visit) {
     if (name == "bidder")
       request->question.bidder = value;
     else if (name == "language" && (value == "en" || value == "de"))
-      request->language = value == "de" ? office::Language::german : office::Language::english;
+      request->language = value;
     else
       return visit->answer(
           refusal(400, "malformed", "invalid query: expected bidder=NAME, language=en or language=de"));

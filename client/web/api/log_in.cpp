@@ -4,6 +4,7 @@
 #include "client/web/http/headers.hpp"
 #include "common/bus/clock.hpp"
 #include "common/wire/shop/account.hpp"
+#include "common/wire/shop/logins.hpp"
 
 namespace gavel::web {
 namespace {
@@ -38,9 +39,13 @@ LogIn LogIn::draw() { return {{}, bus::random_bytes(shop::kSessionKeyBytes)}; }
 
 std::string LogIn::token() const { return in_hex(id + account); }
 
-std::string cookie_with(const Request& request, const std::string& token) {
+std::string cookie_with(const Request& request, const std::string& token, bool is_remembered) {
+  const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(customers::kRemembered).count();
+  const std::string lifetime = token.empty()   ? "; Max-Age=0"
+                               : is_remembered ? "; Max-Age=" + std::to_string(seconds)
+                                               : "";
   return cookie_name(request) + token + "; Path=" + (request.base.empty() ? "/" : request.base) +
-         "; HttpOnly; SameSite=Lax" + (request.secure ? "; Secure" : "") + (token.empty() ? "; Max-Age=0" : "");
+         "; HttpOnly; SameSite=Lax" + (request.secure ? "; Secure" : "") + lifetime;
 }
 
 }  // namespace gavel::web

@@ -31,7 +31,7 @@ inline Response without_log_in() {
   return refusal(401, "no_session", "login required: log in with POST /api/account/login");
 }
 
-/// For Set-Cookie; without a token it removes the cookie.
-std::string cookie_with(const Request& request, const std::string& token);
+/// For Set-Cookie; without a token it removes the cookie. Only a remembered cookie survives a restart of the browser.
+std::string cookie_with(const Request& request, const std::string& token, bool is_remembered = false);
 
 }  // namespace gavel::web

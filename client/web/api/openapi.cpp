@@ -4,9 +4,9 @@
 #include "client/web/files.hpp"
 #include "common/base/check.hpp"
 #include "common/base/version.hpp"
+#include "common/wire/ledger/records.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/chat.hpp"
-#include "common/wire/shop/desk.hpp"
 
 namespace gavel::web {
 namespace {
@@ -78,11 +78,11 @@ class OpenApi {
   void add(const Operation& operation) {
     enter(operation.scope);
     Json reply = schema_of(operation.reply);
-    if (operation.kind == desk::Enter::kKind) reply = reference("schemas/LoggedIn");
+    if (operation.logs_in()) reply = reference("schemas/LoggedIn");
     Json about = begin(operation.path, operation.summary, reply);
     if (operation.manner == Manner::look || operation.manner == Manner::password) about["security"] = Json::array();
     if (operation.manner == Manner::command) about["parameters"].push_back(reference("parameters/Request"));
-    if (operation.kind == desk::Enter::kKind) about["parameters"].push_back(reference("parameters/Token"));
+    if (operation.logs_in()) about["parameters"].push_back(reference("parameters/Token"));
     const Shape given = operation.given();
     const bool posts = operation.method() == "POST";
     if (posts) about["requestBody"]["content"] = holding(object_of(given));
@@ -91,6 +91,12 @@ class OpenApi {
         about["parameters"].push_back(
             {{"name", part.field}, {"in", "query"}, {"explode", false}, {"schema", schema_of(part)}});
     document_["paths"][operation.path][posts ? "post" : "get"] = about;
+  }
+
+  /// Adds a schema to which openapi.base.json refers.
+  void add_schema(const Scope& scope, const Shape& shape) {
+    enter(scope);
+    schema_of(shape);
   }
 
   void add_sessions(const Scope& scope) {
@@ -147,6 +153,8 @@ std::string openapi_document(const std::string& base_path) {
   OpenApi api(base_path);
   for (const Shape& of_boards : {shape_of(sale::SaleView{}), shape_of(chat::Line{})}) api.schema_of(of_boards);
   for (const Operation& operation : operations()) api.add(operation);
+  api.add_schema(kLedgerScope, shape_of(ledger::Statement{}));
+  api.add_schema(kLedgerScope, shape_of(ledger::RoyaltyScale{}));
   for (const Scope& scope : kScopes) api.add_sessions(scope);
   return api.finish();
 }

@@ -2,6 +2,10 @@
 
 #include <algorithm>
 
+#include "common/wire/ledger/cards.hpp"
+#include "common/wire/people/links.hpp"
+#include "common/wire/people/mail.hpp"
+#include "common/wire/people/messages.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/chat.hpp"
 #include "common/wire/services/likes.hpp"
@@ -66,7 +70,18 @@ void add_accounts(Table& table) {
   table.scope = kAccountScope;
   table.add<desk::Enrol, Done>(password, "/create", "Create an account");
   table.add<desk::Enter, SessionNow>(password, "/login", "Log in; set `next` to change the password");
+  table.add<desk::SignUp, SessionNow>(password, "/sign-up", "Create an account with a strong password, and log in");
+  table.add<desk::SignIn, SessionNow>(password, "/sign-in",
+                                      "Log in by name or e-mail address; with `remember`, for 30 days");
   table.add<LogOut, LoggedOut>(command, "/logout", "Log out");
+  table.add<AskLogins, Logins>(ask, "/logins", "List your logins, and get the state of your second factor");
+  table.add<RevokeLogin, LoggedOut>(command, "/logins/revoke", "End one of your logins");
+  table.add<AskSignInPolicy, SignInPolicy>(look, "/policy", "Get the rules for passwords and second factors");
+  table.add<desk::ChangePassword, LoggedOut>(command, "/password", "Change your password and end your other logins");
+  table.add<desk::FinishReset, AccountNow>(password, "/password/reset",
+                                           "Set a new password with the token from a reset link");
+  table.add<desk::EnableTotp, LoggedOut>(command, "/totp/enable", "Turn on your second factor");
+  table.add<desk::DisableTotp, LoggedOut>(command, "/totp/disable", "Turn off your second factor");
   table.add<AskSession, SessionNow>(ask, "", "Get the logged-in account");
   table.add<Stay, SessionNow>(command, "/stay", "Extend the login by five minutes");
   table.add<AskCart, CartNow>(ask, "/cart", "Get your cart");
@@ -96,11 +111,48 @@ void add_shop(Table& table) {
   table.add<AskPurchases, Purchases>(ask, "/purchases", "List your purchases");
   table.add<AskPurchase, PurchaseNow>(ask, "/purchases/{key}", "Get the status of a purchase");
   table.add<Pay, PurchaseNow>(command, "/purchases/{key}/pay", "Pay for an item that you won in an auction");
+  table.add<CancelCheckout, PurchaseNow>(command, "/purchases/{key}/cancel", "Abandon the checkout of a purchase");
+  table.add<AskCheckouts, Checkouts>(ask, "/checkouts", "Get the addresses at which you can pay for your purchases");
+  table.add<AskShopProvider, ShopProvider>(look, "/provider", "Get the shop's payment provider");
   table.add<AskDeclines, Declines>(ask, "/declines", "Get the reasons why your purchases were declined");
   table.add<AskSales, Purchases>(ask, "/sold", "List the purchases of items that you sell");
 }
 
+void add_people(Table& table) {
+  using namespace people;
+  using enum Manner;
+  table.scope = kPersonScope;
+  table.add<AskOwnPerson, People>(ask, "", "Get your details; the ID is 0 if you have none");
+  table.add<PutOwnDetails, Saved>(command, "", "Replace your details; a new e-mail address is not verified");
+  table.add<DeleteOwnAccount, Saved>(command, "/delete", "Request the deletion of your account, or cancel the request");
+  table.add<RequestVerification, LinkOutcome>(command, "/verify/send", "Send a link that verifies your e-mail address");
+  table.add<VerifyAddress, LinkOutcome>(password, "/verify", "Verify an e-mail address with the token from its link");
+  table.add<RequestReset, LinkOutcome>(password, "/reset", "Request a link that resets a password");
+  table.add<mail::AskMailPreferences, mail::MailPreferences>(ask, "/notifications",
+                                                             "Get the kinds of e-mail you receive");
+  table.add<mail::SetMailPreferences, mail::MailPreferences>(command, "/notifications",
+                                                             "Turn kinds of e-mail on or off");
+  table.add<mail::Unsubscribe, mail::MailPreferences>(password, "/unsubscribe",
+                                                      "Turn off e-mail with the token from an unsubscribe link");
+}
+
+void add_ledger(Table& table) {
+  using namespace cards;
+  using enum Manner;
+  table.scope = kLedgerScope;
+  table.add<AskMyCheckouts, CardPayments>(ask, "/checkouts", "Get the addresses at which you can pay your invoices");
+  table.add<AskCardProvider, CardProvider>(look, "/provider", "Get the payment provider for invoices");
+}
+
 }  // namespace
+
+bool Operation::logs_in() const {
+  return kind == desk::Enter::kKind || kind == desk::SignIn::kKind || kind == desk::SignUp::kKind;
+}
+
+bool Operation::has_field(std::string_view field) const {
+  return std::ranges::count(request.parts, field, &Shape::field) > 0;
+}
 
 bool Operation::is_in_path(std::string_view field) const {
   return path.find("{" + std::string(field) + "}") != std::string::npos;
@@ -108,8 +160,8 @@ bool Operation::is_in_path(std::string_view field) const {
 
 Shape Operation::given() const {
   // This server or the gateway fills them in.
-  constexpr std::array<std::string_view, 8> kFilled{"by",      "count", "cover",   "room",
-                                                    "session", "thing", "vouched", "who"};
+  constexpr std::array<std::string_view, 10> kFilled{"account", "by",      "count", "cover",   "keeps_email",
+                                                     "room",    "session", "thing", "vouched", "who"};
   Shape shape = request;
   std::erase_if(shape.parts, [&](const Shape& part) {
     return std::ranges::binary_search(kFilled, part.field) || is_in_path(part.field);
@@ -120,7 +172,7 @@ Shape Operation::given() const {
 const std::vector<Operation>& operations() {
   static const std::vector<Operation> kAll = [] {
     Table table;
-    for (const auto add : {add_sales, add_accounts, add_shop}) add(table);
+    for (const auto add : {add_sales, add_accounts, add_shop, add_people, add_ledger}) add(table);
     return table.rows;
   }();
   return kAll;

@@ -15,7 +15,10 @@ inline constexpr Scope kSaleScope{"/api/sales/{sale}", {}};
 inline constexpr Scope kAccountScope{"/api/account", "shop/customers"};
 inline constexpr Scope kShopScope{"/api/shop", "shop/products"};
 inline constexpr Scope kLikesScope{"/api/likes", "likes"};
-inline constexpr std::array<Scope, 4> kScopes{kSaleScope, kAccountScope, kShopScope, kLikesScope};
+inline constexpr Scope kPersonScope{"/api/person", "house/people"};
+inline constexpr Scope kLedgerScope{"/api/ledger", "house/ledger"};
+/// The scopes that accept commands.
+inline constexpr std::array<Scope, 5> kScopes{kSaleScope, kAccountScope, kShopScope, kLikesScope, kPersonScope};
 
 enum class Manner : std::uint8_t {
   look,      ///< a question whose answer is the same for everybody
@@ -36,6 +39,9 @@ struct Operation {
   bool (*exists_at)(Level) = nullptr;  ///< Whether nodes of a feature level know the message.
 
   std::string_view method() const { return manner <= Manner::ask ? "GET" : "POST"; }
+  /// Whether a successful request begins a login.
+  bool logs_in() const;
+  bool has_field(std::string_view field) const;
   bool is_in_path(std::string_view field) const;
   /// The request's fields that stand in the query or the body.
   Shape given() const;

@@ -62,22 +62,25 @@ Result<void> write_record(const Shape& shape, const Json& json, wire::Writer& ou
   return {};
 }
 
-/// Bytes and text are one type in a message; the field's name tells them apart.
-bool is_binary(std::string_view field) {
-  constexpr std::array<std::string_view, 14> kBinary{"chain",     "endorsement",  "hash",  "keys",   "outcome",
-                                                     "person",    "picture_hash", "piece", "secret", "session",
-                                                     "signature", "signer",       "topic", "value"};
-  return std::ranges::binary_search(kBinary, field);
+/// Bytes and text are one type in a message. The names of the field and of its record tell them apart.
+bool is_binary(std::string_view record, std::string_view field) {
+  constexpr std::array<std::string_view, 13> kBinary{"chain",        "endorsement", "hash",   "outcome", "person",
+                                                     "picture_hash", "piece",       "secret", "session", "signature",
+                                                     "signer",       "topic",       "value"};
+  // A TOTP secret has the type of a password, and the keys of purchases are text.
+  if (field == "keys") return record == "Story";
+  return record != "Password" && std::ranges::binary_search(kBinary, field);
 }
 
 }  // namespace
 
-Shape shape_from(const cli::Schema& schema, std::string_view field) {
+Shape shape_from(const cli::Schema& schema, std::string_view field, std::string_view owner) {
   using enum cli::FieldType;
   Shape shape{Form::id, field, schema.short_name()};
   for (const cli::Schema* part : schema.parts)
     shape.parts.push_back(
-        shape_from(*part, schema.type != record || schema.wraps_bytes() ? field : schema.field(shape.parts.size())));
+        shape_from(*part, schema.type != record || schema.wraps_bytes() ? field : schema.field(shape.parts.size()),
+                   schema.type == record ? shape.type : owner));
   for (std::size_t i = 0; !schema.word(i).empty(); ++i) shape.words.emplace_back(schema.word(i));
   shape.least = std::max(schema.least, -Shape::kMaxExact);
   shape.most = std::min(schema.most, Shape::kMaxExact);
@@ -85,7 +88,7 @@ Shape shape_from(const cli::Schema& schema, std::string_view field) {
   if (schema.type == number) shape.form = Form::number;
   if (schema.type == time) shape.form = Form::time;
   if (schema.type == duration) shape.form = Form::duration;
-  if (schema.type == bytes) shape.form = is_binary(field) ? Form::bytes : Form::text;
+  if (schema.type == bytes) shape.form = is_binary(owner, field) ? Form::bytes : Form::text;
   if (schema.type == enumeration) shape.form = Form::word;
   if (schema.type == optional) shape.form = Form::optional;
   if (schema.type == list) shape.form = Form::list;

@@ -41,8 +41,8 @@ struct Shape {
   static constexpr std::int64_t kMaxExact = (std::int64_t{1} << 53) - 1;
 };
 
-/// The shape of any value with this schema, without initial values.
-Shape shape_from(const cli::Schema& schema, std::string_view field);
+/// The shape of any value with this schema, without initial values. `owner` names the record that has `field`.
+Shape shape_from(const cli::Schema& schema, std::string_view field, std::string_view owner = {});
 
 /// Copies the numbers in `value` to the shape of its type, as initial values.
 template <class T>

@@ -1,4 +1,4 @@
-// A bidder's bids and watchlist, across all sales.
+// Lists of lots outside a catalogue: a bidder's bids and watchlist across all sales, and the first lots of a sale.
 #include <algorithm>
 
 #include "client/web/api/log_in.hpp"
@@ -146,6 +146,18 @@ void serve_watchlist(Link& link, const Visit& visit, const wire::Visitor& bidder
                      }));
 }
 
+void serve_preview(Link& link, const Visit& visit, const Reader& reader) {
+  constexpr std::uint32_t kPreviewedLots = 8;
+  const auto send = [&link, visit, reader](const client::Outcome& outcome) {
+    const auto listed = answer_in<sale::Lots, sale::Answer>(outcome);
+    if (!listed) return visit->answer(refusal_for(outcome));
+    reader.view(or_refuse(visit, [&link, visit, reader, lots = *listed](const sale::SaleView& view) {
+      send_list(link, visit, "lots", watched_json(reader, view.terms, lots));
+    }));
+  };
+  reader.look(wire::encode_as<sale::Question>(sale::AskLots{"", kPreviewedLots}), 1s, send);
+}
+
 }  // namespace
 
 void add_account_routes(Routes& routes, Link& link) {
@@ -160,6 +172,11 @@ void add_account_routes(Routes& routes, Link& link) {
   };
   routes.push_back({"GET", "/api/account/bids", for_bidder(serve_my_bids), kWeightOfAccount});
   routes.push_back({"GET", "/api/account/watchlist", for_bidder(serve_watchlist), kWeightOfAccount});
+  routes.push_back({"GET", "/api/sales/{sale}/preview", [&link](const Fields& named, const Visit& visit) {
+                      find_sale(link, visit, named.at("sale"), or_refuse(visit, [&link, visit](const Reader& reader) {
+                                  serve_preview(link, visit, reader);
+                                }));
+                    }});
 }
 
 }  // namespace gavel::web

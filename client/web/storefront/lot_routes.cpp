@@ -1,10 +1,9 @@
-// A lot's bid history, and the total that a bid would cost.
+// A lot's bid history.
 #include <algorithm>
 
 #include "client/web/api/json.hpp"
 #include "client/web/reader.hpp"
 #include "client/web/storefront/routes.hpp"
-#include "common/sale/charges.hpp"
 
 namespace gavel::web {
 namespace {
@@ -119,43 +118,11 @@ void serve_history(Link& link, const Fields& named, const Visit& visit) {
             }));
 }
 
-std::string total_json(sale::Amount hammer, sale::Taxed taxed, const sale::Terms& terms) {
-  const sale::Charges charges = sale::charges_for(hammer, taxed, terms);
-  Json json;
-  json["hammer"] = charges.hammer;
-  json["premium"] = charges.premium;
-  json["tax"] = charges.tax;
-  json["total"] = charges.total();
-  json["currency"] = terms.limit.currency.code();
-  json["tax_rate"] = terms.tax;
-  json["taxed"] = words_for(taxed);
-  return text_of(json);
-}
-
-void serve_total(Link& link, const Fields& named, const Visit& visit) {
-  const sale::Amount amount = number_in<sale::Amount>(visit->request.query["amount"]).value_or(-1);
-  if (amount < 0 || amount > sale::kMaxAmount || visit->request.query.size() > 1)
-    return visit->answer(
-        refusal(400, "malformed",
-                "invalid query: expected amount=N in minor units, from 0 to " + std::to_string(sale::kMaxAmount)));
-  find_sale(
-      link, visit, named.at("sale"), or_refuse(visit, [visit, lot = named.at("lot"), amount](const Reader& reader) {
-        reader.story(
-            lot, or_refuse(visit, [reader, visit, amount](const StoryAt& story) {
-              reader.view(or_refuse(visit, [visit, amount, taxed = story.lot.terms.taxed](const sale::SaleView& view) {
-                visit->answer(json_response(total_json(amount, taxed, view.terms)));
-              }));
-            }));
-      }));
-}
-
 }  // namespace
 
 void add_lot_routes(Routes& routes, Link& link) {
   routes.push_back({"GET", "/api/sales/{sale}/lots/{lot}/history",
                     [&link](const Fields& named, const Visit& visit) { serve_history(link, named, visit); }});
-  routes.push_back({"GET", "/api/sales/{sale}/lots/{lot}/total",
-                    [&link](const Fields& named, const Visit& visit) { serve_total(link, named, visit); }});
 }
 
 }  // namespace gavel::web

@@ -32,6 +32,14 @@ std::string link_tag(std::string_view attributes, std::string_view address) {
   return std::string("<link ").append(attributes) + " href=\"" + html_escaped(address) + "\">\n";
 }
 
+/// Returns a page in which a placeholder such as {{mast}} is replaced with the file of that name in pages/all.
+std::string with_shared_parts(const PageFiles& files, std::string_view page) {
+  Fields parts;
+  for (const std::string name : {"start", "public", "mast", "foot", "account", "tabs", "invoices"})
+    parts[name] = files.html("all/" + name);
+  return filled_in(files.html(std::string(page) + "/page"), parts);
+}
+
 }  // namespace
 
 struct Pages::Page {
@@ -68,7 +76,7 @@ struct Pages::Page {
   std::vector<std::string> first_pictures;
   std::string sale;
   std::string lot;
-  std::string text_name;  ///< "legal" or "privacy"
+  std::string text_name;  ///< Which of its subjects the file "text" or "link" shows, such as "legal" or "verify".
   std::string text;
   std::string_view missing;  ///< What was not found: "sale", "lot" or "page".
   bool draft = false;
@@ -76,14 +84,17 @@ struct Pages::Page {
 };
 
 void Pages::add_routes(Routes& routes) {
-  constexpr std::pair<const char*, std::string_view> kPlain[]{
-      {"/", "home"}, {"/shop", "shop"}, {"/account", "account"}, {"/house", "house"}};
+  constexpr std::pair<const char*, std::string_view> kPlain[]{{"/", "home"},
+                                                              {"/shop", "shop"},
+                                                              {"/account", "account"},
+                                                              {"/account/settings", "settings"},
+                                                              {"/house", "house"}};
   for (const auto& plain : kPlain)
     routes.push_back({"GET", plain.first, [this, plain](const Fields&, const Visit& visit) {
                         const auto page = std::make_shared<Page>(visit, plain.second);
                         if (page->file == "home" || page->file == "shop") page->path = plain.first;
                         if (page->file == "shop") page->heading = "Shop";
-                        if (page->file == "account") page->heading = "Your account";
+                        if (page->file == "account" || page->file == "settings") page->heading = "Your account";
                         if (page->file == "house") page->heading = "Cluster";
                         send(page);
                       }});
@@ -92,6 +103,14 @@ void Pages::add_routes(Routes& routes) {
                         profile_.when_read([this, name, visit] { serve_text(name, visit); });
                       }});
   if (!link_) return;
+  for (const std::string path : {"/account/verify", "/account/reset", "/unsubscribe"})
+    routes.push_back({"GET", path, [this, path](const Fields&, const Visit& visit) {
+                        const auto page = std::make_shared<Page>(visit, "link");
+                        page->text_name = path.substr(path.rfind('/') + 1);
+                        // The address contains a secret token.
+                        visit->headers["Referrer-Policy"] = "strict-origin";
+                        send(page);
+                      }});
   constexpr std::pair<const char*, std::string_view> kOfSale[]{
       {"", "sale"}, {"/lots/{lot}", "sale"}, {"/results", "results"}, {"/desk", "desk"}, {"/hall", "hall"}};
   for (const auto& of_sale : kOfSale)
@@ -189,6 +208,7 @@ Response Pages::render(const Page& page, const Request& request) const {
   Json data;
   data["base"] = request.base;
   data["house"] = Json::parse(profile_.json());
+  data["shop"] = profile_.shop();
   data["languages"] = files_.languages();
   if (!page.sale.empty()) data["sale"] = page.sale;
   if (!page.lot.empty()) data["lot"] = page.lot;
@@ -201,7 +221,7 @@ Response Pages::render(const Page& page, const Request& request) const {
                       {"heading", html_escaped(page.heading)},
                       {"text", html_paragraphs(page.text)},
                       {"data", script_escaped(text_of(data))}};
-  Response response = revalidated("text/html; charset=utf-8", filled_in(files_.page(page.file), markup));
+  Response response = revalidated("text/html; charset=utf-8", filled_in(with_shared_parts(files_, page.file), markup));
   if (!page.missing.empty()) response.status = 404;
   if (page.draft || !page.missing.empty()) response.headers.clear();
   return response;

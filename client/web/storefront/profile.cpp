@@ -1,8 +1,10 @@
 #include "client/web/storefront/profile.hpp"
 
 #include "client/web/api/json.hpp"
+#include "client/web/api/operations.hpp"
 #include "client/web/files.hpp"
 #include "common/bus/clock.hpp"
+#include "common/wire/shop/products.hpp"
 
 namespace gavel::web {
 
@@ -16,6 +18,7 @@ void ProfileCache::when_read(Task task) {
   waiting_.push_back(std::move(task));
   patience_.within(500ms);
   if (std::exchange(reading_, true)) return;
+  read_shop();
   link_->look(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseProfile{}), {},
               [this, now](const client::Outcome& outcome) {
                 // A node of release 1.0.0 refuses the query, and the profile stays empty.
@@ -23,8 +26,29 @@ void ProfileCache::when_read(Task task) {
                   profile_ = std::move(answer->profile);
                 reading_ = false;
                 fresh_until_ = now + 1s;
-                release();
+                finish_read();
               });
+}
+
+void ProfileCache::read_shop() {
+  if (std::exchange(reading_shop_, true)) return;
+  const auto finish = [this](std::string_view state) {
+    shop_ = state;
+    reading_shop_ = false;
+    finish_read();
+  };
+  link_->find_standing(std::string(kShopScope.standing), false, [this, finish](const auto& group) {
+    if (!group) return finish(shop_);
+    link_->look(*group, wire::encode_as<products::Question>(products::AskCategories{}), {},
+                [this, finish](const client::Outcome& outcome) {
+                  const auto found = answer_in<products::Categories, products::Answer>(outcome);
+                  finish(!found ? shop_ : found->categories.empty() ? "empty" : "open");
+                });
+  });
+}
+
+void ProfileCache::finish_read() {
+  if (!reading_ && !reading_shop_) release();
 }
 
 void ProfileCache::release() {

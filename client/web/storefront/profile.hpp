@@ -20,16 +20,23 @@ class ProfileCache {
   std::string json() const;
   /// The logo's address without the base path. It is empty if the house has no logo.
   std::string logo_address(std::string_view size) const;
+  /// "none" if the shop has never been used, "empty" if it has nothing for sale, and otherwise "open".
+  std::string_view shop() const { return shop_; }
 
   void add_routes(Routes& routes);
 
  private:
+  void read_shop();
+  /// Releases the waiting tasks if no read is outstanding.
+  void finish_read();
   void release();
 
   Link* link_;
   directory::HouseProfile profile_;
   TimePoint fresh_until_ = kLongAgo;
+  std::string_view shop_ = "none";
   bool reading_ = false;
+  bool reading_shop_ = false;
   std::vector<Task> waiting_;
   Timer patience_;
 };

@@ -8,7 +8,7 @@ namespace gavel::web {
 
 /// The list of sales.
 void add_sale_list_route(Routes& routes, Link& link);
-/// A lot's bid history, and the total that a bid would cost.
+/// A lot's bid history.
 void add_lot_routes(Routes& routes, Link& link);
 void add_search_route(Routes& routes, Link& link);
 /// A bidder's bids and watchlist, across all sales.

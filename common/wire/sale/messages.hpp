@@ -13,6 +13,9 @@
 #include <vector>
 
 #include "common/wire/codec.hpp"
+#include "common/wire/sale/ledger_messages.hpp"
+#include "common/wire/sale/mail.hpp"
+#include "common/wire/sale/obligations.hpp"
 #include "common/wire/sale/records.hpp"
 
 namespace gavel::sale {
@@ -97,7 +100,10 @@ struct Register {
   Money cover = {};                  ///< the limit of the bidder's account; 0: none
   /// Whoever logs in under that name is somebody else; nothing: as it is.
   std::optional<bool> without_account = {};
-  GAVEL_FIELDS(bidder, limit, cover, without_account);
+  std::uint64_t person = 0;  ///< If this person has a paddle under another name, the paddle gets the name `bidder`.
+  Paddle paddle = 0;         ///< 0 keeps the bidder's paddle, or assigns the lowest free one.
+  GAVEL_FIELDS(bidder, limit, cover, without_account, person, paddle);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : 6; }
 };
 /// When the lots that are still planned open and end: all open at `start` (0: now); the first ends at `end`, in the
 /// order of their numbers each `every` later than the one before. Without `end` they wait for the clerk.
@@ -236,16 +242,18 @@ struct Enrol {
   std::uint32_t revision = 0;  ///< of the terms that were read
   Money cover = {};            ///< the limit of the bidder's account, as the gateway says; 0: none
   bool vouched = false;
-  GAVEL_FIELDS(bidder, revision, cover, vouched);
+  std::uint64_t person = 0;  ///< The account's person, which the gateway fills in.
+  GAVEL_FIELDS(bidder, revision, cover, vouched, person);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : 5; }
 };
 /// Invoices for what is sold and not billed, and credit notes for what is billed and no longer sold so.
 struct IssueInvoices {
   static constexpr std::uint64_t kKind = 513;
   static constexpr Level kSince = 2;
   std::string bidder;  ///< empty: for all
-  /// The cluster's time zone, which the gateway fills in. The invoices use it if the sale has no zone of its own.
-  std::string zone = {};
-  GAVEL_FIELDS(bidder, zone);
+  /// Issues at most this many documents, so that a client can show progress. 0: all.
+  std::uint32_t limit = 0;
+  GAVEL_FIELDS(bidder, limit);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 1 : 2; }
 };
 /// Money that the house got, or gave back, by bank or in cash.
@@ -309,7 +317,8 @@ struct SetPresentation {
 };
 using Command =
     std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid, Respond, Desk, Tick, SetTerms, Import, PutPicture,
-                 Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos, SetPresentation>;
+                 Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos, SetPresentation, MailQueued,
+                 IssueSettlements, PassResults, RequestFinished, InvoicesMoved, KeepDocuments>;
 
 // Replies to commands.
 
@@ -343,10 +352,13 @@ struct Done {
   std::optional<LotView> lot;
   Paddle paddle = 0;
   /// Of IssueInvoices: the number of the first new one; 0: there is none.
+  /// Of IssueSettlements: the ledger's ID of the first new one.
   std::uint32_t invoice = 0;
-  GAVEL_FIELDS(verdict, message, lot, paddle, invoice);
+  std::uint32_t remaining = 0;  ///< How many documents the command's limit has left for a later command.
+  GAVEL_FIELDS(verdict, message, lot, paddle, invoice, remaining);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 5 : 6; }
 };
-using Reply = std::variant<Refused, BidReply, Done>;
+using Reply = std::variant<Refused, BidReply, Done, Deferred>;
 
 // Events.
 
@@ -510,11 +522,12 @@ struct Query {
   bool house = false;    ///< The client may see the sale's secrets.
   /// The client is of level 2 and is auditing a lot. It would mistake a public history for tampering.
   bool released_audit = false;
-  GAVEL_FIELDS(question, level, house, released_audit);
+  bool clerk = false;  ///< The client has the role clerk.
+  GAVEL_FIELDS(question, level, house, released_audit, clerk);
 };
-using Question =
-    std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices, AskReceipt,
-                 AskBidders, AskCatalogue, AskBook, AskChain, Query, AskDescribedLots, AskListedLots, AskPhoto>;
+using Question = std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices,
+                              AskReceipt, AskBidders, AskCatalogue, AskBook, AskChain, Query, AskDescribedLots,
+                              AskListedLots, AskPhoto, AskObligations, AskMailLots, AskOutcome, AskArchivedDocuments>;
 
 // Answers.
 
@@ -649,7 +662,7 @@ struct PhotoFound {
   GAVEL_FIELDS(photo);
 };
 using Answer = std::variant<Refused, SaleView, Lots, Story, Bids, Mine, Bidders, Catalogue, Picture, Notices, Invoices,
-                            Receipt, Chain, PhotoFound>;
+                            Receipt, Chain, PhotoFound, Obligations, RequestOutcome, InLedger, ArchivedDocuments>;
 
 }  // namespace gavel::sale
 

@@ -14,6 +14,7 @@ namespace gavel::sale {
 
 /// A bidder's number in the sale, from 1 on; 0: somebody on the floor whose number is asked at the hammer.
 using Paddle = std::uint32_t;
+inline constexpr Paddle kMaxPaddle = 50'000;
 
 /// How a bid came in. All but the first are entered by staff.
 enum class Via : std::uint8_t { online = 0, absentee = 1, floor = 2, telephone = 3 };
@@ -132,8 +133,10 @@ struct BidderEntry {
   Paddle paddle = 0;
   std::string name;
   Amount limit = 0;
-  WallTime accepted;  ///< the conditions; 0: the house has registered this bidder
-  GAVEL_FIELDS(paddle, name, limit, accepted);
+  WallTime accepted;         ///< the conditions; 0: the house has registered this bidder
+  std::uint64_t person = 0;  ///< 0 if the bidder was registered by name.
+  GAVEL_FIELDS(paddle, name, limit, accepted, person);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : 5; }
 };
 
 /// How a bidder stands at a lot.
@@ -258,8 +261,11 @@ struct Invoice {
   std::vector<Payment> payments = {};
   /// Absent if the invoice was issued below level 3 and the sale's terms have not changed since.
   std::optional<InvoiceHead> head = {};
-  GAVEL_FIELDS(number, corrects, time, paddle, bidder, lines, credited, payments, head);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 8 : 9; }
+  /// The number that the ledger gave it, such as "winter-0007". Empty if the sale still keeps the invoice itself.
+  std::string name = {};
+  std::string corrects_name = {};
+  GAVEL_FIELDS(number, corrects, time, paddle, bidder, lines, credited, payments, head, name, corrects_name);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 8 : 11; }
 };
 
 }  // namespace gavel::sale

@@ -6,6 +6,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -113,10 +114,35 @@ struct Terms {
   Bytes endorsement;
   /// Once a lot has ended, anyone may read its bids, its reserve and its proof. Public tenders require this.
   bool full_disclosure = false;
+  /// The row of the ledger's tax table for lots that name none. Empty: `tax` and LotTerms::taxed apply.
+  std::string tax_treatment = {};
   GAVEL_FIELDS(sale, title, limit, steps, window, cap, factor, patience, premium, commission, tax, zone, conditions,
-               letterhead, secret, endorsement, full_disclosure);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 16 : 17; }
+               letterhead, secret, endorsement, full_disclosure, tax_treatment);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 16 : 18; }
   bool operator==(const Terms&) const = default;
+};
+
+/// Who receives the hammer price. The house keeps it for its own and for donated lots.
+enum class Ownership : std::uint8_t { consigned = 0, own = 1, donated = 2 };
+constexpr bool is_known(Ownership ownership) { return ownership <= Ownership::donated; }
+inline constexpr std::array<std::string_view, 3> kOwnershipNames{"consigned", "own", "donated"};
+constexpr std::string_view words_for(Ownership one) { return kOwnershipNames[static_cast<std::size_t>(one)]; }
+
+/// Who pays the artist's resale royalty.
+enum class ResaleRight : std::uint8_t { none = 0, buyer = 1, seller = 2 };
+constexpr bool is_known(ResaleRight right) { return right <= ResaleRight::seller; }
+inline constexpr std::array<std::string_view, 3> kResaleRightNames{"none", "buyer", "seller"};
+constexpr std::string_view words_for(ResaleRight right) { return kResaleRightNames[static_cast<std::size_t>(right)]; }
+
+/// How a lot is billed and settled, where it differs from its sale. Only staff see the commission and the ownership.
+struct LotBilling {
+  std::optional<Bands> premium = {};
+  std::optional<Bands> commission = {};
+  std::string tax_treatment = {};  ///< A row of the ledger's tax table.
+  Ownership ownership = Ownership::consigned;
+  ResaleRight resale_right = ResaleRight::none;
+  GAVEL_FIELDS(premium, commission, tax_treatment, ownership, resale_right);
+  bool operator==(const LotBilling&) const = default;
 };
 
 struct LotTerms {
@@ -149,10 +175,11 @@ struct LotTerms {
   std::string condition = {};  ///< The condition report.
   Amount fair_value = 0;       ///< The fair market value, which charities state on receipts.
   std::string marks = {};      ///< Symbols that the catalogue prints beside the number, such as "*".
+  LotBilling billing = {};
   GAVEL_FIELDS(number, title, seller, kind, start_price, reserve, buy_now, steps, floor, fall, every, taxed, quantity,
                description, estimate_low, estimate_high, picture, picture_hash, maker, category, condition, fair_value,
-               marks);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 18 : 23; }
+               marks, billing);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 18 : 24; }
   bool operator==(const LotTerms&) const = default;
 };
 

@@ -8,9 +8,15 @@
 
 #include "common/wire/client_messages.hpp"
 #include "common/wire/file_messages.hpp"
+#include "common/wire/ledger/cards.hpp"
+#include "common/wire/ledger/messages.hpp"
+#include "common/wire/ledger/office.hpp"
 #include "common/wire/order_messages.hpp"
 #include "common/wire/passed_messages.hpp"
 #include "common/wire/payment.hpp"
+#include "common/wire/people/links.hpp"
+#include "common/wire/people/mail.hpp"
+#include "common/wire/people/messages.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/auction.hpp"
 #include "common/wire/services/chat.hpp"
@@ -81,6 +87,10 @@ void for_each_family(Visit&& visit) {
   visit("customers-question", Form::service, std::type_identity<customers::Question>{});
   visit("customers-answer", Form::service, std::type_identity<customers::Answer>{});
   visit("desk-request", Form::service, std::type_identity<desk::Request>{});
+  visit("link-command", Form::service, std::type_identity<people::LinkCommand>{});
+  visit("link-reply", Form::service, std::type_identity<people::LinkReply>{});
+  visit("link-question", Form::service, std::type_identity<people::LinkQuestion>{});
+  visit("link-answer", Form::service, std::type_identity<people::LinkAnswer>{});
   visit("rows-question", Form::service, std::type_identity<rows::Question>{});
   visit("rows-answer", Form::service, std::type_identity<rows::Answer>{});
   visit("sale-command", Form::service, std::type_identity<sale::Command>{});
@@ -88,8 +98,34 @@ void for_each_family(Visit&& visit) {
   visit("sale-question", Form::service, std::type_identity<sale::Question>{});
   visit("sale-answer", Form::service, std::type_identity<sale::Answer>{});
   visit("sale-event", Form::service, std::type_identity<sale::Event>{});
+  visit("people-command", Form::service, std::type_identity<people::Command>{});
+  visit("people-reply", Form::service, std::type_identity<people::Reply>{});
+  visit("people-question", Form::service, std::type_identity<people::Question>{});
+  visit("people-answer", Form::service, std::type_identity<people::Answer>{});
+  visit("mail-command", Form::service, std::type_identity<mail::Command>{});
+  visit("mail-reply", Form::service, std::type_identity<mail::Reply>{});
+  visit("mail-question", Form::service, std::type_identity<mail::Question>{});
+  visit("mail-answer", Form::service, std::type_identity<mail::Answer>{});
   visit("files-request", Form::service, std::type_identity<files::Request>{});
   visit("files-response", Form::service, std::type_identity<files::Response>{});
+  visit("ledger-command", Form::service, std::type_identity<ledger::Command>{});
+  visit("ledger-reply", Form::service, std::type_identity<ledger::Reply>{});
+  visit("ledger-question", Form::service, std::type_identity<ledger::Question>{});
+  visit("ledger-answer", Form::service, std::type_identity<ledger::Answer>{});
+  visit("ledger-office-command", Form::service, std::type_identity<ledger::OfficeCommand>{});
+  visit("ledger-office-reply", Form::service, std::type_identity<ledger::OfficeReply>{});
+  visit("ledger-office-question", Form::service, std::type_identity<ledger::OfficeQuestion>{});
+  visit("ledger-office-answer", Form::service, std::type_identity<ledger::OfficeAnswer>{});
+  visit("cards-command", Form::service, std::type_identity<cards::Command>{});
+  visit("cards-reply", Form::service, std::type_identity<cards::Reply>{});
+  visit("cards-question", Form::service, std::type_identity<cards::Question>{});
+  visit("cards-answer", Form::service, std::type_identity<cards::Answer>{});
+  visit("filing-command", Form::service, std::type_identity<filing::Command>{});
+  visit("filing-reply", Form::service, std::type_identity<filing::Reply>{});
+  visit("filing-question", Form::service, std::type_identity<filing::Question>{});
+  visit("filing-answer", Form::service, std::type_identity<filing::Answer>{});
+  visit("ledger-shop-command", Form::service, std::type_identity<ledger::ShopCommand>{});
+  visit("ledger-shop-question", Form::service, std::type_identity<ledger::ShopQuestion>{});
 }
 
 /// What stands without a kind: its place says what it is.

@@ -19,9 +19,11 @@ enum class ServiceKind : std::uint16_t {
   likes = 4,
   products = 5,
   customers = 6,
-  sale = 7
+  sale = 7,
+  people = 8,
+  ledger = 9
 };
-constexpr bool is_known(ServiceKind kind) { return kind >= ServiceKind::directory && kind <= ServiceKind::sale; }
+constexpr bool is_known(ServiceKind kind) { return kind >= ServiceKind::directory && kind <= ServiceKind::ledger; }
 
 /// Services of which a cluster has one each, for as long as it stands. Its group is opened when it is first wanted.
 struct StandingService {
@@ -35,6 +37,8 @@ inline constexpr auto kStandingServices = std::to_array<StandingService>({
     {"likes", ServiceKind::likes},
     {"shop/products", ServiceKind::products, wire::Policy::raft, 2},
     {"shop/customers", ServiceKind::customers, wire::Policy::rotating, 2},
+    {"house/people", ServiceKind::people, wire::Policy::raft, 3},
+    {"house/ledger", ServiceKind::ledger, wire::Policy::raft, 3},
 });
 static_assert(is_known(kStandingServices.back().kind), "is_known() names the highest kind");
 

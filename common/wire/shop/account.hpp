@@ -85,9 +85,14 @@ struct Profile {
   Money limit = {};
   /// Under which it bids; empty: its name.
   std::string alias = {};
+  /// A clerk has the role bidder, because clients of version 1.0.0 cannot decode a further role.
+  bool clerk = false;
   bool operator==(const Profile&) const = default;
-  GAVEL_FIELDS(role, limit, alias);
+  GAVEL_FIELDS(role, limit, alias, clerk);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 4; }
 };
+/// The name of the role that users see.
+inline std::string_view role_name(const Profile& profile) { return profile.clerk ? "clerk" : words_for(profile.role); }
 
 /// With the house rules (directory::HouseRules) in the place of what was left to them.
 template <class HouseRules>
@@ -123,16 +128,41 @@ enum class Refusal : std::uint8_t {
   conflict = 16,
   limit_exceeded = 17,
   forbidden = 18,  ///< to an account of that role
+  // These are sent only in response to messages that version 1.0.0 does not have.
+  code_needed = 19,  ///< The password is right, and the account has a second factor.
+  wrong_code = 20,
+  password_too_short = 21,
+  password_too_common = 22,
+  link_invalid = 23,  ///< The link is unknown, was used, or has expired.
 };
-inline constexpr std::size_t kRefusals = 19;
+inline constexpr std::size_t kRefusals = 24;
 constexpr bool is_known(Refusal refusal) { return static_cast<std::size_t>(refusal) < kRefusals; }
 /// For a person to read.
 constexpr std::string_view words_for(Refusal refusal) {
-  constexpr std::array<std::string_view, kRefusals> kWords{
-      "malformed",        "bad field",      "no session", "name taken",    "wrong password",  "wait",
-      "unknown account",  "unknown item",   "not yours",  "own item",      "not enough left", "price changed",
-      "unknown purchase", "nothing to pay", "not bought", "given already", "conflict",        "limit exceeded",
-      "forbidden"};
+  constexpr std::array<std::string_view, kRefusals> kWords{"malformed",
+                                                           "bad field",
+                                                           "no session",
+                                                           "name taken",
+                                                           "wrong password",
+                                                           "wait",
+                                                           "unknown account",
+                                                           "unknown item",
+                                                           "not yours",
+                                                           "own item",
+                                                           "not enough left",
+                                                           "price changed",
+                                                           "unknown purchase",
+                                                           "nothing to pay",
+                                                           "not bought",
+                                                           "given already",
+                                                           "conflict",
+                                                           "limit exceeded",
+                                                           "forbidden",
+                                                           "code needed",
+                                                           "wrong code",
+                                                           "password too short",
+                                                           "password too common",
+                                                           "link invalid"};
   return kWords[static_cast<std::size_t>(refusal)];
 }
 

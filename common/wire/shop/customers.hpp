@@ -11,7 +11,10 @@
 #include "common/base/time.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/shop/account.hpp"
+#include "common/wire/shop/logins.hpp"
 #include "common/wire/shop/purchase.hpp"
+#include "common/wire/shop/registration.hpp"
+#include "common/wire/shop/watchers.hpp"
 
 namespace gavel::customers {
 
@@ -54,8 +57,9 @@ struct CreateAccount {
   PasswordHash password;
   shop::Likeness likeness = {};
   shop::AccountRole role = shop::AccountRole::usual;
-  GAVEL_FIELDS(name, password, likeness, role);
-  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 2 : 4; }
+  bool clerk = false;
+  GAVEL_FIELDS(name, password, likeness, role, clerk);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 2 : level < 3 ? 4 : 5; }
 };
 /// The gateway's verdict on a password, and the session that begins if it was right.
 struct LogIn {
@@ -152,7 +156,9 @@ struct SetRights {
   std::string name;
   std::optional<shop::AccountRole> role = {};
   std::optional<Money> limit = {};
-  GAVEL_FIELDS(name, role, limit);
+  bool clerk = false;  ///< Goes with the role bidder. Setting a role without it removes it.
+  GAVEL_FIELDS(name, role, limit, clerk);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 4; }
 };
 /// All sessions of the account end. From the gateway, which has seen the password.
 struct ReplacePassword {
@@ -184,7 +190,9 @@ struct Sweep {
 };
 using Command =
     std::variant<CreateAccount, LogIn, LogOut, Stay, AddToCart, RemoveFromCart, SaveCart, ClearCart, GiveFeedback,
-                 RecordPurchase, FeedbackCounted, Sweep, TakeAlias, SetRights, ReplacePassword, WatchLot, UnwatchLot>;
+                 RecordPurchase, FeedbackCounted, Sweep, TakeAlias, SetRights, ReplacePassword, WatchLot, UnwatchLot,
+                 RevokeLogin, SetSignInPolicy, ResetTotp, BeginLogin, OpenAccount, SetPassword, SetPasswordByLink,
+                 SetTotp, SetPerson, SetRegistrationRules, ListWatchers>;
 
 // Replies to commands.
 
@@ -208,8 +216,14 @@ struct SessionNow {
   /// When it is over if nobody hears of it before.
   WallTime until;
   shop::Profile profile = {};
-  GAVEL_FIELDS(account, until, profile);
-  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 2 : 3; }
+  /// For a remembered login, when its use was last recorded. 0 for other logins.
+  WallTime remembered_use = {};
+  /// The account is an admin's or a clerk's, but `profile` shows a bidder until it has a second factor.
+  bool totp_missing = false;
+  Eligibility eligibility = {};
+  GAVEL_FIELDS(account, until, profile, remembered_use, totp_missing, eligibility);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 2 : level < 3 ? 3 : 6; }
+  bool is_remembered() const { return remembered_use != WallTime{}; }
 };
 struct LoggedOut {
   static constexpr std::uint64_t kKind = 378;
@@ -230,7 +244,9 @@ struct Account {
   shop::Profile profile;
   /// All that it ever had.
   std::vector<std::string> aliases;
-  GAVEL_FIELDS(name, made, profile, aliases);
+  bool totp = false;
+  GAVEL_FIELDS(name, made, profile, aliases, totp);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : 5; }
 };
 /// To SetRights.
 struct AccountNow {
@@ -238,7 +254,8 @@ struct AccountNow {
   Account account;
   GAVEL_FIELDS(account);
 };
-using Reply = std::variant<Refused, Done, SessionNow, LoggedOut, CartNow, AccountNow>;
+using Reply =
+    std::variant<Refused, Done, SessionNow, LoggedOut, CartNow, AccountNow, SignInPolicy, RegistrationRules, Watchers>;
 
 // Questions. One asks nothing of a session's age: it is there until it is swept.
 
@@ -295,8 +312,9 @@ struct AskWatchlist {
   Caller by = {};
   GAVEL_FIELDS(by);
 };
-using Question = std::variant<AskSession, AskCart, AskHistory, AskRating, AskPassword, AskUncounted, AskAccounts,
-                              AskHolder, AskWatchlist>;
+using Question =
+    std::variant<AskSession, AskCart, AskHistory, AskRating, AskPassword, AskUncounted, AskAccounts, AskHolder,
+                 AskWatchlist, AskLogins, AskSignInPolicy, AskCredentials, AskRegistrationRules>;
 
 // Answers; a question that was not understood, or asks for what is not there, is answered with Refused.
 
@@ -362,8 +380,8 @@ struct Watchlist {
   std::vector<WatchedLot> lots = {};
   GAVEL_FIELDS(lots);
 };
-using Answer =
-    std::variant<Refused, SessionNow, CartNow, History, Rating, Password, Uncounted, Accounts, Holder, Watchlist>;
+using Answer = std::variant<Refused, SessionNow, CartNow, History, Rating, Password, Uncounted, Accounts, Holder,
+                            Watchlist, Logins, SignInPolicy, Credentials, RegistrationRules>;
 
 }  // namespace gavel::customers
 

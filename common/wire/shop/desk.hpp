@@ -2,7 +2,9 @@
 // of it what is ordered (CreateAccount, LogIn), and lets nothing else of the password go on. Kinds 420 to 439.
 #pragma once
 
+#include <string>
 #include <variant>
+#include <vector>
 
 #include "common/base/bytes.hpp"
 #include "common/wire/codec.hpp"
@@ -47,7 +49,9 @@ struct AddAccount {
   std::string name;
   Password password;
   shop::AccountRole role = shop::AccountRole::usual;
-  GAVEL_FIELDS(name, password, role);
+  bool clerk = false;  ///< Goes with the role bidder.
+  GAVEL_FIELDS(name, password, role, clerk);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 4; }
 };
 /// For who has lost theirs. Answered as ReplacePassword is.
 struct ResetPassword {
@@ -56,6 +60,69 @@ struct ResetPassword {
   Password password;
   GAVEL_FIELDS(name, password);
 };
-using Request = std::variant<Enrol, Enter, AddAccount, ResetPassword>;
+
+/// Creates an account and logs in. The reply is SessionNow. The gateway makes up a name if `name` is empty.
+struct SignUp {
+  static constexpr std::uint64_t kKind = 5000;
+  static constexpr Level kSince = 3;
+  std::string name = {};
+  Password password = {};
+  shop::SessionKey session = {};
+  bool remember = false;
+  std::string device = {};  ///< Shown in the list of logins, such as "Firefox on Android".
+  GAVEL_FIELDS(name, password, session, remember, device);
+};
+/// Logs in. The reply is SessionNow.
+struct SignIn {
+  static constexpr std::uint64_t kKind = 5001;
+  static constexpr Level kSince = 3;
+  std::string name = {};  ///< An account's name, or its verified e-mail address.
+  Password password = {};
+  shop::SessionKey session = {};
+  bool remember = false;
+  std::string device = {};
+  Password code = {};  ///< A TOTP code or a recovery code.
+  GAVEL_FIELDS(name, password, session, remember, device, code);
+};
+/// Changes the caller's password and ends the account's other logins. The reply is LoggedOut.
+struct ChangePassword {
+  static constexpr std::uint64_t kKind = 5002;
+  static constexpr Level kSince = 3;
+  shop::Caller by = {};
+  Password password = {};
+  Password next = {};
+  GAVEL_FIELDS(by, password, next);
+};
+/// Sets a new password with the token from a reset link, and ends all logins. The reply is AccountNow.
+struct FinishReset {
+  static constexpr std::uint64_t kKind = 5003;
+  static constexpr Level kSince = 3;
+  Password token = {};
+  Password password = {};
+  GAVEL_FIELDS(token, password);
+};
+/// Turns on the second factor and ends the account's other logins. The client generates the secret and the recovery
+/// codes (common/totp/totp.hpp), and `code` proves that the authenticator app has the secret. The reply is LoggedOut.
+struct EnableTotp {
+  static constexpr std::uint64_t kKind = 5004;
+  static constexpr Level kSince = 3;
+  shop::Caller by = {};
+  Password password = {};
+  Password secret = {};  ///< In base32.
+  Password code = {};
+  std::vector<Password> recovery_codes = {};
+  GAVEL_FIELDS(by, password, secret, code, recovery_codes);
+};
+/// Turns off the second factor. `code` is a TOTP code or a recovery code. The reply is LoggedOut.
+struct DisableTotp {
+  static constexpr std::uint64_t kKind = 5005;
+  static constexpr Level kSince = 3;
+  shop::Caller by = {};
+  Password password = {};
+  Password code = {};
+  GAVEL_FIELDS(by, password, code);
+};
+using Request = std::variant<Enrol, Enter, AddAccount, ResetPassword, SignUp, SignIn, ChangePassword, FinishReset,
+                             EnableTotp, DisableTotp>;
 
 }  // namespace gavel::desk

@@ -13,6 +13,7 @@
 #include "common/base/money.hpp"
 #include "common/base/time.hpp"
 #include "common/wire/codec.hpp"
+#include "common/wire/payment.hpp"
 #include "common/wire/services/money_field.hpp"
 #include "common/wire/services/photo.hpp"
 #include "common/wire/shop/account.hpp"
@@ -120,6 +121,14 @@ struct Pay {
   std::string key;
   GAVEL_FIELDS(by, key);
 };
+/// Abandons the checkout of a reserved purchase, which releases its stock. The reply is PurchaseNow.
+struct CancelCheckout {
+  static constexpr std::uint64_t kKind = 3540;
+  static constexpr Level kSince = 3;
+  Caller by = {};
+  std::string key = {};
+  GAVEL_FIELDS(by, key);
+};
 
 // Commands of nodes: each may be said again, and changes nothing then.
 
@@ -171,8 +180,24 @@ struct Expire {
   static constexpr std::uint64_t kKind = 314;
   GAVEL_FIELDS();
 };
+/// The payment service has opened a checkout. The reservation now lasts as long as the checkout does.
+struct CheckoutOpened {
+  static constexpr std::uint64_t kKind = 3541;
+  static constexpr Level kSince = 3;
+  std::uint64_t purchase = 0;
+  std::uint32_t attempt = 1;
+  std::string url = {};
+  Duration left = {};
+  GAVEL_FIELDS(purchase, attempt, url, left);
+};
+struct SetShopProvider {
+  static constexpr std::uint64_t kKind = 3542;
+  static constexpr Level kSince = 3;
+  payment::ProviderInfo provider = {};
+  GAVEL_FIELDS(provider);
+};
 using Command = std::variant<RegisterItem, ChangePrice, ChangeUnits, Buy, Pay, SettleAuction, Charged, Recorded,
-                             CountFeedback, Expire, SetItemPhotos>;
+                             CountFeedback, Expire, SetItemPhotos, CancelCheckout, CheckoutOpened, SetShopProvider>;
 
 // Replies to commands.
 
@@ -237,7 +262,10 @@ struct Search {
   std::vector<std::string> keywords;
   /// Where to go on; nothing: with the best.
   std::optional<Rank> after;
-  GAVEL_FIELDS(category, keywords, after);
+  /// From the gateway: letters of the search, each followed by its spellings in other cases.
+  std::vector<std::vector<std::string>> cases = {};
+  GAVEL_FIELDS(category, keywords, after, cases);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 4; }
 };
 /// Categories in which there is something to buy, after the given one; empty: from the first.
 struct AskCategories {
@@ -288,8 +316,22 @@ struct AskItemPhotos {
   std::vector<std::uint64_t> items = {};
   GAVEL_FIELDS(items);
 };
+/// The open checkouts of the caller's purchases with these keys. At most kPage keys.
+struct AskCheckouts {
+  static constexpr std::uint64_t kKind = 3543;
+  static constexpr Level kSince = 3;
+  Caller by = {};
+  std::vector<std::string> keys = {};
+  GAVEL_FIELDS(by, keys);
+};
+/// Which payment provider the shop uses. Anyone may ask.
+struct AskShopProvider {
+  static constexpr std::uint64_t kKind = 3544;
+  static constexpr Level kSince = 3;
+  GAVEL_FIELDS();
+};
 using Question = std::variant<AskItem, AskItems, AskItemsOf, Search, AskCategories, AskPurchase, AskPurchases, AskSales,
-                              AskDue, AskDeclines, AskItemPhotos>;
+                              AskDue, AskDeclines, AskItemPhotos, AskCheckouts, AskShopProvider>;
 
 // Answers; a question that was not understood, or asks for what is not there, is answered with Refused.
 
@@ -347,7 +389,27 @@ struct ItemPhotos {
   std::vector<ItemGallery> items = {};
   GAVEL_FIELDS(items);
 };
-using Answer = std::variant<Refused, ItemNow, PurchaseNow, Items, Found, Categories, Purchases, Declines, ItemPhotos>;
+struct Checkout {
+  std::string key = {};
+  std::string url = {};  ///< Where the buyer pays.
+  WallTime expires = {};
+  GAVEL_FIELDS(key, url, expires);
+};
+/// Lists only the purchases that wait for their buyer to pay, in the order of the question.
+struct Checkouts {
+  static constexpr std::uint64_t kKind = 3545;
+  static constexpr Level kSince = 3;
+  std::vector<Checkout> checkouts = {};
+  GAVEL_FIELDS(checkouts);
+};
+struct ShopProvider {
+  static constexpr std::uint64_t kKind = 3546;
+  static constexpr Level kSince = 3;
+  payment::ProviderInfo provider = {};
+  GAVEL_FIELDS(provider);
+};
+using Answer = std::variant<Refused, ItemNow, PurchaseNow, Items, Found, Categories, Purchases, Declines, ItemPhotos,
+                            Checkouts, ShopProvider>;
 
 // Events.
 

@@ -37,7 +37,7 @@ class PaymentClient final : private bus::ClientSink {
   int fd() const { return socket_.fd(); }
   /// When it has, even if nothing comes.
   TimePoint next() const;
-  /// Sends what is due, and hands out what was answered: each call once.
+  /// Sends what is due, and hands out what was answered: each call once, and each Provider that describes the service.
   std::vector<Outcome> turn(TimePoint now);
 
   /// Something was asked and is not answered yet.
@@ -52,6 +52,9 @@ class PaymentClient final : private bus::ClientSink {
   void on_message(BytesView payload) override;
   void on_lost() override;
   void connect(TimePoint now);
+  bool send(const Call& call);
+  void probe();
+  void on_provider(payment::Provider provider, Level level);
 
   const PaymentService service_;
   bus::ClientSocket socket_;
@@ -59,8 +62,12 @@ class PaymentClient final : private bus::ClientSink {
   std::vector<Outcome> outcomes_;
   std::string trouble_;
   TimePoint now_ = kLongAgo;         ///< of the present turn
-  TimePoint connect_at_ = kLongAgo;  ///< anew, if there is something to ask; kNever: it is connected
+  TimePoint connect_at_ = kLongAgo;  ///< When to connect again. kNever: it is connected
   TimePoint silent_since_ = kNever;  ///< When the first request since the last answer was made.
+  TimePoint probe_at_ = kNever;      ///< When to send the next AskProvider.
+  TimePoint hold_until_ = kLongAgo;  ///< Calls wait for the first response to AskProvider, but only until then.
+  std::size_t probes_ = 0;           ///< The number of AskProvider requests without a response.
+  Level level_ = kFirstLevel;        ///< What the service understands.
   std::size_t way_ = 0;
   bool open_ = false;     ///< connected, or about to be
   bool is_lost_ = false;  ///< which is the trouble

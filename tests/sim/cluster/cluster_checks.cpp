@@ -142,6 +142,10 @@ void ClusterChecks::archived(Uid uid, GroupId group, BytesView file) {
   const auto machine = host::all_services().blank(snapshot->service, {});
   if (const auto restored = machine->restore(*state->machine.joined()); !restored)
     return wrong(restored.error().message);
+  if (snapshot->service == static_cast<std::uint16_t>(ServiceKind::sale)) {
+    if (!machine->ending(group)) wrong("does not have its end");
+    return;
+  }
   const auto* auction = host::auction_in(*machine);
   if (auction == nullptr || !auction->book().outcome()) return wrong("does not have its end");
   // What the replica applied in the step in which it went stands only here.

@@ -81,7 +81,7 @@ ClusterPlan cluster_plan_of(const Plan& plan, Random& random) {
   out.has_sale = mode == Mode::sale;
   if (mode == Mode::domains) draw_domains(out, random);
   if (mode == Mode::shop) out.purchases = 12;
-  if (mode == Mode::shop || mode == Mode::sale) {
+  if (mode == Mode::shop || mode == Mode::sale || mode == Mode::mail) {
     out.sales = 5;
     out.bids = 15;
     out.endless = 0;
@@ -94,6 +94,8 @@ ClusterPlan cluster_plan_of(const Plan& plan, Random& random) {
 std::map<std::size_t, Distance> distant_clients_of(const RunOptions& options) {
   Random random(options.seed * 0x9e3779b97f4a7c15ULL + 600);
   std::map<std::size_t, Distance> distant;
+  // The mail scenario sends over 100 requests one after another, which takes a distant client too long.
+  if (options.mode == Mode::mail) return distant;
   if (!random.chance(0.15) && !options.client_round_trip) return distant;
   for (int i = 0; i < 2; ++i) {
     const auto client = static_cast<std::size_t>(random.between(0, kClusterClients - 2));  // not the operator

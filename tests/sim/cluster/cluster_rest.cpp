@@ -55,7 +55,7 @@ std::string ClusterWorld::missing_in_groups() const {
   for (const auto& [name, standing] : checks.directory.newest().standing)
     if (!is_orphan(standing)) groups.insert(standing.group);
   for (const auto& [id, sale] : checks.directory.newest().sales)
-    if (!is_orphan(sale.group)) groups.insert(sale.group);
+    if (!sale.archived && !is_orphan(sale.group)) groups.insert(sale.group);
   for (const auto group : groups) {
     Slot top;
     bool led = false;
@@ -133,7 +133,7 @@ std::string ClusterWorld::missing_in_auction(const directory::Auction& auction) 
 
 /// It has as many fit members as there can be, and they are its voters.
 std::string ClusterWorld::missing_in_sale(const directory::Sale& sale) const {
-  if (is_orphan(sale.group)) return {};
+  if (sale.archived || is_orphan(sale.group)) return {};
   std::size_t fit = 0;
   std::size_t seated = 0;
   for (const auto& [uid, node] : checks.directory.newest().nodes) {

@@ -8,6 +8,7 @@
 #include "tests/sim/checkers/liveness.hpp"
 #include "tests/sim/cluster/cluster_aims.hpp"
 #include "tests/sim/cluster/cluster_faults.hpp"
+#include "tests/sim/cluster/cluster_mail.hpp"
 #include "tests/sim/cluster/cluster_sale.hpp"
 #include "tests/sim/cluster/cluster_users.hpp"
 #include "tests/sim/cluster/domain_drill.hpp"
@@ -79,7 +80,9 @@ class ClusterWithUsers {
         aims_(world, faults) {
     if (world.cluster.purchases > 0) shop_.emplace(world, faults);
     if (world.cluster.has_sale) sale_.emplace(world, users_.calls());
+    if (world.plan.mode == Mode::mail) mail_.emplace(world, users_.calls());
     found(world, world.plan.founders);
+    if (mail_) mail_->begin();
     users_.begin();
     if (shop_) users_.open_market(shop_->checks);
     if (sale_) sale_->begin();
@@ -98,6 +101,7 @@ class ClusterWithUsers {
   std::string missing() const {
     for (const auto& what : {world_.missing(), users_.missing(), wishes_.missing()})
       if (!what.empty()) return what;
+    if (mail_) return mail_->missing();
     return shop_ ? shop_->checks.under_way() : sale_ ? sale_->missing() : std::string();
   }
   void end(Statistics& statistics);
@@ -108,6 +112,7 @@ class ClusterWithUsers {
   ClusterUsers users_;
   ClusterFaults faults_;
   ClusterAims aims_;
+  std::optional<ClusterMail> mail_;
   std::optional<Shop> shop_;
   std::optional<ClusterSale> sale_;
 };
@@ -131,6 +136,7 @@ void ClusterWithUsers::end(Statistics& statistics) {
   }
   for (const auto i : world_.running()) checks.ends_with(*world_.nodes[i].node);
   checks.end();
+  if (mail_) mail_->end();
   if (shop_) shop_->checks.end();
   if (sale_) sale_->end();
   for (const auto& [place, room] : checks.rooms()) count(statistics, room);

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "node/sale/sale_service.hpp"
+#include "tests/sim/cluster/ledger_checks.hpp"
+#include "tests/sim/cluster/market_machine.hpp"
 
 namespace gavel::sim {
 namespace {
@@ -18,6 +20,7 @@ sale::Terms terms_of_winter() {
   terms.steps = {{0, 100}};
   terms.window = 150ms;
   terms.premium = {{0, 25'000}};
+  terms.commission = {{0, 15'000}};
   terms.tax = 19'000;
   terms.secret = Bytes(sale::kHashBytes, 's');
   return terms;
@@ -26,6 +29,7 @@ sale::Terms terms_of_winter() {
 sale::LotTerms drawn_lot(int number, Random& random) {
   sale::LotTerms lot;
   lot.number = std::to_string(number);
+  lot.seller = "seller " + std::to_string(number % 3);
   lot.kind = static_cast<sale::Kind>(random.chance(0.5) ? 0 : random.between(1, 3));
   lot.start_price.minor = 1'000;
   if (lot.kind == sale::Kind::dutch) {
@@ -65,7 +69,7 @@ void ClusterSale::tick() {
     closes_ = true;
     sale::Terms renamed = terms_of_winter();
     renamed.letterhead = kLaterLetterhead;
-    steps_ = {sale::Intervene{{}, sale::Action::end, {}, "it is late"}, sale::IssueInvoices{},
+    steps_ = {sale::Intervene{{}, sale::Action::end, {}, "it is late"}, sale::IssueInvoices{}, sale::IssueSettlements{},
               sale::SetTerms{renamed, 0, "a new owner"}, sale::IssueInvoices{}};
     // Nothing is uploaded here, so the sale must refuse the photograph.
     const PhotoFile file{Bytes(files::kHashBytes, 'f'), 1000, 400, 300};
@@ -90,8 +94,13 @@ void ClusterSale::take_next_step() {
 
 void ClusterSale::send(ClusterClient& client, const sale::Command& command, const ClusterCalls::Then& then) {
   ++under_way_;
-  calls_.command(client, group_, wire::encode_any(command), [this, then](const client::Outcome& outcome) {
+  const auto* payment = std::get_if<sale::EnterPayment>(&command);
+  const sale::Amount cash = payment == nullptr ? 0 : payment->refund ? -payment->amount : payment->amount;
+  calls_.command(client, group_, wire::encode_any(command), [this, then, cash](const client::Outcome& outcome) {
     --under_way_;
+    if (cash != 0 && outcome.kind != client::OutcomeKind::ok) cash_.reset();
+    if (cash != 0 && cash_ && std::get<sale::Done>(reply_in<sale::Reply>(outcome)).verdict == sale::Verdict::accepted)
+      *cash_ += cash;
     if (then && outcome.kind == client::OutcomeKind::ok) then(outcome);
   });
 }
@@ -116,9 +125,11 @@ sale::Command ClusterSale::office_work() {
   if (random_.chance(0.6))
     return sale::Pay{static_cast<std::uint32_t>(random_.between(1, 3)),
                      sale_bidder(random_.between(1, kBiddersOfSale))};
-  if (random_.chance(0.15))
-    return sale::EnterPayment{static_cast<std::uint32_t>(random_.between(1, 3)), 100, false, sale::Method::cash, {}};
-  if (random_.chance(0.4)) return sale::IssueInvoices{};
+  if (random_.chance(0.3))
+    return sale::EnterPayment{
+        static_cast<std::uint32_t>(random_.between(1, 3)), 100, random_.chance(0.2), sale::Method::cash, {}};
+  if (random_.chance(0.45)) return sale::IssueInvoices{};
+  if (random_.chance(0.15)) return sale::IssueSettlements{};
   if (random_.chance(0.7)) return sale::VoidBid{lot, static_cast<std::uint64_t>(random_.between(1, 4)), "a slip"};
   return sale::Intervene{lot, static_cast<sale::Action>(random_.between(0, 3)), {}, "a doubt"};
 }
@@ -132,11 +143,27 @@ std::vector<const sale::SaleBook*> ClusterSale::books() const {
   return all;
 }
 
+GroupId ClusterSale::ledger_group() const {
+  const auto& standing = world_.checks.directory.newest().standing;
+  const auto found = standing.find(std::string(ledger::kGroupName));
+  return found == standing.end() ? GroupId{} : found->second.group;
+}
+
+std::vector<SQLite::Database*> ClusterSale::ledgers() const {
+  std::vector<SQLite::Database*> all;
+  for (const auto i : world_.running())
+    if (const auto* replica = world_.nodes[i].node->replica(ledger_group()))
+      if (auto* database = market_in(replica->machine())) all.push_back(database);
+  return all;
+}
+
 std::string ClusterSale::missing() const {
   if (world_.is_orphan(group_)) return {};
   if (!closes_ || !steps_.empty()) return "the sale is not over";
-  for (const auto* book : books())
-    if (!book->billing().charges({}).empty()) return "an invoice is still being paid";
+  for (auto* database : ledgers())
+    if (shop::Statement(*database, "SELECT count(*) FROM payments WHERE state IN (?, ?)")
+            .value_or(0, sale::PaymentState::pending, sale::PaymentState::cancelling) > 0)
+      return "an invoice is still being paid";
   return {};
 }
 
@@ -145,7 +172,12 @@ void ClusterSale::end() const {
     ++world_.statistics.orphans;
     return;
   }
-  for (const auto* book : books()) check_sale_book(*book, answered_, payments_.journal());
+  const auto all = books();
+  for (const auto* book : all) check_sale_book(*book, answered_);
+  if (all.empty()) return;
+  if (ledgers().empty()) throw Violation(Invariant::durability, "the sale was billed, but there is no ledger");
+  for (auto* database : ledgers())
+    check_ledger(ledger::LedgerService(*database), *all.front(), payments_.journal(), cash_);
 }
 
 }  // namespace gavel::sim

@@ -1,15 +1,21 @@
 // A whole sale in the cluster: it is added, its catalogue comes in two parts, lots of all kinds end one after the other
-// while people bid, the house corrects and bills, and buyers pay. When the faults are over, the house ends and bills
-// what is left.
+// while people bid, the house corrects, bills and settles, and buyers pay. When the faults are over, the house ends and
+// bills what is left.
 #pragma once
 
 #include <deque>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "tests/sim/cluster/cluster_calls.hpp"
+#include "tests/sim/cluster/payment_house.hpp"
 #include "tests/sim/cluster/sale_checks.hpp"
+
+namespace SQLite {
+class Database;
+}
 
 namespace gavel::sim {
 
@@ -32,6 +38,8 @@ class ClusterSale {
   sale::Command office_work();
   void send(ClusterClient& client, const sale::Command& command, const ClusterCalls::Then& then);
   std::vector<const sale::SaleBook*> books() const;
+  GroupId ledger_group() const;
+  std::vector<SQLite::Database*> ledgers() const;
 
   ClusterWorld& world_;
   ClusterCalls& calls_;
@@ -45,6 +53,8 @@ class ClusterSale {
   bool closes_ = false;
   std::map<std::string, sale::Amount> enough_;
   std::vector<AnsweredBid> answered_;
+  /// The payments less the refunds that were accepted. Empty once the outcome of one is unknown.
+  std::optional<sale::Amount> cash_ = 0;
 };
 
 }  // namespace gavel::sim

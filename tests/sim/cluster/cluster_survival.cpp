@@ -50,6 +50,7 @@ bool ClusterWorld::is_orphan(GroupId group) const {
 
 bool ClusterWorld::is_served(GroupId group) const {
   const auto* auction = auction_of(checks.directory.newest(), group);
+  if (const auto* sale = sale_of(checks.directory.newest(), group); sale != nullptr && sale->archived) return false;
   return !(auction != nullptr && is_retired(*auction)) && !is_orphan(group);
 }
 

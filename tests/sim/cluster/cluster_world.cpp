@@ -99,6 +99,7 @@ void ClusterWorld::start(ClusterNode& node, bool bootstrap) {
   node.paused_until = kLongAgo;
   host::NodeSetup setup;
   setup.services = services_in_memory();
+  if (plan.mode == Mode::mail) setup.client_is_local = [] { return true; };  // Mail adapters need that permission.
   setup.takes_payments = static_cast<bool>(on_payments);
   setup.options = plan.options;
   setup.cluster = "sim";

@@ -28,8 +28,9 @@ void KeptReplicas::writes(Uid uid, const store::Operation& operation, const Dire
   const auto group = operation.group;
   if (operation.kind == store::Operation::Kind::remove || operation.kind == store::Operation::Kind::retire) {
     const auto* auction = directory == nullptr ? nullptr : directory->auction_of(group);
-    if (keeps(uid, group) && (auction == nullptr || !auction->outcome))
-      wrong(uid, group, "forgets what it promised and acknowledged in");
+    const auto* sale = directory == nullptr ? nullptr : sale_of(directory->state(), group);
+    const bool is_over = (auction != nullptr && auction->outcome) || (sale != nullptr && sale->archived);
+    if (keeps(uid, group) && !is_over) wrong(uid, group, "forgets what it promised and acknowledged in");
     kept_[uid].erase(group);
     waiting_.erase({uid, group});
     return;

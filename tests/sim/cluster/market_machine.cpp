@@ -9,6 +9,8 @@
 #include "common/base/check.hpp"
 #include "common/wire/codec.hpp"
 #include "node/core/services.hpp"
+#include "node/ledger/ledger_service.hpp"
+#include "node/people/people_service.hpp"
 #include "node/shop/customers.hpp"
 #include "node/shop/products.hpp"
 #include "tests/sim/checkers/violation.hpp"
@@ -106,6 +108,8 @@ host::Catalogue services_in_memory() {
                   {}});
   services.add(ServiceKind::products, in_memory<ProductsService>(ServiceKind::products));
   services.add(ServiceKind::customers, in_memory<CustomersService>(ServiceKind::customers));
+  services.add(ServiceKind::people, in_memory<people::PeopleService>(ServiceKind::people));
+  services.add(ServiceKind::ledger, in_memory<ledger::LedgerService>(ServiceKind::ledger));
   return services;
 }
 

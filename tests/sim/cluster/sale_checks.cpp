@@ -1,10 +1,8 @@
 #include "tests/sim/cluster/sale_checks.hpp"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
-#include "common/sale/charges.hpp"
 #include "common/sale/proof.hpp"
 #include "tests/sim/checkers/violation.hpp"
 
@@ -45,34 +43,9 @@ void check_buyer(const sale::Lot& lot) {
     throw Violation(Invariant::books, "lot " + lot.terms().number + " did not go as its bids say");
 }
 
-void check_money(const sale::SaleBook& book, const PaymentHouse::Journal& journal) {
-  std::map<std::string, sale::Amount> unbilled;
-  std::map<std::string, sale::Amount> unentered;
-  for (sale::LotIndex i = 0; i < book.size(); ++i)
-    if (const auto& lot = book.lot(i).record(); lot.buyer != 0) unbilled[book.bidder(lot.buyer).name] += lot.price;
-  for (const auto& [key, charge] : journal)
-    if (charge.verdict == payment::Verdict::approved) unentered[charge.payer] += charge.amount.minor;
-  for (const auto& invoice : book.billing().invoices()) {
-    if (invoice.head && invoice.head->letterhead == kLaterLetterhead)
-      throw Violation(Invariant::books, "an invoice changed after it was issued");
-    unbilled[invoice.bidder] -= sale::sum_of(invoice).hammer;
-    for (const auto& one : invoice.payments)
-      if (one.method != sale::Method::cash && one.state == sale::PaymentState::made)
-        unentered[invoice.bidder] -= one.amount;
-    if (invoice.corrects == 0 && sale::paid_of(invoice) > sale::sum_of(invoice).total())
-      throw Violation(Invariant::books, "an invoice was charged twice");
-  }
-  for (const auto& [name, rest] : unbilled)
-    if (rest != 0) throw Violation(Invariant::books, "the invoices of " + name + " do not add up to the lots won");
-  for (const auto& [name, rest] : unentered)
-    if (rest != 0)
-      throw Violation(Invariant::books, "the payments of " + name + " are not what the payment service has taken");
-}
-
 }  // namespace
 
-void check_sale_book(const sale::SaleBook& book, const std::vector<AnsweredBid>& answered,
-                     const PaymentHouse::Journal& journal) {
+void check_sale_book(const sale::SaleBook& book, const std::vector<AnsweredBid>& answered) {
   check_answered(book, answered);
   if (book.galleries().photos() > 0)
     throw Violation(Invariant::durability, "a lot refers to a file that is not stored");
@@ -82,7 +55,6 @@ void check_sale_book(const sale::SaleBook& book, const std::vector<AnsweredBid>&
     if (const auto held = sale::verify_lot(lot.story(), lot.offers(), book.terms().steps); !held)
       throw Violation(Invariant::books, "lot " + lot.terms().number + ": " + held.error().message);
   }
-  check_money(book, journal);
 }
 
 }  // namespace gavel::sim

@@ -67,3 +67,8 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations: {summary: "there is no complete backup from the last 26 hours; see journalctl -u gavel-backup"}
+      - alert: GavelMailLate
+        expr: max(gavel_mail_oldest_seconds) > 300
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "e-mail is not being sent; run gavel mail status"}

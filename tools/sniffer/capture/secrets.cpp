@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/wire/cursor.hpp"
+#include "common/wire/kind_ranges.hpp"
 #include "common/wire/services/catalogue.hpp"
 #include "tools/sniffer/capture/header.hpp"
 #include "tools/sniffer/message/schemas.hpp"
@@ -19,6 +20,12 @@ using WithSecretBytes = std::variant<directory::AddSale, sale::BidReply, sale::A
 
 constexpr int kMostNesting = 3;  // a request in a batch in a frame that the tap has copied
 
+/// The messages of these services can contain people's details anywhere.
+bool is_personal(std::uint64_t kind) {
+  const std::string_view service = wire::service_of_kind(kind);
+  return service == "people" || service == "ledger";
+}
+
 class Blanking {
  public:
   explicit Blanking(BytesView frame) : frame_(frame) {}
@@ -26,7 +33,8 @@ class Blanking {
   /// A frame, a list of requests, a service's message, or bytes that are none of these.
   void look_into(BytesView bytes, int depth) {
     blank_in_sale(bytes);
-    if (const auto kind = wire::claimed_kind(bytes)) return look_at_message(*kind, bytes, depth);
+    if (const auto kind = wire::claimed_kind(bytes))
+      return is_personal(*kind) ? blank_texts(bytes) : look_at_message(*kind, bytes, depth);
     wire::Cursor cursor(bytes);
     std::size_t elements = 0;
     if (depth >= kMostNesting || !cursor.array(elements)) return;
@@ -62,6 +70,20 @@ class Blanking {
       } else if (cursor.number(number)) {
         const std::size_t size = rest.size() - cursor.left();
         if (amounts) blank(rest.substr(0, size).substr(size == 1 ? 0 : 1));
+      } else if (!cursor.array(elements) && !cursor.skip()) {
+        return blank(rest);
+      }
+    }
+  }
+
+  /// Every text of a message becomes zeros, so that a new field is private without being marked.
+  void blank_texts(BytesView bytes) {
+    wire::Cursor cursor(bytes);
+    std::size_t elements = 0;
+    for (BytesView text; !cursor.done();) {
+      const BytesView rest = bytes.substr(bytes.size() - cursor.left());
+      if (cursor.bin(text)) {
+        blank(text);
       } else if (!cursor.array(elements) && !cursor.skip()) {
         return blank(rest);
       }

@@ -1,84 +1,143 @@
-// The visitor's invoices and their payment, on the account page and on a sale's results page.
+// The visitor's invoices, credit notes and settlements, and paying an invoice. The account page and a sale's results page show them.
 import { url } from '../all/config.js';
 import { $, button, el, fill, link } from '../all/dom.js';
-import { complain, gavel, notice, whole } from '../all/site.js';
-import { language, money, t } from '../all/words.js';
-import { isUnderWay, nameOf, openOf, paidFor, totalOf } from './invoice.js';
+import { goToCheckout, isBackFromCheckout, showProvider, testNotice } from '../all/payment.js';
+import { ifThere } from '../all/person.js';
+import { account, complain, confirmed, gavel, notice, whole } from '../all/site.js';
+import { day, language, money, t } from '../all/words.js';
+import { isPayable, isUnderWay, summaryOfDocument, summaryOfInvoice } from './invoice.js';
 
-/** @import { Api } from '../all/words.js' */
-/** @typedef {{sale: Api['SaleView'], invoice: Api['Invoice']}} Issued */
+/** @import { Api } from '../all/words.js' @import { Summary } from './invoice.js' */
 
-/** The invoices of each sale that has been read. @type {Map<string, Issued[]>} */
-const bySale = new Map();
-/** The server prints invoices in these languages. */
-const documentLanguage = ['en', 'de'].includes(language) ? language : 'en';
+/** @type {Summary[]} */
+let documents = [];
+/** The sales to ask if the cluster has no ledger. @type {Api['SaleView'][]} */
+let knownSales = [];
+/** The open checkouts' addresses, by invoice number. @type {Map<string, string>} */
+let checkouts = new Map();
+/** @type {Api['ProviderInfo'] | undefined} */
+let provider;
+/** The invoice whose checkout the page opens as soon as it exists. */
+let awaited = '';
+let readings = 0;
+/** A payment that has just changed is read often, and a checkout that stays open less and less often. */
+let pause = 500;
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let nextRead;
 
 export const invoices = {
-  all: () => [...bySale.values()].flat().sort((a, b) => b.invoice.time - a.invoice.time || a.invoice.number - b.invoice.number),
-  forget: () => bySale.clear(),
+  all: () => documents,
+  forget() {
+    ++readings;
+    clearTimeout(nextRead);
+    [documents, awaited] = [[], ''];
+  },
   onchange: () => {},
 };
 
-/** Keeps reading while a payment is in progress. @param {Api['SaleView']} sale */
-export async function readInvoices(sale) {
-  /** @type {Api['Invoices']} */
-  const read = await whole(`/api/sales/${sale.terms.sale}/invoices`, 'invoices');
-  const wasPolling = bySale.get(sale.terms.sale)?.some(({ invoice }) => isUnderWay(invoice));
-  bySale.set(sale.terms.sale, read.invoices.map(invoice => ({ sale, invoice })));
-  if (!wasPolling) void pollPayments(sale);
-  invoices.onchange();
+/** @returns {Promise<Summary[]>} */
+async function readDocuments() {
+  /** @type {Api['OwnDocuments'] | null} */
+  const own = await ifThere(whole('/api/ledger/documents', 'documents', 'after'));
+  if (own) return own.documents.map(summaryOfDocument);
+  const inSale = async (/** @type {Api['SaleView']} */ sale) => /** @type {Api['Invoices']} */ (await whole(`/api/sales/${sale.terms.sale}/invoices`, 'invoices'))
+    .invoices.map(invoice => summaryOfInvoice(sale, invoice));
+  return (await Promise.all(knownSales.map(inSale))).flat();
 }
 
-/** @param {Api['SaleView']} sale */
-async function pollPayments(sale) {
-  while (bySale.get(sale.terms.sale)?.some(({ invoice }) => isUnderWay(invoice))) {
-    await new Promise(resolve => setTimeout(resolve, 1000));
-    await readInvoices(sale).catch(complain);
+/** Keeps reading while a payment is in progress. @param {Api['SaleView'][]} [sales] those in which the visitor has a paddle */
+export async function readInvoices(sales = knownSales) {
+  const reading = ++readings;
+  knownSales = sales;
+  clearTimeout(nextRead);
+  try {
+    const read = await readDocuments();
+    /** @type {Api['CardPayments'] | null} */
+    const open = read.some(isUnderWay) ? await ifThere(gavel.get('/api/ledger/checkouts')) : null;
+    if (read.some(isPayable) && !provider?.name) provider = await showProvider('/api/ledger/provider');
+    if (reading !== readings) return;
+    const settled = read.find(one => one.kind === 'invoice' && one.balance <= 0 && documents.some(old => old.number === one.number && isUnderWay(old)));
+    if (settled) notice('lead', t('Payment received'), t('Invoice {0}', settled.number));
+    documents = read.sort((a, b) => b.issued - a.issued || a.position - b.position);
+    checkouts = new Map(open?.payments.filter(one => one.url).map(one => [one.document, one.url]));
+    invoices.onchange();
+    const address = checkouts.get(awaited);
+    if (!address) return;
+    awaited = '';
+    goToCheckout(address);
+  } finally {
+    if (reading === readings && account.me && documents.some(isUnderWay))
+      nextRead = setTimeout(() => readInvoices().catch(complain), pause = Math.min(1.2 * pause, 10000));
   }
 }
 
 export const isBilled = (/** @type {string} */ sale, /** @type {string} */ lot) =>
-  Boolean(bySale.get(sale)?.some(({ invoice }) => invoice.lines.some(line => line.lot === lot)));
-export const amountIn = (/** @type {Api['SaleView']} */ sale, /** @type {number} */ minor) => money({ minor, currency: sale.terms.limit.currency }, true);
+  documents.some(one => one.kind === 'invoice' && one.sale === sale && one.lots.includes(lot));
+export const amountIn = (/** @type {Summary} */ { currency }, /** @type {number} */ minor) => money({ minor, currency }, true);
 
-/** No event announces a refund or a credit note, so the balance is read again first. @param {Issued} shown */
-async function pay({ sale, invoice: shown }) {
+/** @param {Summary} shown */
+async function pay(shown) {
   fill($('notice'));
-  await readInvoices(sale);
-  if (!bySale.get(sale.terms.sale)?.some(({ invoice }) => invoice.number === shown.number && openOf(invoice) === openOf(shown)))
+  provider = await showProvider('/api/ledger/provider');
+  // A provider with its own page asks for confirmation there.
+  if (!provider?.checkout && !await confirmed(t('Pay invoice {0}?', shown.number), [testNotice(provider), el('p.figure.fig', amountIn(shown, shown.balance))],
+    provider?.test ? t('Simulate payment') : t('Pay now'))) return;
+  // No event announces a refund or a credit note, so the balance is read again.
+  await readInvoices();
+  if (!documents.some(one => one.number === shown.number && one.balance === shown.balance))
     return notice('out', t('Not paid'), t('The amount due has changed. Check the invoice and try again.'));
-  await gavel.command(`/api/sales/${sale.terms.sale}/invoices/${shown.number}/pay`);
-  await readInvoices(sale);
+  await gavel.command(`/api/sales/${shown.sale}/invoices/${shown.position}/pay`);
+  [awaited, pause] = [shown.number, 200];
+  await readInvoices();
 }
 
-/** @param {Issued} issued */
-function statusOf({ sale, invoice }) {
-  const open = openOf(invoice);
-  if (isUnderWay(invoice)) return el('span.st.watch', t('Payment in progress'));
-  if (open <= 0) return el('span.st.lead', open ? t('Refund due: {0}', amountIn(sale, -open)) : t('Paid in full'));
-  return el('span.st.out', invoice.payments.at(-1)?.state === 'declined' ? t('Payment declined') : t('Payment due'));
+/** @param {Summary} one */
+function statusOf(one) {
+  const { kind, balance, due } = one;
+  if (kind === 'settlement') return balance > 0 ? el('span.st.watch', t('Payout pending')) : el('span.st.lead', balance ? t('To repay: {0}', amountIn(one, -balance)) : t('Paid out'));
+  if (kind !== 'invoice') return undefined;
+  if (isUnderWay(one)) return el('span.st.watch', t('Payment in progress'));
+  if (balance < 0) return el('span.st.lead', t('Refund due: {0}', amountIn(one, -balance)));
+  if (!balance) return one.credited >= one.total && one.credited > 0 ? el('span.st.done', t('Cancelled')) : el('span.st.lead', t('Paid in full'));
+  return el('span.st.out', one.payments.at(-1)?.state === 'declined' ? t('Payment declined') : due ? t('Due {0}', day(due)) : t('Payment due'));
 }
 
-/** Shows the balance and its payment. The server renders the invoice itself. @param {Issued} issued @param {boolean} isFirstDue */
-function summaryOf(issued, isFirstDue) {
-  const { sale, invoice } = issued;
-  const { corrects, credited } = invoice;
-  const [name, open, last] = [nameOf(sale, invoice.number), openOf(invoice), invoice.payments.at(-1)];
-  const address = url(`/api/sales/${sale.terms.sale}/invoices/${invoice.number}/document?language=${documentLanguage}`);
-  const facts = [`${sale.terms.title}.`, !corrects && credited > 0 && t('Credited: {0}.', amountIn(sale, credited)),
-    !corrects && paidFor(invoice) > 0 && t('Paid: {0}.', amountIn(sale, paidFor(invoice)))];
-  return el(open > 0 ? 'article.invoice.stack.due' : 'article.invoice.stack',
-    el('div',
-      el('p.spread.small', link('a.tap', corrects ? t('Credit note {0} for invoice {1}', name, nameOf(sale, corrects)) : t('Invoice {0}', name), address),
-        !corrects && statusOf(issued)),
-      el('p.price.fig', amountIn(sale, totalOf(invoice))), el('p.small.quiet', facts.filter(Boolean).join(' '))),
-    last?.state === 'declined' && last.reason && open > 0 && el('p.wrong.small', t('Reason: {0}', last.reason)),
-    open > 0 && !isUnderWay(invoice) && button(isFirstDue ? 'button.main' : 'button', t('Pay {0}', amountIn(sale, open)), () => pay(issued).catch(complain)));
+/** @param {Summary} one */
+const titleOf = ({ kind, number, corrects }) => ({
+  invoice: t('Invoice {0}', number), credit_note: t('Credit note {0} for invoice {1}', number, corrects),
+  settlement: t('Settlement {0}', number), settlement_correction: t('Correction {0} to settlement {1}', number, corrects),
+})[kind];
+
+/** @param {Summary} one @param {boolean} isFirstDue */
+function actionFor(one, isFirstDue) {
+  const name = isFirstDue ? 'button.main' : 'button';
+  if (!isPayable(one) || !one.sale) return undefined;
+  if (!isUnderWay(one)) return button(name, t('Pay {0}', amountIn(one, one.balance)), () => pay(one).catch(complain));
+  return checkouts.has(one.number) && button(name, t('Continue to payment'), () => goToCheckout(checkouts.get(one.number) ?? ''));
 }
 
-/** @param {boolean} awaitsInvoice whether the visitor has won a lot that is on no invoice yet */
-export function drawInvoices(awaitsInvoice) {
-  const all = invoices.all().sort((a, b) => Number(openOf(b.invoice) > 0) - Number(openOf(a.invoice) > 0));
-  fill($('issued'), ...all.map((issued, i) => summaryOf(issued, i === 0)));
-  fill($('unbilled'), awaitsInvoice ? t('Your invoice will appear here once the auction house issues it.') : !all.length && t('You have no invoices.'));
+/** Shows the balance and its payment. The server renders the document itself. @param {Summary} one @param {boolean} isFirstDue */
+function articleOf(one, isFirstDue) {
+  const { corrects, credited, paid } = one;
+  const last = one.payments.at(-1);
+  const address = url(one.isPdf ? one.path : `${one.path}?language=${language === 'de' ? 'de' : 'en'}`);
+  const facts = [`${one.sale ? one.title : t('Shop')}.`, !corrects && credited > 0 && t('Credited: {0}.', amountIn(one, credited)),
+    !corrects && paid > 0 && t('Paid: {0}.', amountIn(one, paid))];
+  return el(isPayable(one) ? 'article.invoice.stack.due' : 'article.invoice.stack',
+    el('div', el('p.spread.small', link('a.tap', one.isPdf ? `${titleOf(one)} (PDF)` : titleOf(one), address), statusOf(one)),
+      el('p.price.fig', amountIn(one, one.total)), el('p.small.quiet', facts.filter(Boolean).join(' '))),
+    last?.state === 'declined' && last.reason && isPayable(one) && el('p.wrong.small', t('Reason: {0}', last.reason)),
+    isBackFromCheckout && isUnderWay(one) && el('p.small', t('If you have paid, the confirmation will appear here. Do not pay again.')),
+    actionFor(one, isFirstDue));
+}
+
+/** @param {boolean} awaitsInvoice whether the visitor has won a lot that is on no invoice yet @param {string} [sale] shows only this sale's documents */
+export function drawInvoices(awaitsInvoice, sale) {
+  const all = documents.filter(one => !sale || one.sale === sale).sort((a, b) => Number(isPayable(b)) - Number(isPayable(a)));
+  const [bought, sold] = [false, true].map(isSettlement => all.filter(one => one.kind.startsWith('settlement') === isSettlement));
+  fill($('issued'), ...bought.map((one, i) => articleOf(one, i === 0)));
+  fill($('settled'), ...sold.map(one => articleOf(one, false)));
+  $('settlements').hidden = !sold.length;
+  $('test-mode').hidden = !bought.length;
+  fill($('unbilled'), awaitsInvoice ? t('Your invoice will appear here once the auction house issues it.') : !bought.length && t('You have no invoices.'));
 }

@@ -2,13 +2,14 @@
 import { Card } from '../all/card.js';
 import { lotUrl } from '../all/config.js';
 import { $, arrange, el, fill, link, set } from '../all/dom.js';
-import { setTitle, startPage } from '../all/frame.js';
+import { startPage } from '../all/frame.js';
 import { hasEnded, isCountingDown, nameOf, priceLabel, priceText, standingOf, timeOrState } from '../all/lots.js';
 import { picturesOf, show } from '../all/photos.js';
-import { account, accountButton, complain, gavel, logIn } from '../all/site.js';
+import { account, complain, gavel } from '../all/site.js';
 import { readWatchlist, watchlist } from '../all/watchlist.js';
 import { money, t } from '../all/words.js';
-import { openOf } from './invoice.js';
+import { drawHeading, scrollToSection } from './heading.js';
+import { isPayable } from './invoice.js';
 import { amountIn, drawInvoices, invoices, isBilled, readInvoices } from './invoices.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -30,6 +31,7 @@ const parts = new Map();
 const cards = new Map();
 
 const now = () => performance.now() + clockOffset;
+const awaitsInvoice = () => sales.some(sale => sale.lots.some(own => own.fate === 'won' && !isBilled(sale.sale, own.view.number)));
 
 /** @param {string} key @param {() => HTMLElement} build */
 function partOf(key, build) {
@@ -89,35 +91,29 @@ function drawWatchlist() {
 function draw() {
   const rank = (/** @type {Sale} */ sale) => Math.min(urgency.length, ...sale.lots.map(own => urgency.indexOf(own.fate)));
   const shown = sales.filter(sale => sale.lots.length > 0 || !sale.available).sort((a, b) => rank(a) - rank(b));
-  const due = invoices.all().find(({ invoice }) => openOf(invoice) > 0);
+  const due = invoices.all().find(isPayable);
   arrange($('sales'), shown.map(sectionOf));
   $('no-bids').hidden = shown.length > 0;
   drawWatchlist();
-  drawInvoices(sales.some(sale => sale.lots.some(own => own.fate === 'won' && !isBilled(sale.sale, own.view.number))));
+  drawInvoices(awaitsInvoice());
   $('due').hidden = !due;
-  if (due) fill($('due'), el('span', el('span.st.out', t('Payment due')), ' ', amountIn(due.sale, openOf(due.invoice))), link('a.tap', t('View and pay'), '#invoices'));
+  if (due) fill($('due'), el('span', el('span.st.out', t('Payment due')), ' ', amountIn(due, due.balance)), link('a.tap', t('View and pay'), '#invoices'));
 }
 
 /** Returns the parts of a sale's view that its invoices need. @param {Sale} sale */
 const viewOf = ({ sale, title, currency, restores }) => /** @type {Api['SaleView']} */ ({ terms: { sale, title, limit: { minor: 0, currency } }, restores });
 
-/** Invoices are read once for every sale, and then only where one is expected or unpaid. @param {boolean} all */
+/** Invoices are read once, and then only while one is expected or unpaid. @param {boolean} all */
 async function read(all) {
   const reading = ++readings;
   const [bids] = await Promise.all([gavel.get('/api/account/bids'), readWatchlist().catch(complain)]);
   if (reading !== readings) return;
   sales = bids.sales;
   clockOffset = bids.now - performance.now();
-  const mayChange = (/** @type {Sale} */ sale) => sale.lots.some(own => own.fate === 'won' && !isBilled(sale.sale, own.view.number))
-    || invoices.all().some(one => one.sale.terms.sale === sale.sale && openOf(one.invoice) !== 0);
-  await Promise.all(sales.filter(sale => sale.available && (all || mayChange(sale))).map(sale => readInvoices(viewOf(sale)))).catch(complain);
+  if (all || awaitsInvoice() || invoices.all().some(one => one.balance !== 0))
+    await readInvoices(sales.filter(sale => sale.available).map(viewOf)).catch(complain);
   draw();
   $('own').hidden = !account.me;
-}
-
-function markTab() {
-  for (const tab of /** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll('.tabs a')))
-    set(tab, { 'aria-current': tab.hash === (location.hash || '#bids') && 'true' });
 }
 
 const refresh = () => account.me && !document.hidden && read($('own').hidden).catch(complain);
@@ -127,19 +123,11 @@ startPage(async () => {
   ++readings;
   sales = [];
   invoices.forget();
-  $('own').hidden = true;
-  $('anonymous').hidden = Boolean(account.me);
-  fill($('who'), account.me && t('Logged in as {0}', account.me.account));
-  fill($('leave'), account.me && accountButton());
+  drawHeading();
   if (!account.me) return;
   await read(true).catch(complain);
-  document.getElementById(location.hash.slice(1))?.scrollIntoView();
+  scrollToSection();
 });
-setTitle(t('Your account'));
-markTab();
-addEventListener('hashchange', markTab);
-$('enter').onclick = () => logIn();
-$('create').onclick = () => logIn(true);
 setInterval(() => $('own').hidden || document.hidden || draw(), 1000);
 setInterval(refresh, refreshInterval);
 document.addEventListener('visibilitychange', refresh);

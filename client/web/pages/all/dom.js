@@ -57,8 +57,14 @@ export function arrange(list, wanted) {
   wanted.forEach((child, i) => list.children[i] === child || list.insertBefore(child, list.children[i]));
 }
 
+/** @param {string} label @param {HTMLElement} control */
+export const labelled = (label, control) => el('label.field', el('span.small', label), control);
+
 /** @param {string} label @param {Record<string, unknown>} attributes */
-export const field = (label, attributes) => el('label', el('span.small', label), set(el('input'), { required: '', ...attributes }));
+export const field = (label, attributes) => labelled(label, set(el('input'), { required: '', ...attributes }));
+
+/** @param {string} label @param {Record<string, unknown>} attributes */
+export const checkbox = (label, attributes) => el('label.check', set(el('input'), { type: 'checkbox', ...attributes }), label);
 
 export const percent = (/** @type {number} */ share) => `${(100 * Math.max(0, Math.min(1, share))).toFixed(2)}%`;
 

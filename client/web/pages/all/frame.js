@@ -1,7 +1,8 @@
 // The masthead and the footer, with the auction house's name, logo, colour and contact details.
 import { config, houseName, url } from './config.js';
 import { $, button, el, fill, link, set } from './dom.js';
-import { account, gavel, isStaff, logIn, recognise } from './site.js';
+import { logIn } from './login.js';
+import { account, become, gavel, isStaff, recognise } from './site.js';
 import { t, translatePage } from './words.js';
 
 const { house } = config;
@@ -34,15 +35,29 @@ const brand = () => set(el('a.brand', house.logo && logo(), el('span', houseName
 /** @param {string} current */
 function drawMasthead(current) {
   const entry = (/** @type {string} */ label, /** @type {string} */ path) => set(link('a.wide', label, url(path)), { 'aria-current': path === current && 'page' });
-  const navigation = el('nav', entry(t('Sales'), '/'), entry(t('Results'), '/#past'), entry(t('Shop'), '/shop'),
+  const navigation = el('nav', entry(t('Sales'), '/'), entry(t('Results'), '/#past'), set(entry(t('Shop'), '/shop'), { id: 'to-shop' }),
     (house.address || house.email || house.phone) && link('a.wide', t('Contact'), '#contact'), set(el('span'), { id: 'me' }));
   fill($('mast'), link('a.skip', t('Skip to content'), '#main'), el('div.wrap', brand(), set(navigation, { 'aria-label': t('Main') })));
+}
+
+/** An empty shop is of use only to a seller, who can list the first item. */
+function drawShopEntry() {
+  const sells = ['seller', 'house'].includes(account.me?.profile.role ?? '');
+  $('to-shop').hidden = config.shop !== 'open' && !sells && location.pathname !== url('/shop');
+}
+
+/** Stays until the visitor acts, so that no other notice can replace it. */
+function drawLoginState() {
+  const ended = [el('span.st.out', t('Your login has ended.')), ` ${t('Log in to see whether you are leading or outbid.')} `,
+    button('button.link.tap', t('Log in again'), () => logIn()), ' ', button('button.link.tap', t('Dismiss'), () => become(null))];
+  const totp = [el('span.st.out', t('Two-step login is required for staff.')), ' ', link('a.tap', t('Set up'), url('/account/settings#security'))];
+  fill($('login-state'), ...account.hasEnded ? ended : account.me?.totp_missing ? totp : []);
 }
 
 function drawMe() {
   if (!account.me) return void fill($('me'), button('button.link', t('Log in'), () => logIn()));
   const own = el('a', el('span', t('Account')), paddle > 0 && el('span.paddle', el('span.sr', `${t('Paddle')} `), paddle));
-  fill($('me'), set(own, { href: url('/account'), 'aria-current': location.pathname === url('/account') && 'page' }));
+  fill($('me'), set(own, { href: url('/account'), 'aria-current': location.pathname.startsWith(url('/account')) && 'page' }));
 }
 
 /** Shows the visitor's paddle in this sale next to the link to the account. @param {number} number */
@@ -61,7 +76,7 @@ function drawFooter() {
       house.address && el('div', el('h2', t('Visit')), el('address.lines', house.address)),
       column(t('Contact'), [house.email && link('a', house.email, `mailto:${house.email}`),
         house.phone && link('a', house.phone, `tel:${house.phone.replace(/[^+\d]/g, '')}`)]),
-      column(t('Browse'), [link('a', t('Sales'), url('/')), link('a', t('Shop'), url('/shop'))]),
+      column(t('Browse'), [link('a', t('Sales'), url('/')), config.shop !== 'none' && link('a', t('Shop'), url('/shop'))]),
       column(t('Legal'), [page('privacy', t('Privacy policy')), page('legal', t('Legal notice'))])),
     el('p.legal.spread', el('span', `© ${new Date().getFullYear()} ${houseName}`),
       set(link('a.tap', t('Cluster status'), url('/house')), { id: 'house', hidden: '' }), el('span', t('Runs on Gavel'))))).hidden = false;
@@ -83,8 +98,11 @@ export function startPage(onaccount, current = '') {
   applyColour();
   if (house.logo) document.querySelector('link[rel=icon]')?.setAttribute('href', url(house.logo));
   drawMasthead(current);
+  drawShopEntry();
   drawFooter();
   account.onchange = () => {
+    drawShopEntry();
+    drawLoginState();
     drawMe();
     return onaccount();
   };

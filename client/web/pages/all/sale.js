@@ -1,8 +1,8 @@
 // The sale that the address names, for all of its pages.
 import { url } from './config.js';
-import { $, link } from './dom.js';
+import { $, fill, link } from './dom.js';
 import { currentPrice, estimate, timeOrState } from './lots.js';
-import { complain, gavel, notice, tellConnection } from './site.js';
+import { complain, gavel, notice, tellConnection, verdictOf } from './site.js';
 import { money, t } from './words.js';
 
 /** @import { Api } from './words.js' */
@@ -10,18 +10,30 @@ import { money, t } from './words.js';
 export const id = location.pathname.slice(url('/sales/').length).split('/')[0];
 export const api = `/api/sales/${id}`;
 
-export const watch = await gavel.watch(api).catch(error => {
-  complain(error);
-  $('notice').append(' ', link('a', t('All sales'), url('/')));
-  throw error;
-});
+/** Keeps trying during an outage, so that the visitor need not reload the page. */
+async function openBoard() {
+  for (let failed = false; ; failed = true) {
+    try {
+      const opened = await gavel.watch(api);
+      if (failed) fill($('notice'));
+      return opened;
+    } catch (error) {
+      complain(error);
+      $('notice').append(' ', link('a', t('All sales'), url('/')));
+      if (!['unavailable', 'unknown', 'busy'].includes(verdictOf(error))) throw error;
+    }
+  }
+}
+
+export const watch = await openBoard();
 export const { board } = watch;
 document.querySelector('main')?.removeAttribute('hidden');
 
 /** Has `draw` called now, with each change, and when the clock moves on. @param {(changes?: Api['SaleBoard']) => void} draw */
 export function follow(draw) {
   let available = true;
-  watch.onconnection = tellConnection;
+  // A web server can be back before the sale is.
+  watch.onconnection = connected => connected && !board.available || tellConnection(connected);
   watch.onchange = changes => {
     if (!board.available) notice('out', t('Temporarily unavailable'), t('Bidding will resume automatically. No lot closes during the outage.'));
     else if (!available) tellConnection(true);

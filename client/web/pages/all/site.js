@@ -2,7 +2,7 @@
 import { Gavel, Refusal } from '../../../../client/js/src/gavel.js';
 import { config } from './config.js';
 import { reactionTime } from './display.js';
-import { $, button, el, field, fill, set } from './dom.js';
+import { $, button, el, fill, set } from './dom.js';
 import { t, wordsFor } from './words.js';
 
 /** @import { Api } from './words.js' @import { Child } from './dom.js' */
@@ -13,33 +13,72 @@ export const verdictOf = (/** @type {unknown} */ error) => error instanceof Refu
 export const account = {
   /** @type {Api['SessionNow'] | null} */
   me: null,
+  /** Whether this browser's login has expired or was revoked. The page then cannot show how the visitor's bids stand. */
+  hasEnded: false,
+  /** Whether the visitor is waiting for the account's deletion, which ends the login. */
+  isLeaving: false,
   /** @type {() => unknown} */
   onchange: () => undefined,
 };
 
 export const isStaff = () => account.me?.profile.role === 'house';
 
-/** @param {Api['SessionNow'] | null} me */
-async function become(me) {
-  account.me = me;
+/** Scripts cannot see the login cookie, so this key records that the browser has one. */
+const loginKey = `logged in ${config.base}`;
+let isKnown = false;
+/** Counts logins and logouts, so that a slow response cannot undo one. */
+let changes = 0;
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let nextCheck;
+
+/** @param {Api['SessionNow'] | null} me @param {boolean} [hasEnded] */
+export async function become(me, hasEnded = false) {
+  ++changes;
+  isKnown = true;
+  Object.assign(account, { me, hasEnded, isLeaving: false });
+  if (navigator.cookieEnabled && me) localStorage.setItem(loginKey, '');
+  else if (navigator.cookieEnabled && !hasEnded) localStorage.removeItem(loginKey);
   await account.onchange();
 }
 
-/** Finds out who is logged in, and keeps that log-in alive while the page is open. */
-export async function recognise() {
-  const stay = () => account.me && gavel.command('/api/account/stay').catch(explain);
-  setInterval(stay, 100000);
-  // Another tab may have logged in or out.
-  document.addEventListener('visibilitychange', () => document.hidden
-    || gavel.get('/api/account').then(me => me.account === account.me?.account ? stay() : become(me), explain));
-  await become(await gavel.get('/api/account').catch(() => null));
-  void stay();
+/** Asks the cluster who is logged in, and keeps a five-minute login alive. An outage changes nothing, and is followed by another attempt. */
+export async function checkLogin() {
+  const before = changes;
+  const summaryOf = (/** @type {Api['SessionNow'] | null} */ me) => JSON.stringify([me?.account, me?.profile.role, me?.profile.clerk, me?.totp_missing]);
+  const me = await gavel.get('/api/account').catch(error => ['no_session', 'not_open'].includes(verdictOf(error)) ? null : undefined);
+  if (before !== changes) return;
+  clearTimeout(nextCheck);
+  if (me === undefined) nextCheck = setTimeout(checkLogin, 5000);
+  if (me && !me.remembered_use) gavel.command('/api/account/stay').catch(explain);
+  if (isKnown && (me === undefined || summaryOf(me) === summaryOf(account.me))) return;
+  // If another tab has logged out, it has removed the key.
+  const hasEnded = me === null && !account.isLeaving && navigator.cookieEnabled && loginKey in localStorage;
+  if (me !== undefined) return become(me, hasEnded);
+  // Nothing is known yet, so the page starts without a login.
+  await account.onchange();
 }
 
-/** As wordsFor, and a log-in that has ended is forgotten. @param {unknown} error */
+/** Finds out who is logged in, and notices when that changes. */
+export async function recognise() {
+  setInterval(() => account.me && checkLogin(), 100000);
+  // Another tab may have logged in or out, or the device may have slept.
+  document.addEventListener('visibilitychange', () => document.hidden || checkLogin());
+  await checkLogin();
+}
+
+/** As wordsFor, and a login that has ended is forgotten. @param {unknown} error */
 export function explain(error) {
-  if (verdictOf(error) === 'no_session' && account.me) void become(null);
+  if (verdictOf(error) === 'no_session' && account.me) void checkLogin();
   return wordsFor(error);
+}
+
+/** Marks and focuses the field that a refusal names, and unmarks the others. @param {HTMLFormElement} form @param {unknown} error */
+export function markField(form, error) {
+  for (const control of /** @type {NodeListOf<HTMLInputElement>} */ (form.querySelectorAll('[name]'))) {
+    const isWrong = error instanceof Refusal && error.body.field === control.name;
+    set(control, { 'aria-invalid': isWrong && 'true' });
+    if (isWrong) control.focus();
+  }
 }
 
 /** @type {ReturnType<typeof setTimeout> | undefined} */
@@ -52,12 +91,18 @@ export function notice(standing, word, rest = '') {
   if (standing === 'lead') fading = setTimeout(() => fill($('notice')), 6000);
 }
 
-export const complain = (/** @type {unknown} */ error) => notice('out', t('Error'), explain(error));
+/** The masthead reports a login that has ended. @param {unknown} error */
+export function complain(error) {
+  const words = explain(error);
+  if (verdictOf(error) !== 'no_session' || !$('login-state')) notice('out', t('Error'), words);
+}
 
 /** @param {boolean} connected */
 export function tellConnection(connected) {
-  if (connected) notice('lead', t('Reconnected'), t('Everything is up to date.'));
-  else notice('out', t('Not connected'), t('Prices may be out of date. Reconnecting…'));
+  if (!connected) return notice('out', t('Not connected'), t('Prices may be out of date. Reconnecting…'));
+  // The login may have ended during the break, so this makes no promise about the visitor's own bids.
+  notice('lead', t('Reconnected'), t('Prices are up to date.'));
+  if (account.me) void checkLogin();
 }
 
 /**
@@ -115,40 +160,13 @@ export function inform(title, content) {
 
 /**
  * Reads a list page by page, and returns the first response with the entries of all pages.
- * @param {string} path @param {string} list the field that continues on the next page
+ * @param {string} path @param {string} list the field that continues on the next page @param {string} [cursor] the parameter for that page
  */
-export async function whole(path, list) {
+export async function whole(path, list, cursor = 'from') {
   const all = await gavel.get(path);
   for (let page = all; page.next;) {
-    page = await gavel.get(path, { from: page.next });
+    page = await gavel.get(path, { [cursor]: page.next });
     all[list].push(...page[list]);
   }
   return all;
-}
-
-/** @param {boolean} [creates] an account first @returns {Promise<boolean>} whether somebody is logged in then */
-export async function logIn(creates = false) {
-  let switches = false;
-  const other = button('button.link', creates ? t('I already have an account') : t('Create an account'), () => {
-    switches = true;
-    other.closest('dialog')?.close();
-  });
-  const title = creates ? t('Create an account') : t('Log in');
-  const done = await ask(title, [
-    field(t('Name'), { name: 'name', autocomplete: 'username', autocapitalize: 'none', spellcheck: 'false', maxlength: 32 }),
-    field(creates ? t('Password (at least 8 characters)') : t('Password'),
-      { name: 'password', type: 'password', minlength: 8, autocomplete: creates ? 'new-password' : 'current-password' }),
-    el('p', other),
-  ], title, async ({ name, password }) => {
-    if (creates) await gavel.post('/api/account/create', { name: name.trim(), password });
-    await become(await gavel.logIn(name.trim(), password));
-  });
-  return switches ? logIn(!creates) : done;
-}
-
-export const loggedIn = async () => Boolean(account.me) || logIn();
-
-export function accountButton() {
-  if (!account.me) return button('button.link', t('Log in'), () => logIn());
-  return button('button.link', t('Log out ({0})', account.me.account), () => gavel.logOut().then(() => become(null), complain));
 }

@@ -1,5 +1,6 @@
 // The visitor's watchlist. It belongs to the account, so it spans sales and devices.
-import { account, complain, gavel, loggedIn } from './site.js';
+import { loggedIn } from './login.js';
+import { account, complain, gavel } from './site.js';
 
 /** @import { Api } from './words.js' */
 

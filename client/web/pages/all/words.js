@@ -103,7 +103,7 @@ export function readAmount(typed, currency) {
 export function priceIn(typed, currency) {
   const minor = readAmount(typed, currency);
   if (minor > 0) return { minor, currency };
-  throw new Error(t('Enter an amount such as {0}.', money({ minor: 2550, currency })).slice(0, -1));
+  throw new Error(t('Enter an amount such as {0}.', money({ minor: 2550, currency })));
 }
 
 export const number = new Intl.NumberFormat(locale).format;
@@ -151,12 +151,21 @@ export function wordsFor(error) {
   /** @type {Record<string, string>} */
   const known = {
     wrong_password: t('Incorrect name or password.'),
-    wait: t('Too many failed login attempts. Try again in 30 seconds.'),
+    wait: t('Too many attempts. Wait a few minutes and try again.'),
+    code_needed: t('Enter the code from your authenticator app.'),
+    wrong_code: t('That code is incorrect or was already used. Wait for the next one.'),
+    password_too_short: t('That password is too short.'),
+    password_too_common: t('That password is too easy to guess. Choose another one.'),
+    name_needed: t('Enter a user name.'),
+    already_verified: t('Your address is already verified.'),
+    address_taken: t('Another account already uses this address. Log in to that account, or reset its password.'),
+    needs_upgrade: t('This feature is not available yet. Contact the auction house.'),
+    ...error.body?.field === 'email' && { bad_field: t('Enter a valid e-mail address, such as name@example.org.') },
     ...error.message?.includes('needs the role') && { forbidden: t('Your account is not approved for this. Contact the auction house.') },
     ...error.message?.includes('no payment service') && { forbidden: t('Online payment is not available. Pay by bank transfer or in cash.') },
     ...error.message?.includes('has corrected it') && { refused: t('This invoice must be corrected before you can pay it. Contact the auction house.') },
     name_taken: t('That name is already taken. Choose another one.'),
-    no_session: t('Your session has expired. Log in again.'),
+    no_session: t('Your login has ended.'),
     unavailable: t('The service is temporarily unavailable. Try again in a moment.'),
     unknown: t('The server did not respond, but your request may have gone through. Check before you try again.'),
     unknown_sale: t('This sale does not exist or has been archived.'),
@@ -170,5 +179,5 @@ export function wordsFor(error) {
     price_changed: t('A price has changed, so nothing was bought. Check your cart and try again.'),
     given_already: t('You have already rated this item.'),
   };
-  return known[error.verdict] ?? `${String(error.message).replace(/^./, first => first.toUpperCase())}.`;
+  return known[error.verdict] ?? String(error.message).replace(/^./, first => first.toUpperCase()).replace(/[^.!?。]$/u, '$&.');
 }

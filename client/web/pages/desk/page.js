@@ -6,12 +6,13 @@ import { homeLink, setTitle } from '../all/frame.js';
 import { hasEnded } from '../all/lots.js';
 import { picturesOf, show } from '../all/photos.js';
 import { amount, api, atTheDesk, bidderOf, board, currency, estimateOf, follow, id, reserveOf, timeLeft, watch } from '../all/sale.js';
-import { account, accountButton, ask, complain, explain, gavel, loggedIn, notice, recognise, verdictOf } from '../all/site.js';
+import { accountButton, loggedIn } from '../all/login.js';
+import { account, ask, complain, explain, gavel, isStaff, notice, recognise, verdictOf } from '../all/site.js';
 import { priceIn, t, time, translatePage } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
 
-const isClerk = () => account.me?.profile.role === 'house';
+const isClerk = () => isStaff() || Boolean(account.me?.profile.clerk);
 /** The house's book of a lot, and how the lot stood when it was read. @type {Map<string, {as: string, bids: Api['Offer'][]}>} */
 const books = new Map();
 let queue = Promise.resolve();
@@ -163,7 +164,9 @@ set($('hall'), { href: `${saleUrl(id)}/hall` });
 
 account.onchange = () => {
   if (isClerk()) fill($('notice'));
-  else notice('out', t('To use the clerk’s desk, log in with a staff account (role “house”).'));
+  else if (account.hasEnded) notice('out', t('Your login has ended.'), t('To use the clerk’s desk, log in as a clerk or an admin.'));
+  else if (account.me?.totp_missing) notice('out', t('Two-step login is required for staff.'), t('Set it up in your account.'));
+  else notice('out', t('To use the clerk’s desk, log in as a clerk or an admin.'));
   draw();
 };
 // Without a sign of the clerk the lot pauses. News drives it too, for a hidden tab's timers hardly run.

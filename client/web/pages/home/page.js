@@ -1,9 +1,11 @@
 // The home page: the current sale, the sales to come and the past ones.
+import { Card } from '../all/card.js';
 import { config, saleUrl } from '../all/config.js';
-import { $, el, fill, link, set } from '../all/dom.js';
+import { $, arrange, el, fill, link, set } from '../all/dom.js';
 import { offerClusterPage, startPage } from '../all/frame.js';
 import { photoAt, show } from '../all/photos.js';
 import { account, complain, gavel } from '../all/site.js';
+import { readWatchlist, watchlist } from '../all/watchlist.js';
 import { closesFrom, countdown, day, money, number, opensAt, t, weekday, zonedTime } from '../all/words.js';
 
 /** @typedef {import('../all/words.js').Api['SaleBrief']} Sale */
@@ -15,6 +17,10 @@ let clockOffset = 0;
 let readings = 0;
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let nextRead;
+/** The first lots of the featured sale. @type {import('../all/words.js').Api['Watchlist']['lots']} */
+let preview = [];
+/** @type {Card[]} */
+const cards = [];
 
 const now = () => performance.now() + clockOffset;
 const isOver = (/** @type {Sale} */ sale) => sale.available && !sale.draft && sale.lots > 0 && !sale.open && !sale.planned;
@@ -64,6 +70,21 @@ async function drawRegistration(sale, reading) {
   if (reading === readings) $('join').hidden = own?.paddle > 0;
 }
 
+function drawPreview() {
+  arrange($('first-lots'), preview.map(({ sale, terms, view }, i) => (cards[i] ??= new Card()).draw({ sale, terms, view, now: now() }, false)));
+  $('preview').hidden = !preview.length;
+}
+
+/** Shows lots of the featured sale when there are no other sales to show. @param {Sale | undefined} sale @param {number} reading */
+async function readPreview(sale, reading) {
+  const read = sale && await gavel.get(`/api/sales/${sale.sale}/preview`).catch(() => null);
+  if (reading !== readings) return;
+  preview = read?.lots ?? [];
+  fill($('h-preview'), t('In this sale'));
+  set($('all-lots'), { href: sale && saleUrl(sale.sale) });
+  drawPreview();
+}
+
 /** Without past sales, the section appears only for a visitor who has followed the link to the results. */
 function drawPast() {
   $('past').hidden = !$('ended').querySelector('a') && location.hash !== '#past';
@@ -81,6 +102,9 @@ const pastEntry = sale => el('li', set(el('a', coverOf('img.thumb', sale),
 
 async function drawSales() {
   const reading = ++readings;
+  // The next attempt is scheduled first, so that the page recovers from an outage.
+  clearTimeout(nextRead);
+  nextRead = setTimeout(refresh, 30000);
   /** @type {import('../all/words.js').Api['SaleList']} */
   const { sales, now: clusterTime } = await gavel.get('/api/sales');
   if (reading !== readings) return;
@@ -92,6 +116,7 @@ async function drawSales() {
   const others = current.filter(sale => sale !== featured);
   if (featured) drawHero(featured);
   if (featured) void drawRegistration(featured, reading);
+  void readPreview(others.length ? undefined : featured, reading);
   drawCountdown();
   fill($('h-sales'), others.some(isRunning) ? t('More sales') : t('Upcoming sales'));
   fill($('sales'), ...others.map(upcomingEntry));
@@ -117,11 +142,16 @@ startPage(() => {
   else if (featured) void drawRegistration(featured, readings);
   isFirstAccount = false;
   offerClusterPage().catch(complain);
+  readWatchlist().catch(() => {});  // The page works without the watchlist.
 }, '/');
 drawSales().then(() => location.hash === '#past' && $('past').scrollIntoView(), complain);
 addEventListener('hashchange', () => {
   drawPast();
   if (location.hash === '#past') $('past').scrollIntoView();
 });
-setInterval(drawCountdown, 1000);
+watchlist.onchange = drawPreview;
+setInterval(() => {
+  drawCountdown();
+  drawPreview();
+}, 1000);
 document.addEventListener('visibilitychange', refresh);

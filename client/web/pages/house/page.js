@@ -1,7 +1,8 @@
 // The cluster: as it is now, as it was at a moment, or an election in slow motion.
 import { $, el, fill, input, set } from '../all/dom.js';
 import { homeLink, setTitle } from '../all/frame.js';
-import { complain, gavel, logIn, recognise, tellConnection, verdictOf } from '../all/site.js';
+import { logIn } from '../all/login.js';
+import { complain, gavel, recognise, tellConnection, verdictOf } from '../all/site.js';
 import { date, number, time } from '../all/words.js';
 import { chooseNode, drawFaults } from './faults.js';
 import { drawFailovers, drawFlight, drawHearing, drawLogs } from './meters.js';

@@ -36,14 +36,14 @@ function draw() {
   fill($('results'), ...ended.slice(0, rowCount).map(rowOf));
   $('none').hidden = ended.length > 0;
   $('further').hidden = ended.length <= rowCount;
-  $('invoices').hidden = !invoices.all().length && !awaitsInvoice();
-  drawInvoices(awaitsInvoice());
+  $('invoices').hidden = !invoices.all().some(one => one.sale === id) && !awaitsInvoice();
+  drawInvoices(awaitsInvoice(), id);
 }
 
 mine.onchange = invoices.onchange = draw;
 startPage(() => {
   invoices.forget();
-  return Promise.all([readMine(), account.me && readInvoices(board.sale)]).catch(complain);
+  return Promise.all([readMine(), account.me && readInvoices([board.sale])]).catch(complain);
 }, '/#past');
 follow(changes => {
   noticeChanges(changes?.views ?? {});
@@ -55,4 +55,4 @@ $('further').onclick = () => {
   draw();
 };
 // No event announces an invoice.
-setInterval(() => !document.hidden && awaitsInvoice() && readInvoices(board.sale).catch(complain), 10000);
+setInterval(() => !document.hidden && awaitsInvoice() && readInvoices([board.sale]).catch(complain), 10000);

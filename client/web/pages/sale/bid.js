@@ -4,10 +4,11 @@ import { Display } from '../all/display.js';
 import { $, button, el, fill, input, set } from '../all/dom.js';
 import { isPaused, isSealed, priceLabel } from '../all/lots.js';
 import { amount, api, board, currency, lotOf, priceOf } from '../all/sale.js';
-import { explain, gavel, logIn, verdictOf } from '../all/site.js';
-import { bareAmount, number, rate, readAmount, signOf, t } from '../all/words.js';
-import { costsOf } from './costs.js';
-import { fateAt, mine, offeredPrice, premiumRates, readMine, register, showTerms, standingAt } from './mine.js';
+import { logIn } from '../all/login.js';
+import { account, explain, gavel, verdictOf } from '../all/site.js';
+import { bareAmount, number, readAmount, signOf, t } from '../all/words.js';
+import { additionsTo, totalOf } from './charges.js';
+import { fateAt, mine, offeredPrice, readMine, register, showTerms, standingAt } from './mine.js';
 
 /** The confirmation warns about a bid of this many times the minimum, unless the sale has a lower factor. */
 const highFactor = 3;
@@ -29,7 +30,6 @@ let reviewed = 0;
 let staysUntil = 0;
 
 const say = (/** @type {string} */ words) => void fill($('wrong'), words);
-const totalOf = (/** @type {number} */ minor) => costsOf(minor, board.lots[lot].taxed, board.sale.terms).total;
 
 /** Returns what the lot accepts from this visitor now. */
 function situation() {
@@ -119,6 +119,7 @@ async function submit(event) {
   const [at, now] = [lot, situation()];
   const minor = readAmount(field.value, currency);
   if (sending.has(lot)) return;
+  if (account.hasEnded) return logIn();
   submitted = true;
   say('');
   if (problemWith(minor, now)) {
@@ -160,7 +161,8 @@ function wordsFor({ terms, view, isOneTap }) {
 /** @param {number} minor @param {Situation} now */
 function hintFor(minor, now) {
   const payable = buyNowPrice(minor, now) || minor;
-  return [totalOf(payable) > payable && t('{0} with premium and tax.', amount(totalOf(payable), true)),
+  const total = totalOf(lot, payable);
+  return [total === undefined ? t('Premium and tax are added.') : total > payable && t('{0} with premium and tax.', amount(total, true)),
     !now.isOneTap && now.terms.kind !== 'dutch' && now.minimum === now.asking && t('Minimum {0}.', amount(now.minimum))].filter(Boolean).join(' ');
 }
 
@@ -168,7 +170,8 @@ function hintFor(minor, now) {
 function drawEntry(now) {
   const { terms, view, holds, isEnglish, isOneTap, minimum } = now;
   // A bidder who leads is never offered a bid against themselves.
-  const suggestion = holds ? '' : bareAmount({ minor: minimum, currency });
+  // Without the login, the page cannot know who leads.
+  const suggestion = holds || account.hasEnded ? '' : bareAmount({ minor: minimum, currency });
   if (!typed && field.value !== suggestion) {
     field.value = suggestion;
     if (document.activeElement === field) field.select();
@@ -186,14 +189,16 @@ function drawEntry(now) {
   fill($('help'), help);
   fill($('current'), ...terms.kind === 'dutch' ? [] : [standingAt(view), ` ${priceLabel(lotOf(lot))} `, el('b', amount(priceOf(view)))]);
   fill($('increment'), isEnglish && step && t('Bid increment {0}', amount(step)));
-  const isWrong = Boolean(problem) && submitted;
+  const isWrong = Boolean(problem) && submitted && !account.hasEnded;
   const asksForMore = holds && !field.value && now.highest > 0 && (isEnglish ? problemWith(1, now) : t('Your bid is {0}.', amount(now.highest)));
-  fill($('hint'), asksForMore || problem || hintFor(minor, now)).classList.toggle('error', isWrong);
+  const asksForLogin = account.hasEnded && t('Log in to see whether you are leading or outbid.');
+  fill($('hint'), asksForLogin || asksForMore || problem || hintFor(minor, now)).classList.toggle('error', isWrong);
   set(field, { 'aria-invalid': String(isWrong) });
   $('choices').hidden = !isWrong || holds;
   fill($('choices'), isWrong && button('button', t('Use {0}', amount(minimum)), () => useAmount(minimum)));
   const action = isOneTap ? t('Bid') : terms.kind === 'dutch' ? t('Review purchase') : holds && isEnglish ? t('Raise maximum') : t('Review bid');
   if (sending.has(lot)) fill($('review'), t('Sending…'));
+  else if (account.hasEnded) fill($('review'), t('Log in'));
   else fill($('review'), action, ...problem ? [] : [' ', el('span.fig', amount(minor))]);
   set($('review'), { class: holds && problem ? 'big' : 'main big' });
   display.show(lot, mine.paddle, $('review').textContent);
@@ -201,14 +206,10 @@ function drawEntry(now) {
 
 /** @param {string} label @param {number} hammer @param {boolean} isExact whether the visitor cannot pay less */
 function drawCosts(label, hammer, isExact) {
-  const { taxed } = board.lots[lot];
-  const { premium, tax, total } = costsOf(hammer, taxed, board.sale.terms);
-  const taxRate = rate(board.sale.terms.tax);
+  const total = totalOf(lot, hammer);
   const row = (/** @type {string} */ name, /** @type {string} */ words, /** @type {number} */ minor) => el(name, el('dt', words), el('dd', amount(minor, true)));
-  fill($('costs'), row('div', label, hammer),
-    premium > 0 && row('div', t('Buyer’s premium, {0}', premiumRates()), premium),
-    tax > 0 && row('div', taxed === 'both' ? t('Tax, {0} of both', taxRate) : t('Tax, {0} of the premium', taxRate), tax),
-    row('div.total', isExact ? t('Total') : t('The most you will pay'), total));
+  fill($('costs'), row('div', label, hammer), ...additionsTo(lot, hammer)?.map(([words, minor]) => row('div', words, minor)) ?? [],
+    total === undefined ? row('div.total', t('Before premium and tax'), hammer) : row('div.total', isExact ? t('Total') : t('The most you will pay'), total));
 }
 
 /** @param {string} note @param {string} yes @param {number} minor @param {() => unknown} onYes */
@@ -291,6 +292,7 @@ export function drawBid(shown) {
   const phase = `${now.takesBids} ${isOffered}`;
   if (phase !== $('bid').dataset.phase && (now.takesBids || isOffered)) say('');
   $('bid').dataset.phase = phase;
+  if (account.hasEnded && !sending.has(lot)) reviewed = 0;
   const confirms = isOffered || (now.takesBids && reviewed > 0);
   $('confirm').hidden = !confirms;
   $('entry').hidden = confirms || !now.takesBids;

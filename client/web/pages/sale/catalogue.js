@@ -3,11 +3,12 @@ import { saleUrl, url } from '../all/config.js';
 import { $, arrange, button, el, fill, input, link, set } from '../all/dom.js';
 import { hasEnded, isSealed } from '../all/lots.js';
 import { api, board, id, now, priceOf, views } from '../all/sale.js';
-import { complain, gavel, isStaff, loggedIn } from '../all/site.js';
+import { loggedIn } from '../all/login.js';
+import { complain, gavel, isStaff } from '../all/site.js';
 import { isWatched } from '../all/watchlist.js';
 import { closesFrom, number, opensAt, t } from '../all/words.js';
 import { drawGrid } from './grid.js';
-import { fateAt, mine, premiumRates, register, showTerms, softClose } from './mine.js';
+import { bandsText, fateAt, mine, register, showTerms, softClose } from './mine.js';
 import { route } from './route.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -107,7 +108,8 @@ function schedule(all) {
 /** @param {Api['LotView'][]} all */
 function drawHeading(all) {
   const { title, tax } = board.sale.terms;
-  const premium = premiumRates() && (tax > 0 ? t('Buyer’s premium: {0}, plus tax.', premiumRates()) : t('Buyer’s premium: {0}.', premiumRates()));
+  const rates = bandsText(board.sale.terms.premium);
+  const premium = rates && (tax > 0 && !board.sale.terms.tax_treatment ? t('Buyer’s premium: {0}, plus tax.', rates) : t('Buyer’s premium: {0}.', rates));
   fill($('title'), title);
   fill($('about'), schedule(all), ' ', all.some(view => view.end && !hasEnded(view)) && el('span.wide', softClose(), ' '), premium, ' ',
     button('button.link', t('Sale terms'), showTerms));

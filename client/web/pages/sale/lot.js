@@ -8,9 +8,10 @@ import { complain, gavel } from '../all/site.js';
 import { isWatched, toggleWatched } from '../all/watchlist.js';
 import { bareAmount, deadline, language, moment, number, opensAt, t } from '../all/words.js';
 import { drawBid, leaveBid } from './bid.js';
+import { chargesOf } from './charges.js';
 import { drawGallery } from './gallery.js';
 import { drawHistory } from './history.js';
-import { charges, fateAt, mine, offeredPrice, softClose, standingAt } from './mine.js';
+import { fateAt, mine, offeredPrice, softClose, standingAt } from './mine.js';
 import { drawRoom } from './room.js';
 import { route } from './route.js';
 
@@ -100,7 +101,7 @@ function drawTerms({ terms, view, now }) {
     terms.kind === 'dutch' && t('The price falls until a bidder buys the lot.'),
     terms.kind === 'vickrey' && t('The winner pays the second-highest bid.'),
     terms.kind === 'english' && view.end > 0 && !hasEnded(view) && softClose(),
-    charges(), terms.taxed === 'both' && t('Tax also applies to the hammer price.'),
+    ...chargesOf(terms.number),
     ...new Set(notes.map(note => `${moment(note.time, now)}, ${note.what}: ${note.reason}`)),
   ].filter(Boolean);
   fill($('facts'), ...facts.map(fact => el('li', fact)));
@@ -139,7 +140,10 @@ export function drawLot(shown) {
   const lot = lotOf(shown);
   const { terms, view } = lot;
   const state = [view.state, board.sale.edition, board.notes[shown]?.slot, picturesOf(id, terms)[0]?.small].join();
-  if (read.lot !== shown || read.state !== state) readStory(shown, state).catch(complain);
+  if (read.lot !== shown || read.state !== state) readStory(shown, state).catch(error => {
+    complain(error);
+    setTimeout(() => read.state = '', 5000);  // A later draw tries again.
+  });
   fill($('name'), ...nameOf(terms));
   fill($('maker'), terms.maker);
   drawGallery(shown, terms.title, picturesOf(id, terms, read.story?.lot.photos));

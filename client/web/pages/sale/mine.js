@@ -1,8 +1,10 @@
 // The visitor's paddle and bids in this sale. They are read again only when the visitor's standing has changed.
 import { el } from '../all/dom.js';
 import { hasEnded, isSealed, standingOf } from '../all/lots.js';
+import { missingFor } from '../all/person.js';
 import { amount, api, board } from '../all/sale.js';
-import { account, ask, complain, gavel, inform, loggedIn, notice, whole } from '../all/site.js';
+import { loggedIn } from '../all/login.js';
+import { account, ask, complain, gavel, inform, notice, whole } from '../all/site.js';
 import { duration, rate, t } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -60,14 +62,16 @@ export function standingAt(view) {
 
 export const softClose = () => board.sale.terms.window > 0 && t('A bid in the last {0} extends the lot’s closing time.', duration(board.sale.terms.window));
 
-export const premiumRates = () =>
-  board.sale.terms.premium.map(band => band.from ? t('{0} on the portion above {1}', rate(band.rate), amount(band.from)) : rate(band.rate)).join(', ');
+export const bandsText = (/** @type {Api['Band'][]} */ bands) =>
+  bands.map(band => band.from ? t('{0} on the portion above {1}', rate(band.rate), amount(band.from)) : rate(band.rate)).join(', ');
 
 /** Says what is added to the hammer price. It is empty if nothing is. */
-export function charges() {
-  const { tax } = board.sale.terms;
-  return [premiumRates() && t('Buyer’s premium: {0}.', premiumRates()),
-    tax > 0 && t('Tax: {0} of the premium, unless the lot states otherwise.', rate(tax))].filter(Boolean).join(' ');
+function charges() {
+  const { premium, tax, tax_treatment } = board.sale.terms;
+  const varies = tax_treatment || Object.values(board.lots).some(({ billing }) => billing.premium || billing.tax_treatment);
+  return [premium.length > 0 && t('Buyer’s premium: {0}.', bandsText(premium)),
+    tax > 0 && !tax_treatment && t('Tax: {0} of the premium, unless the lot states otherwise.', rate(tax)),
+    varies && t('Each lot states its own premium and tax.')].filter(Boolean).join(' ');
 }
 
 function saleTerms() {
@@ -78,10 +82,18 @@ function saleTerms() {
 
 export const showTerms = () => inform(t('Sale terms'), saleTerms());
 
+/** Shows what the auction house still requires. If that cannot be read, the cluster decides when the visitor registers. */
+async function meetsRequirements() {
+  if (mine.paddle) return true;
+  const missing = await missingFor().catch(() => []);
+  if (missing.length) inform(t('Before you can register'), [el('ul.steps', ...missing)]);
+  return !missing.length;
+}
+
 /** Leads the visitor through the login and the terms if necessary, and returns whether the visitor has a paddle then. */
 export async function register() {
   if (mine.paddle) return true;
-  if (!await loggedIn()) return false;
+  if (!await loggedIn() || !await meetsRequirements()) return false;
   const { terms, revision } = board.sale;
   if (!mine.paddle && await ask(t('Register for {0}', terms.title), saleTerms(), t('Accept'), () => gavel.command(`${api}/register`, { revision }).then(readMine)))
     notice('lead', t('Paddle {0}', mine.paddle), t('You are registered. Registering does not place a bid.'));

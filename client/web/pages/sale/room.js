@@ -1,7 +1,8 @@
 // The sale's room, and a lot's likes. Everybody listens; a visitor enters the room only to speak.
 import { $, button, el, fill, input, set } from '../all/dom.js';
 import { api, board, id } from '../all/sale.js';
-import { account, complain, explain, gavel, loggedIn, verdictOf } from '../all/site.js';
+import { loggedIn } from '../all/login.js';
+import { account, complain, explain, gavel, verdictOf } from '../all/site.js';
 import { number, t } from '../all/words.js';
 import { mine } from './mine.js';
 

@@ -1,7 +1,9 @@
 // The shop: search, cart and purchases.
 import { $, button, el, fill, input, set } from '../all/dom.js';
 import { setTitle, startPage } from '../all/frame.js';
-import { account, complain, confirmed, gavel, loggedIn, notice } from '../all/site.js';
+import { loggedIn } from '../all/login.js';
+import { goToCheckout, showProvider, testNotice } from '../all/payment.js';
+import { account, complain, confirmed, gavel, notice } from '../all/site.js';
 import { date, money, t } from '../all/words.js';
 import { cardOf, listed, photosOf, rowOf } from './items.js';
 import { drawOwnItems } from './selling.js';
@@ -13,24 +15,33 @@ let inCart = [];
 
 /** Keys of the purchases under way. */
 const followed = new Set();
+/** Keys of the purchases whose items are back in the cart. */
+const returned = new Set();
+
+/** The key of the purchase whose checkout the page opens as soon as it exists. */
+let awaited = '';
+let searches = 0;
 
 const attempt = (/** @type {() => Promise<unknown>} */ deed) => () => deed().catch(complain);
 
 /** @param {Api['Rank'] | null} [after] @param {HTMLElement[]} [before] the cards of earlier pages */
 async function search(after = null, before = []) {
-  const category = input('category').value;
+  const [category, searching] = [input('category').value, ++searches];
   /** @type {Api['Found']} */
   const found = category ? await gavel.get('/api/shop/search', { category, keywords: input('q').value.split(/[\s,]+/), after }) : { items: [] };
   const photos = await photosOf(found.items);
+  if (searching !== searches) return;
   const items = [...before, ...found.items.map(item => cardOf(item, photos.get(item.id), button('button', t('Add to cart'), attempt(() => changeCart('add', item)))))];
   $('items').replaceChildren(...items);
-  $('further').replaceChildren(found.next ? button('button', t('Show more'), attempt(() => search(found.next, items))) : items.length ? '' : t('No items found. Try other keywords or another category.'));
+  const none = category ? t('No items found. Try other keywords or another category.') : t('Nothing is for sale at the moment.');
+  $('further').replaceChildren(found.next ? button('button', t('Show more'), attempt(() => search(found.next, items))) : items.length ? '' : none);
 }
 
 async function drawShelves() {
   const chosen = input('category').value;
   const categories = await listed('/api/shop/categories', 'categories', 'after');
   fill($('category'), ...categories.map(name => set(el('option', name), { selected: name === chosen && '' })));
+  $('find').hidden = !categories.length;
   await search();
 }
 
@@ -59,10 +70,20 @@ async function drawCart({ lines }) {
 }
 
 /** The purchase names these prices, so the shop refuses it if one has changed. @param {Api['ShopItem'][]} items @param {Api['Wanted'][]} wanted @param {string} total */
-function confirmOrder(items, wanted, total) {
+async function confirmOrder(items, wanted, total) {
+  const provider = await showProvider('/api/shop/provider');
   const rows = wanted.map(({ units, price }, i) =>
     el('tr', el('td.serif', `${units} × ${items[i].name}`), el('td.fig.num', money({ ...price, minor: units * price.minor }, true))));
-  return confirmed(t('Confirm your order'), [el('table.data', el('tbody', ...rows), el('tfoot', el('tr', el('td', t('Total')), el('td.fig.num', total))))], t('Buy and pay'));
+  return confirmed(t('Confirm your order'), [testNotice(provider),
+    el('table.data', el('tbody', ...rows), el('tfoot', el('tr', el('td', t('Total')), el('td.fig.num', total))))], t('Buy and pay'));
+}
+
+/** Puts the items of an unpaid purchase back, once. @param {Api['Purchase']} purchase */
+async function returnToCart({ key, lines }) {
+  if (returned.has(key)) return;
+  returned.add(key);
+  for (const { item, units } of lines) if (item) await gavel.command('/api/account/cart/add', { line: { item, units } });
+  await gavel.command('/api/account/cart/save');
 }
 
 /** Its key is kept until the cart is empty: so it is bought once, also after a reload. @param {Api['Wanted'][]} wanted */
@@ -75,9 +96,8 @@ async function buy(wanted) {
     await gavel.command('/api/account/cart/clear');
     await gavel.command('/api/account/cart/save');
     localStorage.removeItem(cart);
-    if (await settle(made)) return;
-    for (const { item, units } of wanted) await gavel.command('/api/account/cart/add', { line: { item, units } });
-    await gavel.command('/api/account/cart/save');
+    awaited = key;
+    if (!await settle(made)) await returnToCart(made.purchase);
   } finally {
     input('buy').disabled = false;
     await Promise.all([drawOwn(), drawShelves()]);
@@ -91,6 +111,23 @@ function stateOf({ state }) {
   return ['out', { due: t('Payment due'), declined: t('Payment declined'), expired: t('Expired') }[state]];
 }
 
+/** Returns the addresses of the open checkouts, by purchase key. @param {Api['Purchase'][]} purchases */
+async function checkoutsOf(purchases) {
+  const keys = purchases.filter(({ state }) => state === 'reserved').slice(0, 50).map(({ key }) => key);
+  /** @type {Partial<Api['Checkouts']>} */
+  const { checkouts = [] } = keys.length ? await gavel.get('/api/shop/checkouts', { keys }).catch(() => ({})) : {};
+  return new Map(checkouts.map(({ key, url }) => [key, url]));
+}
+
+/** Opens the checkout of the purchase that the visitor has just made, once it exists. @param {Api['Purchase']} purchase */
+async function openCheckout(purchase) {
+  const address = purchase.key === awaited && (await checkoutsOf([purchase])).get(purchase.key);
+  if (!address) return;
+  awaited = '';
+  await drawOwn();
+  goToCheckout(address);
+}
+
 /** Follows a purchase to its end, and returns whether it is paid. @param {Api['PurchaseNow']} made */
 async function settle({ purchase }) {
   const { key } = purchase;
@@ -102,6 +139,7 @@ async function settle({ purchase }) {
     for (let pause = 500; stateOf(purchase)[0] === 'watch'; pause = Math.min(1.2 * pause, 10000)) {
       await new Promise(resolve => setTimeout(resolve, pause));
       ({ purchase } = await gavel.get(`/api/shop/purchases/${encodeURIComponent(key)}`));
+      await openCheckout(purchase);
     }
   } finally {
     followed.delete(key);
@@ -120,25 +158,35 @@ async function declinesOf(purchases) {
   return new Map(declines.map(({ key, reason }) => [key, reason]));
 }
 
-/** @param {Api['Purchase']} purchase @param {string} [reason] why its payment was declined */
-function purchaseOf(purchase, reason) {
+/** @param {Api['Purchase']} purchase @param {string} [reason] why its payment was declined @param {string} [checkout] where the buyer can pay */
+function purchaseOf(purchase, reason, checkout) {
   const [shape, word] = stateOf(purchase);
-  const pay = () => gavel.command(`/api/shop/purchases/${encodeURIComponent(purchase.key)}/pay`).then(settle);
+  const path = `/api/shop/purchases/${encodeURIComponent(purchase.key)}`;
+  const pay = () => {
+    awaited = purchase.key;
+    return gavel.command(`${path}/pay`).then(settle);
+  };
+  const cancel = async () => {
+    if (!await settle(await gavel.command(`${path}/cancel`))) await returnToCart(purchase);
+    await drawOwn();
+  };
   const rating = (/** @type {number} */ item, /** @type {boolean} */ up) => button('button', up ? t('Thumbs up') : t('Thumbs down'),
     attempt(() => gavel.command('/api/account/feedback', { item, up }).then(() => notice('lead', t('Thank you for your rating')))));
   return el('li.row', el('span.small', el(`span.st.${shape}`, word), ` ${date(purchase.made)}`), el('span.fig', money(purchase.total, true)),
     ...purchase.lines.flatMap(({ item, units, name }) => [el('span.serif', `${units} × ${name}`), el('span.line',
       purchase.state === 'due' && button('button', t('Pay {0}', money(purchase.total)), attempt(pay)),
       ...shape === 'lead' && item ? [rating(item, true), rating(item, false)] : [])]),
+    checkout && el('span.line', button('button', t('Continue to payment'), () => goToCheckout(checkout)),
+      button('button', t('Cancel payment'), attempt(cancel))),
     reason && el('span.wrong.small', `${t('Payment declined')}. ${t('Reason: {0}', reason)}`));
 }
 
 async function drawOwn() {
   await drawCart(account.me ? await gavel.get('/api/account/cart') : { lines: [] });
   const purchases = account.me ? await listed('/api/shop/purchases', 'purchases', 'before') : [];
-  const reasons = await declinesOf(purchases);
+  const [reasons, checkouts] = await Promise.all([declinesOf(purchases), checkoutsOf(purchases)]);
   $('bought').hidden = !purchases.length;
-  fill($('purchases'), ...purchases.map(purchase => purchaseOf(purchase, reasons.get(purchase.key))));
+  fill($('purchases'), ...purchases.map(purchase => purchaseOf(purchase, reasons.get(purchase.key), checkouts.get(purchase.key))));
   for (const purchase of purchases.filter(one => stateOf(one)[0] === 'watch' && !followed.has(one.key))) {
     followed.add(purchase.key);
     settle({ purchase }).catch(complain);
@@ -154,3 +202,4 @@ $('find').onsubmit = event => {
 };
 startPage(attempt(drawOwn), '/shop');
 drawShelves().catch(complain);
+void showProvider('/api/shop/provider');

@@ -1,0 +1,114 @@
+#include "client/cli/ledger/commands.hpp"
+
+#include <algorithm>
+
+#include "client/cli/sale/export.hpp"
+#include "client/office/books/books.hpp"
+#include "client/sheet/text_file.hpp"
+#include "common/text/text.hpp"
+#include "common/wire/people/person.hpp"
+
+namespace gavel::cli {
+
+std::vector<std::string> typed_list(const TypedWords& typed, const char* name) {
+  return sheet::split_at(typed[name], "\n");
+}
+
+sale::Paddle typed_paddle(const TypedWords& typed, const char* name) {
+  const auto paddle = static_cast<sale::Paddle>(typed.number(name));
+  if (paddle == 0 && typed.has(name)) fail_with(Exit::usage, std::string(name) + ": paddle numbers start at 1");
+  return paddle;
+}
+
+ledger::Party buyer_with(OpenedSale& opened, sale::Paddle paddle) {
+  const auto page = need(opened.calls.ask<sale::Bidders>(sale::AskBidders{paddle})).bidders;
+  if (page.empty() || page.front().paddle != paddle)
+    fail_with(Exit::not_found, opened.id() + " has no paddle " + std::to_string(paddle) +
+                                   ". List the paddles with gavel sale bidders " + opened.id());
+  return {.person = page.front().person, .account = page.front().name};
+}
+
+ledger::Party consignor_named(OpenedSale& opened, const std::string& name) {
+  const auto lots = need(opened.calls.catalogue());
+  for (const std::string& wanted : {name, std::string(people::kPersonPrefix) + name})
+    for (const sale::LotEntry& lot : lots)
+      if (office::seller_key(lot.terms.seller) == office::seller_key(wanted))
+        return {.person = people::id_in(lot.terms.seller), .account = lot.terms.seller};
+  fail_with(Exit::not_found, "no lot of " + opened.id() + " has the seller " + gavel::quoted(name) +
+                                 ". List the sellers with gavel sale export " + opened.id() + " settlements");
+}
+
+ledger::Books ledger_books_of(Context& context, OpenedSale& opened, bool is_live) {
+  if (!is_live) return {.statements = need(archived_statements(opened.calls))};
+  if (!need(context.cluster().standing(std::string(ledger::kGroupName)))) return {};
+  auto books = LedgerCalls(context.cluster()).books_of(opened.calls);
+  if (!books && books.error().kind == ErrorKind::not_allowed) return {};
+  return need(std::move(books));
+}
+
+SaleCommand& takes_payment(SaleCommand& command, const char* about_refund) {
+  return command.takes("AMOUNT", "The amount paid (default: the open balance)")
+      .needs("--by METHOD", "The payment method")
+      .one_of({"bank", "cash", "terminal", "cheque"})
+      .takes("--reference TEXT", "The reference of the bank, terminal or cheque. A document accepts each one once")
+      .flag("--refund", about_refund);
+}
+
+std::optional<ledger::Statement> record_typed_payment(Context& context, const TypedWords& typed,
+                                                      const ledger::Document& document, bool allow_excess) {
+  const auto method = std::ranges::find(ledger::kMethodNames, typed["--by"]) - ledger::kMethodNames.begin();
+  LedgerCalls calls(context.cluster());
+  need(calls.record({document.number, typed.amount("AMOUNT", document.currency), typed.has("--refund"),
+                     static_cast<ledger::Method>(method), typed["--reference"], allow_excess}));
+  auto now = calls.statement(document.number);
+  if (now) return std::move(*now);
+  std::cerr << "gavel: the payment is recorded. See the balance with gavel ledger show " << document.number << '\n';
+  return std::nullopt;
+}
+
+void warn_about_drafts(Context& context, const std::vector<ledger::Statement>& issued) {
+  const auto is_intra_eu = [](const ledger::Line& line) { return line.treatment.name == "intra-eu"; };
+  std::vector<std::string> unaddressed;
+  std::string without_vat_id;
+  bool uses_table = false;
+  bool lacks_issuer = false;
+  for (const auto& [document, credited, payments] : issued) {
+    const bool is_taxed =
+        std::ranges::any_of(document.lines, [](const ledger::Line& line) { return !line.treatment.name.empty(); });
+    if (document.corrects != 0 || !is_taxed) continue;
+    uses_table = true;
+    lacks_issuer = lacks_issuer || document.issuer.party.address.empty();
+    if (!document.number.empty() && document.party.address.empty()) unaddressed.push_back(document.number);
+    if (document.party.vat_id.empty() && std::ranges::any_of(document.lines, is_intra_eu))
+      without_vat_id += (without_vat_id.empty() ? "" : ", ") + std::to_string(document.paddle);
+  }
+  if (!uses_table) return;
+  if (lacks_issuer)
+    std::cerr << "gavel: the documents do not show your address. Set it with gavel ledger house --address\n";
+  if (!unaddressed.empty())
+    std::cerr << "gavel: the recipient's address is missing on " << plural(unaddressed.size(), "document")
+              << ", such as " << unaddressed.front()
+              << ". Add it to the person, cancel the document with gavel ledger credit, and issue it again\n";
+  if (!without_vat_id.empty())
+    std::cerr << "gavel: an exempt intra-EU supply requires the buyer's VAT ID, which is missing for paddle "
+              << without_vat_id << '\n';
+  if (const auto table = LedgerCalls(context.cluster()).tax_table(); table && table->example)
+    std::cerr << "gavel: the tax table is an example. After your accountant has checked it, run gavel ledger tax set "
+                 "--checked\n";
+}
+
+void add_ledger_commands(args::Command& app, Context& context) {
+  args::Command& ledger =
+      SaleCommand::group(app, "ledger", "Manage tax, credit notes, settlements, payouts and pickups (staff only)",
+                         "ledger tax use de\n"
+                         "ledger list winter --open\n"
+                         "ledger settle winter --net\n"
+                         "ledger payout winter-S0001 --by bank");
+  for (const auto add :
+       {add_ledger_settings, add_ledger_entries, add_ledger_documents, add_ledger_settlements, add_ledger_pickup})
+    add(ledger, context);
+  add_ledger_cards(ledger, context);
+  add_document_commands(ledger, context);
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,39 @@
+// The commands below `gavel ledger`, and what they share.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "client/cli/sale/command.hpp"
+#include "client/remote/ledger_calls.hpp"
+
+namespace gavel::cli {
+
+// add_ledger_commands() in client/cli/commands.hpp calls these.
+void add_ledger_settings(args::Command& ledger, Context& context);
+void add_ledger_entries(args::Command& ledger, Context& context);
+void add_ledger_documents(args::Command& ledger, Context& context);
+void add_ledger_settlements(args::Command& ledger, Context& context);
+void add_ledger_cards(args::Command& ledger, Context& context);
+void add_ledger_pickup(args::Command& ledger, Context& context);
+
+/// The values of an argument that was declared with SaleCommand::takes_many().
+std::vector<std::string> typed_list(const TypedWords& typed, const char* name);
+/// 0 if the option was not given.
+sale::Paddle typed_paddle(const TypedWords& typed, const char* name);
+/// The party for a paddle or a consignor of the sale, without details. Fails if the sale has none.
+ledger::Party buyer_with(OpenedSale& opened, sale::Paddle paddle);
+ledger::Party consignor_named(OpenedSale& opened, const std::string& name);
+
+/// For an export. It is empty without a ledger, or for a user who is not staff. An archive has only the documents.
+ledger::Books ledger_books_of(Context& context, OpenedSale& opened, bool is_live);
+
+/// Declares AMOUNT, --by, --reference and --refund.
+SaleCommand& takes_payment(SaleCommand& command, const char* about_refund);
+/// Records what was typed for those, and returns the document afterwards, if it can be read.
+std::optional<ledger::Statement> record_typed_payment(Context& context, const TypedWords& typed,
+                                                      const ledger::Document& document, bool allow_excess);
+/// Warns if documents lack what the law requires, or use a tax table that is only an example.
+void warn_about_drafts(Context& context, const std::vector<ledger::Statement>& issued);
+
+}  // namespace gavel::cli

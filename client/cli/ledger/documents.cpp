@@ -1,0 +1,115 @@
+// ledger list, show, credit and summary.
+#include "client/cli/ledger/commands.hpp"
+#include "client/cli/sale/export.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/office/books/ledger_rows.hpp"
+#include "common/ledger/totals.hpp"
+
+namespace gavel::cli {
+namespace {
+
+constexpr const char* kDocumentColumns = "document type paddle name total paid open state corrects";
+
+ledger::AskDocuments typed_scope(Context& context, const TypedWords& typed) {
+  if (typed.has("SALE") && typed.has("--shop")) fail_with(Exit::usage, "specify either a sale or --shop");
+  if (typed.has("SALE") && need(context.cluster().sales(typed["SALE"])).empty()) open_sale(context, typed["SALE"]);
+  return typed.has("SALE") || typed.has("--shop") ? ledger::AskDocuments{.sale = typed["SALE"]}
+                                                  : ledger::AskDocuments{};
+}
+
+void list_documents(Context& context, const TypedWords& typed) {
+  if (typed.has("--paddle") && !typed.has("SALE"))
+    fail_with(Exit::usage, "--paddle requires a sale, because each sale has its own paddles");
+  ledger::AskDocuments filter = typed_scope(context, typed);
+  filter.paddle = typed_paddle(typed, "--paddle");
+  filter.person = typed.number("--person");
+  Section section = sale_section("documents", kDocumentColumns, "no documents match");
+  for (const ledger::Statement& statement : need(LedgerCalls(context.cluster()).statements(filter)))
+    if (!typed.has("--open") || ledger::balance_of(statement) != 0)
+      section.rows.push_back(office::document_row(statement));
+  context.output().list(section);
+}
+
+void print_statement(Context& context, const ledger::Statement& statement) {
+  const ledger::Document& document = statement.document;
+  Section lines = sale_section("lines", "type lot title amount premium tax total treatment");
+  if (is_for_consignor(document.kind)) lines.columns[4].heading = "COMMISSION";
+  for (const ledger::Line& line : document.lines) lines.rows.push_back(office::line_row(line, document.currency));
+  Section payments = sale_section("payments", "time amount method state reference");
+  for (const auto& payment : statement.payments)
+    payments.rows.push_back(office::payment_row(payment, document.currency));
+  Row all = office::document_row(statement);
+  all["lines"] = lines.rows;
+  all["payments"] = payments.rows;
+  if (document.issuer.charity && !is_for_consignor(document.kind))
+    all.update(SaleRow(document.currency).money("deductible", ledger::charity_receipt_of(document).deductible).row);
+  Output output = context.output();
+  output.record(all, as_lines(all, std::string("document type corrects reason name paddle time total paid open state") +
+                                       (all.contains("deductible") ? " deductible" : "")));
+  for (const Section* section : {&lines, &payments}) {
+    if (!output.for_people() || section->rows.empty()) continue;
+    std::cout << '\n';
+    output.list(*section);
+  }
+}
+
+void show_document(Context& context, const TypedWords& typed) {
+  print_statement(context, need(LedgerCalls(context.cluster()).statement(typed["DOCUMENT"])));
+}
+
+void credit_document(Context& context, const TypedWords& typed) {
+  LedgerCalls calls(context.cluster());
+  const ledger::Document original = need(calls.statement(typed["DOCUMENT"])).document;
+  const ledger::CorrectDocument correct{original.number, typed_list(typed, "LOT"),
+                                        typed.amount("--amount", original.currency), typed["--reason"]};
+  if (typed.has("--amount") && correct.amount == 0) fail_with(Exit::usage, "--amount: the amount must be above 0");
+  if (correct.amount == 0 && !original.sale.empty())
+    for (const auto& listed : need(context.cluster().sales(original.sale)))
+      if (listed.id == original.sale && listed.archived)
+        fail_with(Exit::rejected,
+                  "cannot cancel lines of an archived sale, because it cannot issue them again. To reduce an invoice, "
+                  "use --amount");
+  const std::string number = need(calls.tell(correct)).document;
+  store_issued_files(context, original.sale);
+  print_statement(context, need(calls.statement(number)));
+  if (correct.amount == 0)
+    std::cerr << "gavel: the next " << (is_for_consignor(original.kind) ? "gavel ledger settle " : "gavel sale bill ")
+              << original.sale << " issues the cancelled lines again, unless you change their results first\n";
+}
+
+void show_summary(Context& context, const TypedWords& typed) {
+  Section section = sale_section("summary", "invoiced settled unsettled income tax royalties buyers_owe to_pay_out",
+                                 "there are no documents yet");
+  const auto statements = need(LedgerCalls(context.cluster()).statements(typed_scope(context, typed)));
+  for (const ledger::Summary& summary : ledger::summaries_of(statements))
+    section.rows.push_back(office::summary_row(summary));
+  context.output().list(section);
+}
+
+}  // namespace
+
+void add_ledger_documents(args::Command& ledger, Context& context) {
+  SaleCommand(ledger, context, list_documents, "list", "List invoices, credit notes and settlements",
+              "ledger list winter --paddle 218\nledger list --open")
+      .takes("SALE", "List only this sale's documents")
+      .flag("--shop", "List only the shop's documents")
+      .takes("--paddle N", "List only this paddle's documents")
+      .takes("--person ID", "List only this person's documents")
+      .flag("--open", "List only documents with a balance");
+  SaleCommand(ledger, context, show_document, "show", "Show a document with its lines and payments",
+              "ledger show winter-0007")
+      .needs("DOCUMENT", "The document's number, such as winter-0007");
+  SaleCommand(ledger, context, credit_document, "credit", "Issue a credit note, or correct a settlement",
+              "ledger credit winter-0007 --reason \"Wrong address\"\n"
+              "ledger credit winter-0007 12A --amount 50 --reason \"Chipped in storage\"")
+      .needs("DOCUMENT", "The number of the invoice or settlement")
+      .takes_many("LOT", "Credit only these lots (default: the whole document)")
+      .takes("--amount AMOUNT", "Take this amount, including tax, off an invoice, and cancel no line")
+      .needs("--reason TEXT", "Give the reason, which the credit note prints");
+  SaleCommand(ledger, context, show_summary, "summary",
+              "Show how the invoiced total divides into payouts, income and tax", "ledger summary winter")
+      .takes("SALE", "Add up only this sale")
+      .flag("--shop", "Add up only the shop");
+}
+
+}  // namespace gavel::cli

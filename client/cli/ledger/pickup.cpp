@@ -1,0 +1,71 @@
+// ledger pickup, collected and shipped.
+#include <algorithm>
+
+#include "client/cli/ledger/commands.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/office/books/ledger_rows.hpp"
+
+namespace gavel::cli {
+namespace {
+
+/// Works for an archived sale too, because lots can wait longer than a sale stays open.
+template <class Filter>
+void print_pickups(Context& context, const std::string& sale, const char* if_empty, Filter is_listed) {
+  LedgerCalls calls(context.cluster());
+  const auto statements = need(calls.statements({.sale = sale}));
+  if (statements.empty()) open_sale(context, sale);
+  Section section = sale_section("lots", "paddle name lot title invoice open state note", if_empty);
+  for (const ledger::PickupRow& row : ledger::pickup_list(statements, need(calls.entries(sale)).deliveries))
+    if (is_listed(row)) section.rows.push_back(office::pickup_row(row, statements.front().document.currency));
+  context.output().list(section);
+}
+
+void list_pickups(Context& context, const TypedWords& typed) {
+  const sale::Paddle paddle = typed_paddle(typed, "--paddle");
+  print_pickups(context, typed["SALE"], "no invoiced lots are waiting", [&](const ledger::PickupRow& row) {
+    return (paddle == 0 || row.paddle == paddle) &&
+           (typed.has("--all") || row.delivery.state == ledger::Handover::waiting);
+  });
+}
+
+template <ledger::Handover State>
+void mark_lots(Context& context, const TypedWords& typed) {
+  if (!typed.has("LOT") && !typed.has("--paddle")) fail_with(Exit::usage, "specify the lots, or a buyer with --paddle");
+  const ledger::MarkLots mark{typed["SALE"],
+                              typed_list(typed, "LOT"),
+                              typed_paddle(typed, "--paddle"),
+                              typed.has("--undo") ? ledger::Handover::waiting : State,
+                              typed["--note"],
+                              typed.has("--unpaid")};
+  const auto marked = need(LedgerCalls(context.cluster()).tell(mark)).lots;
+  print_pickups(context, mark.sale, "",
+                [&](const ledger::PickupRow& row) { return std::ranges::count(marked, row.lot) > 0; });
+}
+
+void takes_lots(SaleCommand command, const char* about_note) {
+  command.of_sale()
+      .takes_many("LOT", "The lot numbers (default: all lots of --paddle)")
+      .takes("--paddle N", "Mark this buyer's lots")
+      .takes("--note TEXT", about_note)
+      .flag("--unpaid", "Release the lots although their invoice is not paid in full")
+      .flag("--undo", "Mark the lots as waiting again");
+}
+
+}  // namespace
+
+void add_ledger_pickup(args::Command& ledger, Context& context) {
+  SaleCommand(ledger, context, list_pickups, "pickup",
+              "List the invoiced lots that are waiting to be collected or shipped",
+              "ledger pickup winter\nledger pickup winter --paddle 218")
+      .of_sale()
+      .takes("--paddle N", "List only this buyer's lots")
+      .flag("--all", "Include lots that were collected or shipped");
+  takes_lots(SaleCommand(ledger, context, mark_lots<ledger::Handover::collected>, "collected", "Mark lots as collected",
+                         "ledger collected winter --paddle 218\nledger collected winter 12A 14"),
+             "Record who collected them");
+  takes_lots(SaleCommand(ledger, context, mark_lots<ledger::Handover::shipped>, "shipped", "Mark lots as shipped",
+                         "ledger shipped winter --paddle 218 --note \"DHL 00340434\""),
+             "Record the carrier and the tracking number");
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,108 @@
+// ledger settle and payout.
+#include <algorithm>
+#include <map>
+
+#include "client/cli/ledger/commands.hpp"
+#include "client/cli/sale/export.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/office/books/ledger_rows.hpp"
+#include "common/ledger/totals.hpp"
+
+namespace gavel::cli {
+namespace {
+
+std::vector<ledger::Statement> issue_typed_settlements(Context& context, const TypedWords& typed, OpenedSale& opened,
+                                                       const ledger::SettleOptions& options) {
+  sale::IssueSettlements request;
+  request.consignor = options.only ? options.only->account : "";
+  request.paid_only = options.paid_only;
+  request.net = typed.has("--net");
+  ledger::DocumentId first = 0;
+  {
+    ProgressLine progress("issuing the settlements");
+    first = need(issue_settlements(opened.calls, request, [&](auto done, auto all) { progress.show(done, all); }));
+  }
+  if (first == 0) return {};
+  store_issued_files(context, opened.id());
+  auto issued = need(LedgerCalls(context.cluster()).statements({.sale = opened.id(), .after = first - 1}));
+  std::erase_if(issued, [](const ledger::Statement& one) { return !is_for_consignor(one.document.kind); });
+  return issued;
+}
+
+/// The amount that settlements have paid of each invoice, by the invoice's number and buyer.
+std::map<std::string, sale::Amount> netted_invoices(Context& context, const OpenedSale& opened) {
+  std::map<std::string, sale::Amount> netted;
+  for (const auto& [document, credited, payments] :
+       need(LedgerCalls(context.cluster()).statements({.sale = opened.id()})))
+    for (const ledger::Payment& payment : payments)
+      if (payment.method == ledger::Method::netting && !is_for_consignor(document.kind))
+        netted[document.number + " (" + harmless(ledger::display_name(document.party)) + ")"] += payment.amount;
+  return netted;
+}
+
+void settle_sale(Context& context, const TypedWords& typed) {
+  auto opened = open_sale(context, typed["SALE"]);
+  ledger::SettleOptions options{.paid_only = typed.has("--paid-only")};
+  if (typed.has("--consignor")) options.only = consignor_named(opened, typed["--consignor"]);
+  std::vector<ledger::Statement> statements;
+  if (typed.has("--preview")) {
+    const auto drafts = ledger::settlements_due(need(LedgerCalls(context.cluster()).books_of(opened.calls)), options,
+                                                need(context.cluster().now()));
+    if (!drafts) fail_with(Exit::rejected, harmless(drafts.error().message));
+    for (const ledger::Document& draft : *drafts) statements.push_back({draft});
+  } else if (typed.has("--net")) {
+    auto before = netted_invoices(context, opened);
+    statements = issue_typed_settlements(context, typed, opened, options);
+    for (const auto& [invoice, amount] : netted_invoices(context, opened))
+      if (const sale::Amount added = amount - before[invoice]; added > 0)
+        std::cerr << "gavel: netted " << opened.money(added) << " against invoice " << invoice << '\n';
+  } else {
+    statements = issue_typed_settlements(context, typed, opened, options);
+  }
+  Section section =
+      sale_section("settlements", "settlement name lots hammer commission fees tax total open state corrects",
+                   "there is nothing left to settle. A lot is settled only after gavel sale bill has invoiced it");
+  for (const ledger::Statement& statement : statements) section.rows.push_back(office::settlement_row(statement));
+  context.output().list(section);
+  warn_about_drafts(context, statements);
+  for (const sale::LotEntry& lot : need(opened.calls.catalogue()))
+    if (!options.only && lot.view.state == sale::State::sold && lot.terms.seller.empty() &&
+        lot.terms.billing.ownership == sale::Ownership::consigned) {
+      std::cerr << "gavel: sold lots without a seller, such as lot " << lot.terms.number
+                << ", are not settled. Set --seller or --ownership with gavel lot correct\n";
+      break;
+    }
+}
+
+void record_payout(Context& context, const TypedWords& typed) {
+  const ledger::Document document = need(LedgerCalls(context.cluster()).statement(typed["SETTLEMENT"])).document;
+  if (!is_for_consignor(document.kind))
+    fail_with(Exit::rejected, document.number + " is not a settlement. Record a buyer's payment with gavel sale paid");
+  const auto now = record_typed_payment(context, typed, document, false);
+  if (!now) return;
+  const Row row = office::settlement_row(*now);
+  const sale::Amount open = ledger::balance_of(*now);
+  context.output().record(row, "settlement " + document.number + ": " + cell(row["name"]) + " has received " +
+                                   cell(row["paid"]) + "; " +
+                                   (open == 0  ? "nothing is left to pay out"
+                                    : open > 0 ? format({open, document.currency}) + " is left to pay out"
+                                               : "the consignor owes " + format({-open, document.currency})));
+}
+
+}  // namespace
+
+void add_ledger_settlements(args::Command& ledger, Context& context) {
+  SaleCommand(ledger, context, settle_sale, "settle", "Issue consignors' settlements for invoiced lots",
+              "ledger settle winter --preview\nledger settle winter --paid-only --net")
+      .of_sale()
+      .takes("--consignor NAME", "Settle only with this seller, given by name or by the person's ID")
+      .flag("--paid-only", "Leave out lots whose buyer has not paid in full")
+      .flag("--net", "Pay the consignors' own open invoices in this sale out of their settlements")
+      .flag("--preview", "Show the settlements without issuing them");
+  SaleCommand payout(ledger, context, record_payout, "payout", "Record a payout to a consignor",
+                     "ledger payout winter-S0001 --by bank --reference 2027-0042");
+  takes_payment(payout.needs("SETTLEMENT", "The settlement's number, such as winter-S0001"),
+                "Record money that the consignor returned, or reverse a payout that was recorded by mistake");
+}
+
+}  // namespace gavel::cli

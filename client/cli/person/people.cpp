@@ -1,0 +1,251 @@
+// person add, set, show, list, duplicates, merge, link, unlink, approve, requirements, export, delete.
+#include <algorithm>
+
+#include "client/cli/person/person_commands.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/cli/terminal/question.hpp"
+#include "client/office/people/person_json.hpp"
+#include "client/office/people/person_search.hpp"
+#include "client/remote/shop_calls.hpp"
+#include "client/sheet/text_file.hpp"
+#include "common/text/text.hpp"
+
+namespace gavel::cli {
+namespace {
+
+people::Person typed_person(Context& context, const TypedWords& typed, const char* argument = "PERSON") {
+  return need(PeopleCalls(context.cluster()).find(person_named(typed[argument])));
+}
+
+/// Sends a command about one person, and prints the record as JSON, or the sentence with the person in place of {}.
+people::Person change_person(Context& context, wire::MessageRef<people::Command> command, std::string sentence) {
+  PeopleCalls calls(context.cluster());
+  people::Person person = need(calls.find({need(calls.tell(command)).ids.at(0)}));
+  context.output().record(office::person_json(person),
+                          sentence.replace(sentence.find("{}"), 2, describe_person(person)));
+  return person;
+}
+
+void warn_of_duplicates(const people::Person& added, const std::vector<people::Person>& others) {
+  constexpr std::size_t kMostShown = 3;
+  office::DuplicateIndex index;
+  for (const people::Person& other : others) index.add(other.details);
+  auto similar = index.similar_to(added.details);
+  similar.resize(std::min(similar.size(), kMostShown));
+  for (const office::Resemblance& one : similar)
+    std::cerr << "gavel: " << describe_person(others[one.index]) << " has the " << one.reason
+              << ". If they are one person, run: gavel person merge " << added.id << ' ' << others[one.index].id
+              << '\n';
+}
+
+void add_person(Context& context, const TypedWords& typed) {
+  people::Put put;
+  read_details(typed, true, put);
+  if (put.details.name.empty() && put.details.company.empty()) fail_with(Exit::usage, "give --name or --company");
+  const sale::Paddle paddle = typed_paddle(typed);
+  if (paddle != 0 && !typed.has("--sale")) fail_with(Exit::usage, "--paddle requires --sale");
+  std::optional<OpenedSale> opened;
+  std::optional<Registrar> registrar;
+  if (typed.has("--sale"))
+    registrar.emplace(context, opened.emplace(open_sale(context, typed["--sale"]))).require_free(paddle);
+  PeopleCalls calls(context.cluster());
+  const auto others = need(calls.all());
+  const people::Person person = need(calls.find({need(calls.tell(people::PutPeople{{put}})).ids.at(0)}));
+  warn_of_duplicates(person, others);
+  Row row = office::person_json(person);
+  std::string sentence = "added " + describe_person(person);
+  if (registrar) {
+    const sale::Paddle given = registrar->add(person, paddle).paddle;
+    row.update(SaleRow().text("sale", typed["--sale"]).number("paddle", given).row);
+    sentence += " with paddle " + std::to_string(given) + " in " + harmless(typed["--sale"]);
+  }
+  context.output().record(row, sentence);
+}
+
+void set_person(Context& context, const TypedWords& typed) {
+  const people::Person person = typed_person(context, typed);
+  people::Put put{person.id, person.revision, person.details, person.staff};
+  if (!read_details(typed, true, put))
+    fail_with(Exit::usage, "no change was given; for the options, see gavel person set --help");
+  change_person(context, people::PutPeople{{put}}, "changed {}");
+}
+
+void list_people(Context& context, const TypedWords& typed) {
+  std::string words = typed["TEXT"];
+  std::ranges::replace(words, '\n', ' ');
+  const bool filters = !words.empty() || typed.has("--unapproved") || typed.has("--deleting") || typed.has("--sale");
+  Section section = sale_section(
+      "people",
+      std::string(typed.has("--sale") ? "paddle " : "") + "id name company email phone account " +
+          (typed.has("--deleting") ? "waits_for" : "billing_city"),
+      filters ? "no person matches" : "no people yet. Add them with gavel person add or gavel person import");
+  const auto list = [&](const people::Person& person) {
+    const bool wanted = (!typed.has("--unapproved") || !person.approved) &&
+                        (!typed.has("--deleting") || person.state == people::State::deleting) &&
+                        (words.empty() || office::matches_search(person, words));
+    if (wanted) section.rows.push_back(office::person_json(person));
+    return wanted;
+  };
+  PeopleCalls calls(context.cluster());
+  if (typed.has("--sale")) {
+    std::vector<sale::BidderEntry> bidders;
+    need(open_sale(context, typed["--sale"]).calls.more_bidders(bidders));
+    std::erase_if(bidders, [](const sale::BidderEntry& entry) { return entry.name.empty(); });
+    std::vector<people::PersonRef> refs;
+    for (const sale::BidderEntry& entry : bidders) refs.push_back({entry.person, entry.name});
+    auto found = need(calls.listed(refs));
+    for (std::size_t i = 0; i < bidders.size(); ++i) {
+      if (found[i].id == 0) found[i].details.name = bidders[i].name;
+      if (list(found[i])) section.rows.back()["paddle"] = bidders[i].paddle;
+    }
+  } else {
+    std::ranges::for_each(need(calls.all()), list);
+  }
+  context.output().list(section);
+}
+
+void list_duplicates(Context& context, const TypedWords& /*typed*/) {
+  const auto everyone = need(PeopleCalls(context.cluster()).all());
+  Section section = sale_section("duplicates", "id name other_id other_name reason", "no likely duplicates");
+  for (const office::DuplicatePair& pair : office::likely_duplicates(everyone))
+    section.rows.push_back(SaleRow()
+                               .number("id", pair.newer->id)
+                               .text("name", office::display_name(*pair.newer))
+                               .number("other_id", pair.older->id)
+                               .text("other_name", office::display_name(*pair.older))
+                               .text("reason", pair.reason)
+                               .row);
+  context.output().list(section);
+}
+
+void merge_people(Context& context, const TypedWords& typed) {
+  const people::Person duplicate = typed_person(context, typed, "DUPLICATE");
+  const people::Person into = typed_person(context, typed, "INTO");
+  confirm(context, "merge " + describe_person(duplicate) + " into " + describe_person(into) + " permanently?");
+  update_paddles(context, change_person(context, people::MergePeople{duplicate.id, into.id},
+                                        "merged person " + std::to_string(duplicate.id) + " into {}"));
+}
+
+void require_account(Context& context, const std::string& name) {
+  const auto accounts = need(ShopCalls(context.cluster()).accounts());
+  if (std::ranges::count(accounts, name, &customers::Account::name) == 0)
+    fail_with(Exit::not_found,
+              "there is no account " + gavel::quoted(name) + ". To list them, run: gavel account list");
+}
+
+void link_person(Context& context, const TypedWords& typed) {
+  const people::Person person = typed_person(context, typed);
+  require_account(context, typed["ACCOUNT"]);
+  update_paddles(context, change_person(context, people::LinkAccount{person.id, typed["ACCOUNT"]},
+                                        "linked {} to the account " + harmless(typed["ACCOUNT"])));
+}
+
+void unlink_person(Context& context, const TypedWords& typed) {
+  update_paddles(context,
+                 change_person(context, people::LinkAccount{typed_person(context, typed).id}, "{} has no account now"));
+}
+
+void approve_person(Context& context, const TypedWords& typed) {
+  const bool approves = !typed.has("--withdraw");
+  change_person(context, people::ApprovePerson{{typed_person(context, typed).id}, approves},
+                approves ? "approved {}" : "withdrew the approval of {}");
+}
+
+void delete_person(Context& context, const TypedWords& typed) {
+  const people::PersonRef ref = person_named(typed["PERSON"]);
+  if (typed.has("--cancel")) {
+    change_person(context, people::DeletePerson{ref, true}, "{} will not be deleted");
+    return;
+  }
+  const auto person = PeopleCalls(context.cluster()).find(ref);
+  const bool only_account = !person && person.error().kind == ErrorKind::not_found && ref.id == 0;
+  if (only_account) require_account(context, ref.name);
+  confirm(context, "delete " + (only_account ? harmless(ref.name) : describe_person(need(person))) +
+                       " and their account permanently?");
+  change_person(context, people::DeletePerson{ref},
+                "{} will be deleted as soon as they have no open bids and no unpaid invoices. To follow this, run: "
+                "gavel person list --deleting");
+}
+
+void show_requirements(Context& context, const TypedWords& typed) {
+  const auto choice = [&typed](const char* option) {
+    return typed.has(option) ? std::optional(typed[option] == "required") : std::nullopt;
+  };
+  Cluster& cluster = context.cluster();
+  const auto rules = need(PeopleCalls(cluster).rules({choice("--email"), choice("--address")}));
+  const auto settings =
+      need(typed.has("--approval") ? cluster.set(directory::SetHouseRules{.bidders_approved = choice("--approval")})
+                                   : cluster.house_rules());
+  const auto word = [](bool required) { return std::string(required ? "required" : "optional"); };
+  context.output().record({{"email", word(rules.email_required)},
+                           {"address", word(rules.address_required)},
+                           {"approval", word(settings.bidders_approved)}},
+                          "verified e-mail  " + word(rules.email_required) + "\nbilling address  " +
+                              word(rules.address_required) + "\napproval         " + word(settings.bidders_approved));
+  if (!settings.accounts_required && (rules.email_required || rules.address_required || settings.bidders_approved))
+    std::cerr << "gavel: this applies only in the web UI until you run: gavel cluster settings --accounts required\n";
+}
+
+SaleCommand of_person(SaleCommand command) { return command.needs("PERSON", "A person's ID, or an account's name"); }
+
+}  // namespace
+
+void add_person_commands(args::Command& app, Context& context) {
+  args::Command& person =
+      SaleCommand::group(app, "person", "Manage the records of bidders and consignors",
+                         "person add --name \"John Smith\" --sale winter --paddle 101\nperson list smith\n"
+                         "person import bidders.xlsx --sale winter");
+  takes_details(
+      SaleCommand(person, context, add_person, "add", "Add a bidder or a consignor, who needs no account (staff)",
+                  "person add --name \"Ann Lee\" --email ann@example.org\n"
+                  "person add --name \"John Smith\" --sale winter --paddle 101")
+          .takes("--sale SALE", "Also register the person for this sale")
+          .takes("--paddle NUMBER", "With --sale, choose the paddle (default: the lowest free number)"),
+      true);
+  takes_details(
+      of_person({person, context, set_person, "set", "Change a record; the value 'none' clears a field (staff)",
+                 "person set 17 --phone \"+44 20 7946 0000\" --company none"}),
+      true);
+  of_person({person, context, [](Context& in, const TypedWords& typed) { show_person(in, typed_person(in, typed)); },
+             "show", "Show a person's record (staff)", "person show 17\nperson show ann"});
+  SaleCommand(person, context, list_people, "list", "List or search people (staff)",
+              "person list\nperson list smith\nperson list --sale winter")
+      .takes("TEXT", "List only people whose record contains all of these words")
+      .takes("--sale SALE", "List the bidders of this sale, with their paddles")
+      .flag("--unapproved", "List only people who have not been approved")
+      .flag("--deleting", "List only people whose deletion is waiting, with the reason");
+  add_person_import(person, context);
+  SaleCommand(person, context, list_duplicates, "duplicates", "List records that are probably the same person (staff)",
+              "person duplicates");
+  SaleCommand(person, context, merge_people, "merge", "Merge a duplicate into another record (admin)",
+              "person merge 23 17")
+      .needs("DUPLICATE", "The record to remove. Its ID then refers to the other one")
+      .needs("INTO", "The record to keep. The duplicate fills its empty fields");
+  of_person({person, context, link_person, "link", "Link a person to an account (admin)", "person link 17 john"})
+      .needs("ACCOUNT", "The account's name");
+  of_person(
+      {person, context, unlink_person, "unlink", "Separate a person from their account (admin)", "person unlink 17"});
+  of_person({person, context, approve_person, "approve", "Approve a person as a bidder (staff)",
+             "person approve 17\nperson approve ann --withdraw"})
+      .flag("--withdraw", "Withdraw the approval");
+  SaleCommand(person, context, show_requirements, "requirements",
+              "Show or change what an account needs to register for a sale",
+              "person requirements\nperson requirements --email required --address required")
+      .takes("--email RULE", "Set whether a verified e-mail address is needed (admin)")
+      .one_of({"required", "optional"})
+      .takes("--address RULE", "Set whether a billing address is needed (admin)")
+      .one_of({"required", "optional"})
+      .takes("--approval RULE", "Set whether staff must approve the person (admin)")
+      .one_of({"required", "optional"});
+  of_person(
+      {person, context,
+       [](Context& in, const TypedWords& typed) { export_person(in, typed_person(in, typed), false, typed["FILE"]); },
+       "export", "Write all data about a person as JSON (admin)", "person export 17 john-smith.json"})
+      .takes("FILE", "The file to write (default: standard output)");
+  of_person({person, context, delete_person, "delete", "Delete a person and their account (admin)",
+             "person delete 17\nperson delete 17 --cancel"})
+      .flag("--cancel", "Cancel a deletion that is still waiting");
+  add_own_person_commands(*app.find_subcommand("account"), context);
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,147 @@
+// Collects the data download of one person from the groups that hold parts of it.
+#include <set>
+
+#include "client/cli/person/person_commands.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/cli/shop/shopping.hpp"
+#include "client/office/books/ledger_rows.hpp"
+#include "client/office/people/person_json.hpp"
+#include "client/remote/ledger_calls.hpp"
+#include "client/remote/mail_calls.hpp"
+#include "client/remote/shop_rows.hpp"
+#include "client/remote/sign_in_calls.hpp"
+
+namespace gavel::cli {
+namespace {
+
+/// The names under which a sale may know the person.
+std::vector<std::string> names_in_sales(const people::Person& person, bool own) {
+  std::vector<std::string> names;
+  if (!person.account.empty()) names.push_back(person.account);
+  if (own) return names;
+  names.push_back(people::name_for(person.id));
+  for (const people::PersonId id : person.merged_ids) names.push_back(people::name_for(id));
+  return names;
+}
+
+void add_sales(Context& context, const people::Person& person, bool own, Row& data) {
+  Row& sales = data["sales"] = Row::array();
+  for (const directory::Sale& listed : need(context.cluster().sales())) {
+    if (listed.archived) continue;
+    auto opened = open_sale(context, listed.id);
+    std::set<sale::Paddle> paddles{0};
+    for (const std::string& name : names_in_sales(person, own)) {
+      const sale::Mine mine = need(opened.calls.mine(name));
+      if (!paddles.insert(mine.paddle).second) continue;
+      Row entry = SaleRow(opened.currency())
+                      .text("sale", listed.id)
+                      .number("paddle", mine.paddle)
+                      .money_if_any("limit", mine.limit)
+                      .row;
+      entry["lots"] = Row::array();
+      for (const sale::MyLot& lot : mine.lots)
+        entry["lots"].push_back(SaleRow(opened.currency())
+                                    .text("lot", lot.view.number)
+                                    .text("title", lot.title)
+                                    .text("standing", words_for(lot.fate))
+                                    .money_if_any("highest_bid", lot.highest)
+                                    .row);
+      sales.push_back(std::move(entry));
+    }
+  }
+}
+
+std::vector<ledger::Statement> own_documents(Cluster& cluster) {
+  std::vector<ledger::Statement> all;
+  const auto open = need(cluster.standing(std::string(ledger::kGroupName)));
+  if (!open) return all;
+  ledger::AskOwnDocuments ask;
+  do {
+    const auto page = need(expect<ledger::Documents, ledger::Answer>(
+        cluster.connection().query(open->group, wire::encode_as<ledger::Question>(ask))));
+    for (const ledger::DocumentView& view : page.documents) all.push_back(view.statement);
+    ask.after = page.next;
+  } while (ask.after != 0);
+  return all;
+}
+
+std::vector<ledger::Statement> documents_of(Cluster& cluster, const people::Person& person) {
+  std::vector<ledger::AskDocuments> filters{{.person = person.id}};
+  for (const people::PersonId id : person.merged_ids) filters.push_back({.person = id});
+  if (!person.account.empty()) filters.push_back({.account = person.account});
+  std::vector<ledger::Statement> all;
+  std::set<std::string> numbers;
+  for (const ledger::AskDocuments& filter : filters)
+    for (ledger::Statement& statement : need(LedgerCalls(cluster).statements(filter)))
+      if (numbers.insert(statement.document.number).second) all.push_back(std::move(statement));
+  return all;
+}
+
+void add_documents(const std::vector<ledger::Statement>& statements, Row& data) {
+  data["documents"] = Row::array();
+  for (const ledger::Statement& statement : statements) {
+    const ledger::Document& document = statement.document;
+    Row entry = office::document_row(statement);
+    entry["recipient"] = SaleRow()
+                             .text("name", document.party.name)
+                             .text("company", document.party.company)
+                             .text("address", document.party.address)
+                             .text("delivery_address", document.party.delivery_address)
+                             .text("email", document.party.email)
+                             .text("phone", document.party.phone)
+                             .row;
+    entry["lines"] = Row::array();
+    entry["payments"] = Row::array();
+    for (const auto& line : document.lines) entry["lines"].push_back(office::line_row(line, document.currency));
+    for (const auto& payment : statement.payments)
+      entry["payments"].push_back(office::payment_row(payment, document.currency));
+    data["documents"].push_back(std::move(entry));
+  }
+}
+
+/// Only the account itself can read these.
+void add_account(Context& context, Row& data) {
+  Cluster& cluster = context.cluster();
+  Shopping shopping(context);
+  const shop::Caller& by = shopping.by();
+  data["account"] = profile_row(need(own_session(cluster)).profile);
+  for (const char* list : {"logins", "watchlist", "purchases"}) data[list] = Row::array();
+  for (const customers::Login& login : need(SignInCalls(cluster).logins(by)).logins)
+    data["logins"].push_back(SaleRow()
+                                 .text("device", login.device)
+                                 .text("address", login.address)
+                                 .time("began", login.began)
+                                 .time("last_used", login.last_used)
+                                 .row);
+  const auto watched = need(expect<customers::Watchlist, customers::Answer>(
+      cluster.connection().query(need(cluster.open_standing("shop/customers")).group,
+                                 wire::encode_as<customers::Question>(customers::AskWatchlist{by}))));
+  for (const customers::WatchedLot& lot : watched.lots)
+    data["watchlist"].push_back(SaleRow().text("sale", lot.sale).text("lot", lot.lot).time("added", lot.added).row);
+  if (need(cluster.standing("shop/products")))
+    for (const shop::Purchase& purchase : need(shopping.calls().purchases(by)))
+      data["purchases"].push_back(row(purchase));
+  const auto choices = need(
+      MailCalls(cluster, need(PeopleCalls(cluster).group())).ask<mail::MailPreferences>(mail::AskMailPreferences{}));
+  for (const mail::Kind kind : choices.on) data["notifications"][std::string(words_for(kind))] = true;
+  for (const mail::Kind kind : choices.off) data["notifications"][std::string(words_for(kind))] = false;
+}
+
+}  // namespace
+
+void export_person(Context& context, const people::Person& person, bool own, const std::string& file) {
+  Row data = Row::object();
+  data["person"] = office::person_json(person);
+  add_sales(context, person, own, data);
+  add_documents(own ? own_documents(context.cluster()) : documents_of(context.cluster(), person), data);
+  if (own) add_account(context, data);
+  const std::string json = data.dump(2, ' ', false, Row::error_handler_t::replace) + '\n';
+  if (file.empty()) {
+    std::cout << json;
+    return;
+  }
+  save_file(file, json);
+  context.output().record({{"file", file}}, "written to " + harmless(file));
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,199 @@
+// person import, match-sellers.
+#include "client/office/people/person_import.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "client/cli/person/person_commands.hpp"
+#include "client/cli/sale/import_preview.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/cli/terminal/question.hpp"
+#include "client/office/import/questions.hpp"
+#include "client/office/people/person_columns.hpp"
+#include "client/office/people/person_json.hpp"
+#include "client/office/people/person_search.hpp"
+
+namespace gavel::cli {
+namespace {
+
+using office::Finding;
+
+/// At a terminal, asks the open questions, and plans again after every answer.
+office::PeoplePlan plan_people(Context& context, const TypedWords& typed, office::CatalogueFile file,
+                               const std::vector<sale::BidderEntry>* bidders) {
+  const auto present = need(PeopleCalls(context.cluster()).all());
+  const auto compare = [&] {
+    auto plan = office::compare_people(file, present, bidders);
+    if (!plan)
+      fail_with(plan.error().code == ErrorCode::not_found ? Exit::usage : Exit::rejected,
+                harmless("cannot import " + typed["FILE"] + ": " + plan.error().message));
+    return *std::move(plan);
+  };
+  office::PeoplePlan plan = compare();
+  if (plan.questions.empty() || typed.has("--yes") || !somebody_is_there(context)) return plan;
+  context.output().list(mapping_of(plan));
+  std::vector<std::string> options;
+  for (; !plan.questions.empty(); plan = compare()) {
+    const office::OpenQuestion& question = plan.questions.front();
+    std::string option =
+        settle_question(context, question, office::prompt_for_column(question, plan), [&](const std::string& answer) {
+          return office::apply_column_answer(question, answer, plan, file, office::person_vocabulary());
+        });
+    if (option.empty()) break;
+    options.push_back(std::move(option));
+  }
+  if (!options.empty())
+    std::cerr << "To skip these questions next time, add: " << harmless(joined(options, " ")) << "\n\n";
+  return plan;
+}
+
+void preview_people(Context& context, const office::PeoplePlan& plan, bool registers) {
+  Output output = context.output();
+  if (output.for_people()) {
+    output.list(mapping_of(plan));
+    std::cerr << '\n';
+  }
+  Section section =
+      sale_section("lines", registers ? "line person finding name paddle what" : "line person finding name what");
+  for (const office::PersonLine& line : plan.lines) {
+    const people::Details& details = line.put.details;
+    section.rows.push_back(SaleRow()
+                               .count("line", line.number)
+                               .number("person", line.put.id)
+                               .text("finding", finding_name(line.finding))
+                               .text("name", details.name.empty() ? details.company : details.name)
+                               .number("paddle", line.paddle)
+                               .text("what", line.words)
+                               .row);
+    if (!output.for_people()) section.rows.back()["columns"] = mapping_in(line.cells, plan);
+  }
+  highlight_findings(section);
+  output.list(section);
+  for (const std::string& remark : plan.remarks) std::cerr << "gavel: " << harmless(remark) << '\n';
+  for (const office::OpenQuestion& question : plan.questions)
+    std::cerr << "gavel: " << harmless(question.problem + "; " + question.remedy) << '\n';
+}
+
+/// Gives the new people's lines their IDs. After a failure, importing the file again completes the work.
+void save_people(Context& context, std::vector<office::PersonLine>& lines) {
+  constexpr std::size_t kBatchBytes = std::size_t{32} << 10U;
+  ProgressLine progress("importing");
+  for (std::size_t next = 0; next < lines.size(); progress.show(next, lines.size())) {
+    people::PutPeople batch;
+    std::vector<office::PersonLine*> sent;
+    for (std::size_t bytes = 0; next < lines.size() && bytes < kBatchBytes && sent.size() < people::kPage; ++next) {
+      if (lines[next].finding == Finding::same) continue;
+      sent.push_back(&lines[next]);
+      batch.people.push_back(lines[next].put);
+      bytes += wire::encode(lines[next].put).size();
+    }
+    if (sent.empty()) return;
+    const people::Saved saved = need(PeopleCalls(context.cluster()).tell(batch));
+    for (std::size_t i = 0; i < sent.size(); ++i) sent[i]->put.id = saved.ids.at(i);
+  }
+}
+
+/// Chosen paddles come first, so that none of them is assigned to another line.
+void register_people(Context& context, Registrar& registrar, std::vector<office::PersonLine> lines) {
+  std::erase_if(lines, [](const office::PersonLine& line) { return line.finding == Finding::same; });
+  std::stable_partition(lines.begin(), lines.end(), [](const office::PersonLine& line) { return line.paddle != 0; });
+  std::vector<people::PersonRef> refs;
+  for (const office::PersonLine& line : lines) refs.push_back({line.put.id});
+  const auto found = need(PeopleCalls(context.cluster()).listed(refs));
+  ProgressLine progress("registering");
+  for (std::size_t i = 0; i < lines.size(); progress.show(++i, lines.size())) registrar.add(found[i], lines[i].paddle);
+}
+
+void import_people(Context& context, const TypedWords& typed) {
+  office::CatalogueFile file = spreadsheet_of(typed, office::person_vocabulary());
+  std::optional<OpenedSale> opened;
+  std::optional<Registrar> registrar;
+  if (typed.has("--sale")) registrar.emplace(context, opened.emplace(open_sale(context, typed["--sale"])));
+  office::PeoplePlan plan = plan_people(context, typed, std::move(file), registrar ? &registrar->bidders() : nullptr);
+  preview_people(context, plan, registrar.has_value());
+  if (!plan.can_be_imported())
+    fail_with(Exit::rejected,
+              harmless(typed["FILE"]) + " has " +
+                  (plan.questions.empty() ? plural(plan.count(Finding::bad), "bad line") : "unclear columns") +
+                  "; nothing was imported");
+  const std::string sum = std::to_string(plan.count(Finding::added)) + " new, " +
+                          std::to_string(plan.count(Finding::changed)) + " changed, " +
+                          std::to_string(plan.count(Finding::same)) + " unchanged";
+  if (plan.count(Finding::same) == plan.lines.size() || typed.has("--dry-run"))
+    return context.output().text(sum + "; nothing was imported");
+  if (!typed.has("--yes") && somebody_is_there(context) && !agrees(context, sum + "; import?"))
+    fail_with(Exit::rejected, "nothing was imported");
+  save_people(context, plan.lines);
+  if (registrar) register_people(context, *registrar, std::move(plan.lines));
+  context.output().text(
+      "imported: " + sum +
+      (registrar ? "\nTo list the paddles, run: gavel person list --sale " + harmless(typed["--sale"]) : ""));
+}
+
+void match_sellers(Context& context, const TypedWords& typed) {
+  auto opened = open_sale(context, typed["SALE"]);
+  const auto everyone = need(PeopleCalls(context.cluster()).all());
+  std::map<std::string, std::vector<sale::LotTerms>> by_seller;
+  for (sale::LotEntry& lot : need(opened.calls.catalogue()))
+    if (!lot.terms.seller.empty() && people::id_in(lot.terms.seller) == 0)
+      by_seller[lot.terms.seller].push_back(std::move(lot.terms));
+  sale::Import change;
+  change.edition = opened.view.edition;
+  change.reason = "the consignor's record was linked";
+  Section section = sale_section("sellers", "seller lots person name what", "every seller is already a person");
+  const office::ConsignorIndex consignors(everyone);
+  for (auto& [seller, lots] : by_seller) {
+    const auto matches = consignors.find(seller);
+    const people::Person* person = matches.size() == 1 ? matches.front() : nullptr;
+    section.rows.push_back(SaleRow()
+                               .text("seller", seller)
+                               .count("lots", lots.size())
+                               .number("person", person != nullptr ? person->id : 0)
+                               .text("name", person != nullptr ? office::display_name(*person) : "")
+                               .text("what", person != nullptr ? ""
+                                             : matches.empty() ? "no person matches"
+                                                               : "several people match")
+                               .row);
+    if (person == nullptr) continue;
+    for (sale::LotTerms& lot : lots) {
+      lot.seller = people::name_for(person->id);
+      change.lots.push_back(std::move(lot));
+    }
+  }
+  context.output().list(section);
+  if (change.lots.empty() || typed.has("--dry-run")) return context.output().text("no lot was changed");
+  const std::string lots = plural(change.lots.size(), "lot");
+  if (!typed.has("--yes") && somebody_is_there(context) && !agrees(context, "change the seller of " + lots + "?"))
+    fail_with(Exit::rejected, "no lot was changed");
+  need(opened.calls.import(change));
+  context.output().text("changed the seller of " + lots);
+}
+
+}  // namespace
+
+void add_person_import(args::Command& person, Context& context) {
+  std::vector<std::string> fields;
+  for (const auto& field : office::person_vocabulary().fields) fields.emplace_back(field.key);
+  SaleCommand(person, context, import_people, "import",
+              "Import bidders or consignors from a spreadsheet if every row is valid (staff)",
+              "person import consignors.xlsx\nperson import bidders.csv --sale winter --dry-run\n"
+              "person import guests.csv --map \"Card=paddle\" --ignore Table --sale gala")
+      .needs("FILE", "An xlsx, CSV or TSV file with a header row")
+      .takes("--sale SALE", "Also register the people for this sale, with the paddles in the file")
+      .flag("--dry-run", "Show the preview and change nothing")
+      .flag("--yes", "Skip the questions and the confirmation")
+      .takes("--map HEADER=FIELD", "Read a column as one of these fields (repeatable): " + joined(fields))
+      .takes("--ignore HEADER", "Leave out a column, by header, position or a pattern with * (repeatable)")
+      .takes("--sheet NAME", "Read this sheet of the workbook")
+      .takes("--encoding NAME", "Read the file in this encoding, such as MACINTOSH (default: Unicode or Windows-1252)");
+  for (const char* repeatable : {"--map", "--ignore"})
+    person.find_subcommand("import")->find_option(repeatable)->join('\n');
+  SaleCommand(person, context, match_sellers, "match-sellers",
+              "Replace the sellers of a sale's lots with the people who have that reference or name (admin)",
+              "person match-sellers winter --dry-run\nperson match-sellers winter")
+      .of_sale()
+      .flag("--dry-run", "Show the matches and change nothing")
+      .flag("--yes", "Do not prompt for confirmation");
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,38 @@
+// Writes a book to a file, in the format that the file's name ends with.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "client/cli/commands.hpp"
+#include "client/office/books/books.hpp"
+#include "client/office/document.hpp"
+
+namespace gavel::cli {
+
+using Documents = std::vector<office::Document>;
+
+class BookFile {
+ public:
+  /// An empty name means standard output. Fails for an unknown format.
+  BookFile(std::string name, const std::string& decimal_mark);
+
+  bool is_pdf() const { return format_ == "pdf"; }
+  bool is_printed() const { return is_pdf() || format_ == "html"; }
+  /// Calls `lay_out` only for a printed format.
+  void write(Context& context, office::Book book, Currency currency, const std::string& title,
+             const std::function<Documents()>& lay_out) const;
+
+ private:
+  std::string name_;
+  std::string format_;
+  bool has_decimal_comma_;
+};
+
+/// Prints a table. It leaves out the currency, which each amount shows, and text of several lines.
+void list_book(Output output, office::Book book);
+/// On a terminal, asks before an existing file is replaced.
+void confirm_replacing(Context& context, const std::string& file);
+
+}  // namespace gavel::cli

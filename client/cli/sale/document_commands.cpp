@@ -1,0 +1,171 @@
+// gavel ledger pdf, send, remind and journal.
+#include <algorithm>
+#include <iostream>
+#include <utility>
+
+#include "client/cli/sale/book_file.hpp"
+#include "client/cli/sale/command.hpp"
+#include "client/cli/sale/document_source.hpp"
+#include "client/cli/sale/export.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/documents/issued_files.hpp"
+#include "client/print/zones.hpp"
+#include "client/sheet/text_file.hpp"
+#include "common/bus/clock.hpp"
+#include "common/text/text.hpp"
+
+namespace gavel::cli {
+namespace {
+
+/// Running a command for a whole sale again, for example after a failure, does not send the same message twice.
+constexpr Duration kResendAfter = std::chrono::hours(20);
+
+documents::FilingReport store_with_progress(Context& context, const std::optional<std::string>& sale) {
+  ProgressLine progress("storing the PDF files");
+  return documents::store_missing_files(
+      context.settings, documents::Access::staff,
+      {.sale = sale, .progress = [&](std::size_t done, std::size_t all) { progress.show(done, all); }});
+}
+
+void store_all_files(Context& context) {
+  const documents::FilingReport report = store_with_progress(context, {});
+  if (report.error && report.stored == 0) fail_with(*report.error);
+  context.output().record(SaleRow().count("stored", report.stored).count("missing", report.missing).row,
+                          plural(report.stored, "PDF file") + " stored");
+  if (report.error) fail_with(*report.error);
+}
+
+void write_pdf(Context& context, const TypedWords& typed) {
+  if (typed.has("--store-missing") == typed.has("NUMBER"))
+    fail_with(Exit::usage, "name one document, such as winter-0001, or use --store-missing");
+  if (typed.has("--store-missing")) return store_all_files(context);
+  if (typed.has("TO") && !typed["TO"].ends_with(".pdf") && !typed["TO"].ends_with(".PDF"))
+    fail_with(Exit::usage, "the file name must end with .pdf");
+
+  std::optional<documents::IssuedFiles> files(std::in_place, context.settings, documents::Access::staff);
+  auto found = files->find(typed["NUMBER"]);
+  if (!found && found.error().kind == ErrorKind::not_allowed)
+    found = files.emplace(context.settings, documents::Access::recipient).find(typed["NUMBER"]);
+  const ledger::DocumentView view = need(std::move(found));
+  const std::string& number = view.statement.document.number;
+  const std::string file = typed.has("TO") ? typed["TO"] : documents::file_name_of(number);
+  confirm_replacing(context, file);
+  save_file(file, need(files->pdf_of(view)));
+  context.output().record(SaleRow().text("document", number).text("file", file).row,
+                          harmless(number) + " written to " + file);
+}
+
+filing::DocumentsSent tell_ledger(Context& context, GroupId group, wire::MessageRef<filing::Command> command) {
+  return need(expect<filing::DocumentsSent, filing::Reply>(
+      context.cluster().connection().command(group, wire::encode_as(command))));
+}
+
+std::vector<std::string> numbers_to_send(Context& context, const TypedWords& typed, bool reminders) {
+  if (typed.has("--sale") == typed.has("NUMBERS"))
+    fail_with(Exit::usage, "name one or more documents, such as winter-0001, or use --sale");
+  std::vector<std::string> numbers;
+  if (typed.has("NUMBERS")) {
+    documents::IssuedFiles files(context.settings, documents::Access::staff);
+    for (const std::string& number : sheet::split_at(typed["NUMBERS"], "\n"))
+      numbers.push_back(need(files.find(number)).statement.document.number);
+    return numbers;
+  }
+  const office::Statements all = LedgerDocuments(context).of_sale(typed["--sale"], false);
+  if (all.empty()) fail_with(Exit::not_found, "the ledger has no documents of the sale " + harmless(typed["--sale"]));
+  const WallTime now = need(context.cluster().now());
+  for (const ledger::Statement& one : all)
+    if (!reminders || office::is_overdue(one, now)) numbers.push_back(one.document.number);
+  return numbers;
+}
+
+void send_messages(Context& context, const TypedWords& typed, bool reminders) {
+  const std::vector<std::string> numbers = numbers_to_send(context, typed, reminders);
+  const GroupId group = need(context.cluster().open_standing(std::string(ledger::kGroupName))).group;
+  const bool is_whole_sale = typed.has("--sale");
+  Section section = sale_section("messages", "document state", "no invoice is overdue");
+  const auto add_rows = [&section](const std::vector<std::string>& some, const char* state) {
+    for (const std::string& number : some)
+      section.rows.push_back(SaleRow().text("document", number).text("state", state).row);
+  };
+  for (auto next = numbers.begin(); next != numbers.end();) {
+    const auto first = next;
+    next += std::min<std::ptrdiff_t>(numbers.end() - next, filing::kMaxNumbers);
+    const auto sent = tell_ledger(
+        context, group, filing::SendDocuments{{first, next}, reminders, is_whole_sale ? kResendAfter : Duration()});
+    add_rows(sent.queued, "queued");
+    add_rows(sent.without_address, "queued if the person has added an e-mail address");
+    add_rows(sent.skipped,
+             !is_whole_sale ? "nothing is due" : (reminders ? "paid, or sent recently" : "sent recently"));
+  }
+  context.output().list(section);
+}
+
+void send_documents(Context& context, const TypedWords& typed) {
+  if (!typed.has("--automatic")) return send_messages(context, typed, false);
+  if (typed.has("NUMBERS") || typed.has("--sale"))
+    fail_with(Exit::usage, "--automatic applies to all future documents; use it without a document or --sale");
+  const bool on = typed["--automatic"] == "on";
+  tell_ledger(context, need(context.cluster().open_standing(std::string(ledger::kGroupName))).group,
+              filing::SetAutomaticMail{on});
+  context.output().record(SaleRow().flag("automatic", on).row,
+                          on ? "new documents are sent by e-mail when they are issued"
+                             : "new documents are sent only by gavel ledger send");
+}
+
+void send_reminders(Context& context, const TypedWords& typed) { send_messages(context, typed, true); }
+
+std::string typed_date(const TypedWords& typed, const std::string& option) {
+  const std::string& date = typed[option];
+  if (!date.empty() && (date.size() != 10 || !parse_time(date + " 12:00", "UTC")))
+    fail_with(Exit::usage, option + ": " + gavel::quoted(date) + " is not a date; write it like 2027-01-31");
+  return date;
+}
+
+void export_journal(Context& context, const TypedWords& typed) {
+  const BookFile file(typed["TO"], typed["--decimal"]);
+  const office::Period period{typed_date(typed, "--from"), typed_date(typed, "--until")};
+  if (!period.to.empty() && period.to < period.from) fail_with(Exit::usage, "--until must not be before --from");
+  confirm_replacing(context, typed["TO"]);
+  LedgerDocuments source(context);
+  const office::Book book = office::journal_book(source.of_sale({}, false), period);
+  file.write(context, book, {}, "Journal",
+             [&] { return Documents{source.on_house_paper(office::printed_journal(book, bus::wall_now()))}; });
+}
+
+}  // namespace
+
+void store_issued_files(Context& context, const std::optional<std::string>& sale) {
+  const documents::FilingReport report = store_with_progress(context, sale);
+  // A buyer who exports their own invoices may not store files.
+  if (!report.error || report.error->kind == ErrorKind::not_allowed) return;
+  std::cerr << "gavel: warning: the documents are issued, but not all of their PDF files are stored: "
+            << harmless(report.error->message) << "\nTo try again, run: gavel ledger pdf --store-missing\n";
+}
+
+void add_document_commands(args::Command& ledger, Context& context) {
+  SaleCommand(ledger, context, write_pdf, "pdf", "Download the issued PDF of an invoice, credit note or settlement",
+              "ledger pdf winter-0001\nledger pdf winter-0001 invoice.pdf\nledger pdf --store-missing")
+      .takes("NUMBER", "The document's number")
+      .takes("TO", "The file to write (default: NUMBER.pdf)")
+      .flag("--store-missing", "Render and store the PDF of every document that has none yet (staff only)");
+  SaleCommand(ledger, context, send_documents, "send", "Send documents to their recipients by e-mail (staff only)",
+              "ledger send winter-0001\nledger send --sale winter\nledger send --automatic off")
+      .takes_many("NUMBERS", "The documents' numbers")
+      .takes("--sale SALE", "Send each document of this sale, unless it was sent in the last 20 hours")
+      .takes("--automatic STATE", "Choose whether documents are sent when they are issued (default: on)")
+      .one_of({"on", "off"});
+  SaleCommand(ledger, context, send_reminders, "remind", "Send payment reminders by e-mail (staff only)",
+              "ledger remind winter-0001\nledger remind --sale winter")
+      .takes_many("NUMBERS", "The numbers of unpaid invoices")
+      .takes("--sale SALE", "Remind of each overdue invoice of this sale, unless that was done in the last 20 hours");
+  SaleCommand(ledger, context, export_journal, "journal",
+              "Export the journal of all sales and the shop for an accountant (staff only)",
+              "ledger journal journal.xlsx\nledger journal january.csv --from 2027-01-01 --until 2027-01-31")
+      .takes("TO", "The file to write: .csv, .tsv, .xlsx, .json, .pdf or .html (default: show a table)")
+      .takes("--from DATE", "Start with this day, such as 2027-01-01")
+      .takes("--until DATE", "End with this day")
+      .takes("--decimal MARK", "Decimal mark for CSV. With a comma, semicolons separate the cells")
+      .one_of({"comma", "point"});
+}
+
+}  // namespace gavel::cli

@@ -1,0 +1,18 @@
+// What other commands use of the documents' commands.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "client/cli/commands.hpp"
+
+namespace gavel::cli {
+
+/// Renders and stores the PDF of each document that has none yet, with progress. Call it after issuing documents. They
+/// are issued whether or not this succeeds, so a failure is only a warning.
+void store_issued_files(Context& context, const std::optional<std::string>& sale = {});
+
+/// Adds pdf, send, remind and journal to `gavel ledger`.
+void add_document_commands(args::Command& ledger, Context& context);
+
+}  // namespace gavel::cli

@@ -1,0 +1,225 @@
+#include "client/documents/issued_files.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <condition_variable>
+#include <mutex>
+#include <thread>
+#include <utility>
+
+#include "client/documents/artwork.hpp"
+#include "client/documents/renderer.hpp"
+#include "common/bus/clock.hpp"
+
+namespace gavel::documents {
+namespace {
+
+using cli::ClusterResult;
+using cli::ErrorKind;
+
+/// The ledger's refusals tell a missing document from other failures.
+template <class Wanted, class Family>
+ClusterResult<Wanted> ledger_response(const client::Outcome& outcome) {
+  const wire::Decoded<Family> decoded(outcome.body);
+  if (const auto* refused = decoded.template get_if<std::variant_alternative_t<0, Family>>())
+    return fail(refused->not_found ? ErrorKind::not_found : ErrorKind::rejected, cli::harmless(refused->message));
+  return cli::expect<Wanted, Family>(outcome);
+}
+
+}  // namespace
+
+std::string file_name_of(const std::string& number) {
+  std::string name = number;
+  std::ranges::replace_if(
+      name, [](unsigned char c) { return std::isalnum(c) == 0 && c != '-'; }, '_');
+  return name + ".pdf";
+}
+
+class IssuedFiles::Impl {
+ public:
+  Impl(const cli::Settings& settings, Access given) : access(given), files(settings), settings_(settings) {}
+
+  /// The error is `not_found` if the cluster has no ledger.
+  ClusterResult<void> connect() {
+    if (!cluster_) {
+      auto cluster = cli::Cluster::at(settings_);
+      if (!cluster) return fail(cluster.error());
+      artwork_.emplace(cluster_.emplace(*std::move(cluster)), files);
+    }
+    if (group != GroupId()) return {};
+    const auto open = cluster_->standing_near();
+    if (!open) return fail(open.error());
+    for (const directory::StandingGroup& one : *open)
+      if (one.name == ledger::kGroupName) group = one.group;
+    if (group == GroupId()) return fail(ErrorKind::not_found, "the ledger has no documents yet");
+    return {};
+  }
+
+  template <class Wanted, class Family>
+  ClusterResult<Wanted> ask(Bytes question, bool may_be_stale = false) {
+    if (const auto connected = connect(); !connected) return fail(connected.error());
+    cli::Connection& connection = cluster_->connection();
+    const client::Outcome outcome =
+        may_be_stale ? connection.local(group, std::move(question)) : connection.query(group, std::move(question));
+    // A restore gives the ledger another group.
+    if (outcome.kind == client::OutcomeKind::unknown_group) group = {};
+    return ledger_response<Wanted, Family>(outcome);
+  }
+
+  using LayOut = std::function<office::Document(office::PrintOptions&)>;
+  ClusterResult<Bytes> render(const ledger::Document& source, const LayOut& lay_out) {
+    if (const auto connected = connect(); !connected) return fail(connected.error());
+    auto options = artwork_->options_for(source);
+    if (!options) return fail(options.error());
+    const office::Document document = lay_out(*options);
+    auto file = renderer_.render(document.title(), {document});
+    if (file) return *std::move(file);
+    return fail(file.error().code == ErrorCode::unspecified ? ErrorKind::rejected : ErrorKind::internal,
+                file.error().message);
+  }
+
+  ClusterResult<Bytes> render_as_issued(const ledger::Statement& statement) {
+    return render(statement.document, [&](office::PrintOptions& options) {
+      options.as_issued = true;
+      return office::ledger_document(statement, options);
+    });
+  }
+
+  /// Returns the file that the ledger has recorded, which may be somebody else's.
+  ClusterResult<ledger::DocumentFile> attach(const std::string& number, const Bytes& pdf) {
+    const bool is_operator = access == Access::operator_key;
+    const auto receipt = is_operator ? files.put_as_operator(pdf) : files.put(pdf);
+    if (!receipt) return fail(receipt.error());
+    const ledger::DocumentFile file{receipt->hash, bus::random_bytes(ledger::kFileTokenBytes)};
+    Bytes command = is_operator
+                        ? wire::encode_as<filing::Command>(filing::AttachFileAsOperator{number, file, {*receipt}})
+                        : wire::encode_as<filing::Command>(filing::AttachFile{number, file, {*receipt}});
+    const auto attached =
+        ledger_response<filing::FileAttached, filing::Reply>(cluster_->connection().command(group, std::move(command)));
+    if (!attached) return fail(attached.error());
+    return attached->file;
+  }
+
+  ClusterResult<Bytes> read(const ledger::DocumentFile& file) {
+    if (const auto connected = connect(); !connected) return fail(connected.error());
+    auto contents = files.get({group, file.token}, file.hash);
+    if (!contents) group = {};
+    return contents;
+  }
+
+  const Access access;
+  cli::FileClient files;
+  GroupId group;
+
+ private:
+  cli::Settings settings_;
+  std::optional<cli::Cluster> cluster_;
+  std::optional<Artwork> artwork_;
+  Renderer renderer_;
+};
+
+IssuedFiles::IssuedFiles(const cli::Settings& settings, Access access)
+    : impl_(std::make_unique<Impl>(settings, access)) {}
+IssuedFiles::~IssuedFiles() = default;
+
+void IssuedFiles::act_for(std::optional<wire::Visitor> visitor) { impl_->files.act_for(std::move(visitor)); }
+
+ClusterResult<ledger::DocumentView> IssuedFiles::find(const std::string& number) {
+  if (impl_->access == Access::operator_key) {
+    auto found = impl_->ask<filing::FoundDocument, filing::Answer>(
+        wire::encode_as<filing::Question>(filing::AskDocumentAsOperator{number}));
+    if (!found) return fail(found.error());
+    return ledger::DocumentView{std::move(found->statement), std::move(found->file)};
+  }
+  auto page = impl_->ask<ledger::Documents, ledger::Answer>(
+      impl_->access == Access::staff ? wire::encode_as<ledger::Question>(ledger::AskDocuments{.number = number})
+                                     : wire::encode_as<ledger::Question>(ledger::AskOwnDocuments{.number = number}));
+  if (!page) return fail(page.error());
+  if (number.empty() || page->documents.empty())
+    return fail(ErrorKind::not_found, "there is no document \"" + cli::harmless(number) + '"');
+  return std::move(page->documents.front());
+}
+
+ClusterResult<Bytes> IssuedFiles::pdf_of(const ledger::DocumentView& view) {
+  if (view.file) return impl_->read(*view.file);
+  auto pdf = impl_->render_as_issued(view.statement);
+  if (!pdf || impl_->access == Access::recipient) return pdf;
+  const auto file = impl_->attach(view.statement.document.number, *pdf);
+  if (!file) return fail(file.error());
+  return file->hash == cli::hash_of_file(*pdf) ? pdf : impl_->read(*file);
+}
+
+ClusterResult<Bytes> IssuedFiles::reminder_for(const ledger::Statement& invoice, WallTime now) {
+  return impl_->render(invoice.document,
+                       [&](office::PrintOptions& options) { return office::reminder_document(invoice, now, options); });
+}
+
+ClusterResult<std::vector<std::string>> IssuedFiles::unfiled(const std::optional<std::string>& sale) {
+  std::vector<std::string> numbers;
+  for (ledger::DocumentId after = 0;;) {
+    // An operator polls, so its queries bypass the log.
+    const bool is_operator = impl_->access == Access::operator_key;
+    const auto page = impl_->ask<filing::Unfiled, filing::Answer>(
+        is_operator ? wire::encode_as<filing::Question>(filing::AskUnfiledAsOperator{sale, after})
+                    : wire::encode_as<filing::Question>(filing::AskUnfiled{sale, after}),
+        is_operator);
+    if (!page && page.error().kind == ErrorKind::not_found) return numbers;
+    if (!page) return fail(page.error());
+    numbers.insert(numbers.end(), page->numbers.begin(), page->numbers.end());
+    after = page->next;
+    if (after == 0) return numbers;
+  }
+}
+
+ClusterResult<void> IssuedFiles::store(const std::string& number) {
+  const auto view = find(number);
+  if (!view) return fail(view.error());
+  if (view->file) return {};
+  if (const auto pdf = pdf_of(*view); !pdf) return fail(pdf.error());
+  return {};
+}
+
+FilingReport store_missing_files(const cli::Settings& settings, Access access, const FilingOptions& options) {
+  const auto numbers = IssuedFiles(settings, access).unfiled(options.sale);
+  if (!numbers) return {0, 0, numbers.error()};
+
+  // Each thread waits for the cluster's disks about as long as it renders.
+  constexpr std::size_t kDocumentsPerThread = 8;
+  const std::size_t suitable = std::clamp(2 * std::thread::hardware_concurrency(), 2U, 8U);
+  const std::size_t threads = std::min(suitable, (numbers->size() + kDocumentsPerThread - 1) / kDocumentsPerThread);
+  FilingReport report;
+  std::mutex mutex;
+  std::condition_variable changed;
+  std::size_t next = 0;
+  std::size_t running = threads;
+  const auto work = [&] {
+    IssuedFiles files(settings, access);
+    std::unique_lock lock(mutex);
+    while (next < numbers->size()) {
+      const std::string& number = (*numbers)[next++];
+      lock.unlock();
+      const auto stored = files.store(number);
+      lock.lock();
+      if (stored) ++report.stored;
+      if (!stored && !report.error) report.error = stored.error();
+      // Any other failure would repeat for each document.
+      if (!stored && stored.error().kind != ErrorKind::rejected) next = numbers->size();
+      changed.notify_one();
+    }
+    --running;
+    changed.notify_one();
+  };
+  {
+    std::vector<std::jthread> workers;
+    for (std::size_t i = 0; i < threads; ++i) workers.emplace_back(work);
+    std::unique_lock lock(mutex);
+    changed.wait(lock, [&] {
+      if (options.progress && !numbers->empty()) options.progress(report.stored, numbers->size());
+      return running == 0;
+    });
+  }
+  report.missing = numbers->size() - report.stored;
+  return report;
+}
+
+}  // namespace gavel::documents

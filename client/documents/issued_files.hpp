@@ -1,0 +1,66 @@
+// The issued PDF files of the ledger's documents. Every function blocks. Use one IssuedFiles for each thread.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client/office/document.hpp"
+#include "client/print/cluster_error.hpp"
+#include "client/print/settings.hpp"
+#include "common/wire/client_messages.hpp"
+#include "common/wire/ledger/messages.hpp"
+
+namespace gavel::documents {
+
+enum class Access : std::uint8_t {
+  recipient,     ///< Reads the logged-in account's own documents, and stores nothing.
+  staff,         ///< Has a login with the role house, where accounts are required.
+  operator_key,  ///< Has the operator key and no login.
+};
+
+/// "winter-0007.pdf". Characters that are unsafe in a path or a header become "_".
+std::string file_name_of(const std::string& number);
+
+class IssuedFiles {
+ public:
+  /// Connects on first use.
+  IssuedFiles(const cli::Settings& settings, Access access);
+  ~IssuedFiles();
+
+  /// A web server reads files for this visitor.
+  void act_for(std::optional<wire::Visitor> visitor);
+
+  cli::ClusterResult<ledger::DocumentView> find(const std::string& number);
+  /// Returns the stored file. If there is none, this renders the document as it was issued, and stores and records the
+  /// file unless the access is `recipient`. Of two callers that do so at once, both return the file of the first.
+  cli::ClusterResult<Bytes> pdf_of(const ledger::DocumentView& view);
+  /// A reminder has no number of its own, and is not stored.
+  cli::ClusterResult<Bytes> reminder_for(const ledger::Statement& invoice, WallTime now);
+
+  /// The numbers of the documents without a file. Empty if the cluster has no ledger.
+  cli::ClusterResult<std::vector<std::string>> unfiled(const std::optional<std::string>& sale = {});
+  /// Stores the document's file if it has none.
+  cli::ClusterResult<void> store(const std::string& number);
+
+ private:
+  class Impl;
+  std::unique_ptr<Impl> impl_;
+};
+
+struct FilingOptions {
+  std::optional<std::string> sale = {};                                  ///< Only this sale's documents.
+  std::function<void(std::size_t done, std::size_t all)> progress = {};  ///< Called on the caller's thread.
+};
+struct FilingReport {
+  std::size_t stored = 0;
+  std::size_t missing = 0;                      ///< Documents that still have no file.
+  std::optional<cli::ClusterError> error = {};  ///< The first one.
+};
+/// Stores the file of each document that has none. A document that cannot be printed does not stop the others.
+FilingReport store_missing_files(const cli::Settings& settings, Access access, const FilingOptions& options = {});
+
+}  // namespace gavel::documents

@@ -1,0 +1,35 @@
+// Renders documents as PDF in a child process, gavel-pdf.
+#pragma once
+
+#include <sys/types.h>
+
+#include <string>
+#include <vector>
+
+#include "client/office/document.hpp"
+#include "common/base/result.hpp"
+
+namespace gavel::documents {
+
+/// Starts the child on first use and keeps it, because loading fonts takes longer than rendering an invoice. Use one
+/// Renderer for each thread.
+class Renderer {
+ public:
+  Renderer() = default;
+  ~Renderer() { stop(); }
+  Renderer(const Renderer&) = delete;
+  Renderer& operator=(const Renderer&) = delete;
+
+  /// Blocks, and returns one PDF file with all the documents. The error's code is `not_found` if gavel-pdf is not
+  /// installed, `io` if it failed, and `unspecified` if only these documents cannot be printed.
+  Result<Bytes> render(std::string title, std::vector<office::Document> documents);
+
+ private:
+  Result<void> start();
+  void stop();
+
+  pid_t child_ = -1;
+  int socket_ = -1;
+};
+
+}  // namespace gavel::documents

@@ -1,0 +1,38 @@
+// The books that come from the ledger: the journal, the pickup list, charity receipts and overdue invoices.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "client/office/books/books.hpp"
+#include "client/office/document.hpp"
+#include "common/ledger/pickup.hpp"
+
+namespace gavel::office {
+
+using Statements = std::vector<ledger::Statement>;
+
+/// Both dates have the form "2027-01-31" and are included. An empty one sets no limit.
+struct Period {
+  std::string from = {};
+  std::string to = {};
+};
+/// The rows may be in different currencies.
+Book journal_book(const Statements& statements, const Period& period = {});
+Document printed_journal(Book journal, WallTime now);
+
+Book pickup_book(const std::vector<ledger::PickupRow>& rows, Currency currency);
+Document printed_pickup_list(const std::vector<ledger::PickupRow>& rows, const SaleRecords& records,
+                             const ledger::Issuer& issuer, WallTime now);
+
+/// Whether the invoice has a balance and no card payment in progress, and its due date is before today.
+bool is_overdue(const ledger::Statement& statement, WallTime now);
+/// Whether a charity has issued the invoice, and the buyer has paid it.
+bool has_receipt(const ledger::Statement& statement);
+/// Removes the lines that the invoice's credit notes cancel, and adds their other lines.
+ledger::Statement after_corrections(ledger::Statement invoice, const Statements& all);
+/// One row for each invoice that is overdue, or that has a receipt.
+Book reminders_book(const Statements& statements, WallTime now);
+Book receipts_book(const Statements& statements);
+
+}  // namespace gavel::office

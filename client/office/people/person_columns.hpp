@@ -1,0 +1,16 @@
+// The columns of a spreadsheet of people, and the values that people write into them.
+#pragma once
+
+#include <string>
+
+#include "client/office/import/columns.hpp"
+
+namespace gavel::office {
+
+const Vocabulary& person_vocabulary();
+
+/// Turns the name of a country or a language into its code, such as "Germany" into "DE". Other text is returned as it
+/// is, so that people::check reports it.
+std::string normalized_detail(std::string_view key, const std::string& text);
+
+}  // namespace gavel::office

@@ -1,0 +1,43 @@
+// Plans an import of bidders or consignors: compares a spreadsheet with the stored people, and reports what would be
+// added or changed, and what is wrong. Importing the same file again changes nothing.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client/office/import/catalogue.hpp"
+#include "common/wire/people/messages.hpp"
+
+namespace gavel::office {
+
+struct PersonLine {
+  std::size_t number = 0;
+  Finding finding = Finding::bad;
+  people::Put put = {};                 ///< Its ID is 0 for a new person.
+  sale::Paddle paddle = 0;              ///< The paddle that the row chooses, or 0.
+  std::string words = {};               ///< What changes, what is wrong, or whom a new person resembles.
+  std::vector<std::string> cells = {};  ///< The text of the row, by column.
+};
+
+struct PeoplePlan : ColumnPlan {
+  std::vector<PersonLine> lines;
+  std::vector<std::string> remarks;
+
+  std::size_t count(Finding finding) const;
+  bool can_be_imported() const;
+};
+
+/// A row is a stored person if it has their reference, or their name and one of their contacts, or their name and
+/// nothing that tells them apart. An empty cell keeps the stored value, and "-" clears it.
+/// `bidders` are those of the sale in which the people are to be registered, if there is one.
+Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<people::Person>& present,
+                                  const std::vector<sale::BidderEntry>* bidders);
+
+/// A registration under a merged ID or under the account's name counts too.
+bool is_registration_of(const people::Person& person, const sale::BidderEntry& entry);
+/// Prefers the one with the person's own ID. Null if they have none.
+const sale::BidderEntry* registration_of(const people::Person& person, const std::vector<sale::BidderEntry>& bidders);
+
+}  // namespace gavel::office

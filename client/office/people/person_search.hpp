@@ -1,0 +1,58 @@
+// Searches people's records and finds likely duplicates. Both run in the client, so that a search term never enters a
+// log and no node spends time on it.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "common/wire/people/person.hpp"
+
+namespace gavel::office {
+
+/// Whether every word of the text occurs in the record, in any case.
+bool matches_search(const people::Person& person, const std::string& text);
+
+/// A name in the form in which names are compared. Case, punctuation and the order of the words do not count.
+std::string name_key(const people::Details& details);
+
+/// Why two records are probably the same person.
+struct Resemblance {
+  std::size_t index = 0;  ///< Of the other record, in the order in which the records were added.
+  std::string reason;     ///< Such as "same name and e-mail address".
+  bool same_name = false;
+  bool same_contact = false;  ///< The e-mail address, the phone number, the postal address or the VAT number.
+};
+
+class DuplicateIndex {
+ public:
+  void add(const people::Details& details);
+  /// Records with the same name and a shared contact come first. A name alone counts only if the records do not
+  /// contradict each other, because two John Smiths with different addresses are two people.
+  std::vector<Resemblance> similar_to(const people::Details& details) const;
+
+ private:
+  std::vector<std::vector<std::string>> keys_;  ///< For each record, one key for each kind of evidence.
+  std::multimap<std::string, std::size_t> by_key_;
+};
+
+struct DuplicatePair {
+  const people::Person* older;
+  const people::Person* newer;
+  std::string reason;
+};
+std::vector<DuplicatePair> likely_duplicates(const std::vector<people::Person>& everyone);
+
+/// Finds the people whom the seller column of a catalogue means.
+class ConsignorIndex {
+ public:
+  explicit ConsignorIndex(const std::vector<people::Person>& everyone);
+  /// Tries the references first, then the accounts, and then the names and companies.
+  std::vector<const people::Person*> find(const std::string& seller) const;
+
+ private:
+  std::map<std::string, std::vector<const people::Person*>> by_key_;
+};
+
+}  // namespace gavel::office

@@ -1,0 +1,125 @@
+// gavel-pdf renders documents for the other programs. It is a process of its own so that they need not load Pango.
+#include <cairo-pdf.h>
+
+#include <array>
+#include <cstdio>
+#include <ctime>
+#include <iostream>
+
+#include "client/pdf/pages.hpp"
+#include "client/pdf/protocol.hpp"
+#include "common/base/version.hpp"
+#include "common/wire/codec.hpp"
+
+namespace gavel::pdf {
+namespace {
+
+constexpr const char* kHelp =
+    "Render invoices and other documents as PDF\n"
+    "Usage: gavel-pdf [OPTIONS]\n\n"
+    "Options:\n"
+    "  -h,--help                   Print this help and exit\n"
+    "  --version                   Print the version and exit\n\n"
+    "gavel, gavel-web and gavel-mail start this program when they need it.\n"
+    "To write a PDF, run: gavel sale export winter invoices invoices.pdf\n";
+
+std::string font_package_for(gunichar character) {
+  constexpr gunichar kFirstEmoji = 0x1f000;
+  switch (g_unichar_get_script(character)) {
+    case G_UNICODE_SCRIPT_HAN:
+    case G_UNICODE_SCRIPT_HANGUL:
+    case G_UNICODE_SCRIPT_HIRAGANA:
+    case G_UNICODE_SCRIPT_KATAKANA:
+    case G_UNICODE_SCRIPT_BOPOMOFO:
+      return "fonts-noto-cjk";
+    case G_UNICODE_SCRIPT_COMMON:
+      return character >= kFirstEmoji ? "fonts-symbola" : "fonts-dejavu-core fonts-symbola";
+    default:
+      return "fonts-noto-core";
+  }
+}
+
+std::string missing_font_error(const office::Document& document, gunichar character) {
+  std::array<char, 8> letter{};
+  g_unichar_to_utf8(character, letter.data());
+  std::array<char, 16> code{};
+  std::snprintf(code.data(), code.size(), "U+%04X", character);
+  return "cannot print \"" + document.title() + "\": no installed font has the character " + letter.data() + " (" +
+         code.data() + "). Install one, for example with: sudo apt install " + font_package_for(character);
+}
+
+/// With a fixed date, the same documents and fonts give the same bytes.
+void set_metadata(cairo_surface_t* surface, const Request& request) {
+  const std::time_t seconds = request.documents.front().created.micros / 1'000'000;
+  std::tm parts{};
+  ::gmtime_r(&seconds, &parts);
+  std::array<char, 32> date{};
+  std::strftime(date.data(), date.size(), "%Y-%m-%dT%H:%M:%SZ", &parts);
+  cairo_pdf_surface_set_metadata(surface, CAIRO_PDF_METADATA_CREATE_DATE, date.data());
+  cairo_pdf_surface_set_metadata(surface, CAIRO_PDF_METADATA_CREATOR, "Gavel");
+  if (g_utf8_validate(request.title.data(), std::ssize(request.title), nullptr))
+    cairo_pdf_surface_set_metadata(surface, CAIRO_PDF_METADATA_TITLE, request.title.c_str());
+}
+
+Response render(const Request& request) {
+  if (request.documents.empty()) return {{}, "cannot write a PDF file without pages"};
+  Response response;
+  const auto write = [](void* file, const unsigned char* data, unsigned size) {
+    static_cast<Bytes*>(file)->append(reinterpret_cast<const char*>(data), size);
+    return CAIRO_STATUS_SUCCESS;
+  };
+  Typesetter typesetter;
+  cairo_surface_t* surface = cairo_pdf_surface_create_for_stream(write, &response.file, 1, 1);
+  set_metadata(surface, request);
+  cairo_status_t status = CAIRO_STATUS_SUCCESS;
+  for (const office::Document& document : request.documents) {
+    const Pages pages = set_pages(typesetter, document);
+    if (typesetter.missing_character() != 0) {
+      response.error = missing_font_error(document, typesetter.missing_character());
+      break;
+    }
+    cairo_pdf_surface_set_size(surface, pages.width, pages.height);
+    cairo_t* cairo = cairo_create(surface);
+    for (const Block& page : pages.contents) {
+      page.draw(cairo);
+      cairo_show_page(cairo);
+    }
+    if (status == CAIRO_STATUS_SUCCESS) status = cairo_status(cairo);
+    cairo_destroy(cairo);
+  }
+  cairo_surface_finish(surface);
+  if (status == CAIRO_STATUS_SUCCESS) status = cairo_surface_status(surface);
+  cairo_surface_destroy(surface);
+  if (response.error.empty() && status != CAIRO_STATUS_SUCCESS)
+    response.error = std::string("cannot write the PDF file: Cairo reports: ") + cairo_status_to_string(status);
+  if (!response.error.empty()) response.file.clear();
+  return response;
+}
+
+void serve() {
+  while (const auto message = receive_message(STDIN_FILENO)) {
+    const auto request = wire::decode<Request>(*message);
+    const Response response =
+        request ? render(*request)
+                : Response{{}, "gavel-pdf cannot read the request. Install the same version of all Gavel programs"};
+    if (!send_message(STDOUT_FILENO, wire::encode(response))) return;
+  }
+}
+
+}  // namespace
+}  // namespace gavel::pdf
+
+int main(int argc, char** argv) {
+  const std::string_view argument = argc == 2 ? argv[1] : "";
+  if (argument == gavel::pdf::kServeFlag) {
+    gavel::pdf::serve();
+  } else if (argument == "--version") {
+    std::cout << "gavel-pdf " << gavel::kVersion << '\n';
+  } else if (argument == "--help" || argument == "-h") {
+    std::cout << gavel::pdf::kHelp;
+  } else {
+    std::cerr << gavel::pdf::kHelp;
+    return 2;
+  }
+  return 0;
+}

@@ -1,0 +1,60 @@
+// The ledger as a client sees it: typed commands and queries, with all pages. Reading never opens the ledger's group.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client/remote/sale_calls.hpp"
+#include "common/ledger/books.hpp"
+#include "common/wire/ledger/messages.hpp"
+#include "common/wire/ledger/office.hpp"
+
+namespace gavel::cli {
+
+class LedgerCalls {
+ public:
+  explicit LedgerCalls(Cluster& cluster) : cluster_(cluster) {}
+
+  /// Public.
+  ClusterResult<ledger::TaxTable> tax_table();
+  /// What a bidder pays for each lot won, by its number: the invoiced amount, or else the price for a buyer without a
+  /// tax status. The invoices' other lines add up under the empty number.
+  ClusterResult<std::map<std::string, sale::Amount>> totals_won(SaleCalls& sale, const sale::Terms& terms,
+                                                                const sale::Mine& mine,
+                                                                const std::vector<sale::Invoice>& invoices);
+
+  // For staff.
+  ClusterResult<ledger::Settings> settings();
+  ClusterResult<ledger::SaleEntries> entries(const std::string& sale);
+  ClusterResult<std::vector<ledger::Statement>> statements(ledger::AskDocuments filter);
+  /// Fails with ErrorKind::not_found if there is no such document.
+  ClusterResult<ledger::Statement> statement(const std::string& number);
+  /// What the ledger would compute the sale's next documents from. It changes nothing.
+  ClusterResult<ledger::Books> books_of(SaleCalls& sale);
+
+  ClusterResult<ledger::OfficeDone> tell(wire::MessageRef<ledger::OfficeCommand> command);
+  ClusterResult<void> record(const ledger::RecordPayment& payment);
+
+ private:
+  /// Returns an empty response if the ledger is not open.
+  template <class Wanted, class Answer>
+  ClusterResult<Wanted> ask(const Bytes& question);
+  ClusterResult<client::Outcome> command(const Bytes& command);
+  ClusterResult<void> add_details(std::vector<ledger::Party*> parties);
+
+  Cluster& cluster_;
+};
+
+/// The copy of its documents that an archived sale keeps.
+ClusterResult<std::vector<ledger::Statement>> archived_statements(SaleCalls& sale);
+
+/// Issues the invoices and credit notes that are due, in batches. Returns the position of the first, or 0.
+ClusterResult<std::uint32_t> issue_invoices(SaleCalls& sale, const std::string& buyer,
+                                            const SaleCalls::Progress& progress = {});
+/// The same for settlements. Returns the ID of the first, or 0.
+ClusterResult<ledger::DocumentId> issue_settlements(SaleCalls& sale, sale::IssueSettlements request,
+                                                    const SaleCalls::Progress& progress = {});
+
+}  // namespace gavel::cli

@@ -1,0 +1,121 @@
+// A buyer's invoices and a consignor's settlements. A file is served only after the ledger has returned its document
+// for the visitor's login, so a hash alone never gives access to it.
+#include "client/documents/issued_files.hpp"
+#include "client/web/api/log_in.hpp"
+#include "client/web/api/operations.hpp"
+#include "client/web/customer/routes.hpp"
+#include "client/web/photos/store_access.hpp"
+#include "client/web/photos/workers.hpp"
+#include "client/web/reader.hpp"
+#include "common/ledger/totals.hpp"
+#include "common/wire/ledger/messages.hpp"
+
+namespace gavel::web {
+namespace {
+
+constexpr std::size_t kPdfThreads = 2;
+constexpr std::size_t kMostPdfRequests = 64;
+/// A PDF that is not stored yet has to be rendered.
+constexpr std::size_t kWeightOfPdf = 50;
+
+void ask_ledger(Link& link, const Visit& visit, const Bytes& question, const Link::Found<ledger::Documents>& found) {
+  if (!LogIn::of(visit->request)) return visit->answer(without_log_in());
+  if (!link.has_level(ledger::AskOwnDocuments::kSince)) return visit->answer(needs_upgrade("this request"));
+  const auto answered = [found](const client::Outcome& outcome) {
+    auto page = answer_in<ledger::Documents, ledger::Answer>(outcome);
+    if (page) return found(*std::move(page));
+    const auto refused = answer_in<ledger::Refused, ledger::Answer>(outcome);
+    found(tl::unexpected(refused ? refusal(404, "not_found", refused->message) : refusal_for(outcome)));
+  };
+  link.find_standing(std::string(kLedgerScope.standing), false,
+                     or_refuse(visit, [&link, visit, question, answered](GroupId group) {
+                       Reader{&link, group, {}, visitor_of(visit->request)}.ask(question, answered);
+                     }));
+}
+
+void serve_list(Link& link, const Visit& visit) {
+  ledger::AskOwnDocuments question{.account = LogIn::of(visit->request).value_or(LogIn{}).account};
+  for (const auto& [name, value] : visit->request.query) {
+    const auto after = number_in(value);
+    if (name != "after" || !after) return visit->answer(refusal(400, "malformed", "invalid query: expected after=N"));
+    question.after = *after;
+  }
+  ask_ledger(link, visit, wire::encode_as<ledger::Question>(question),
+             or_refuse(visit, [visit](const ledger::Documents& page) {
+               Json json;
+               Json& documents = json["documents"] = Json::array();
+               for (const ledger::DocumentView& view : page.documents) {
+                 Json& one = documents.emplace_back();
+                 one["total"] = ledger::total_of(view.statement.document);
+                 one["paid"] = ledger::paid_of(view.statement);
+                 one["balance"] = ledger::balance_of(view.statement);
+                 one["statement"] = Json::parse(json_of(view.statement));
+               }
+               json["next"] = page.next;
+               visit->answer(json_response(text_of(json)));
+             }));
+}
+
+class PdfFiles {
+ public:
+  PdfFiles(Loop& loop, cli::Settings settings) : settings_(std::move(settings)), workers_(loop, kPdfThreads) {}
+
+  void serve(const ledger::DocumentView& view, const Visit& visit) {
+    if (requests_ >= kMostPdfRequests)
+      return visit->answer(refusal(429, "busy", "too many documents are being read; retry in a moment"));
+    ++requests_;
+    const auto response = std::make_shared<Response>();
+    workers_.run([this, response, view, visitor = visitor_of(visit->request)] { *response = read(view, visitor); },
+                 [this, response, visit] {
+                   --requests_;
+                   visit->answer(*response);
+                 });
+  }
+
+ private:
+  Response read(const ledger::DocumentView& view, const wire::Visitor& visitor) const {
+    thread_local documents::IssuedFiles files(settings_, documents::Access::recipient);
+    files.act_for(visitor);
+    auto pdf = files.pdf_of(view);
+    if (!pdf) return store_refusal("cannot read the PDF", pdf.error());
+    return {200,
+            {"application/pdf", share(*std::move(pdf))},
+            {{"Content-Disposition",
+              "inline; filename=\"" + documents::file_name_of(view.statement.document.number) + "\""}}};
+  }
+
+  const cli::Settings settings_;
+  std::size_t requests_ = 0;
+  Workers workers_;
+};
+
+}  // namespace
+
+void find_document(Link& link, const Visit& visit, const std::string& number,
+                   const std::function<void(const ledger::DocumentView&)>& found) {
+  const auto deliver = [visit, found](const ledger::Documents& page) {
+    if (!page.documents.empty()) return found(page.documents.front());
+    visit->answer(refusal(404, "not_found", "document not found; GET /api/ledger/documents lists your documents"));
+  };
+  find_session(link, visit->request, or_refuse(visit, [&link, visit, number, deliver](const customers::SessionNow& me) {
+                 const Bytes question = me.profile.role == shop::AccountRole::house
+                                            ? wire::encode_as<ledger::Question>(ledger::AskDocuments{.number = number})
+                                            : wire::encode_as<ledger::Question>(
+                                                  ledger::AskOwnDocuments{.account = me.account, .number = number});
+                 ask_ledger(link, visit, question, or_refuse(visit, deliver));
+               }));
+}
+
+void add_document_routes(Routes& routes, Loop& loop, Link& link, const cli::Settings& settings) {
+  routes.push_back({"GET", "/api/ledger/documents",
+                    [&link](const Fields&, const Visit& visit) { serve_list(link, visit); }, kWeightOfBoard});
+  routes.push_back(
+      {"GET", "/api/ledger/documents/{number}/pdf",
+       [&link, files = std::make_shared<PdfFiles>(loop, settings)](const Fields& named, const Visit& visit) {
+         find_document(link, visit, named.at("number"),
+                       [files, visit](const ledger::DocumentView& view) { files->serve(view, visit); });
+       },
+       kWeightOfPdf});
+}
+
+}  // namespace gavel::web

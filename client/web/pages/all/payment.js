@@ -1,0 +1,29 @@
+// Paying on the provider's page, and the notice that no real money moves.
+import { $, el, fill } from './dom.js';
+import { gavel } from './site.js';
+import { t } from './words.js';
+
+/** @import { Api } from './words.js' */
+
+/** Returns the notice for a simulated or test payment, or nothing for a real one. @param {Api['ProviderInfo'] | undefined} provider */
+export const testNotice = provider => provider?.test && el('p.note.small.simulated', el('span.st.out', t('Test mode')), ' ',
+  provider.name === 'simulator' ? t('Payments on this site are simulated. No money is charged.') : t('Only test cards work. No money is charged.'));
+
+/**
+ * Reads the payment provider, and shows its notice in the element `#test-mode`. A cluster that has not been upgraded cannot name it.
+ * @param {string} path @returns {Promise<Api['ProviderInfo'] | undefined>}
+ */
+export async function showProvider(path) {
+  const provider = (await gavel.get(path).catch(() => null))?.provider;
+  fill($('test-mode'), testNotice(provider));
+  return provider;
+}
+
+/** The address comes from another program, so it must not be able to run a script. @param {string} address */
+export function goToCheckout(address) {
+  if (/^https?:\/\//i.test(address)) location.assign(address);
+}
+
+/** Whether the visitor has just come back from the provider's page. A reload does not count again. */
+export const isBackFromCheckout = new URLSearchParams(location.search).has('checkout');
+if (isBackFromCheckout) history.replaceState(null, '', location.pathname + location.hash);

@@ -1,0 +1,39 @@
+// The visitor's personal details, and what the auction house still requires before the visitor can register for a sale.
+import { url } from './config.js';
+import { button, el, link } from './dom.js';
+import { complain, gavel, notice, verdictOf } from './site.js';
+import { t } from './words.js';
+
+/** @import { Api } from './words.js' */
+
+/** Resolves to null if the group that has the data does not exist yet, or if the cluster is not upgraded. @param {Promise<any>} request */
+export const ifThere = request => request.catch(error => ['not_open', 'needs_upgrade', 'not_found'].includes(verdictOf(error)) ? null : Promise.reject(error));
+
+/** @param {object} [query] @returns {Promise<Api['Person'] | undefined>} nothing if the account has no details yet */
+export async function readPerson(query = {}) {
+  const person = (await ifThere(gavel.get('/api/person', { ...query })))?.people[0];
+  return person?.id ? person : undefined;
+}
+
+/** Sends the link that verifies the visitor's address. @param {string} email */
+export const sendLink = email => gavel.command('/api/person/verify/send').then(
+  () => notice('watch', t('Check your e-mail'), t('We sent a link to {0}. Open it to verify your address.', email)),
+  error => verdictOf(error) === 'already_verified' || complain(error));
+
+export const resendButton = (/** @type {string} */ email) => button('button.link', t('Send the link again'), () => sendLink(email));
+
+/** Returns a list item for each requirement that the visitor has not met. */
+export async function missingFor() {
+  /** @type {Api['RegistrationRules']} */
+  const rules = await gavel.get('/api/registration');
+  if (!rules.email && !rules.address && !rules.approval) return [];
+  const [person, { profile }] = await Promise.all([readPerson(), gavel.get('/api/account')]);
+  const { email = '', billing } = person?.details ?? {};
+  const settings = (/** @type {string} */ label) => link('a', label, url('/account/settings#details'));
+  return [
+    rules.email && !email && el('li', settings(t('Add your e-mail address'))),
+    rules.email && email && !person?.email_verified && el('li', t('Verify your e-mail address with the link that we sent to {0}.', email), ' ', resendButton(email)),
+    rules.address && !(billing?.street && billing.city && billing.country) && el('li', settings(t('Add your billing address'))),
+    rules.approval && ['usual', 'guest'].includes(profile.role) && !person?.approved && el('li', t('Wait for the auction house to approve your account.')),
+  ].filter(item => item instanceof HTMLElement);
+}

@@ -1,0 +1,81 @@
+// The page behind a link in an e-mail: it verifies an address, resets a password or unsubscribes. Mail scanners open links, so
+// nothing happens until the visitor presses the button.
+import { config, houseName, url } from '../all/config.js';
+import { $, button, el, fill, link, set } from '../all/dom.js';
+import { setTitle, startPage } from '../all/frame.js';
+import { askForReset, logIn, newPasswordField } from '../all/login.js';
+import { account, become, explain, gavel, verdictOf } from '../all/site.js';
+import { t } from '../all/words.js';
+
+/** @import { Child } from '../all/dom.js' */
+
+const token = new URLSearchParams(location.search).get('token') ?? '';
+const form = /** @type {HTMLFormElement} */ ($('form'));
+const settingsLink = (/** @type {string} */ label, /** @type {string} */ section) => link('a.button', label, url(`/account/settings#${section}`));
+
+/** @param {string} heading @param {string} about @param {Child[]} controls */
+function show(heading, about, ...controls) {
+  const isFirst = !$('heading').textContent;
+  setTitle(heading);
+  fill($('heading'), heading);
+  fill($('about'), about);
+  fill(form, ...controls);
+  if (!isFirst) $('heading').focus();
+}
+
+/**
+ * Shows a form whose button uses the link.
+ * @param {string} heading @param {string} about @param {Child[]} fields @param {string} action
+ * @param {(values: FormData) => Promise<unknown>} submit @param {Child} remedy offered if the link no longer works
+ */
+function offer(heading, about, fields, action, submit, remedy) {
+  const wrong = set(el('p.wrong'), { role: 'alert' });
+  let isBusy = false;
+  show(heading, about, ...fields, wrong, el('p', el('button.main', action)));
+  form.onsubmit = async event => {
+    event.preventDefault();
+    if (isBusy) return;
+    isBusy = true;
+    try {
+      await submit(new FormData(form));
+    } catch (error) {
+      if (['link_invalid', 'not_found', 'not_open', 'malformed'].includes(verdictOf(error)))
+        show(t('This link no longer works'), t('It has expired or was already used.'), el('p', remedy));
+      else fill(wrong, explain(error));
+    }
+    isBusy = false;
+  };
+}
+
+async function verify() {
+  await gavel.post('/api/person/verify', { token });
+  show(t('Your address is verified'), t('You can now log in with it, and we will use it to tell you about your bids.'),
+    el('p.line', link('a.button.main', t('All sales'), url('/')), settingsLink(t('Your details'), 'details')));
+}
+
+/** @param {FormData} values */
+async function reset(values) {
+  const { account: { name } } = await gavel.post('/api/account/password/reset', { token, password: values.get('password') });
+  if (account.me?.account === name) await become(null);
+  const enter = async () => await logIn(false, name) && location.assign(url('/account'));
+  show(t('Password changed'), t('All your devices are logged out. Log in with your new password.'), el('p', button('button.main', t('Log in'), enter)));
+}
+
+/** @param {boolean} all */
+async function unsubscribe(all) {
+  /** @type {import('../all/words.js').Api['MailPreferences']} */
+  const { on } = await gavel.post('/api/person/unsubscribe', { token, all });
+  const stopAll = () => unsubscribe(true).catch(error => fill($('about'), explain(error)));
+  show(t('You are unsubscribed'), on.length ? t('You will no longer get e-mails of this kind.') : t('You will only get invoices and messages about your account.'),
+    el('p.line', on.length > 0 && button('button', t('Stop all notifications'), stopAll), settingsLink(t('Choose notifications'), 'notifications')));
+}
+
+startPage(() => {});
+if (config.page === 'verify')
+  offer(t('Verify your e-mail address'), t('Confirm that you created an account at {0} with this address.', houseName), [], t('Verify my address'), verify,
+    settingsLink(t('Request a new link'), 'details'));
+else if (config.page === 'reset')
+  offer(t('Choose a new password'), '', [newPasswordField(t('New password'), 'password')], t('Save'), reset, button('button', t('Request a new link'), askForReset));
+else
+  offer(t('Unsubscribe'), t('Stop e-mails of this kind from {0}?', houseName), [], t('Unsubscribe'), () => unsubscribe(false),
+    settingsLink(t('Choose notifications'), 'notifications'));

@@ -1,0 +1,78 @@
+// Decides which documents and transfers a sale needs. Nothing here changes its input: each function returns new
+// records without IDs or numbers, which the ledger stores.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "common/base/result.hpp"
+#include "common/wire/ledger/records.hpp"
+
+namespace gavel::ledger {
+
+/// Everything that the ledger holds about one sale.
+struct Books {
+  Settings settings = {};
+  SaleTerms terms = {};
+  std::vector<LotResult> results = {};  ///< In any order.
+  std::vector<Extra> extras = {};
+  std::vector<Agreement> agreements = {};
+  std::vector<Statement> statements = {};  ///< Documents of every kind, in the order of issue.
+};
+
+/// Compares IDs if both parties have one, and names otherwise.
+bool is_same_party(const Party& one, const Party& other);
+
+/// Credit notes for lines that no longer match the results, and then invoices for what is not billed, in the order of
+/// the paddles. `only` selects one buyer, or all if it is 0. Storing only the first few is safe: the next call returns
+/// the rest. Fails if a lot names a treatment that the tax table lacks.
+Result<std::vector<Document>> invoices_due(const Books& books, Paddle only, WallTime now);
+/// Whether the next invoices_due() would credit a line of this invoice. Such an invoice must not be charged to a card.
+bool is_outdated(const Books& books, DocumentId invoice);
+
+/// The line that a new settlement would have for this lot.
+Result<Line> proceeds_of(const Books& books, const LotResult& lot);
+
+struct SettleOptions {
+  std::optional<Party> only = {};
+  bool paid_only = false;  ///< Leaves out lots whose invoice has a balance due.
+};
+/// Corrections for lots whose hammer price or consignor has changed, and then settlements for invoiced lots that are
+/// not settled. A change to the commission does not correct a settlement. A lot without a consignor stays unsettled.
+Result<std::vector<Document>> settlements_due(const Books& books, const SettleOptions& options, WallTime now);
+
+struct CreditOptions {
+  std::vector<std::string> lots = {};  ///< Cancels only the lines of these lots.
+  Amount amount = 0;                   ///< Cancels no line, and takes this amount, including tax, off an invoice.
+  std::string reason = {};
+};
+/// A correction that staff ask for. Without lots or an amount it cancels the whole invoice or settlement. The next
+/// invoices_due() or settlements_due() issues the cancelled lines again, with the current details and rates.
+Result<Document> correction_of(const Books& books, DocumentId document, const CreditOptions& options, WallTime now);
+
+/// Pairs of payments that move an excess to the same party's open documents. Call it after storing new documents.
+std::vector<Payment> offsets_due(const std::vector<Statement>& statements, WallTime now);
+/// Pairs of payments that pay consignors' own invoices out of their settlements.
+std::vector<Payment> nettings_due(const std::vector<Statement>& statements, const std::optional<Party>& only,
+                                  WallTime now);
+
+struct PaymentEntry {
+  Amount amount = 0;  ///< 0: the whole balance.
+  bool refund = false;
+  Method method = Method::bank;
+  std::string reference = {};
+  bool allow_excess = false;  ///< Accepts more than the balance of an invoice.
+};
+/// Checks a payment, refund or payout that staff enter.
+Result<Payment> payment_for(const Statement& statement, const PaymentEntry& entry, WallTime now);
+
+/// The invoice for a purchase in the shop. `price` is for the whole quantity and includes tax.
+Document shop_invoice(const Settings& settings, const Party& buyer, const std::string& item, std::uint32_t quantity,
+                      Money price, WallTime now);
+/// A further line for such an invoice.
+Line shop_line(const Settings& settings, const Party& buyer, const std::string& item, std::uint32_t quantity,
+               Amount price);
+/// The credit note that cancels all lines of an invoice without earlier corrections.
+Document cancellation_of(const Document& invoice, const std::string& reason, WallTime now);
+
+}  // namespace gavel::ledger

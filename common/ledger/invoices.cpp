@@ -1,0 +1,187 @@
+// Compares a sale's results with its invoices.
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "common/ledger/checks.hpp"
+#include "common/ledger/drafts.hpp"
+#include "common/ledger/lines.hpp"
+#include "common/sale/mistakes.hpp"
+
+namespace gavel::ledger {
+namespace {
+
+/// A line that should stand on an invoice.
+struct Charge {
+  Paddle paddle = 0;
+  const Party* buyer = nullptr;
+  WallTime supplied = {};
+  Line line = {};
+  /// The same, priced with the buyer's details on the invoice that has it. A change to those corrects nothing.
+  Line as_billed = {};
+};
+
+/// The status that staff agreed on. Otherwise, an exemption certificate counts in sales that use the tax table.
+std::string tax_status_of(const std::string& agreed, const Party& buyer, bool uses_table) {
+  return agreed.empty() && uses_table && !buyer.tax_exemption.empty() ? "exempt" : agreed;
+}
+
+/// Fails if the table no longer has a rule for the status, because the buyer would silently pay domestic tax.
+Result<std::string> agreed_status(const TaxTable& table, const std::map<Paddle, const Agreement*>& agreements,
+                                  Paddle paddle, const Party& buyer) {
+  const auto found = agreements.find(paddle);
+  if (found == agreements.end() || !is_same_buyer(found->second->party, buyer)) return std::string();
+  const std::string& status = found->second->tax_status;
+  if (status == kDomestic || std::ranges::count(table.rules, status, &TaxRule::buyer) != 0) return status;
+  return fail("paddle " + std::to_string(paddle) + " has the tax status '" + status +
+              "', but the tax table has no rule for it. Add one with gavel ledger tax rule, or change the status with "
+              "gavel ledger buyer");
+}
+
+/// Every line that the results and the extras call for: lots in their order, and then extras.
+Result<std::vector<Charge>> charges_of(const Books& books, const StandingLines& standing) {
+  std::map<Paddle, const Agreement*> agreements;
+  for (const Agreement& one : books.agreements)
+    if (one.paddle != 0 && !one.tax_status.empty()) agreements[one.paddle] = &one;
+  const bool uses_table =
+      !books.terms.tax_treatment.empty() ||
+      std::ranges::any_of(books.results, [](const LotResult& lot) { return !lot.billing.tax_treatment.empty(); });
+  std::vector<Charge> charges;
+  const auto add = [&](Paddle paddle, const Party& buyer, WallTime supplied, const auto& price) -> Result<void> {
+    const auto agreed = agreed_status(books.settings.tax, agreements, paddle, buyer);
+    if (!agreed) return fail(agreed.error().message);
+    const auto price_for = [&](const Party& party) {
+      return price(Pricing(books.settings.tax, books.terms, tax_status_of(*agreed, party, uses_table),
+                           language_of(party, books.settings)));
+    };
+    Result<Line> line = price_for(buyer);
+    if (!line) return fail(line.error().message);
+    if (line->kind == LineKind::royalty && line->amount == 0) return {};
+    const auto billed = standing.find(item_of(*line));
+    Result<Line> as_billed = billed == standing.end() ? line : price_for(billed->second.statement->document.party);
+    if (!as_billed) return fail(as_billed.error().message);
+    charges.push_back({paddle, &buyer, supplied, *std::move(line), *std::move(as_billed)});
+    return {};
+  };
+
+  std::map<Paddle, const Party*> buyers;
+  for (const LotResult* lot : in_lot_order(books.results)) {
+    if (lot->state != sale::State::sold) continue;
+    buyers[lot->paddle] = &lot->buyer;
+    auto added = add(lot->paddle, lot->buyer, lot->ended, [lot](const Pricing& by) { return by.purchase(*lot); });
+    if (added && lot->billing.resale_right == ResaleRight::buyer)
+      added = add(lot->paddle, lot->buyer, lot->ended, [lot](const Pricing& by) { return by.royalty(*lot); });
+    if (!added) return fail(added.error().message);
+  }
+  for (const Extra& extra : books.extras) {
+    if (extra.paddle == 0) continue;
+    const Party& buyer = *buyers.try_emplace(extra.paddle, &extra.party).first->second;
+    if (!is_same_buyer(buyer, extra.party)) continue;
+    if (auto added = add(extra.paddle, buyer, {}, [&extra](const Pricing& by) { return by.extra(extra); }); !added)
+      return fail(added.error().message);
+  }
+  return charges;
+}
+
+/// A later change to a treatment's rates or to the royalty scale does not correct an invoice.
+bool still_holds(const StandingLine& billed, const Charge& charge) {
+  const Line& was = *billed.line;
+  const Line& is = charge.as_billed;
+  const Document& invoice = billed.statement->document;
+  if (invoice.paddle != charge.paddle || !is_same_buyer(invoice.party, *charge.buyer)) return false;
+  if (was.kind == LineKind::royalty && was.extra == 0) return true;
+  if (was.amount != is.amount || was.ownership != is.ownership || was.treatment.name != is.treatment.name) return false;
+  if (was.treatment.name.empty()) return was.premium == is.premium && was.tax() == is.tax();
+  return was.premium == is.premium || was.premium + was.premium_tax == is.premium + is.premium_tax;
+}
+
+struct Differences {
+  std::vector<StandingLine> outdated = {};
+  std::vector<Charge> unbilled = {};
+};
+
+Result<Differences> differences_of(const Books& books) {
+  StandingLines standing = standing_lines(books.statements, DocumentKind::invoice);
+  auto charges = charges_of(books, standing);
+  if (!charges) return fail(charges.error().message);
+  Differences differences;
+  std::string changed_lot;
+  for (Charge& charge : *charges) {
+    const auto billed = standing.find(item_of(charge.line));
+    const bool is_lot = charge.line.kind == LineKind::lot;
+    // A royalty follows its lot's line, and is issued again with it.
+    const bool follows_change = !is_lot && !charge.line.lot.empty() && charge.line.lot == changed_lot;
+    if (billed != standing.end() && !follows_change && still_holds(billed->second, charge)) {
+      standing.erase(billed);
+      continue;
+    }
+    if (is_lot) changed_lot = charge.line.lot;
+    differences.unbilled.push_back(std::move(charge));
+  }
+  for (const auto& [item, billed] : standing) differences.outdated.push_back(billed);
+  return differences;
+}
+
+}  // namespace
+
+Result<std::vector<Document>> invoices_due(const Books& books, Paddle only, WallTime now) {
+  auto differences = differences_of(books);
+  if (!differences) return fail(differences.error().message);
+  std::map<Paddle, std::vector<const Charge*>> to_bill;
+  std::set<Item> rebilled;
+  for (const Charge& charge : differences->unbilled) {
+    if (only != 0 && only != charge.paddle) continue;
+    to_bill[charge.paddle].push_back(&charge);
+    rebilled.insert(item_of(charge.line));
+  }
+  std::map<const Statement*, std::vector<const Line*>> to_credit;  // The keys point into one vector, in order of issue.
+  for (const auto& [statement, line] : differences->outdated)
+    if (only == 0 || only == statement->document.paddle || rebilled.contains({LineKind::lot, line->lot, 0}))
+      to_credit[statement].push_back(line);
+  if (sale::broken(sale::Mistake::never_credits)) to_credit.clear();
+
+  std::vector<Document> drafts;
+  for (const auto& [statement, lines] : to_credit) drafts.push_back(cancelling(books, *statement, lines, {}, now));
+  for (const auto& [paddle, charges] : to_bill) {
+    Document head = draft_for(books, DocumentKind::invoice, *charges.front()->buyer, now);
+    head.paddle = paddle;
+    head.due = now + std::chrono::hours(24) * books.settings.issuer.due_days;
+    std::vector<Line> lines;
+    for (const Charge* charge : charges) {
+      head.supplied = std::max(head.supplied, charge->supplied);
+      lines.push_back(charge->line);
+    }
+    if (head.supplied == WallTime{}) head.supplied = now;
+    append_drafts(drafts, head, lines);
+  }
+  return drafts;
+}
+
+bool is_outdated(const Books& books, DocumentId invoice) {
+  const auto differences = differences_of(books);
+  return differences && std::ranges::any_of(differences->outdated, [invoice](const StandingLine& billed) {
+           return billed.statement->document.id == invoice;
+         });
+}
+
+Document shop_invoice(const Settings& settings, const Party& buyer, const std::string& item, std::uint32_t quantity,
+                      Money price, WallTime now) {
+  return {.currency = price.currency,
+          .issued = now,
+          .supplied = now,
+          .issuer = settings.issuer,
+          .party = buyer,
+          .lines = {shop_line(settings, buyer, item, quantity, price.minor)}};
+}
+
+Line shop_line(const Settings& settings, const Party& buyer, const std::string& item, std::uint32_t quantity,
+               Amount price) {
+  Line line{.kind = LineKind::goods, .description = item, .quantity = quantity};
+  if (const Treatment* treatment = find_treatment(settings.tax, settings.tax.shop))
+    line.treatment = in_language(*treatment, language_of(buyer, settings));
+  line.amount_tax = tax_within(price, line.treatment.hammer_rate);
+  line.amount = price - line.amount_tax;
+  return line;
+}
+
+}  // namespace gavel::ledger

@@ -1,0 +1,134 @@
+#include "common/ledger/journal.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "common/ledger/totals.hpp"
+
+namespace gavel::ledger {
+namespace {
+
+Account account_of(const Line& line) {
+  switch (line.kind) {
+    case LineKind::lot:
+    case LineKind::unsold:
+      return line.ownership == Ownership::consigned ? Account::unsettled
+             : line.ownership == Ownership::own     ? Account::own_lots
+                                                    : Account::donated_lots;
+    case LineKind::shipping:
+      return Account::shipping;
+    case LineKind::fee:
+      return Account::fees;
+    case LineKind::discount:
+    case LineKind::allowance:
+      return Account::discounts;
+    case LineKind::donation:
+      return Account::donations;
+    case LineKind::royalty:
+      return Account::royalties;
+    case LineKind::goods:
+      break;
+  }
+  return Account::shop;
+}
+
+Account account_of(Method method) {
+  constexpr std::array kByMethod{Account::bank,          Account::cash,    Account::card_online, Account::transfers,
+                                 Account::card_terminal, Account::cheques, Account::transfers};
+  static_assert(kByMethod.size() == kMethodNames.size());
+  return kByMethod[static_cast<std::size_t>(method)];
+}
+
+void post(std::vector<JournalRow>& rows, JournalRow row, Account account, Amount amount, Rate rate = 0) {
+  if (amount == 0) return;
+  row.account = account;
+  row.amount = amount;
+  row.tax_rate = rate;
+  rows.push_back(std::move(row));
+}
+
+void post_statement(std::vector<JournalRow>& rows, const Statement& statement) {
+  const Document& document = statement.document;
+  const bool is_consignors = is_for_consignor(document.kind);
+  const Account personal = is_consignors ? Account::consignors : Account::buyers;
+  const Amount debit = is_consignors ? -1 : 1;  // The sign of the party's own account.
+  const JournalRow head{.time = document.issued,
+                        .zone = document.zone,
+                        .document = document.number,
+                        .entry = std::string(words_for(document.kind)),
+                        .sale = document.sale,
+                        .party = display_name(document.party),
+                        .vat_id = document.party.vat_id,
+                        .description = document.reason,
+                        .currency = document.currency};
+  post(rows, head, personal, debit * total_of(document));
+  for (const Line& line : document.lines) {
+    JournalRow row = head;
+    row.lot = line.lot;
+    row.description = line.description;
+    row.treatment = line.treatment.name;
+    const Account premium = line.kind == LineKind::allowance ? Account::discounts
+                            : is_consignors                  ? Account::commission
+                                                             : Account::premium;
+    post(rows, row, account_of(line), -debit * line.amount, line.treatment.hammer_rate);
+    post(rows, row, Account::tax, -debit * line.amount_tax, line.treatment.hammer_rate);
+    post(rows, row, premium, -debit * line.premium, line.treatment.premium_rate);
+    post(rows, row, Account::tax, -debit * line.premium_tax, line.treatment.premium_rate);
+  }
+  for (const Payment& payment : statement.payments) {
+    if (payment.state != PaymentState::made) continue;
+    JournalRow row = head;
+    row.time = payment.time;
+    row.description = payment.reference;
+    if (account_of(payment.method) == Account::transfers)
+      row.entry = words_for(payment.method);
+    else if (is_consignors)
+      row.entry = payment.amount < 0 ? "repayment" : "payout";
+    else
+      row.entry = payment.amount < 0 ? "refund" : "payment";
+    post(rows, row, account_of(payment.method), debit * payment.amount);
+    post(rows, row, personal, -debit * payment.amount);
+  }
+}
+
+}  // namespace
+
+std::string_view words_for(Account account) {
+  constexpr std::array<std::string_view, kAccounts> kNames{
+      "buyers",   "consignors",  "unsettled lots", "tax",          "resale royalties",
+      "premium",  "commission",  "own lots",       "donated lots", "shop",
+      "shipping", "fees",        "discounts",      "donations",    "bank",
+      "cash",     "card online", "card terminal",  "cheques",      "transfers"};
+  return kNames[static_cast<std::size_t>(account)];
+}
+
+std::vector<JournalRow> journal_of(const std::vector<Statement>& statements) {
+  std::vector<JournalRow> rows;
+  for (const Statement& statement : statements) post_statement(rows, statement);
+  std::ranges::stable_sort(rows, {}, &JournalRow::time);
+  return rows;
+}
+
+std::vector<Summary> summaries_of(const std::vector<Statement>& statements) {
+  std::map<Currency, Summary> by_currency;
+  for (const Statement& statement : statements) {
+    Summary& summary = by_currency[statement.document.currency];
+    summary.currency = statement.document.currency;
+    (is_for_consignor(statement.document.kind) ? summary.settled : summary.invoiced) += total_of(statement.document);
+    std::vector<JournalRow> rows;
+    post_statement(rows, statement);
+    for (const JournalRow& row : rows) {
+      if (is_income(row.account)) summary.income -= row.amount;
+      if (row.account == Account::unsettled) summary.unsettled -= row.amount;
+      if (row.account == Account::tax) summary.tax -= row.amount;
+      if (row.account == Account::royalties) summary.royalties -= row.amount;
+      if (row.account == Account::buyers) summary.buyers_owe += row.amount;
+      if (row.account == Account::consignors) summary.owed_to_consignors -= row.amount;
+    }
+  }
+  std::vector<Summary> summaries;
+  for (const auto& [currency, summary] : by_currency) summaries.push_back(summary);
+  return summaries;
+}
+
+}  // namespace gavel::ledger

@@ -1,0 +1,73 @@
+// The double-entry journal of documents and payments. The rows of each document and each payment add up to zero.
+#pragma once
+
+#include <array>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/wire/ledger/records.hpp"
+
+namespace gavel::ledger {
+
+enum class Account : std::uint8_t {
+  buyers,      ///< What buyers owe.
+  consignors,  ///< What settlements owe to consignors.
+  unsettled,   ///< Hammer prices that are invoiced but not on a settlement yet.
+  tax,
+  royalties,
+  premium,  ///< The first of the income accounts.
+  commission,
+  own_lots,
+  donated_lots,
+  shop,
+  shipping,
+  fees,
+  discounts,
+  donations,  ///< The last of the income accounts.
+  bank,
+  cash,
+  card_online,
+  card_terminal,
+  cheques,
+  transfers  ///< Offsets and netting, which add up to zero.
+};
+inline constexpr std::size_t kAccounts = static_cast<std::size_t>(Account::transfers) + 1;
+std::string_view words_for(Account account);
+constexpr bool is_income(Account account) { return account >= Account::premium && account <= Account::donations; }
+
+struct JournalRow {
+  WallTime time = {};
+  std::string zone = {};
+  std::string document = {};  ///< Its number.
+  std::string entry = {};     ///< The kind of document, or "payment", "refund", "payout" or "repayment".
+  std::string sale = {};
+  std::string party = {};
+  std::string vat_id = {};
+  std::string lot = {};
+  std::string description = {};
+  Account account = Account::buyers;
+  Amount amount = 0;  ///< Positive: debit. Negative: credit.
+  Currency currency = {};
+  std::string treatment = {};
+  Rate tax_rate = 0;
+};
+/// In the order of time.
+std::vector<JournalRow> journal_of(const std::vector<Statement>& statements);
+
+/// Where the money of one currency goes. `invoiced` always equals the sum of the next five fields.
+struct Summary {
+  Currency currency = {};
+  Amount invoiced = 0;   ///< Invoices less credit notes.
+  Amount settled = 0;    ///< Settlements less their corrections.
+  Amount unsettled = 0;  ///< Hammer prices that still need a settlement.
+  Amount income = 0;
+  Amount tax = 0;
+  Amount royalties = 0;
+  Amount buyers_owe = 0;
+  Amount owed_to_consignors = 0;
+};
+/// One for each currency.
+std::vector<Summary> summaries_of(const std::vector<Statement>& statements);
+
+}  // namespace gavel::ledger

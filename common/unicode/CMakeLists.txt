@@ -1,0 +1,3 @@
+# Normalization and case folding with ICU.
+gavel_library(gavel_unicode .)
+target_link_libraries(gavel_unicode PUBLIC gavel_base PRIVATE icuuc)

@@ -1,0 +1,168 @@
+// The ledger's messages about the stored PDF files of its documents, and about sending them by e-mail. Kinds 7300 to
+// 7349. Staff are recognized by their login. gavel-mail has the operator key and no login, so it has its own messages.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "common/wire/codec.hpp"
+#include "common/wire/ledger/records.hpp"
+#include "common/wire/people/mail.hpp"
+#include "common/wire/stored_file.hpp"
+
+namespace gavel::ledger {
+
+inline constexpr std::size_t kFileTokenBytes = 16;
+
+struct DocumentFile {
+  files::Hash hash = {};
+  /// A random secret. The file store serves the file only for this files::Owner::key. The ledger returns it only with
+  /// the document, so exactly those who may read the document may read its file.
+  Bytes token = {};
+  GAVEL_FIELDS(hash, token);
+  bool operator==(const DocumentFile&) const = default;
+};
+
+}  // namespace gavel::ledger
+
+namespace gavel::filing {
+
+/// The most documents in one SendDocuments or Unfiled.
+inline constexpr std::size_t kMaxNumbers = 500;
+
+// Commands.
+
+/// Records a document's PDF file, unless it has one already. The reply is FileAttached.
+struct AttachFile {
+  static constexpr std::uint64_t kKind = 7300;
+  static constexpr Level kSince = 3;
+  std::string number = {};
+  ledger::DocumentFile file = {};
+  std::vector<files::Receipt> receipts = {};
+  GAVEL_FIELDS(number, file, receipts);
+};
+struct AttachFileAsOperator {
+  static constexpr std::uint64_t kKind = 7301;
+  static constexpr Level kSince = 3;
+  std::string number = {};
+  ledger::DocumentFile file = {};
+  std::vector<files::Receipt> receipts = {};
+  GAVEL_FIELDS(number, file, receipts);
+};
+/// Sends documents to their recipients by e-mail, or reminders for invoices. The reply is DocumentsSent.
+struct SendDocuments {
+  static constexpr std::uint64_t kKind = 7302;
+  static constexpr Level kSince = 3;
+  std::vector<std::string> numbers = {};
+  bool reminders = false;
+  Duration unless_within = {};  ///< Skips a document for which the same message was sent more recently than this.
+  GAVEL_FIELDS(numbers, reminders, unless_within);
+};
+/// Chooses whether a document is sent as soon as it is issued, which is the default. The reply is DocumentsSent.
+struct SetAutomaticMail {
+  static constexpr std::uint64_t kKind = 7303;
+  static constexpr Level kSince = 3;
+  bool on = true;
+  GAVEL_FIELDS(on);
+};
+/// From the outbox: the mail queue has accepted the messages up to this ID. The reply is DocumentsSent.
+struct DocumentMailQueued {
+  static constexpr std::uint64_t kKind = 7304;
+  static constexpr Level kSince = 3;
+  std::uint64_t through = 0;
+  GAVEL_FIELDS(through);
+};
+using Command = std::variant<AttachFile, AttachFileAsOperator, SendDocuments, SetAutomaticMail, DocumentMailQueued>;
+
+// Replies.
+
+struct FilingRefused {
+  static constexpr std::uint64_t kKind = 7310;
+  static constexpr Level kSince = 3;
+  std::string message = {};
+  bool not_found = false;
+  GAVEL_FIELDS(message, not_found);
+};
+struct FileAttached {
+  static constexpr std::uint64_t kKind = 7311;
+  static constexpr Level kSince = 3;
+  ledger::DocumentFile file = {};  ///< The document's file, which may be an earlier one.
+  GAVEL_FIELDS(file);
+};
+struct DocumentsSent {
+  static constexpr std::uint64_t kKind = 7312;
+  static constexpr Level kSince = 3;
+  std::vector<std::string> queued = {};
+  std::vector<std::string> without_address = {};  ///< Sent only if the recipient has added an address since the issue.
+  std::vector<std::string> skipped = {};          ///< Sent recently, or a reminder for an invoice without a balance.
+  GAVEL_FIELDS(queued, without_address, skipped);
+};
+using Reply = std::variant<FilingRefused, FileAttached, DocumentsSent>;
+
+// Queries.
+
+/// Lists the documents that have no file yet. The response is Unfiled.
+struct AskUnfiled {
+  static constexpr std::uint64_t kKind = 7320;
+  static constexpr Level kSince = 3;
+  std::optional<std::string> sale = {};
+  ledger::DocumentId after = 0;
+  GAVEL_FIELDS(sale, after);
+};
+struct AskUnfiledAsOperator {
+  static constexpr std::uint64_t kKind = 7321;
+  static constexpr Level kSince = 3;
+  std::optional<std::string> sale = {};
+  ledger::DocumentId after = 0;
+  GAVEL_FIELDS(sale, after);
+};
+/// The response is FoundDocument.
+struct AskDocumentAsOperator {
+  static constexpr std::uint64_t kKind = 7322;
+  static constexpr Level kSince = 3;
+  std::string number = {};
+  GAVEL_FIELDS(number);
+};
+/// From the outbox. The response is UnqueuedMail.
+struct AskUnqueuedMail {
+  static constexpr std::uint64_t kKind = 7323;
+  static constexpr Level kSince = 3;
+  GAVEL_FIELDS();
+};
+using Question = std::variant<AskUnfiled, AskUnfiledAsOperator, AskDocumentAsOperator, AskUnqueuedMail>;
+
+struct Unfiled {
+  static constexpr std::uint64_t kKind = 7330;
+  static constexpr Level kSince = 3;
+  std::vector<std::string> numbers = {};  ///< In the order of issue.
+  ledger::DocumentId next = 0;            ///< The `after` of the next page, or 0 if this is the last one.
+  GAVEL_FIELDS(numbers, next);
+};
+struct FoundDocument {
+  static constexpr std::uint64_t kKind = 7331;
+  static constexpr Level kSince = 3;
+  ledger::Statement statement = {};
+  std::optional<ledger::DocumentFile> file = {};
+  GAVEL_FIELDS(statement, file);
+};
+/// The oldest messages that the people group's mail queue has not accepted yet, at most mail::kMaxBatch.
+struct UnqueuedMail {
+  static constexpr std::uint64_t kKind = 7332;
+  static constexpr Level kSince = 3;
+  std::vector<mail::Request> requests = {};
+  std::uint64_t through = 0;  ///< The ID of the last one.
+  GAVEL_FIELDS(requests, through);
+};
+using Answer = std::variant<FilingRefused, Unfiled, FoundDocument, UnqueuedMail>;
+
+constexpr bool is_filing_kind(std::uint64_t kind) { return kind >= 7300 && kind < 7350; }
+
+}  // namespace gavel::filing
+
+GAVEL_CODECS(extern, gavel::filing::Command);
+GAVEL_CODECS(extern, gavel::filing::Reply);
+GAVEL_CODECS(extern, gavel::filing::Question);
+GAVEL_CODECS(extern, gavel::filing::Answer);

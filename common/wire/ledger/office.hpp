@@ -1,0 +1,147 @@
+// The ledger's messages for the back office: settings, extra lines, agreements, corrections by hand and deliveries.
+// Kinds 7350 to 7449. Only AskTaxTable is public.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "common/wire/codec.hpp"
+#include "common/wire/ledger/records.hpp"
+
+namespace gavel::ledger {
+
+/// Limits of one sale.
+inline constexpr std::size_t kMaxExtras = 20'000;
+inline constexpr std::size_t kMaxAgreements = 20'000;
+/// The most elements of each list in SaleEntries.
+inline constexpr std::uint32_t kEntriesPerPage = 256;
+
+// Commands.
+
+/// Replaces the settings. Their `revision` must be the current one.
+struct PutSettings {
+  static constexpr std::uint64_t kKind = 7350;
+  static constexpr Level kSince = 3;
+  Settings settings = {};
+  GAVEL_FIELDS(settings);
+};
+/// The ledger chooses the ID.
+struct AddExtra {
+  static constexpr std::uint64_t kKind = 7351;
+  static constexpr Level kSince = 3;
+  Extra extra = {};
+  GAVEL_FIELDS(extra);
+};
+/// If the line is on a document, the next billing or settling corrects that document.
+struct RemoveExtra {
+  static constexpr std::uint64_t kKind = 7352;
+  static constexpr Level kSince = 3;
+  std::string sale = {};
+  std::uint64_t id = 0;
+  GAVEL_FIELDS(sale, id);
+};
+/// Replaces the agreement with that buyer or consignor. One without a tax status and a commission removes it.
+struct PutAgreement {
+  static constexpr std::uint64_t kKind = 7353;
+  static constexpr Level kSince = 3;
+  Agreement agreement = {};
+  GAVEL_FIELDS(agreement);
+};
+/// Issues a credit note or a settlement correction. Without lots or an amount, it cancels the whole document.
+struct CorrectDocument {
+  static constexpr std::uint64_t kKind = 7354;
+  static constexpr Level kSince = 3;
+  std::string document = {};  ///< Its number.
+  std::vector<std::string> lots = {};
+  Amount amount = 0;  ///< Including tax.
+  std::string reason = {};
+  GAVEL_FIELDS(document, lots, amount, reason);
+};
+/// Records that invoiced lots were collected or shipped, or takes that back.
+struct MarkLots {
+  static constexpr std::uint64_t kKind = 7355;
+  static constexpr Level kSince = 3;
+  std::string sale = {};
+  std::vector<std::string> lots = {};  ///< Empty: all lots of `paddle` that are still waiting.
+  Paddle paddle = 0;
+  Handover state = Handover::collected;
+  std::string note = {};
+  bool allow_unpaid = false;
+  GAVEL_FIELDS(sale, lots, paddle, state, note, allow_unpaid);
+};
+using OfficeCommand = std::variant<PutSettings, AddExtra, RemoveExtra, PutAgreement, CorrectDocument, MarkLots>;
+
+// Replies.
+
+struct OfficeRefused {
+  static constexpr std::uint64_t kKind = 7380;
+  static constexpr Level kSince = 3;
+  std::string message = {};
+  bool not_found = false;
+  GAVEL_FIELDS(message, not_found);
+};
+struct OfficeDone {
+  static constexpr std::uint64_t kKind = 7381;
+  static constexpr Level kSince = 3;
+  std::uint64_t extra = 0;             ///< The ID of a new extra line.
+  std::string document = {};           ///< The number of a new correction.
+  std::vector<std::string> lots = {};  ///< The lots that were marked.
+  GAVEL_FIELDS(extra, document, lots);
+};
+using OfficeReply = std::variant<OfficeRefused, OfficeDone>;
+
+// Queries.
+
+struct AskSettings {
+  static constexpr std::uint64_t kKind = 7400;
+  static constexpr Level kSince = 3;
+  GAVEL_FIELDS();
+};
+struct AskTaxTable {
+  static constexpr std::uint64_t kKind = 7401;
+  static constexpr Level kSince = 3;
+  GAVEL_FIELDS();
+};
+struct AskSaleEntries {
+  static constexpr std::uint64_t kKind = 7402;
+  static constexpr Level kSince = 3;
+  std::string sale = {};
+  std::uint32_t from = 0;  ///< Skips this many elements of each list.
+  GAVEL_FIELDS(sale, from);
+};
+using OfficeQuestion = std::variant<AskSettings, AskTaxTable, AskSaleEntries>;
+
+// Responses.
+
+struct SettingsNow {
+  static constexpr std::uint64_t kKind = 7420;
+  static constexpr Level kSince = 3;
+  Settings settings = {};
+  GAVEL_FIELDS(settings);
+};
+struct TaxTableNow {
+  static constexpr std::uint64_t kKind = 7421;
+  static constexpr Level kSince = 3;
+  TaxTable table = {};
+  GAVEL_FIELDS(table);
+};
+/// A page of what staff have entered for a sale.
+struct SaleEntries {
+  static constexpr std::uint64_t kKind = 7422;
+  static constexpr Level kSince = 3;
+  std::vector<Extra> extras = {};
+  std::vector<Agreement> agreements = {};
+  std::vector<Delivery> deliveries = {};
+  std::uint32_t next = 0;  ///< The `from` of the next page, or 0 if this is the last one.
+  GAVEL_FIELDS(extras, agreements, deliveries, next);
+};
+using OfficeAnswer = std::variant<OfficeRefused, SettingsNow, TaxTableNow, SaleEntries>;
+
+}  // namespace gavel::ledger
+
+GAVEL_CODECS(extern, gavel::ledger::OfficeCommand);
+GAVEL_CODECS(extern, gavel::ledger::OfficeReply);
+GAVEL_CODECS(extern, gavel::ledger::OfficeQuestion);
+GAVEL_CODECS(extern, gavel::ledger::OfficeAnswer);

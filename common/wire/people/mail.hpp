@@ -1,0 +1,289 @@
+// The mail queue of the people group. A job holds only its kind and IDs. gavel-mail takes a due job, fetches what the
+// message shows, sends it and reports the result.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "common/base/bytes.hpp"
+#include "common/base/level.hpp"
+#include "common/base/time.hpp"
+#include "common/wire/codec.hpp"
+
+namespace gavel::mail {
+
+/// The most requests in one QueueMail, and the most jobs in one MailJobs.
+inline constexpr std::size_t kMaxBatch = 150;
+/// Limits in bytes.
+inline constexpr std::size_t kMaxKey = 128;
+inline constexpr std::size_t kMaxReason = 300;
+inline constexpr std::size_t kTokenHashBytes = 32;
+
+enum class Kind : std::uint8_t {
+  verify = 0,
+  reset = 1,
+  approved = 2,
+  outbid = 3,
+  closing = 4,
+  won = 5,
+  withdrawn = 6,
+  offered = 7,
+  invoice = 8,
+  credit_note = 9,
+  reminder = 10,
+  settlement = 11
+};
+constexpr bool is_known(Kind kind) { return kind <= Kind::settlement; }
+/// These also name the templates.
+inline constexpr std::array<std::string_view, 12> kKindNames{"verify",  "reset",       "approved",  "outbid",
+                                                             "closing", "won",         "withdrawn", "offered",
+                                                             "invoice", "credit_note", "reminder",  "settlement"};
+constexpr std::string_view words_for(Kind kind) { return kKindNames[static_cast<std::size_t>(kind)]; }
+/// Whether a person can turn these messages off. Messages about the account and documents are always sent.
+constexpr bool is_optional(Kind kind) { return kind >= Kind::approved && kind <= Kind::offered; }
+
+/// Asks for one message. A request for a person who has no address, or who turned its kind off, has no effect.
+struct Request {
+  /// A second request with the same key for the same person has no effect for seven days. Empty: no such check.
+  std::string key = {};
+  Kind kind = Kind::verify;
+  std::uint64_t person = 0;
+  std::string account = {};  ///< The name in the sale. It identifies the person if `person` is 0.
+  std::string sale = {};
+  std::string lot = {};
+  std::string document = {};  ///< The ID of a document in the ledger.
+  WallTime time = {};         ///< When the event happened. 0: now.
+  GAVEL_FIELDS(key, kind, person, account, sale, lot, document, time);
+};
+
+struct LotId {
+  std::string sale = {};
+  std::string lot = {};
+  /// The bidder's name in that sale. Empty if the job is not about a bidder.
+  std::string bidder = {};
+  GAVEL_FIELDS(sale, lot, bidder);
+  bool operator==(const LotId&) const = default;
+};
+
+enum class State : std::uint8_t { queued = 0, sending = 1, retrying = 2, failed = 3 };
+constexpr bool is_known(State state) { return state <= State::failed; }
+constexpr std::string_view words_for(State state) {
+  constexpr std::array<std::string_view, 4> kWords{"queued", "sending", "retrying", "failed"};
+  return kWords[static_cast<std::size_t>(state)];
+}
+
+/// One message. Its lots do not change after its first attempt.
+struct Job {
+  std::uint64_t id = 0;
+  Kind kind = Kind::verify;
+  std::uint64_t person = 0;
+  std::vector<LotId> lots = {};
+  std::string document = {};
+  WallTime queued = {};  ///< With `id`, this makes the Message-ID.
+  State state = State::queued;
+  std::uint32_t attempts = 0;
+  WallTime due = {};  ///< When it can next be taken.
+  GAVEL_FIELDS(id, kind, person, lots, document, queued, state, attempts, due);
+};
+
+/// What the adapter needs to know of a person. It is read when a job is taken, and is not part of the job.
+struct Recipient {
+  std::uint64_t person = 0;
+  std::string email = {};
+  std::string name = {};
+  std::string language = {};  ///< Such as "de". Empty: the default.
+  std::string account = {};
+  GAVEL_FIELDS(person, email, name, language, account);
+};
+inline std::string shown(const Recipient& /*recipient*/) { return "(private)"; }
+
+// Commands. The reply is MailDone unless stated otherwise.
+
+/// Sent by outboxes. If the queue is full, nothing is added and the verdict is `full`.
+struct QueueMail {
+  static constexpr std::uint64_t kKind = 6700;
+  static constexpr Level kSince = 3;
+  std::vector<Request> requests = {};
+  GAVEL_FIELDS(requests);
+};
+/// Takes the most urgent job that is due. It is due again after `lease` unless it is reported. The reply is MailTaken.
+struct TakeMail {
+  static constexpr std::uint64_t kKind = 6701;
+  static constexpr Level kSince = 3;
+  Duration lease = {};
+  GAVEL_FIELDS(lease);
+};
+/// Stores the hash (sale::hash_of) of the token in a job's unsubscribe link.
+struct AddUnsubscribeLink {
+  static constexpr std::uint64_t kKind = 6702;
+  static constexpr Level kSince = 3;
+  std::uint64_t job = 0;
+  Bytes hash = {};
+  GAVEL_FIELDS(job, hash);
+};
+enum class Outcome : std::uint8_t {
+  sent = 0,
+  obsolete = 1,  ///< The message is no longer true, for example because the bidder leads again.
+  deferred = 2,  ///< A temporary failure.
+  rejected = 3   ///< A permanent failure.
+};
+constexpr bool is_known(Outcome outcome) { return outcome <= Outcome::rejected; }
+struct ReportMail {
+  static constexpr std::uint64_t kKind = 6703;
+  static constexpr Level kSince = 3;
+  std::uint64_t job = 0;
+  std::uint32_t attempt = 0;  ///< A failure of an earlier attempt is ignored.
+  Outcome outcome = Outcome::sent;
+  std::string reason = {};
+  GAVEL_FIELDS(job, attempt, outcome, reason);
+};
+/// Makes a failed or waiting job due now. Job 0 means all of them.
+struct RetryMail {
+  static constexpr std::uint64_t kKind = 6704;
+  static constexpr Level kSince = 3;
+  std::uint64_t job = 0;
+  GAVEL_FIELDS(job);
+};
+/// Removes a job. Job 0 means all failed jobs.
+struct DiscardMail {
+  static constexpr std::uint64_t kKind = 6705;
+  static constexpr Level kSince = 3;
+  std::uint64_t job = 0;
+  GAVEL_FIELDS(job);
+};
+/// Turns optional kinds on and off for the person who has this account. The reply is MailPreferences.
+struct SetMailPreferences {
+  static constexpr std::uint64_t kKind = 6706;
+  static constexpr Level kSince = 3;
+  std::string account = {};
+  std::vector<Kind> on = {};
+  std::vector<Kind> off = {};
+  GAVEL_FIELDS(account, on, off);
+};
+/// Turns off the kind of the message that had this link, or all optional kinds. It needs no login, and may be repeated.
+/// The reply is MailPreferences.
+struct Unsubscribe {
+  static constexpr std::uint64_t kKind = 6707;
+  static constexpr Level kSince = 3;
+  std::string token = {};  ///< As it is in the link.
+  bool all = false;
+  GAVEL_FIELDS(token, all);
+};
+
+// Questions.
+
+/// The answer is MailStatus.
+struct AskMailStatus {
+  static constexpr std::uint64_t kKind = 6720;
+  static constexpr Level kSince = 3;
+  GAVEL_FIELDS();
+};
+/// The answer is MailJobs, in the order of their IDs.
+struct AskMailJobs {
+  static constexpr std::uint64_t kKind = 6721;
+  static constexpr Level kSince = 3;
+  std::uint64_t after = 0;
+  bool only_failed = false;
+  GAVEL_FIELDS(after, only_failed);
+};
+/// The answer is MailPreferences, or MailDone with the verdict `unknown`.
+struct AskMailPreferences {
+  static constexpr std::uint64_t kKind = 6722;
+  static constexpr Level kSince = 3;
+  std::string account = {};
+  GAVEL_FIELDS(account);
+};
+/// The answer is MailRecipient. This is a question so that no address becomes part of a stored reply.
+struct AskMailRecipient {
+  static constexpr std::uint64_t kKind = 6723;
+  static constexpr Level kSince = 3;
+  std::uint64_t job = 0;
+  GAVEL_FIELDS(job);
+};
+
+// Replies and answers.
+
+/// The message could not be decoded.
+struct Refused {
+  static constexpr std::uint64_t kKind = 6746;
+  static constexpr Level kSince = 3;
+  std::string message = {};
+  GAVEL_FIELDS(message);
+};
+enum class Verdict : std::uint8_t { ok = 0, unknown = 1, invalid = 2, full = 3 };
+constexpr bool is_known(Verdict verdict) { return verdict <= Verdict::full; }
+/// Both a reply and an answer.
+struct MailDone {
+  static constexpr std::uint64_t kKind = 6740;
+  static constexpr Level kSince = 3;
+  Verdict verdict = Verdict::ok;
+  std::string message = {};
+  std::uint64_t jobs = 0;  ///< How many jobs the command added or changed.
+  GAVEL_FIELDS(verdict, message, jobs);
+};
+struct MailTaken {
+  static constexpr std::uint64_t kKind = 6741;
+  static constexpr Level kSince = 3;
+  std::optional<Job> job = {};
+  WallTime now = {};  ///< The group's time.
+  GAVEL_FIELDS(job, now);
+};
+/// Both a reply and an answer.
+struct MailPreferences {
+  static constexpr std::uint64_t kKind = 6742;
+  static constexpr Level kSince = 3;
+  std::vector<Kind> on = {};
+  std::vector<Kind> off = {};
+  GAVEL_FIELDS(on, off);
+};
+struct MailStatus {
+  static constexpr std::uint64_t kKind = 6743;
+  static constexpr Level kSince = 3;
+  std::uint64_t waiting = 0;  ///< Jobs that are neither done nor failed.
+  std::uint64_t failed = 0;
+  std::uint64_t sent = 0;      ///< Since the group was created.
+  std::uint64_t obsolete = 0;  ///< Since the group was created.
+  WallTime oldest = {};        ///< When the oldest waiting job was queued. 0: none waits.
+  WallTime next_due = {};      ///< 0: no job waits.
+  WallTime last_taken = {};    ///< When an adapter last asked for a job. 0: never.
+  GAVEL_FIELDS(waiting, failed, sent, obsolete, oldest, next_due, last_taken);
+};
+struct ListedJob {
+  Job job = {};
+  std::string email = {};
+  std::string reason = {};  ///< Why the last attempt failed. A server's response may quote the address.
+  GAVEL_FIELDS(job, email, reason);
+};
+inline std::string shown(const ListedJob& /*job*/) { return "(private)"; }
+struct MailJobs {
+  static constexpr std::uint64_t kKind = 6744;
+  static constexpr Level kSince = 3;
+  std::vector<ListedJob> jobs = {};
+  bool more = false;
+  GAVEL_FIELDS(jobs, more);
+};
+struct MailRecipient {
+  static constexpr std::uint64_t kKind = 6745;
+  static constexpr Level kSince = 3;
+  /// Absent if the job is gone, or if its person has no address or has turned its kind off.
+  std::optional<Recipient> recipient = {};
+  GAVEL_FIELDS(recipient);
+};
+
+using Command = std::variant<QueueMail, TakeMail, AddUnsubscribeLink, ReportMail, RetryMail, DiscardMail,
+                             SetMailPreferences, Unsubscribe>;
+using Reply = std::variant<Refused, MailDone, MailTaken, MailPreferences>;
+using Question = std::variant<AskMailStatus, AskMailJobs, AskMailPreferences, AskMailRecipient>;
+using Answer = std::variant<Refused, MailDone, MailPreferences, MailStatus, MailJobs, MailRecipient>;
+
+}  // namespace gavel::mail
+
+GAVEL_CODECS(extern, gavel::mail::Command);
+GAVEL_CODECS(extern, gavel::mail::Reply);
+GAVEL_CODECS(extern, gavel::mail::Question);
+GAVEL_CODECS(extern, gavel::mail::Answer);

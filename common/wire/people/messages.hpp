@@ -1,0 +1,217 @@
+// The messages about people's records. The group has no events, and its replies to clients' commands contain no
+// personal details, because a group keeps replies in its snapshots. In a message with the field `account`, the gateway
+// fills in the account that is logged in.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "common/wire/codec.hpp"
+#include "common/wire/people/person.hpp"
+
+namespace gavel::people {
+
+inline constexpr std::string_view kGroupName = "house/people";
+/// The most people in one message.
+inline constexpr std::size_t kPage = 200;
+
+// Commands of staff.
+
+/// Adds a person if `id` is 0. Otherwise replaces the person's details and notes.
+struct Put {
+  PersonId id = 0;
+  std::uint64_t revision = 0;  ///< The revision that the change is based on. 0 skips the check.
+  Details details = {};
+  StaffNotes staff = {};
+  GAVEL_FIELDS(id, revision, details, staff);
+};
+/// Applies all changes or none. The reply is Saved.
+struct PutPeople {
+  static constexpr std::uint64_t kKind = 6500;
+  static constexpr Level kSince = 3;
+  std::vector<Put> people = {};
+  GAVEL_FIELDS(people);
+};
+/// Gives a person a login. An empty `name` removes the link.
+struct LinkAccount {
+  static constexpr std::uint64_t kKind = 6501;
+  static constexpr Level kSince = 3;
+  PersonId id = 0;
+  std::string name = {};
+  GAVEL_FIELDS(id, name);
+};
+/// Fills the empty fields of `into` from `duplicate`, whose ID refers to `into` from then on.
+struct MergePeople {
+  static constexpr std::uint64_t kKind = 6502;
+  static constexpr Level kSince = 3;
+  PersonId duplicate = 0;
+  PersonId into = 0;
+  GAVEL_FIELDS(duplicate, into);
+};
+/// Approves a person as a bidder, or withdraws the approval.
+struct ApprovePerson {
+  static constexpr std::uint64_t kKind = 6503;
+  static constexpr Level kSince = 3;
+  PersonRef person = {};
+  bool approved = true;
+  GAVEL_FIELDS(person, approved);
+};
+/// Requests a person's deletion, or cancels the request. An account that has no person yet gets one.
+struct DeletePerson {
+  static constexpr std::uint64_t kKind = 6504;
+  static constexpr Level kSince = 3;
+  PersonRef person = {};
+  bool cancel = false;
+  GAVEL_FIELDS(person, cancel);
+};
+
+// Commands of the person. If the account has no person yet, they create one.
+
+/// Replaces the details, except for the tax exemption. A new e-mail address is not verified.
+struct PutOwnDetails {
+  static constexpr std::uint64_t kKind = 6510;
+  static constexpr Level kSince = 3;
+  std::string account = {};
+  Details details = {};
+  /// Refuses a new e-mail address (bad_field "login"). The gateway sets this if the login is not recent.
+  bool keeps_email = false;
+  GAVEL_FIELDS(account, details, keeps_email);
+};
+struct DeleteOwnAccount {
+  static constexpr std::uint64_t kKind = 6511;
+  static constexpr Level kSince = 3;
+  std::string account = {};
+  bool cancel = false;
+  GAVEL_FIELDS(account, cancel);
+};
+
+// Commands of nodes. Each one is idempotent.
+
+/// Reads up to kPage people for another group's job. The reply is People, in the same order and without staff notes.
+/// A merged ID gives the person that it was merged into. An unknown person has the ID 0.
+struct LookUpPeople {
+  static constexpr std::uint64_t kKind = 6520;
+  static constexpr Level kSince = 3;
+  std::vector<PersonRef> people = {};
+  GAVEL_FIELDS(people);
+};
+/// The accounts' group has applied this version of the account's link.
+struct AccountUpdated {
+  static constexpr std::uint64_t kKind = 6521;
+  static constexpr Level kSince = 3;
+  std::string name = {};
+  std::uint64_t version = 0;
+  bool unknown = false;  ///< There is no such account, so the link is removed.
+  GAVEL_FIELDS(name, version, unknown);
+};
+/// The result of checking a deletion. If `waits_for` is empty, the person is deleted.
+struct DeletionChecked {
+  static constexpr std::uint64_t kKind = 6522;
+  static constexpr Level kSince = 3;
+  PersonId id = 0;
+  std::uint64_t revision = 0;  ///< Of the person when the check began.
+  std::string waits_for = {};
+  GAVEL_FIELDS(id, revision, waits_for);
+};
+/// The leader proposes this when a deadline of the mail queue or of a link has passed.
+struct Sweep {
+  static constexpr std::uint64_t kKind = 6523;
+  static constexpr Level kSince = 3;
+  GAVEL_FIELDS();
+};
+using Command = std::variant<PutPeople, LinkAccount, MergePeople, ApprovePerson, DeletePerson, PutOwnDetails,
+                             DeleteOwnAccount, LookUpPeople, AccountUpdated, DeletionChecked, Sweep>;
+
+// Replies.
+
+enum class Refusal : std::uint8_t { malformed = 0, bad_field = 1, unknown_person = 2, conflict = 3 };
+constexpr bool is_known(Refusal refusal) { return refusal <= Refusal::conflict; }
+
+/// The message never repeats a personal detail.
+struct Refused {
+  static constexpr std::uint64_t kKind = 6540;
+  static constexpr Level kSince = 3;
+  Refusal refusal = Refusal::malformed;
+  std::string message = {};
+  std::string field = {};  ///< For bad_field: the field's key, such as "email" or "billing_country".
+  GAVEL_FIELDS(refusal, message, field);
+};
+/// The people that a command concerned, in its order.
+struct Saved {
+  static constexpr std::uint64_t kKind = 6541;
+  static constexpr Level kSince = 3;
+  std::vector<PersonId> ids = {};
+  bool changed = false;
+  GAVEL_FIELDS(ids, changed);
+};
+struct People {
+  static constexpr std::uint64_t kKind = 6542;
+  static constexpr Level kSince = 3;
+  std::vector<Person> people = {};
+  PersonId next = 0;  ///< For AskPeople: the `after` of the next page, or 0 if this is the last one.
+  GAVEL_FIELDS(people, next);
+};
+using Reply = std::variant<Refused, Saved, People>;
+
+// Queries. The response is People.
+
+/// For staff: a page of the people who are not deleted, by ID.
+struct AskPeople {
+  static constexpr std::uint64_t kKind = 6550;
+  static constexpr Level kSince = 3;
+  PersonId after = 0;
+  GAVEL_FIELDS(after);
+};
+/// For staff: as LookUpPeople, but with staff notes.
+struct AskListedPeople {
+  static constexpr std::uint64_t kKind = 6551;
+  static constexpr Level kSince = 3;
+  std::vector<PersonRef> people = {};
+  GAVEL_FIELDS(people);
+};
+/// The account's own person. Its ID is 0 if there is none yet.
+struct AskOwnPerson {
+  static constexpr std::uint64_t kKind = 6552;
+  static constexpr Level kSince = 3;
+  std::string account = {};
+  bool with_notes = false;  ///< For the data download.
+  GAVEL_FIELDS(account, with_notes);
+};
+/// For the group's own jobs. The response is DueWork.
+struct AskDueWork {
+  static constexpr std::uint64_t kKind = 6553;
+  static constexpr Level kSince = 3;
+  GAVEL_FIELDS();
+};
+using Question = std::variant<AskPeople, AskListedPeople, AskOwnPerson, AskDueWork>;
+
+/// What the accounts' group has yet to learn about an account.
+struct AccountUpdate {
+  std::string name = {};
+  std::uint64_t version = 0;
+  PersonId person = 0;  ///< 0: the account has no person.
+  bool email_verified = false;
+  bool has_address = false;
+  bool approved = false;
+  State state = State::active;
+  GAVEL_FIELDS(name, version, person, email_verified, has_address, approved, state);
+  bool operator==(const AccountUpdate&) const = default;
+};
+struct DueWork {
+  static constexpr std::uint64_t kKind = 6560;
+  static constexpr Level kSince = 3;
+  std::vector<AccountUpdate> accounts = {};
+  /// Without details and notes. A person is listed only after the accounts' group has stopped the account's bidding.
+  std::vector<Person> deletions = {};
+  GAVEL_FIELDS(accounts, deletions);
+};
+using Answer = std::variant<Refused, People, DueWork>;
+
+}  // namespace gavel::people
+
+GAVEL_CODECS(extern, gavel::people::Command);
+GAVEL_CODECS(extern, gavel::people::Reply);
+GAVEL_CODECS(extern, gavel::people::Question);
+GAVEL_CODECS(extern, gavel::people::Answer);

@@ -1,0 +1,19 @@
+// A client cannot decode a list of built-in groups that names a service from a later feature level. These functions
+// keep such groups out of its sight.
+#pragma once
+
+#include <optional>
+
+#include "common/wire/client_messages.hpp"
+#include "node/directory/directory_state.hpp"
+
+namespace gavel::gateway {
+
+bool has_groups_above(const DirectoryState& directory, Level level);
+
+/// Answers AskStanding with the groups that a client of this level knows. Returns nothing for any other call, and if
+/// the metadata group's own answer will do.
+std::optional<wire::Answer> standing_for(const DirectoryState& directory, Slot applied, Level level,
+                                         const wire::Call& call);
+
+}  // namespace gavel::gateway

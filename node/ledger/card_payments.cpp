@@ -1,0 +1,476 @@
+#include "node/ledger/card_payments.hpp"
+
+#include <algorithm>
+#include <bit>
+#include <utility>
+
+#include "common/base/plain_text.hpp"
+#include "common/base/print.hpp"
+#include "common/text/text.hpp"
+#include "node/ledger/card_tables.hpp"
+
+namespace gavel::cards {
+namespace {
+
+using payment::DisputeState;
+using payment::RefundState;
+using shop::broken;
+using shop::Mistake;
+
+constexpr std::size_t kFlaggedInStatus = 10;
+constexpr std::size_t kMaxNote = 200;
+
+constexpr std::uint32_t bit_of(Flag flag) { return 1U << static_cast<unsigned>(flag); }
+constexpr bool has_money(CardState state) { return state == CardState::paid || state == CardState::returned; }
+/// A refund counts from the moment at which the provider accepts it.
+constexpr bool is_booked(RefundState state) { return state == RefundState::pending || state == RefundState::succeeded; }
+
+Money money_of(const PaymentRow& row, std::int64_t minor) {
+  return {minor, Currency::parse(row.currency).value_or(Currency())};
+}
+bool is_same_payment(const PaymentRow& row, const std::string& payer, Money amount) {
+  return row.payer == payer && money_of(row, row.amount) == amount;
+}
+std::string plain_or_empty(const std::string& text) { return is_plain_text(text, 1, payment::kMaxReason) ? text : ""; }
+
+CardRefused unknown_payment(const std::string& name) {
+  return {"no card payment has the key or invoice number " + gavel::quoted(name) + "; see gavel ledger card list"};
+}
+
+}  // namespace
+
+class Cards::State {
+ public:
+  State(SQLite::Database& database, shop::RowSum& sum, Invoices& invoices)
+      : invoices_(invoices),
+        payments_(database, sum, PaymentRow::kIndexes),
+        refunds_(database, sum, RefundRow::kIndexes),
+        disputes_(database, sum),
+        service_(database, sum),
+        page_(database, "WHERE position > ? ORDER BY position LIMIT ?"),
+        flagged_(database, "WHERE flags > 0 AND position > ? ORDER BY position LIMIT ?"),
+        of_document_(database, "WHERE document = ? AND document != '' ORDER BY position"),
+        under_way_(database, "WHERE state < 2 ORDER BY position"),
+        refunding_(database, "WHERE key IN (SELECT payment FROM card_refunds WHERE state = 0) ORDER BY position"),
+        refunds_of_(database, "WHERE payment = ? ORDER BY started, key"),
+        disputes_of_(database, "WHERE payment = ? ORDER BY key"),
+        last_(database, "SELECT max(position) FROM card_payments"),
+        flagged_count_(database, "SELECT count(*) FROM card_payments WHERE flags > 0") {}
+
+  void begin(const Context& context, CardPayment payment) {
+    payment.state = CardState::pending;
+    payment.started = context.time;
+    const auto known = payments_.find(payment.key);
+    if (!known) {
+      add(payment);
+      return;
+    }
+    // A restore has lost a payment under this key, and the payment service has reported it since.
+    Events unused;
+    if (known->document.empty() && is_same_payment(*known, payment.payer, payment.amount))
+      adopt(context, payment, unused);
+    else
+      decline_used_key(context, std::move(payment), unused);
+  }
+
+  void adopt(const Context& context, const CardPayment& payment, Events& events) {
+    const auto known = payments_.find(payment.key);
+    if (!known) {
+      add(payment);
+      return;
+    }
+    if (!known->document.empty() || money_of(*known, known->amount) != payment.amount) return;
+    // The payment service reported this payment first. Its movements had no invoice, so they are booked now.
+    change(context, *known, events, [&](Change& one) {
+      one.row.document = payment.document;
+      one.row.flags &= ~bit_of(Flag::unmatched);
+      if (payment.state != CardState::paid) book(one, Entry::Kind::payment, one.row.amount, one.row.key);
+      for (const auto& refund : refunds_of_.all(payment.key))
+        if (is_booked(refund.state)) book(one, Entry::Kind::refund, -refund.amount, refund.key);
+      for (const auto& dispute : disputes_of_.all(payment.key))
+        if (dispute.state == DisputeState::lost) book(one, Entry::Kind::chargeback, -dispute.amount, dispute.key);
+    });
+  }
+
+  void cancel(const std::string& document) {
+    for (const auto& row : of_document_.all(document)) {
+      if (row.state != CardState::pending) continue;
+      PaymentRow now = row;
+      now.state = CardState::cancelling;
+      now.url.clear();
+      payments_.update(row, now);
+    }
+  }
+
+  std::vector<CardPayment> of_document(const std::string& document) const { return whole(of_document_.all(document)); }
+
+  std::uint64_t count() const { return payments_.count() + refunds_.count() + disputes_.count() + service_.count(); }
+
+  Reply on(const Context& context, const RefundCard& refund, Events& events) {
+    const auto rows = named(refund.payment);
+    if (rows.empty()) return unknown_payment(refund.payment);
+    const auto row = std::ranges::max(rows, {}, [this](const PaymentRow& one) { return refundable(one); });
+    const std::string subject = "cannot refund " + refund.payment + ": ";
+    const std::int64_t left = refundable(row);
+    if (left <= 0) return CardRefused{subject + "it has no card payment that is paid, undisputed and not yet refunded"};
+    if (refund.amount < 0) return CardRefused{subject + "the amount must be more than 0"};
+    const std::int64_t amount = refund.amount != 0 ? refund.amount : std::min(left, overpaid(row));
+    if (amount <= 0) return CardRefused{subject + "the invoice is not overpaid. Specify the amount to refund"};
+    if (amount > left)
+      return CardRefused{subject + "at most " + format(money_of(row, left)) + " of one card payment can be refunded"};
+    const std::size_t earlier = refunds_of_.all(row.key).size();
+    if (earlier >= payment::kMaxRefunds / 2)
+      return CardRefused{subject + "the payment has too many refunds. Refund the rest by bank transfer"};
+    const bool is_old_service = service().provider == payment::kUnknownProvider;
+    if (is_old_service && (amount != row.amount || earlier > 0))
+      return CardRefused{subject + "this payment service can refund only a whole payment. Upgrade gavel-payment"};
+    // The time keeps the key unique even if a restore has lost an earlier refund.
+    const Digest digest =
+        digest_of(digest_of(row.key), std::to_string(earlier) + " " + std::to_string(context.time.micros));
+    const std::string key = is_old_service ? payment::whole_refund_key(row.key) : "refund-" + hex(digest.value);
+    refunds_.insert({row.key, key, context.time, amount});
+    return CardNow{change(context, row, events, [](Change& one) { one.row.flags &= ~bit_of(Flag::refund_failed); }),
+                   key};
+  }
+
+  Reply on(const Context& context, const ClearCardFlag& clear, Events& events) {
+    if (!is_plain_text(clear.note, 0, kMaxNote))
+      return CardRefused{"the note must be one line of at most " + std::to_string(kMaxNote) + " bytes"};
+    const auto rows = named(clear.payment);
+    if (rows.empty()) return unknown_payment(clear.payment);
+    const auto row = std::ranges::find_if(rows, [](const PaymentRow& one) { return one.flags != 0; });
+    if (row == rows.end()) return CardRefused{clear.payment + " is not flagged; see gavel ledger card list --flagged"};
+    return CardNow{change(context, *row, events, [&](Change& one) {
+      one.row.flags = 0;
+      one.row.note = clear.note;
+    })};
+  }
+
+  Reply on(const Context& context, const CardCheckoutOpened& opened, Events& events) {
+    const auto row = payments_.find(opened.key);
+    if (!row || row->state != CardState::pending || !row->url.empty() || !payment::is_checkout_url(opened.url))
+      return CardsDone{};
+    change(context, *row, events, [&](Change& one) {
+      one.row.url = opened.url;
+      one.row.expires = context.time + std::clamp(opened.left, Duration{}, payment::kMaxCheckout);
+    });
+    return CardsDone{};
+  }
+
+  Reply on(const Context& context, const CardEnded& ended, Events& events) {
+    const auto row = payments_.find(ended.key);
+    if (!row || !is_under_way(row->state) || is_under_way(ended.state)) return CardsDone{};
+    // The cancellation may already be on its way, so only its response ends a payment that is being cancelled.
+    if (row->state == CardState::cancelling && ended.state != CardState::cancelled) return CardsDone{};
+    change(context, *row, events, [&](Change& one) {
+      one.row.state = ended.state;
+      one.row.reason = plain_or_empty(ended.reason);
+      if (ended.unmatched) one.row.flags |= bit_of(Flag::unmatched);
+      if (has_money(ended.state)) book(one, Entry::Kind::payment, row->amount, row->key);
+    });
+    return CardsDone{};
+  }
+
+  Reply on(const Context& context, const CardRefundChanged& changed, Events& events) {
+    const auto row = payments_.find(changed.payment);
+    const auto refund = refunds_.find(changed.payment, changed.key);
+    if (!row || !refund) return CardsDone{};
+    change(context, *row, events, [&](Change& one) {
+      record(one, {changed.key, refund->amount, changed.state, changed.reason});
+    });
+    return CardsDone{};
+  }
+
+  Reply on(const Context& context, const RecordCardUpdates& updates, Events& events) {
+    ServiceRow now = service();
+    if (updates.after != (updates.journal == now.journal ? now.position : 0)) return CardsDone{};
+    now.journal = updates.journal;
+    now.position = updates.position;
+    store(now);
+    for (const auto& status : updates.payments) record(context, status, events);
+    return CardsDone{};
+  }
+
+  Reply on(const Context& /*context*/, const SetCardProvider& set, Events& /*events*/) {
+    ServiceRow now = service();
+    now.provider = set.provider.name;
+    now.test = set.provider.test;
+    now.checkout = set.provider.checkout;
+    store(now);
+    return CardsDone{};
+  }
+
+  Answer on(const AskCardPayments& ask) const {
+    if (!ask.payment.empty()) {
+      auto rows = named(ask.payment);
+      if (rows.empty()) return unknown_payment(ask.payment);
+      std::erase_if(rows, [&ask](const PaymentRow& row) { return ask.flagged && row.flags == 0; });
+      return CardPayments{whole(rows)};
+    }
+    auto rows = (ask.flagged ? flagged_ : page_).all(ask.after, kPage + 1);
+    if (rows.size() <= kPage) return CardPayments{whole(rows)};
+    rows.pop_back();
+    return CardPayments{whole(rows), rows.back().position};
+  }
+
+  Answer on(const AskMyCheckouts& ask) const {
+    CardPayments mine;
+    under_way_.each([&](const PaymentRow& row) {
+      if (row.payer != ask.account || mine.payments.size() == kPage) return;
+      mine.payments.push_back(bare(row));
+    });
+    return mine;
+  }
+
+  Answer on(const AskCardProvider& /*ask*/) const { return CardProvider{provider()}; }
+
+  Answer on(const AskCardWork& /*ask*/) const {
+    CardWork work;
+    under_way_.each([&work](const PaymentRow& row) { work.under_way.emplace_back(bare(row)).url.clear(); });
+    work.refunding = whole(refunding_.all());
+    work.flagged = whole(flagged_.all(0, kFlaggedInStatus));
+    work.flagged_in_all = flagged_count_.value_or(std::uint64_t{0});
+    work.provider = provider();
+    const ServiceRow read = service();
+    work.journal = read.journal;
+    work.position = read.position;
+    return work;
+  }
+
+ private:
+  /// A payment that is being changed, and the entries that the change books.
+  struct Change {
+    PaymentRow row;
+    WallTime time;
+    std::vector<Entry> entries = {};
+  };
+
+  /// Stores the changed row before it calls `invoices_`, which may read or cancel payments.
+  template <class Edit>
+  CardPayment change(const Context& context, const PaymentRow& before, Events& events, const Edit& edit) {
+    Change one{before, context.time};
+    edit(one);
+    if (one.row.state != CardState::pending) one.row.url.clear();
+    payments_.update(before, one.row);
+    for (const Entry& entry : one.entries) invoices_.book(context, entry, events);
+    CardPayment payment = whole(one.row);
+    if (!payment.document.empty())
+      invoices_.on_card_changed(context, payment, events);
+    else if (!before.document.empty())
+      decline_used_key(context, bare(before), events);
+    return payment;
+  }
+
+  /// Ends an invoice's attempt whose key belongs to another payment. The next attempt has a new key.
+  void decline_used_key(const Context& context, CardPayment attempt, Events& events) {
+    attempt.state = CardState::declined;
+    attempt.reason = "the payment key was already used for a different payment";
+    invoices_.on_card_changed(context, attempt, events);
+  }
+
+  static void book(Change& one, Entry::Kind kind, std::int64_t amount, const std::string& reference) {
+    if (!one.row.document.empty()) one.entries.push_back({kind, one.row.document, amount, reference});
+  }
+
+  void record(const Context& context, const payment::Status& status, Events& events) {
+    if (!payment::is_key(status.key) || status.amount.minor <= 0) return;
+    const auto known = payments_.find(status.key);
+    const PaymentRow before = known ? *known
+                                    : add({.key = status.key,
+                                           .description = plain_or_empty(status.description),
+                                           .payer = plain_or_empty(status.payer),
+                                           .amount = status.amount,
+                                           .state = CardState::cancelled,
+                                           .started = context.time});
+    change(context, before, events, [&](Change& one) {
+      if (!has_money(before.state)) receive(one, status);
+      const auto is_valid = [&status](const auto& part) {
+        return part.amount > 0 && part.amount <= status.amount.minor;
+      };
+      for (const auto& refund : status.refunds)
+        if (is_valid(refund)) record(one, refund);
+      for (const auto& dispute : status.disputes)
+        if (is_valid(dispute)) record(one, dispute);
+    });
+  }
+
+  /// Money has arrived of which the ledger did not know.
+  static void receive(Change& one, const payment::Status& status) {
+    PaymentRow& row = one.row;
+    if (!is_same_payment(row, status.payer, status.amount)) {
+      // It is not the payment that the invoice requested, so it must not settle the invoice.
+      row.document.clear();
+      row.payer = plain_or_empty(status.payer);
+      row.amount = status.amount.minor;
+      row.currency = status.amount.currency.code();
+      row.flags |= bit_of(Flag::unmatched);
+    }
+    if (row.document.empty() && !status.ended) row.flags |= bit_of(Flag::unmatched);
+    row.state = status.ended ? CardState::returned : CardState::paid;
+    if (status.ended && broken(Mistake::loses_late_payment)) return;
+    book(one, Entry::Kind::payment, row.amount, row.key);
+  }
+
+  void record(Change& one, const payment::RefundStatus& status) {
+    auto before = refunds_.find(one.row.key, status.key);
+    if (!before) refunds_.insert(before.emplace(RefundRow{one.row.key, status.key, one.time, status.amount}));
+    // A response to RefundPart and an update can overtake each other.
+    if (broken(Mistake::revives_failed_refund) ? status.state == before->state : status.state <= before->state) return;
+    RefundRow now = *before;
+    now.state = status.state;
+    now.reason = plain_or_empty(status.reason);
+    refunds_.update(*before, now);
+    if (now.state == RefundState::failed) one.row.flags |= bit_of(Flag::refund_failed);
+    if (is_booked(now.state) == is_booked(before->state)) return;
+    if (is_booked(now.state))
+      book(one, Entry::Kind::refund, -now.amount, now.key);
+    else
+      book(one, Entry::Kind::refund_failed, now.amount, now.key);
+  }
+
+  void record(Change& one, const payment::DisputeStatus& status) {
+    const auto before = disputes_.find(one.row.key, status.key);
+    if (before && before->state == status.state) return;
+    const DisputeRow now{one.row.key, status.key, before ? before->amount : status.amount, status.state,
+                         plain_or_empty(status.reason)};
+    before ? disputes_.update(*before, now) : disputes_.insert(now);
+    const auto is_open = [](const DisputeRow& row) { return row.state == DisputeState::open; };
+    if (is_open(now)) one.row.flags |= bit_of(Flag::disputed);
+    if (std::ranges::none_of(disputes_of_.all(one.row.key), is_open)) one.row.flags &= ~bit_of(Flag::disputed);
+    if (now.state == DisputeState::lost) {
+      one.row.flags |= bit_of(Flag::dispute_lost);
+      book(one, Entry::Kind::chargeback, -now.amount, now.key);
+    } else if (before && before->state == DisputeState::lost) {
+      book(one, Entry::Kind::chargeback_reversed, now.amount, now.key);
+    }
+  }
+
+  PaymentRow add(const CardPayment& payment) {
+    const bool needs_description = payment.description.empty() && !payment.document.empty();
+    PaymentRow row{.key = payment.key,
+                   .position = last_.value_or(std::uint64_t{0}) + 1,
+                   .document = payment.document,
+                   .description = needs_description ? "Invoice " + payment.document : payment.description,
+                   .payer = payment.payer,
+                   .amount = payment.amount.minor,
+                   .currency = std::string(payment.amount.currency.code()),
+                   .state = payment.state,
+                   .started = payment.started,
+                   .reason = payment.reason};
+    payments_.insert(row);
+    return row;
+  }
+
+  /// The payment with this key, or else the payments of the invoice with this number.
+  std::vector<PaymentRow> named(const std::string& name) const {
+    if (auto row = payments_.find(name)) return {*std::move(row)};
+    return of_document_.all(name);
+  }
+
+  std::int64_t refundable(const PaymentRow& row) const {
+    if (!has_money(row.state)) return 0;
+    std::int64_t left = row.amount;
+    for (const auto& refund : refunds_of_.all(row.key))
+      if (refund.state != RefundState::failed) left -= refund.amount;
+    for (const auto& dispute : disputes_of_.all(row.key))
+      if (dispute.state != DisputeState::won) left -= dispute.amount;
+    return left;
+  }
+
+  /// What the payer is owed, without the refunds that are requested and not booked yet.
+  std::int64_t overpaid(const PaymentRow& row) const {
+    if (row.document.empty()) return row.amount;
+    std::int64_t owed = -invoices_.balance_of(row.document);
+    for (const auto& other : of_document_.all(row.document))
+      for (const auto& refund : refunds_of_.all(other.key))
+        if (refund.state == RefundState::requested) owed -= refund.amount;
+    return owed;
+  }
+
+  static CardPayment bare(const PaymentRow& row) {
+    return {.key = row.key,
+            .document = row.document,
+            .description = row.description,
+            .payer = row.payer,
+            .amount = money_of(row, row.amount),
+            .state = row.state,
+            .started = row.started,
+            .url = row.url,
+            .expires = row.expires,
+            .reason = row.reason,
+            .flag = row.flags == 0 ? Flag::none : static_cast<Flag>(std::countr_zero(row.flags)),
+            .note = row.note};
+  }
+
+  CardPayment whole(const PaymentRow& row) const {
+    CardPayment payment = bare(row);
+    for (const auto& one : refunds_of_.all(row.key))
+      payment.refunds.push_back({one.key, one.amount, one.state, one.reason});
+    for (const auto& one : disputes_of_.all(row.key))
+      payment.disputes.push_back({one.key, one.amount, one.state, one.reason});
+    return payment;
+  }
+  std::vector<CardPayment> whole(const std::vector<PaymentRow>& rows) const {
+    std::vector<CardPayment> payments;
+    for (const auto& row : rows) payments.push_back(whole(row));
+    return payments;
+  }
+
+  ServiceRow service() const { return service_.find(1).value_or(ServiceRow{}); }
+  payment::ProviderInfo provider() const {
+    const ServiceRow row = service();
+    return {row.provider, row.test, row.checkout};
+  }
+  void store(const ServiceRow& now) {
+    const auto before = service_.find(1);
+    before ? service_.update(*before, now) : service_.insert(now);
+  }
+
+  Invoices& invoices_;
+  shop::Table<PaymentRow> payments_;
+  shop::Table<RefundRow> refunds_;
+  shop::Table<DisputeRow> disputes_;
+  shop::Table<ServiceRow> service_;
+  shop::Selection<PaymentRow> page_;
+  shop::Selection<PaymentRow> flagged_;
+  shop::Selection<PaymentRow> of_document_;
+  shop::Selection<PaymentRow> under_way_;
+  shop::Selection<PaymentRow> refunding_;
+  shop::Selection<RefundRow> refunds_of_;
+  shop::Selection<DisputeRow> disputes_of_;
+  shop::Statement last_;
+  shop::Statement flagged_count_;
+};
+
+Cards::Cards(SQLite::Database& database, shop::RowSum& sum, Invoices& invoices)
+    : state_(std::make_unique<State>(database, sum, invoices)) {}
+Cards::~Cards() = default;
+
+Bytes Cards::apply(const Context& context, BytesView command, Events& events) {
+  const auto decoded = wire::decode_any<Command>(command, context.level);
+  if (!decoded) return wire::encode_any(Reply(CardRefused{"invalid card command: " + decoded.error().message}));
+  return wire::encode_any(std::visit([&](const auto& one) { return state_->on(context, one, events); }, *decoded));
+}
+
+Bytes Cards::query(BytesView question) const {
+  const auto decoded = wire::decode_any<Question>(question);
+  if (!decoded) return wire::encode_any(Answer(CardRefused{"invalid card query: " + decoded.error().message}));
+  return wire::encode_any(std::visit([this](const auto& one) { return state_->on(one); }, *decoded));
+}
+
+void Cards::begin(const Context& context, CardPayment payment) { state_->begin(context, std::move(payment)); }
+void Cards::adopt(const Context& context, const CardPayment& payment, Events& events) {
+  state_->adopt(context, payment, events);
+}
+void Cards::cancel(const std::string& document) { state_->cancel(document); }
+std::vector<CardPayment> Cards::of_document(const std::string& document) const { return state_->of_document(document); }
+
+std::optional<CardPayment> Cards::under_way(const std::string& document) const {
+  for (auto& payment : of_document(document))
+    if (is_under_way(payment.state)) return std::move(payment);
+  return {};
+}
+
+std::uint64_t Cards::count() const { return state_->count(); }
+
+}  // namespace gavel::cards

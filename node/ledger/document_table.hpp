@@ -1,0 +1,102 @@
+// The tables of documents and their payments. A document's content is written once and never changed.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/wire/ledger/messages.hpp"
+#include "node/shop/table.hpp"
+
+namespace gavel::ledger {
+
+/// What documents are searched by.
+struct DocumentRow {
+  static constexpr std::string_view kTable = "documents";
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 8;
+  DocumentId id = 0;
+  std::string number = {};
+  std::string sale = {};
+  std::uint32_t position = 0;  ///< 0 for settlements and the shop's invoices.
+  Paddle paddle = 0;
+  std::string account = {};
+  bool for_account = false;  ///< The account with that name may read it.
+  std::uint64_t person = 0;
+  Amount credited = 0;
+  GAVEL_FIELDS(id, number, sale, position, paddle, account, for_account, person, credited);
+};
+
+class DocumentTable {
+ public:
+  /// The most rows that a search returns.
+  static constexpr std::size_t kPage = 200;
+
+  DocumentTable(SQLite::Database& database, shop::RowSum& sum);
+
+  std::optional<DocumentRow> row(DocumentId id) const { return rows_.find(id); }
+  /// Prefers an exact match, and otherwise ignores case.
+  std::optional<DocumentRow> row(const std::string& number) const { return by_number_.first(number); }
+  std::optional<Statement> find(const std::string& number) const;
+  Statement statement(const DocumentRow& row) const;
+
+  /// Each search returns rows in the order of issue.
+  std::vector<DocumentRow> select(const AskDocuments& ask) const;
+  std::vector<DocumentRow> of_recipient(const std::string& account, std::uint64_t person, DocumentId after) const;
+  /// A sale's invoices and credit notes from a position on. An empty `account` selects all.
+  std::vector<DocumentRow> invoices(const std::string& sale, const std::string& account, std::uint64_t person,
+                                    std::uint32_t from) const;
+  /// All documents of a sale, or only those of one buyer.
+  std::vector<Statement> of_sale(const std::string& sale, Paddle only = 0) const;
+
+  /// Sets the document's ID and position. It must have its number.
+  void add(Document& document, bool for_account, Amount credited = 0);
+  void credit(DocumentId id, Amount amount);
+
+  std::vector<Payment> payments_of(DocumentId document) const;
+  /// Adds a payment whose ID is 0, and replaces any other.
+  void put(Payment payment);
+
+  std::uint64_t count() const { return rows_.count() + contents_.count() + payments_.count(); }
+
+ private:
+  struct ContentRow {
+    static constexpr std::string_view kTable = "document_contents";
+    static constexpr std::size_t kKeys = 1;
+    static constexpr std::size_t kFixed = 1;
+    DocumentId id = 0;
+    shop::Blob content = {};
+    GAVEL_FIELDS(id, content);
+  };
+  struct PaymentRow {
+    static constexpr std::string_view kTable = "payments";
+    static constexpr std::size_t kKeys = 1;
+    static constexpr std::size_t kFixed = 2;
+    std::uint64_t id = 0;
+    DocumentId document = 0;
+    WallTime time = {};
+    Amount amount = 0;
+    Method method = Method::bank;
+    PaymentState state = PaymentState::made;
+    std::string reference = {};
+    std::string reason = {};
+    GAVEL_FIELDS(id, document, time, amount, method, state, reference, reason);
+  };
+
+  shop::Table<DocumentRow> rows_;
+  shop::Table<ContentRow> contents_;
+  shop::Table<PaymentRow> payments_;
+  shop::Selection<DocumentRow> by_number_;
+  shop::Selection<DocumentRow> in_sale_;
+  shop::Selection<DocumentRow> anywhere_;
+  shop::Selection<DocumentRow> of_recipient_;
+  shop::Selection<DocumentRow> invoices_;
+  shop::Selection<PaymentRow> payments_of_;
+  shop::Statement last_document_;
+  shop::Statement last_position_;
+  shop::Statement last_payment_;
+};
+
+}  // namespace gavel::ledger

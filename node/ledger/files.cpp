@@ -1,0 +1,263 @@
+#include "node/ledger/files.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/ledger/totals.hpp"
+#include "common/wire/family.hpp"
+#include "node/shop/table.hpp"
+
+namespace gavel::ledger {
+
+struct DocumentFileRow {
+  static constexpr std::string_view kTable = "document_files";
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 3;
+  std::string number = {};
+  DocumentId id = 0;
+  std::string sale = {};
+  shop::Blob hash = {};  ///< Empty until a file is attached.
+  shop::Blob token = {};
+  WallTime sent = {};
+  WallTime reminded = {};
+  GAVEL_FIELDS(number, id, sale, hash, token, sent, reminded);
+};
+
+/// A document has at most one of each kind, which bounds the table.
+struct DocumentMailRow {
+  static constexpr std::string_view kTable = "document_mail";
+  static constexpr std::size_t kKeys = 2;
+  static constexpr std::size_t kFixed = 2;
+  std::string number = {};
+  mail::Kind kind = mail::Kind::invoice;
+  std::uint64_t id = 0;
+  WallTime time = {};
+  std::uint64_t person = 0;
+  std::string account = {};
+  std::string sale = {};
+  GAVEL_FIELDS(number, kind, id, time, person, account, sale);
+};
+
+struct DocumentMailStateRow {
+  static constexpr std::string_view kTable = "document_mail_state";
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 1;
+  int id = 1;
+  bool automatic = true;
+  std::uint64_t last_mail = 0;
+  GAVEL_FIELDS(id, automatic, last_mail);
+};
+
+namespace {
+
+mail::Kind mail_kind_of(const Document& document) {
+  if (is_for_consignor(document.kind)) return mail::Kind::settlement;
+  return document.kind == DocumentKind::invoice ? mail::Kind::invoice : mail::Kind::credit_note;
+}
+
+Bytes filing_reply(wire::MessageRef<filing::Reply> reply) { return wire::encode_as(reply); }
+Bytes filing_answer(wire::MessageRef<filing::Answer> answer) { return wire::encode_as(answer); }
+
+filing::FilingRefused no_such_document(const std::string& number) {
+  return {"there is no document \"" + number.substr(0, kMaxLabel) + '"', true};
+}
+
+}  // namespace
+
+class DocumentFiles::State {
+ public:
+  State(SQLite::Database& database, shop::RowSum& sum, Lookup lookup)
+      : lookup_(std::move(lookup)),
+        files_(database, sum, "CREATE INDEX IF NOT EXISTS document_files_by_hash ON document_files (hash, id)"),
+        unfiled_(database, "WHERE hash = x'' AND id > ? AND (? OR sale = ?) ORDER BY id LIMIT ?"),
+        with_token_(database, "SELECT count(*) FROM document_files WHERE hash = ? AND token = ?"),
+        hashes_(database, "SELECT hash FROM document_files WHERE hash > x'' ORDER BY hash"),
+        mail_(database, sum, "CREATE INDEX IF NOT EXISTS document_mail_by_id ON document_mail (id)"),
+        oldest_mail_(database, "ORDER BY id LIMIT ?"),
+        mail_state_(database, sum) {}
+
+  template <class Attach>
+  Bytes attach(const Context& context, const Attach& attach) {
+    const auto before = files_.find(attach.number);
+    if (!before) return filing_reply(no_such_document(attach.number));
+    if (!before->hash.bytes.empty())
+      return filing_reply(filing::FileAttached{{before->hash.bytes, before->token.bytes}});
+    const DocumentFile& file = attach.file;
+    if (file.hash.size() != files::kHashBytes || file.token.size() != kFileTokenBytes)
+      return filing_reply(filing::FilingRefused{"a file needs a hash of 32 bytes and a token of 16 bytes"});
+    const auto proves = [&](const files::Receipt& one) { return one.hash == file.hash && context.time <= one.expires; };
+    if (std::ranges::none_of(attach.receipts, proves))
+      return filing_reply(
+          filing::FilingRefused{"the file's upload receipt is missing or has expired; upload it again"});
+    DocumentFileRow row = *before;
+    row.hash.bytes = file.hash;
+    row.token.bytes = file.token;
+    files_.update(*before, row);
+    return filing_reply(filing::FileAttached{file});
+  }
+
+  Bytes send(const Context& context, const filing::SendDocuments& send) {
+    if (send.numbers.size() > filing::kMaxNumbers)
+      return filing_reply(filing::FilingRefused{"one request can send at most 500 documents"});
+    for (const std::string& number : send.numbers)
+      if (!files_.find(number)) return filing_reply(no_such_document(number));
+    filing::DocumentsSent sent;
+    for (const std::string& number : send.numbers) {
+      const auto statement = lookup_(number);
+      const auto row = files_.find(number);
+      if (!statement || !row) continue;
+      const Document& document = statement->document;
+      const WallTime last = send.reminders ? row->reminded : row->sent;
+      const bool is_recent = last != WallTime() && context.time - last < send.unless_within;
+      const bool is_owed = document.kind == DocumentKind::invoice && balance_of(*statement) > 0;
+      if (is_recent || (send.reminders && !is_owed)) {
+        sent.skipped.push_back(number);
+        continue;
+      }
+      queue(context, *row, document, send.reminders ? mail::Kind::reminder : mail_kind_of(document));
+      (document.party.email.empty() ? sent.without_address : sent.queued).push_back(number);
+    }
+    return filing_reply(sent);
+  }
+
+  void set_automatic(bool on) {
+    DocumentMailStateRow state = mail_state();
+    state.automatic = on;
+    store(state);
+  }
+
+  void forget_mail(std::uint64_t through) {
+    for (const DocumentMailRow& row : oldest_mail_.all(mail::kMaxBatch))
+      if (row.id <= through) mail_.remove(row);
+  }
+
+  void on_issued(const Context& context, const Document& document, bool is_migrated) {
+    const DocumentFileRow row{document.number, document.id, document.sale};
+    files_.insert(row);
+    if (!is_migrated && !document.party.email.empty() && mail_state().automatic)
+      queue(context, row, document, mail_kind_of(document));
+  }
+
+  template <class Ask>
+  Bytes unfiled(const Ask& ask) const {
+    const std::string sale = ask.sale.value_or("");
+    filing::Unfiled page;
+    for (DocumentFileRow& row : unfiled_.all(ask.after, !ask.sale.has_value(), sale, filing::kMaxNumbers)) {
+      page.numbers.push_back(std::move(row.number));
+      if (page.numbers.size() == filing::kMaxNumbers) page.next = row.id;
+    }
+    return filing_answer(page);
+  }
+
+  Bytes find(const std::string& number) const {
+    auto statement = lookup_(number);
+    if (!statement) return filing_answer(no_such_document(number));
+    auto file = file_of(statement->document.number);
+    return filing_answer(filing::FoundDocument{*std::move(statement), std::move(file)});
+  }
+
+  std::optional<DocumentFile> file_of(const std::string& number) const {
+    const auto row = files_.find(number);
+    if (!row || row->hash.bytes.empty()) return {};
+    return DocumentFile{row->hash.bytes, row->token.bytes};
+  }
+
+  bool has_token(const Bytes& token, const files::Hash& hash) const {
+    return token.size() == kFileTokenBytes && with_token_.value_or(0, shop::Blob{hash}, shop::Blob{token}) > 0;
+  }
+
+  void for_each_file(const files::HashVisitor& visit) const {
+    hashes_.each([&visit](const SQLite::Statement& row) {
+      files::Hash hash;
+      shop::read(row.getColumn(0), hash);
+      visit(hash);
+    });
+  }
+
+  Bytes unqueued_mail() const {
+    filing::UnqueuedMail batch;
+    for (const DocumentMailRow& row : oldest_mail_.all(mail::kMaxBatch)) {
+      // The time keeps the keys unique after a restore of the ledger has reset the IDs.
+      batch.requests.push_back({.key = "document/" + std::to_string(row.time.micros) + '/' + std::to_string(row.id),
+                                .kind = row.kind,
+                                .person = row.person,
+                                .account = row.account,
+                                .sale = row.sale,
+                                .document = row.number});
+      batch.through = row.id;
+    }
+    return filing_answer(batch);
+  }
+
+  std::uint64_t count() const { return files_.count() + mail_.count() + mail_state_.count(); }
+
+ private:
+  DocumentMailStateRow mail_state() const { return mail_state_.find(1).value_or(DocumentMailStateRow()); }
+
+  void store(const DocumentMailStateRow& state) {
+    if (const auto before = mail_state_.find(1)) mail_state_.remove(*before);
+    mail_state_.insert(state);
+  }
+
+  void queue(const Context& context, const DocumentFileRow& before, const Document& document, mail::Kind kind) {
+    // Without an address the message may not go out, so it must not keep a later one from being sent.
+    if (!document.party.email.empty()) {
+      DocumentFileRow row = before;
+      (kind == mail::Kind::reminder ? row.reminded : row.sent) = context.time;
+      files_.update(before, row);
+    }
+    if (mail_.find(document.number, kind)) return;
+    DocumentMailStateRow state = mail_state();
+    mail_.insert({document.number, kind, ++state.last_mail, context.time, document.party.person, document.party.account,
+                  document.sale});
+    store(state);
+  }
+
+  Lookup lookup_;
+  shop::Table<DocumentFileRow> files_;
+  shop::Selection<DocumentFileRow> unfiled_;
+  shop::Statement with_token_;
+  shop::Statement hashes_;
+  shop::Table<DocumentMailRow> mail_;
+  shop::Selection<DocumentMailRow> oldest_mail_;
+  shop::Table<DocumentMailStateRow> mail_state_;
+};
+
+DocumentFiles::DocumentFiles(SQLite::Database& database, shop::RowSum& sum, Lookup lookup)
+    : state_(std::make_unique<State>(database, sum, std::move(lookup))) {}
+DocumentFiles::~DocumentFiles() = default;
+
+Bytes DocumentFiles::apply(const Context& context, BytesView command) {
+  const wire::Decoded<filing::Command> decoded(command, context.level);
+  if (!decoded) return filing_reply(filing::FilingRefused{"malformed command: " + decoded.error().message});
+  if (const auto* attach = decoded.get_if<filing::AttachFile>()) return state_->attach(context, *attach);
+  if (const auto* attach = decoded.get_if<filing::AttachFileAsOperator>()) return state_->attach(context, *attach);
+  if (const auto* send = decoded.get_if<filing::SendDocuments>()) return state_->send(context, *send);
+  if (const auto* set = decoded.get_if<filing::SetAutomaticMail>()) state_->set_automatic(set->on);
+  if (const auto* queued = decoded.get_if<filing::DocumentMailQueued>()) state_->forget_mail(queued->through);
+  return filing_reply(filing::DocumentsSent{});
+}
+
+Bytes DocumentFiles::query(BytesView question) const {
+  const wire::Decoded<filing::Question> decoded(question);
+  if (const auto* ask = decoded.get_if<filing::AskUnfiled>()) return state_->unfiled(*ask);
+  if (const auto* ask = decoded.get_if<filing::AskUnfiledAsOperator>()) return state_->unfiled(*ask);
+  if (const auto* ask = decoded.get_if<filing::AskDocumentAsOperator>()) return state_->find(ask->number);
+  if (decoded.get_if<filing::AskUnqueuedMail>()) return state_->unqueued_mail();
+  return filing_answer(filing::FilingRefused{"malformed query: " + decoded.error().message});
+}
+
+void DocumentFiles::on_issued(const Context& context, const Document& document, bool is_migrated) {
+  state_->on_issued(context, document, is_migrated);
+}
+
+std::optional<DocumentFile> DocumentFiles::file_of(const std::string& number) const { return state_->file_of(number); }
+
+bool DocumentFiles::shows_file(const std::string& key, const files::Hash& hash, bool /*staff*/) const {
+  return state_->has_token(key, hash);
+}
+
+void DocumentFiles::for_each_file(const files::HashVisitor& visit) const { state_->for_each_file(visit); }
+std::uint64_t DocumentFiles::count() const { return state_->count(); }
+
+}  // namespace gavel::ledger

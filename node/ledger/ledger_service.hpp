@@ -1,0 +1,57 @@
+// The ledger as a replicated service whose state is a database. It passes each message to the part that owns the
+// message's number. The host opens a transaction around each command, and handles errors of SQLite.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "node/ledger/office.hpp"
+#include "node/ledger/sale_requests.hpp"
+#include "node/ledger/shop_invoices.hpp"
+#include "node/ledger/store.hpp"
+#include "node/outbox/job.hpp"
+
+namespace gavel::ledger {
+
+class LedgerService {
+ public:
+  /// Creates the tables that do not exist yet.
+  explicit LedgerService(SQLite::Database& database);
+  LedgerService(const LedgerService&) = delete;
+  LedgerService& operator=(const LedgerService&) = delete;
+
+  Bytes apply(const Context& context, BytesView command, Events& events);
+  Bytes query(BytesView question) const;
+
+  /// Nothing in the ledger happens by time alone.
+  std::optional<WallTime> next_deadline() const { return {}; }
+  Bytes deadline_command() const { return {}; }
+
+  Digest digest() const { return shop::digest_from(sum_.stored()); }
+  /// The same digest, computed from all rows.
+  Digest count_digest() const { return shop::digest_from(store_.count() + office_.count() + shop_.count()); }
+
+  bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const {
+    return store_.files().shows_file(key, hash, staff);
+  }
+  void for_each_file(const files::HashVisitor& visit) const { store_.files().for_each_file(visit); }
+
+  const Store& store() const { return store_; }
+
+ private:
+  Bytes dispatch(const Context& context, BytesView command, Events& events);
+  Reply execute(const Context& context, BytesView bytes);
+  Reply record_payment(const Context& context, const RecordPayment& payment);
+  Documents own_documents(const AskOwnDocuments& ask) const;
+
+  shop::RowSum sum_;
+  Store store_;
+  Office office_;
+  SaleRequests sales_;
+  ShopInvoices shop_;
+};
+
+/// The ledger's outbox jobs: card payments and e-mail.
+outbox::Sources job_sources();
+
+}  // namespace gavel::ledger

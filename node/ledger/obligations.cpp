@@ -1,0 +1,66 @@
+#include "node/ledger/obligations.hpp"
+
+#include <algorithm>
+
+#include "common/ledger/standing_lines.hpp"
+#include "common/ledger/totals.hpp"
+
+namespace gavel::ledger {
+namespace {
+
+std::string open_document(const DocumentTable& documents, const std::string& account, std::uint64_t person) {
+  for (auto rows = documents.of_recipient(account, person, 0); !rows.empty();
+       rows = documents.of_recipient(account, person, rows.back().id)) {
+    for (const DocumentRow& row : rows) {
+      const Statement one = documents.statement(row);
+      const Amount balance = balance_of(one);
+      if (balance == 0 && !is_being_paid(one)) continue;
+      if (is_for_consignor(one.document.kind))
+        return (balance < 0 ? "the repayment of settlement " : "the payout of settlement ") + row.number;
+      return (balance < 0 ? "the refund of invoice " : "the payment of invoice ") + row.number;
+    }
+  }
+  return {};
+}
+
+std::string document_to_issue(const Store& store, const std::string& id, const CheckUnpaid& check) {
+  const auto is_person = [&check](const Party& party, bool by_name) {
+    if (party.person != 0) return std::ranges::count(check.people, party.person) > 0;
+    return by_name && !check.account.empty() && is_same_party(party, {0, check.account});
+  };
+  const auto buys = [&](const PassedLot& lot) { return is_person(lot.result.buyer, !lot.without_account); };
+  const auto sells = [&](const PassedLot& lot) {
+    return lot.result.billing.ownership == Ownership::consigned && is_person(lot.result.consignor, true);
+  };
+  std::vector<PassedLot> lots = store.results().lots_of(id);
+  std::erase_if(
+      lots, [&](const PassedLot& lot) { return lot.result.state != sale::State::sold || !(buys(lot) || sells(lot)); });
+  if (lots.empty()) return {};
+
+  const std::vector<Statement> statements = store.documents().of_sale(id);
+  const StandingLines invoiced = standing_lines(statements, DocumentKind::invoice);
+  const StandingLines settled = standing_lines(statements, DocumentKind::settlement);
+  for (const PassedLot& lot : lots) {
+    const auto lacks = [&lot](const StandingLines& lines, const Party& party) {
+      const auto found = lines.find({LineKind::lot, lot.result.lot, 0});
+      return found == lines.end() || found->second.line->amount != lot.result.hammer ||
+             !is_same_party(found->second.statement->document.party, party);
+    };
+    const auto named = [&](std::string what) { return what.append(lot.result.lot).append(" in sale ").append(id); };
+    if (buys(lot) && lacks(invoiced, lot.result.buyer)) return named("the invoice for lot ");
+    if (sells(lot) && lacks(settled, lot.result.consignor)) return named("the settlement of lot ");
+  }
+  return {};
+}
+
+}  // namespace
+
+std::string first_obligation(const Store& store, const CheckUnpaid& check) {
+  for (const std::uint64_t person : check.people.empty() ? std::vector<std::uint64_t>{0} : check.people)
+    if (auto what = open_document(store.documents(), check.account, person); !what.empty()) return what;
+  for (const SaleState& sale : store.results().open_sales())
+    if (auto what = document_to_issue(store, sale.terms.sale, check); !what.empty()) return what;
+  return {};
+}
+
+}  // namespace gavel::ledger

@@ -1,0 +1,215 @@
+#include "node/ledger/office.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/check.hpp"
+#include "common/base/plain_text.hpp"
+#include "common/ledger/checks.hpp"
+#include "common/ledger/pickup.hpp"
+
+namespace gavel::ledger {
+
+/// One encoded record of any kind.
+struct OfficeRow {
+  static constexpr std::string_view kTable = "office_entries";
+  static constexpr std::size_t kKeys = 3;
+  static constexpr std::size_t kFixed = 3;
+  std::string kind = {};  ///< "settings", "extra", "last extra", "agreement" or "delivery".
+  std::string sale = {};
+  std::string name = {};  ///< Unique among the rows of that kind and sale.
+  shop::Blob record = {};
+  GAVEL_FIELDS(kind, sale, name, record);
+};
+
+struct Office::Tables {
+  Tables(SQLite::Database& database, shop::RowSum& sum)
+      : rows(database, sum),
+        page(database, "WHERE kind = ? AND sale = ? ORDER BY length(name), name LIMIT ? OFFSET ?"),
+        size(database, "SELECT count(*) FROM office_entries WHERE kind = ? AND sale = ?") {}
+
+  template <class Record>
+  static Record decoded(const OfficeRow& row) {
+    auto record = wire::decode<Record>(row.record.bytes);
+    GAVEL_CHECK(record.has_value(), "a row contains the record that was stored in it");
+    return *std::move(record);
+  }
+  template <class Record>
+  std::optional<Record> find(const std::string& kind, const std::string& sale, const std::string& name) const {
+    const auto row = rows.find(kind, sale, name);
+    return row ? std::optional(decoded<Record>(*row)) : std::nullopt;
+  }
+  /// A negative limit means all.
+  template <class Record>
+  std::vector<Record> all(const std::string& kind, const std::string& sale, std::int64_t limit = -1,
+                          std::int64_t from = 0) const {
+    std::vector<Record> records;
+    page.each([&records](const OfficeRow& row) { records.push_back(decoded<Record>(row)); }, kind, sale, limit, from);
+    return records;
+  }
+  void put(const OfficeRow& row) {
+    if (const auto before = rows.find(row.kind, row.sale, row.name))
+      rows.update(*before, row);
+    else
+      rows.insert(row);
+  }
+  bool remove(const std::string& kind, const std::string& sale, const std::string& name) {
+    const auto row = rows.find(kind, sale, name);
+    if (row) rows.remove(*row);
+    return row.has_value();
+  }
+  std::uint64_t count(const std::string& kind, const std::string& sale) const {
+    return size.value_or(std::uint64_t{0}, kind, sale);
+  }
+
+  shop::Table<OfficeRow> rows;
+  shop::Selection<OfficeRow> page;
+  shop::Statement size;
+};
+
+namespace {
+
+/// The last ID of a sale's extra lines. IDs are never reused, because issued documents refer to them.
+struct LastExtra {
+  std::uint64_t id = 0;
+  GAVEL_FIELDS(id);
+};
+
+OfficeRefused refusal(const Error& error) { return {error.message, error.code == ErrorCode::not_found}; }
+
+Result<void> check_sale(const std::string& sale) {
+  return is_plain_text(sale, 1, sale::kMaxName) ? Result<void>() : fail("invalid sale ID");
+}
+
+/// Only issued documents keep a person's details.
+Party without_details(const Party& party) { return {.person = party.person, .account = party.account}; }
+
+std::string name_of(const Agreement& agreement) {
+  if (agreement.paddle != 0) return "paddle " + std::to_string(agreement.paddle);
+  std::string name = "consignor " + agreement.party.account;
+  for (char& c : name) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  return name;
+}
+
+}  // namespace
+
+Office::Office(SQLite::Database& database, shop::RowSum& sum, Store& store)
+    : tables_(std::make_unique<Tables>(database, sum)), store_(store) {}
+
+Office::~Office() = default;
+
+Bytes Office::apply(const Context& context, BytesView command) {
+  const auto decoded = wire::decode_any<OfficeCommand>(command);
+  if (!decoded) return wire::encode_any(OfficeReply(refusal(decoded.error())));
+  return wire::encode_any(std::visit([&](const auto& one) { return on(context, one); }, *decoded));
+}
+
+Bytes Office::query(BytesView question) const {
+  const auto decoded = wire::decode_any<OfficeQuestion>(question);
+  if (!decoded) return wire::encode_any(OfficeAnswer(refusal(decoded.error())));
+  return wire::encode_any(std::visit([this](const auto& one) { return on(one); }, *decoded));
+}
+
+Settings Office::settings() const { return tables_->find<Settings>("settings", "", "").value_or(Settings()); }
+
+void Office::complete(Books& books) const {
+  books.settings = settings();
+  books.extras = tables_->all<Extra>("extra", books.terms.sale);
+  books.agreements = tables_->all<Agreement>("agreement", books.terms.sale);
+}
+
+std::uint64_t Office::count() const { return tables_->rows.count(); }
+
+OfficeReply Office::on(const Context& /*context*/, const PutSettings& put) {
+  if (auto valid = check_settings(put.settings); !valid) return refusal(valid.error());
+  if (put.settings.revision != settings().revision)
+    return OfficeRefused{"another user changed the ledger's settings at the same time; try again"};
+  Settings next = put.settings;
+  ++next.revision;
+  tables_->put({"settings", "", "", {wire::encode(next)}});
+  return OfficeDone{};
+}
+
+OfficeReply Office::on(const Context& /*context*/, const AddExtra& add) {
+  Extra extra = add.extra;
+  for (const auto& valid : {check_sale(extra.sale), check_extra(extra, settings().tax)})
+    if (!valid) return refusal(valid.error());
+  if (tables_->count("extra", extra.sale) >= kMaxExtras)
+    return OfficeRefused{"the sale has reached its limit of " + std::to_string(kMaxExtras) + " extra lines"};
+  extra.party = without_details(extra.party);
+  extra.id = tables_->find<LastExtra>("last extra", extra.sale, "").value_or(LastExtra()).id + 1;
+  tables_->put({"last extra", extra.sale, "", {wire::encode(LastExtra{extra.id})}});
+  tables_->put({"extra", extra.sale, std::to_string(extra.id), {wire::encode(extra)}});
+  return OfficeDone{.extra = extra.id};
+}
+
+OfficeReply Office::on(const Context& /*context*/, const RemoveExtra& remove) {
+  if (tables_->remove("extra", remove.sale, std::to_string(remove.id))) return OfficeDone{};
+  return OfficeRefused{"the sale has no extra line " + std::to_string(remove.id), true};
+}
+
+OfficeReply Office::on(const Context& /*context*/, const PutAgreement& put) {
+  Agreement agreement = put.agreement;
+  for (const auto& valid : {check_sale(agreement.sale), check_agreement(agreement, settings().tax)})
+    if (!valid) return refusal(valid.error());
+  agreement.party = without_details(agreement.party);
+  const bool existed = tables_->remove("agreement", agreement.sale, name_of(agreement));
+  if (agreement.tax_status.empty() && !agreement.commission) return OfficeDone{};
+  if (!existed && tables_->count("agreement", agreement.sale) >= kMaxAgreements)
+    return OfficeRefused{"the sale has reached its limit of " + std::to_string(kMaxAgreements) + " agreements"};
+  tables_->put({"agreement", agreement.sale, name_of(agreement), {wire::encode(agreement)}});
+  return OfficeDone{};
+}
+
+OfficeReply Office::on(const Context& context, const CorrectDocument& correct) {
+  const auto original = store_.find(correct.document);
+  if (!original) return OfficeRefused{"there is no document with this number", true};
+  const std::string& sale = original->document.sale;
+  if (sale.empty())
+    return OfficeRefused{"a shop invoice is credited when its purchase is refunded. Use gavel ledger card refund"};
+  const auto books = store_.books_of(sale);
+  if (!books) return OfficeRefused{"the ledger does not have this sale's results yet; try again"};
+  auto correction =
+      correction_of(*books, original->document.id, {correct.lots, correct.amount, correct.reason}, context.time);
+  if (!correction) return refusal(correction.error());
+  const Document issued = store_.issue(context, *std::move(correction));
+  store_.offset(context, sale);
+  return OfficeDone{.document = issued.number};
+}
+
+OfficeReply Office::on(const Context& context, const MarkLots& mark) {
+  const auto books = store_.books_of(mark.sale);
+  const std::vector<PickupRow> rows =
+      books ? pickup_list(books->statements, tables_->all<Delivery>("delivery", mark.sale)) : std::vector<PickupRow>();
+  const auto selected = lots_to_mark(rows, mark.lots, mark.paddle, mark.state, mark.allow_unpaid);
+  if (!selected) return refusal(selected.error());
+  if (auto valid = check_delivery({.lot = selected->front().lot, .note = mark.note}); !valid)
+    return refusal(valid.error());
+  OfficeDone done;
+  for (const PickupRow& row : *selected) {
+    if (mark.state == Handover::waiting)
+      tables_->remove("delivery", mark.sale, row.lot);
+    else
+      tables_->put({"delivery",
+                    mark.sale,
+                    row.lot,
+                    {wire::encode(Delivery{row.lot, row.paddle, mark.state, context.time, mark.note})}});
+    done.lots.push_back(row.lot);
+  }
+  return done;
+}
+
+OfficeAnswer Office::on(const AskSettings& /*ask*/) const { return SettingsNow{settings()}; }
+
+OfficeAnswer Office::on(const AskTaxTable& /*ask*/) const { return TaxTableNow{settings().tax}; }
+
+OfficeAnswer Office::on(const AskSaleEntries& ask) const {
+  SaleEntries page{tables_->all<Extra>("extra", ask.sale, kEntriesPerPage, ask.from),
+                   tables_->all<Agreement>("agreement", ask.sale, kEntriesPerPage, ask.from),
+                   tables_->all<Delivery>("delivery", ask.sale, kEntriesPerPage, ask.from)};
+  if (std::max({page.extras.size(), page.agreements.size(), page.deliveries.size()}) == kEntriesPerPage)
+    page.next = ask.from + kEntriesPerPage;
+  return page;
+}
+
+}  // namespace gavel::ledger

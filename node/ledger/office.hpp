@@ -1,0 +1,46 @@
+// What staff enter in the ledger besides payments: settings, extra lines, agreements, corrections and deliveries.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+
+#include "common/ledger/books.hpp"
+#include "common/wire/ledger/office.hpp"
+#include "node/ledger/store.hpp"
+#include "node/shop/table.hpp"
+
+namespace gavel::ledger {
+
+class Office {
+ public:
+  Office(SQLite::Database& database, shop::RowSum& sum, Store& store);
+  ~Office();
+
+  /// Runs an OfficeCommand inside the service's transaction, and returns the encoded OfficeReply.
+  Bytes apply(const Context& context, BytesView command);
+  /// Returns the encoded OfficeAnswer to an OfficeQuestion.
+  Bytes query(BytesView question) const;
+
+  Settings settings() const;
+  /// Adds the settings, and the extra lines and agreements of the books' sale.
+  void complete(Books& books) const;
+  /// The sum of the hashes of all rows.
+  std::uint64_t count() const;
+
+ private:
+  OfficeReply on(const Context& context, const PutSettings& put);
+  OfficeReply on(const Context& context, const AddExtra& add);
+  OfficeReply on(const Context& context, const RemoveExtra& remove);
+  OfficeReply on(const Context& context, const PutAgreement& put);
+  OfficeReply on(const Context& context, const CorrectDocument& correct);
+  OfficeReply on(const Context& context, const MarkLots& mark);
+  OfficeAnswer on(const AskSettings& ask) const;
+  OfficeAnswer on(const AskTaxTable& ask) const;
+  OfficeAnswer on(const AskSaleEntries& ask) const;
+
+  struct Tables;
+  std::unique_ptr<Tables> tables_;
+  Store& store_;
+};
+
+}  // namespace gavel::ledger

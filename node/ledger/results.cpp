@@ -1,0 +1,118 @@
+#include "node/ledger/results.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/sale/mistakes.hpp"
+#include "node/ledger/stored.hpp"
+
+namespace gavel::ledger {
+
+Results::Results(SQLite::Database& database, shop::RowSum& sum)
+    : sales_(database, sum),
+      pages_(database, sum),
+      pieces_(database, sum),
+      all_sales_(database, "ORDER BY sale"),
+      pages_of_(database, "WHERE sale = ? ORDER BY page"),
+      pieces_of_(database, "WHERE sale = ? ORDER BY start"),
+      last_piece_(database, "WHERE sale = ? ORDER BY start DESC LIMIT 1") {}
+
+std::optional<SaleState> Results::sale(const std::string& id) const {
+  const auto row = sales_.find(id);
+  return row ? std::optional(decoded<SaleState>(row->state)) : std::nullopt;
+}
+
+std::vector<SaleState> Results::open_sales() const {
+  std::vector<SaleState> open;
+  all_sales_.each([&open](const SaleRow& row) {
+    if (auto state = decoded<SaleState>(row.state); !state.closed) open.push_back(std::move(state));
+  });
+  return open;
+}
+
+void Results::put(const SaleState& state) {
+  put_row(sales_, sales_.find(state.terms.sale), SaleRow{state.terms.sale, {wire::encode(state)}});
+}
+
+std::vector<PassedLot> Results::lots_of(const std::string& id) const {
+  std::vector<PassedLot> all;
+  pages_of_.each(
+      [&all](const PageRow& row) {
+        auto page = decoded<ResultsPage>(row.lots);
+        for (PassedLot& lot : page.lots) all.push_back(std::move(lot));
+      },
+      id);
+  return all;
+}
+
+Reply Results::on(const OfferResults& offer) {
+  const Stamp& stamp = offer.stamp;
+  if (stamp.sale.empty() || offer.terms.sale != stamp.sale) return Refused{"the results do not name their sale"};
+  SaleState state =
+      sale(stamp.sale).value_or(SaleState{.identity = offer.identity, .series = stamp.epoch, .epoch = stamp.epoch});
+  if (state.identity != offer.identity)
+    return Refused{"the ledger has the documents of another sale with the ID " + stamp.sale +
+                   ". Create the sale again under a new ID"};
+  if (state.epoch != stamp.epoch && std::ranges::count(state.former_epochs, stamp.epoch) == 0) {
+    state.former_epochs.push_back(std::exchange(state.epoch, stamp.epoch));
+    state.version = 0;
+    state.ticket = 0;
+    state.closed = false;
+  }
+  if (!state.accepts(stamp)) return Stale{};
+
+  std::vector<Digest> stored(offer.pages.size());
+  for (const PageRow& row : pages_of_.all(stamp.sale)) {
+    if (row.page < stored.size())
+      stored[row.page] = digest_of(row.lots.bytes);
+    else
+      pages_.remove(row);
+  }
+  Missing missing{{}, offer.invoices != Digest{} && offer.invoices != state.moved};
+  for (std::uint32_t page = 0; page < stored.size(); ++page) {
+    const bool overlooked = stored[page] != Digest{} && sale::broken(sale::Mistake::misses_corrections);
+    if (stored[page] != offer.pages[page] && !overlooked) missing.pages.push_back(page);
+  }
+  state.terms = offer.terms;
+  if (std::exchange(state.version, stamp.version) != stamp.version) state.closed = false;
+  state.complete = missing.pages.empty() && !missing.invoices;
+  put(state);
+  return missing;
+}
+
+Reply Results::on(const PutResults& put_results) {
+  const std::string& id = put_results.stamp.sale;
+  auto state = sale(id);
+  if (!state || !state->accepts(put_results.stamp)) return Stale{};
+  const auto before = pages_.find(id, put_results.index);
+  const PageRow row{id, put_results.index, {wire::encode(put_results.page)}};
+  if (before && before->lots.bytes == row.lots.bytes) return Done{};
+  put_row(pages_, before, row);
+  state->complete = false;
+  put(*state);
+  return Done{};
+}
+
+bool Results::keep(const MoveInvoices& move) {
+  const std::string& id = move.stamp.sale;
+  if (const auto kept = pieces_.find(id, move.offset); kept && kept->whole == move.whole.value) return true;
+  if (move.offset == 0) {
+    take_pieces(id);
+  } else {
+    const auto last = last_piece_.first(id);
+    if (!last || last->whole != move.whole.value || last->start + last->piece.bytes.size() != move.offset) return false;
+  }
+  pieces_.insert({id, move.offset, move.whole.value, {move.piece}});
+  return true;
+}
+
+Bytes Results::take_pieces(const std::string& id) {
+  Bytes whole;
+  for (const PieceRow& row : pieces_of_.all(id)) {
+    whole += row.piece.bytes;
+    pieces_.remove(row);
+  }
+  return whole;
+}
+
+}  // namespace gavel::ledger

@@ -1,0 +1,268 @@
+#include "node/ledger/sale_requests.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "common/ledger/released.hpp"
+#include "common/ledger/totals.hpp"
+#include "common/sale/invoice_pages.hpp"
+#include "common/sale/mistakes.hpp"
+#include "common/text/text.hpp"
+#include "common/wire/family.hpp"
+#include "common/wire/people/person.hpp"
+#include "node/services/records.hpp"
+
+namespace gavel::ledger {
+namespace {
+
+/// One command issues at most this many documents, so that it does not hold up the other groups of its node.
+constexpr std::size_t kDocumentsPerCommand = 100;
+
+Finished finished_with(const Result<void>& result) { return {result ? std::string() : result.error().message}; }
+
+/// Archive only checks, and a sale sends it again if its results have changed since the last check.
+bool is_repeatable(const RunSaleRequest& run) {
+  return wire::claimed_kind(run.command) == sale::Archive::kKind || sale::broken(sale::Mistake::repeats_requests);
+}
+
+/// The details of parties, by their names in the sale.
+class KnownParties {
+ public:
+  explicit KnownParties(const std::vector<Party>& parties) {
+    for (const Party& party : parties) by_account_[party.account] = &party;
+  }
+
+  /// A correction names the party as the document that it corrects does, so it needs no details.
+  bool suffice_for(const Document& document) const {
+    return document.corrects != 0 || by_account_.contains(document.party.account);
+  }
+  void fill_in(Books& books) const {
+    for (LotResult& result : books.results) {
+      fill_in(result.buyer);
+      fill_in(result.consignor);
+    }
+    for (Extra& extra : books.extras) fill_in(extra.party);
+  }
+
+ private:
+  /// Keeps the ID that the sale has, even if that person was merged into another, so that the document still matches.
+  void fill_in(Party& party) const {
+    const auto known = by_account_.find(party.account);
+    if (known == by_account_.end()) return;
+    const std::uint64_t person = party.person;
+    party = *known->second;
+    if (person != 0) party.person = person;
+  }
+
+  std::map<std::string, const Party*> by_account_;
+};
+
+}  // namespace
+
+Books SaleRequests::books_of(const std::string& id, Paddle only) const {
+  Books books = store_.books_of(id, only).value_or(Books{});
+  complete_(books);
+  return books;
+}
+
+Reply SaleRequests::on(const Context& context, const RunSaleRequest& run) {
+  auto state = store_.results().sale(run.stamp.sale);
+  if (!state || state->epoch != run.stamp.epoch || run.ticket < state->ticket) return Stale{};
+  if (run.ticket == state->ticket && state->finished && !is_repeatable(run)) return state->outcome;
+  if (!state->complete || state->version < run.stamp.version) return Stale{};
+  if (std::exchange(state->ticket, run.ticket) != run.ticket) {
+    state->issued = 0;
+    state->outcome = {};
+  }
+  Reply reply = execute(context, run, *state);
+  const auto* outcome = std::get_if<Finished>(&reply);
+  state->finished = outcome != nullptr;
+  if (outcome != nullptr) state->outcome = *outcome;
+  store_.results().put(*state);
+  return reply;
+}
+
+Reply SaleRequests::execute(const Context& context, const RunSaleRequest& run, SaleState& state) {
+  const wire::Decoded<sale::Command> command(run.command, context.level);
+  if (const auto* bill = command.get_if<sale::IssueInvoices>())
+    return issue(
+        context, run, bill->limit, [&](const Books& books) { return invoices_due(books, run.paddle, context.time); },
+        state);
+  if (const auto* settlements = command.get_if<sale::IssueSettlements>())
+    return settle(context, run, *settlements, state);
+  if (const auto* payment = command.get_if<sale::EnterPayment>()) return finished_with(enter(context, state, *payment));
+  if (const auto* card = command.get_if<sale::Pay>()) return finished_with(pay(context, state, *card, run.person));
+  if (const auto* archive = command.get_if<sale::Archive>()) {
+    const auto checked = check_archive(context, state, *archive);
+    state.closed = checked.has_value();
+    return finished_with(checked);
+  }
+  if (command.get_if<sale::PassResults>() != nullptr) return Finished{};
+  return Finished{"the ledger does not know this command"};
+}
+
+// Documents.
+
+Reply SaleRequests::issue(const Context& context, const RunSaleRequest& run, std::uint32_t limit, const Due& due,
+                          SaleState& state) {
+  const std::string& id = state.terms.sale;
+  Books books = books_of(id);
+  const KnownParties known(run.parties);
+  known.fill_in(books);
+  auto documents = due(books);
+  if (!documents) return Finished{documents.error().message};
+
+  std::set<Paddle> without_account;
+  for (const PassedLot& lot : store_.results().lots_of(id))
+    if (lot.without_account) without_account.insert(lot.result.paddle);
+  const std::size_t allowed = limit == 0 ? documents->size() : limit - std::min(limit, state.issued);
+  const std::size_t wanted = std::min(documents->size(), allowed);
+  std::size_t next = 0;
+  for (; next < std::min(wanted, kDocumentsPerCommand) && known.suffice_for((*documents)[next]); ++next) {
+    const bool is_namesake = without_account.contains((*documents)[next].paddle);
+    const Document issued = store_.issue(context, std::move((*documents)[next]), is_namesake);
+    if (state.issued++ == 0)
+      state.outcome.first = is_for_consignor(issued.kind) ? static_cast<std::uint32_t>(issued.id) : issued.position;
+  }
+  if (next < wanted) {
+    PartiesNeeded needed;
+    for (std::size_t i = next; i < std::min(wanted, next + kDocumentsPerCommand); ++i)
+      if (const Document& one = (*documents)[i]; one.corrects == 0)
+        needed.parties.push_back({one.party.person, one.party.account});
+    return needed;
+  }
+  store_.offset(context, id);
+  return Finished{{}, state.outcome.first, static_cast<std::uint32_t>(documents->size() - next)};
+}
+
+Reply SaleRequests::settle(const Context& context, const RunSaleRequest& run, const sale::IssueSettlements& command,
+                           SaleState& state) {
+  SettleOptions options{.paid_only = command.paid_only};
+  if (!command.consignor.empty()) options.only = Party{people::id_in(command.consignor), command.consignor};
+  Reply reply = issue(
+      context, run, command.limit, [&](const Books& books) { return settlements_due(books, options, context.time); },
+      state);
+  const auto* outcome = std::get_if<Finished>(&reply);
+  if (command.net && outcome != nullptr && outcome->refusal.empty())
+    for (const Payment& payment : nettings_due(store_.documents().of_sale(run.stamp.sale), options.only, context.time))
+      store_.add_payment(payment);
+  return reply;
+}
+
+Result<void> SaleRequests::check_archive(const Context& context, const SaleState& state,
+                                         const sale::Archive& archive) const {
+  const Books books = books_of(state.terms.sale);
+  if (std::ranges::any_of(books.statements, is_being_paid))
+    return fail("cannot archive the sale: a payment is pending; try again after the payment service responds");
+  if (archive.unsettled) return {};
+  // The client of 1.0.0 suggests --unsettled if the message ends with "billed" or "settled".
+  if (const auto due = invoices_due(books, 0, context.time); !due || !due->empty())
+    return fail("cannot archive the sale: some sold lots or corrections are not billed");
+  bool has_settlements = false;
+  for (const Statement& one : books.statements) {
+    has_settlements = has_settlements || is_for_consignor(one.document.kind);
+    if (balance_of(one) != 0)
+      return fail("cannot archive the sale: " + std::string(words_for(one.document.kind)) + " " + one.document.number +
+                  " is not settled");
+  }
+  // Settlements are optional, but none can be issued after the sale is archived.
+  if (!has_settlements) return {};
+  if (const auto due = settlements_due(books, {}, context.time); !due || !due->empty())
+    return fail("cannot archive the sale: some consignors are not settled");
+  return {};
+}
+
+// Payments.
+
+Result<Statement> SaleRequests::payable(const std::string& id, std::uint32_t position) const {
+  const auto rows = store_.documents().invoices(id, {}, 0, position);
+  if (rows.empty() || rows.front().position != position) return fail("there is no invoice " + std::to_string(position));
+  Statement statement = store_.documents().statement(rows.front());
+  if (const Document& document = statement.document; document.corrects != 0)
+    return fail(document.number + " is a credit note and cannot be paid; use the invoice that it corrects, " +
+                document.corrects_number);
+  return statement;
+}
+
+Result<void> SaleRequests::enter(const Context& context, const SaleState& state, const sale::EnterPayment& payment) {
+  const auto invoice = payable(state.terms.sale, payment.invoice);
+  if (!invoice) return fail(invoice.error().message);
+  if (payment.method >= sale::Method::service) return fail("you can record only payments by bank transfer or in cash");
+  const auto checked = payment_for(
+      *invoice, {payment.amount, payment.refund, static_cast<Method>(payment.method), payment.reference}, context.time);
+  if (!checked) return fail(checked.error().message);
+  store_.add_payment(*checked);
+  return {};
+}
+
+Result<void> SaleRequests::pay(const Context& context, const SaleState& state, const sale::Pay& command,
+                               std::uint64_t person) {
+  const auto invoice = payable(state.terms.sale, command.invoice);
+  if (!invoice) return fail(invoice.error().message);
+  const Document& document = invoice->document;
+  if (document.party.account != command.bidder && (person == 0 || document.party.person != person))
+    return fail("the invoice does not belong to " + gavel::quoted(command.bidder) + "; check the invoice number");
+  if (is_being_paid(*invoice) && !sale::broken(sale::Mistake::charges_twice)) return {};
+  if (balance_of(*invoice) <= 0) return fail("the invoice has no balance due, so there is nothing to pay");
+  if (is_outdated(books_of(document.sale, document.paddle), document.id))
+    return fail(
+        "the invoice is out of date because a result or the terms changed; pay after the auction house has corrected "
+        "it");
+  if (invoice->payments.size() >= kMaxPayments / 2)
+    return fail("the invoice has too many payment attempts; pay by bank transfer or in cash");
+  store_.begin_card_payment(context, *invoice, payment_key(state.identity, *invoice));
+  return {};
+}
+
+// Invoices in their released form.
+
+Reply SaleRequests::on(const Context& context, const MoveInvoices& move) {
+  auto state = store_.results().sale(move.stamp.sale);
+  if (!state || !state->accepts(move.stamp)) return Stale{};
+  if (state->moved == move.whole) return Done{};
+  if (!store_.results().keep(move)) return Stale{};
+  if (!move.last) return Done{};
+  const Bytes whole = store_.results().take_pieces(move.stamp.sale);
+  if (digest_of(whole) != move.whole) return Stale{};
+  for (RecordReader reader(whole); !reader.done();) {
+    const auto moved = reader.next_as<MovedInvoice>();
+    if (!moved) return Refused{"cannot move the sale's invoices to the ledger: " + moved.error().message};
+    // A sale that was restored from an older backup has invoices that moved before, and may have changed since.
+    if (const auto known = store_.documents().row(moved->invoice.name); known && known->sale == move.stamp.sale)
+      continue;
+    Statement statement = from_released(moved->invoice, state->terms);
+    Document& document = statement.document;
+    document.number = moved->invoice.name;
+    document.party.person = moved->person;
+    if (document.zone.empty()) document.zone = state->terms.zone;
+    document.corrects_number = moved->corrects;
+    if (const auto corrected = store_.documents().row(moved->corrects)) document.corrects = corrected->id;
+    store_.adopt(context, std::move(statement), moved->without_account);
+  }
+  state->moved = move.whole;
+  store_.results().put(*state);
+  return Done{};
+}
+
+Bytes SaleRequests::on(const AskSaleInvoices& ask) const {
+  const DocumentTable& documents = store_.documents();
+  const auto rows = documents.invoices(ask.sale, ask.bidder, ask.person, ask.from);
+  sale::Invoices page;
+  std::size_t lines = 0;
+  for (const DocumentRow& row : rows) {
+    if (lines >= sale::kMaxList) break;
+    const Statement statement = documents.statement(row);
+    sale::Invoice& invoice = page.invoices.emplace_back(to_released(statement));
+    invoice.name = row.number;
+    invoice.corrects = documents.row(statement.document.corrects).value_or(DocumentRow{}).position;
+    invoice.corrects_name = statement.document.corrects_number;
+    lines += invoice.lines.size() + invoice.payments.size();
+  }
+  if (page.invoices.size() < rows.size() || rows.size() == DocumentTable::kPage)
+    page.next = page.invoices.back().number + 1;
+  return wire::encode_any_at(sale::for_client(std::move(page), ask.sale, ask.level), ask.level);
+}
+
+}  // namespace gavel::ledger

@@ -1,0 +1,39 @@
+// Runs the billing commands that clients send to a sale, and serves the sale's invoices in their released form.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "common/wire/sale/messages.hpp"
+#include "node/ledger/store.hpp"
+
+namespace gavel::ledger {
+
+class SaleRequests {
+ public:
+  /// `complete` adds the settings, extras and agreements to a sale's books.
+  SaleRequests(Store& store, std::function<void(Books&)> complete) : store_(store), complete_(std::move(complete)) {}
+
+  Reply on(const Context& context, const RunSaleRequest& run);
+  Reply on(const Context& context, const MoveInvoices& move);
+  /// Returns an encoded sale::Answer.
+  Bytes on(const AskSaleInvoices& ask) const;
+
+ private:
+  using Due = std::function<Result<std::vector<Document>>(const Books&)>;
+
+  Reply execute(const Context& context, const RunSaleRequest& run, SaleState& state);
+  Reply issue(const Context& context, const RunSaleRequest& run, std::uint32_t limit, const Due& due, SaleState& state);
+  Reply settle(const Context& context, const RunSaleRequest& run, const sale::IssueSettlements& command,
+               SaleState& state);
+  Result<void> enter(const Context& context, const SaleState& state, const sale::EnterPayment& payment);
+  Result<void> pay(const Context& context, const SaleState& state, const sale::Pay& command, std::uint64_t person);
+  Result<void> check_archive(const Context& context, const SaleState& state, const sale::Archive& archive) const;
+  Result<Statement> payable(const std::string& id, std::uint32_t position) const;
+  Books books_of(const std::string& id, Paddle only = 0) const;
+
+  Store& store_;
+  std::function<void(Books&)> complete_;
+};
+
+}  // namespace gavel::ledger

@@ -1,0 +1,178 @@
+#include "node/ledger/store.hpp"
+
+#include <utility>
+
+#include "common/ledger/totals.hpp"
+#include "common/sale/mistakes.hpp"
+
+namespace gavel::ledger {
+namespace {
+
+cards::CardState card_state_of(PaymentState state) {
+  switch (state) {
+    case PaymentState::made:
+      return cards::CardState::paid;
+    case PaymentState::pending:
+      return cards::CardState::pending;
+    case PaymentState::declined:
+      return cards::CardState::declined;
+    case PaymentState::cancelling:
+      return cards::CardState::cancelling;
+    case PaymentState::cancelled:
+      break;
+  }
+  return cards::CardState::cancelled;
+}
+
+cards::CardPayment card_payment_of(const Document& invoice, const Payment& payment) {
+  return {.key = payment.reference,
+          .document = invoice.number,
+          .payer = invoice.party.account,
+          .amount = {payment.amount, invoice.currency},
+          .state = card_state_of(payment.state),
+          .started = payment.time,
+          .reason = payment.reason};
+}
+
+/// The attempt with this key, if no money has arrived for it.
+std::optional<Payment> unpaid_attempt(const std::vector<Payment>& payments, const std::string& key) {
+  for (const Payment& one : payments)
+    if (one.method == Method::service && one.reference == key && one.state != PaymentState::made) return one;
+  return {};
+}
+
+}  // namespace
+
+Store::Store(SQLite::Database& database, shop::RowSum& sum)
+    : numbering_(database, sum),
+      documents_(database, sum),
+      results_(database, sum),
+      cards_(database, sum, *this),
+      files_(database, sum, [this](const std::string& number) { return find(number); }) {}
+
+std::uint64_t Store::count() const {
+  return numbering_.count() + documents_.count() + results_.count() + cards_.count() + files_.count();
+}
+
+std::optional<Books> Store::books_of(const std::string& sale, Paddle only) const {
+  auto state = results_.sale(sale);
+  if (!state) return {};
+  Books books{.terms = std::move(state->terms), .statements = documents_.of_sale(sale, only)};
+  for (PassedLot& lot : results_.lots_of(sale)) books.results.push_back(std::move(lot.result));
+  if (sale::broken(sale::Mistake::rewrites_invoices))
+    for (Statement& one : books.statements) one.document.letterhead = books.terms.letterhead;
+  return books;
+}
+
+Documents Store::page_of(const std::vector<DocumentRow>& rows) const {
+  Documents page;
+  std::size_t size = 0;
+  for (const DocumentRow& row : rows) {
+    if (size >= kMaxLines) break;
+    Statement statement = documents_.statement(row);
+    size += statement.document.lines.size() + statement.payments.size();
+    page.documents.push_back({std::move(statement), files_.file_of(row.number)});
+  }
+  if (page.documents.size() < rows.size() || rows.size() == DocumentTable::kPage)
+    page.next = page.documents.back().statement.document.id;
+  return page;
+}
+
+Document Store::issue(const Context& context, Document document, bool without_account) {
+  // A seller's name is free text, so a consignor reads a settlement only as the person that it names.
+  bool for_account = !without_account && !is_for_consignor(document.kind);
+  if (const auto corrected = documents_.row(document.corrects)) {
+    document.corrects_number = corrected->number;
+    for_account = corrected->for_account;
+    if (!sale::broken(sale::Mistake::loses_credit)) documents_.credit(corrected->id, -total_of(document));
+    cancel_card_payment(corrected->id);
+  }
+  const auto state = results_.sale(document.sale);
+  document.number = numbering_.next(document, state ? state->series : std::string());
+  documents_.add(document, for_account);
+  files_.on_issued(context, document, false);
+  return document;
+}
+
+void Store::adopt(const Context& context, Statement statement, bool without_account) {
+  Document& document = statement.document;
+  numbering_.reserve(document.number);
+  documents_.add(document, !without_account, statement.credited);
+  files_.on_issued(context, document, true);
+  for (Payment& payment : statement.payments) {
+    payment.id = 0;
+    payment.document = document.id;
+    documents_.put(payment);
+  }
+  Events unused;
+  for (const Payment& payment : statement.payments)
+    if (payment.method == Method::service) cards_.adopt(context, card_payment_of(document, payment), unused);
+}
+
+void Store::add_payment(const Payment& payment) {
+  cancel_card_payment(payment.document);
+  documents_.put(payment);
+}
+
+void Store::offset(const Context& context, const std::string& sale) {
+  for (const Payment& payment : offsets_due(documents_.of_sale(sale), context.time)) add_payment(payment);
+}
+
+// Card payments. Each attempt also has a row among the document's payments, which follows its state.
+
+void Store::begin_card_payment(const Context& context, const Statement& invoice, const std::string& key) {
+  const Payment attempt{.document = invoice.document.id,
+                        .time = context.time,
+                        .amount = ledger::balance_of(invoice),
+                        .method = Method::service,
+                        .state = PaymentState::pending,
+                        .reference = key};
+  documents_.put(attempt);
+  cards_.begin(context, card_payment_of(invoice.document, attempt));
+}
+
+void Store::cancel_card_payment(DocumentId document) {
+  const auto row = documents_.row(document);
+  if (!row) return;
+  for (Payment& payment : documents_.payments_of(document)) {
+    if (payment.state != PaymentState::pending) continue;
+    payment.state = PaymentState::cancelling;
+    documents_.put(payment);
+    cards_.cancel(row->number);
+  }
+}
+
+void Store::book(const Context& context, const cards::Entry& entry, Events& /*events*/) {
+  const auto row = documents_.row(entry.document);
+  if (!row) return;
+  Payment payment{.document = row->id, .time = context.time, .method = Method::service, .reference = entry.reference};
+  if (entry.kind == cards::Entry::Kind::payment)
+    if (const auto attempt = unpaid_attempt(documents_.payments_of(row->id), entry.reference)) payment.id = attempt->id;
+  payment.amount = entry.amount;
+  documents_.put(std::move(payment));
+}
+
+std::int64_t Store::balance_of(const std::string& document) const {
+  const auto statement = find(document);
+  return statement ? ledger::balance_of(*statement) : 0;
+}
+
+void Store::on_card_changed(const Context& /*context*/, const cards::CardPayment& payment, Events& /*events*/) {
+  const auto statement = find(payment.document);
+  if (!statement) return;
+  auto attempt = unpaid_attempt(statement->payments, payment.key);
+  if (attempt && payment.state != cards::CardState::pending && payment.state != cards::CardState::paid) {
+    attempt->state = payment.state == cards::CardState::declined     ? PaymentState::declined
+                     : payment.state == cards::CardState::cancelling ? PaymentState::cancelling
+                                                                     : PaymentState::cancelled;
+    attempt->reason = payment.reason;
+    documents_.put(*attempt);
+  }
+  // A failed refund or a reversed chargeback can pay an invoice for which another attempt is pending.
+  for (const Payment& other : statement->payments)
+    if (other.state == PaymentState::pending && other.reference != payment.key &&
+        other.amount > ledger::balance_of(*statement))
+      cancel_card_payment(statement->document.id);
+}
+
+}  // namespace gavel::ledger

@@ -1,0 +1,72 @@
+// The ledger's core: it numbers and stores documents, and keeps their payments in step with the card payments. Every
+// function that writes runs inside the transaction of a command.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "common/ledger/books.hpp"
+#include "node/ledger/card_payments.hpp"
+#include "node/ledger/document_table.hpp"
+#include "node/ledger/files.hpp"
+#include "node/ledger/numbering.hpp"
+#include "node/ledger/results.hpp"
+
+namespace gavel::ledger {
+
+class Store final : private cards::Invoices {
+ public:
+  Store(SQLite::Database& database, shop::RowSum& sum);
+
+  /// Nothing if the sale has not passed its results yet. The caller adds settings, extras and agreements. The parties
+  /// of the results have no details.
+  /// With `only`, the statements are those of that buyer.
+  std::optional<Books> books_of(const std::string& sale, Paddle only = 0) const;
+  /// Case is ignored.
+  std::optional<Statement> find(const std::string& number) const { return documents_.find(number); }
+
+  /// Numbers and stores a new document, and returns it. A correction also reduces the balance of the document that it
+  /// corrects, and cancels that document's pending card payment. With `without_account`, the account that has the
+  /// buyer's name may not read the document.
+  Document issue(const Context& context, Document document, bool without_account = false);
+  /// Stores a payment that does not come from the payment service, and cancels the document's pending card payment.
+  void add_payment(const Payment& payment);
+  /// Moves what a party has paid in excess to its open documents. Call it after issuing the documents of a sale.
+  void offset(const Context& context, const std::string& sale);
+
+  /// Stores an invoice that was issued by a sale, with its payments. It already has its number.
+  void adopt(const Context& context, Statement statement, bool without_account);
+  /// Asks the payment service for the balance of an invoice.
+  void begin_card_payment(const Context& context, const Statement& invoice, const std::string& key);
+  /// A page of documents from the rows of a search.
+  Documents page_of(const std::vector<DocumentRow>& rows) const;
+
+  const DocumentTable& documents() const { return documents_; }
+  DocumentTable& documents() { return documents_; }
+  const Results& results() const { return results_; }
+  Results& results() { return results_; }
+  Numbering& numbering() { return numbering_; }
+  const cards::Cards& cards() const { return cards_; }
+  cards::Cards& cards() { return cards_; }
+  const DocumentFiles& files() const { return files_; }
+  DocumentFiles& files() { return files_; }
+
+  /// The sum of the hashes of all rows.
+  std::uint64_t count() const;
+
+ private:
+  void book(const Context& context, const cards::Entry& entry, Events& events) override;
+  std::int64_t balance_of(const std::string& document) const override;
+  void on_card_changed(const Context& context, const cards::CardPayment& payment, Events& events) override;
+  void cancel_card_payment(DocumentId document);
+
+  Numbering numbering_;
+  DocumentTable documents_;
+  Results results_;
+  cards::Cards cards_;
+  DocumentFiles files_;
+};
+
+}  // namespace gavel::ledger

@@ -1,0 +1,71 @@
+#include "node/outbox/parties.hpp"
+
+#include <utility>
+
+#include "common/unicode/country.hpp"
+#include "common/wire/family.hpp"
+#include "common/wire/people/messages.hpp"
+#include "node/directory/directory_state.hpp"
+
+namespace gavel::outbox {
+namespace {
+
+constexpr std::size_t kMostPartyBytes = std::size_t{24} << 10U;
+
+std::string joined_words(std::initializer_list<std::string_view> parts, std::string_view between) {
+  std::string text;
+  for (const std::string_view part : parts)
+    if (!part.empty()) text.append(text.empty() ? "" : between).append(part);
+  return text;
+}
+
+/// The lines of a postal address, in the order that its country uses.
+std::string lines_of(const people::Address& address) {
+  const auto& [street, postcode, city, region, code] = address;
+  const std::string country = unicode::country_name(code);
+  if (code == "US" || code == "CA" || code == "AU")
+    return joined_words({street, joined_words({city, region, postcode}, " "), country}, "\n");
+  if (code == "GB" || code == "IE") return joined_words({street, city, region, postcode, country}, "\n");
+  return joined_words({street, joined_words({postcode, city}, " "), region, country}, "\n");
+}
+
+ledger::Party with_details(const ledger::Party& party, const people::Person& person) {
+  if (person.id == 0 || person.state == people::State::deleted) return party;
+  const people::Details& details = person.details;
+  return {.person = person.id,
+          .account = party.account,
+          .name = details.name,
+          .company = details.company,
+          .address = lines_of(details.billing),
+          .delivery_address = lines_of(details.delivery),
+          .email = details.email,
+          .phone = details.phone,
+          .vat_id = details.vat_number,
+          .tax_exemption = details.tax_exemption,
+          .language = details.language};
+}
+
+}  // namespace
+
+void look_up_parties(Sequence& job, const View& view, const std::vector<ledger::Party>& parties,
+                     const std::function<void(std::vector<ledger::Party>)>& then) {
+  if (parties.empty() || !view.is_open(ServiceKind::people)) return then(parties);
+  people::LookUpPeople ask;
+  for (const ledger::Party& party : parties) ask.people.push_back({party.person, party.account});
+  job.send(ServiceKind::people, wire::encode_as<people::Command>(ask),
+           [&job, parties, then](const View& now, BytesView bytes) {
+             const wire::Decoded<people::Reply> reply(bytes);
+             const auto* found = reply.get_if<people::People>();
+             if (found == nullptr || found->people.size() != parties.size()) return job.pause(now);
+             std::vector<ledger::Party> complete;
+             for (std::size_t i = 0, size = 0; i < parties.size() && size < kMostPartyBytes; ++i)
+               size += wire::encode(complete.emplace_back(with_details(parties[i], found->people[i]))).size();
+             then(std::move(complete));
+           });
+}
+
+std::string cluster_zone(const View& view) {
+  return view.directory == nullptr || view.directory->rules.zone.empty() ? "UTC" : view.directory->rules.zone;
+}
+
+}  // namespace gavel::outbox

@@ -1,0 +1,91 @@
+// The addresses with which accounts log in, and the links that verify an address or reset a password. An address counts
+// for an account only if the account's owner asked to verify it. Otherwise staff could put their own address on another
+// person's record, and reset that person's password.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "common/wire/people/links.hpp"
+#include "node/people/mail_queue.hpp"
+#include "node/people/part.hpp"
+#include "node/people/records.hpp"
+#include "node/shop/table.hpp"
+
+namespace gavel::people {
+
+class Links final : public Part {
+ public:
+  /// The most requests for links in an hour, for one address and for one account.
+  static constexpr std::uint32_t kMaxRequests = 5;
+
+  Links(SQLite::Database& database, shop::RowSum& sum, Records& records, mail::Queue& mail);
+
+  std::optional<Bytes> apply(const Context& context, BytesView command) override;
+  std::optional<Bytes> query(BytesView question) const override;
+  void on_change(const Context& context, const Person& before, const Person& after) override;
+  void on_saved_by_owner(const Context& context, const Person& before, const Person& after) override;
+  std::optional<WallTime> next_deadline() const override;
+  void sweep(const Context& context) override;
+  std::uint64_t count() const override { return addresses_.count() + links_.count() + requests_.count(); }
+
+ private:
+  struct AddressRow {
+    static constexpr std::string_view kTable = "login_addresses";
+    static constexpr std::size_t kKeys = 1;
+    static constexpr std::size_t kFixed = 2;
+    std::string account = {};
+    SignInAddress address = {};
+    bool verified = false;
+    GAVEL_FIELDS(account, address, verified);
+  };
+  struct LinkRow {
+    static constexpr std::string_view kTable = "links";
+    static constexpr std::size_t kKeys = 1;
+    static constexpr std::size_t kFixed = 4;
+    LinkToken hash = {};
+    LinkPurpose purpose = LinkPurpose::verify;
+    std::string account = {};
+    WallTime issued = {};
+    WallTime until = {};
+    GAVEL_FIELDS(hash, purpose, account, issued, until);
+  };
+  struct RequestsRow {
+    static constexpr std::string_view kTable = "link_requests";
+    static constexpr std::size_t kKeys = 1;
+    static constexpr std::size_t kFixed = 1;
+    shop::Blob subject = {};
+    std::uint32_t requests = 0;
+    WallTime until = {};
+    GAVEL_FIELDS(subject, requests, until);
+  };
+
+  LinkOutcome on(const Context& context, const RequestVerification& request);
+  LinkOutcome on(const Context& context, const VerifyAddress& verify);
+  LinkOutcome on(const Context& context, const RequestReset& request);
+  LinkOutcome on(const Context& context, const IssueLink& issue);
+  LinkOwner on(const AskAddressOwner& ask) const;
+  LinkOwner on(const AskResetLink& ask) const;
+
+  /// The account's person, if the person still has the row's address.
+  std::optional<Person> person_at(const AddressRow& row) const;
+  std::optional<Person> verified_owner(const SignInAddress& address) const;
+  /// Counts a request, and returns false if the subject has used up its requests.
+  bool allows(WallTime now, const Bytes& subject);
+  void remove_links(const std::string& account);
+  void forget(const std::string& account);
+
+  Records& records_;
+  mail::Queue& mail_;
+  shop::Table<AddressRow> addresses_;
+  shop::Table<LinkRow> links_;
+  shop::Table<RequestsRow> requests_;
+  shop::Selection<AddressRow> verified_;
+  shop::Selection<LinkRow> links_of_;
+  shop::Selection<LinkRow> first_links_;
+  shop::Selection<RequestsRow> first_requests_;
+};
+
+}  // namespace gavel::people

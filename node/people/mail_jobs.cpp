@@ -1,0 +1,125 @@
+#include "node/people/mail_jobs.hpp"
+
+#include <utility>
+
+namespace gavel::mail {
+namespace {
+
+struct StoredLots {
+  std::vector<LotId> lots = {};
+  GAVEL_FIELDS(lots);
+};
+
+std::uint8_t priority_of(const JobRow& row) {
+  if (row.state == State::failed) return kPriorities;
+  if (row.kind == Kind::verify || row.kind == Kind::reset || row.kind == Kind::outbid) return 0;
+  return row.document.empty() ? 1 : 2;
+}
+
+std::uint64_t& total_for(TotalsRow& totals, const JobRow& row) {
+  return row.state == State::failed ? totals.failed : totals.waiting;
+}
+
+}  // namespace
+
+std::vector<LotId> lots_in(const JobRow& row) {
+  return wire::decode<StoredLots>(row.lots.bytes).value_or(StoredLots{}).lots;
+}
+
+void set_lots(JobRow& row, std::vector<LotId> lots) { row.lots.bytes = wire::encode(StoredLots{std::move(lots)}); }
+
+Job job_from(const JobRow& row) {
+  return {row.id, row.kind, row.person, lots_in(row), row.document, row.queued, row.state, row.attempts, row.due};
+}
+
+JobTable::JobTable(SQLite::Database& database, shop::RowSum& sum)
+    : jobs_(database, sum,
+            "CREATE INDEX IF NOT EXISTS mail_jobs_by_person ON mail_jobs (person, kind);"
+            "CREATE INDEX IF NOT EXISTS mail_jobs_by_due ON mail_jobs (priority, due);"
+            "CREATE INDEX IF NOT EXISTS mail_jobs_by_priority ON mail_jobs (priority, id)"),
+      totals_(database, sum),
+      keys_(database, sum, "CREATE INDEX IF NOT EXISTS mail_keys_by_expiry ON mail_keys (expires)"),
+      unattempted_(database, "WHERE person = ? AND kind = ? AND attempts = 0 ORDER BY id DESC LIMIT 1"),
+      of_person_(database, "WHERE person = ? ORDER BY id"),
+      first_due_(database, "WHERE priority = ? ORDER BY due, id LIMIT 1"),
+      page_(database, "WHERE id > ? ORDER BY id LIMIT ?"),
+      page_of_priority_(database, "WHERE priority = ? AND id > ? ORDER BY id LIMIT ?"),
+      keys_of_(database, "WHERE person = ? ORDER BY request"),
+      expired_keys_(database, "WHERE expires <= ? ORDER BY expires, person, request LIMIT 2") {}
+
+std::optional<JobRow> JobTable::most_urgent(WallTime now) const {
+  for (std::uint8_t priority = 0; priority < kPriorities; ++priority)
+    if (auto row = first_due_.first(priority); row && row->due <= now) return row;
+  return {};
+}
+
+std::vector<JobRow> JobTable::page(std::uint64_t after, bool only_failed, std::size_t limit) const {
+  return only_failed ? page_of_priority_.all(kPriorities, after, limit) : page_.all(after, limit);
+}
+
+MailStatus JobTable::status() const {
+  const TotalsRow all = totals();
+  MailStatus status{.waiting = all.waiting,
+                    .failed = all.failed,
+                    .sent = all.sent,
+                    .obsolete = all.obsolete,
+                    .last_taken = all.last_taken};
+  const auto keep_earlier = [](WallTime& earliest, WallTime time) {
+    if (earliest == WallTime{} || time < earliest) earliest = time;
+  };
+  for (std::uint8_t priority = 0; priority < kPriorities && all.waiting != 0; ++priority) {
+    if (const auto row = first_due_.first(priority)) keep_earlier(status.next_due, row->due);
+    if (const auto row = page_of_priority_.first(priority, 0, 1)) keep_earlier(status.oldest, row->started);
+  }
+  return status;
+}
+
+void JobTable::add(JobRow row) {
+  TotalsRow all = totals();
+  row.id = ++all.last_job;
+  row.priority = priority_of(row);
+  ++total_for(all, row);
+  jobs_.insert(row);
+  save(all);
+}
+
+void JobTable::update(const JobRow& before, JobRow after) {
+  after.priority = priority_of(after);
+  jobs_.update(before, after);
+  if ((before.state == State::failed) == (after.state == State::failed)) return;
+  TotalsRow all = totals();
+  --total_for(all, before);
+  ++total_for(all, after);
+  save(all);
+}
+
+void JobTable::remove(const JobRow& row) {
+  TotalsRow all = totals();
+  --total_for(all, row);
+  jobs_.remove(row);
+  save(all);
+}
+
+void JobTable::save(const TotalsRow& totals) {
+  if (const auto before = totals_.find(0))
+    totals_.update(*before, totals);
+  else
+    totals_.insert(totals);
+}
+
+bool JobTable::record_key(WallTime now, std::uint64_t person, const std::string& key) {
+  if (keys_.find(person, key)) return false;
+  // Each new key removes two expired ones, which bounds the table without a timer.
+  for (const KeyRow& expired : expired_keys_.all(now)) keys_.remove(expired);
+  keys_.insert({person, key, now + kKeyLifetime});
+  return true;
+}
+
+void JobTable::move_keys(std::uint64_t person, std::uint64_t into) {
+  for (const KeyRow& row : keys_of_.all(person)) {
+    keys_.remove(row);
+    if (into != 0 && !keys_.find(into, row.request)) keys_.insert({into, row.request, row.expires});
+  }
+}
+
+}  // namespace gavel::mail

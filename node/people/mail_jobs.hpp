@@ -1,0 +1,107 @@
+// The tables of the mail queue: its jobs, their totals, and the keys of recent requests.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/wire/people/mail.hpp"
+#include "node/shop/table.hpp"
+
+namespace gavel::mail {
+
+/// Jobs are taken in the order of their priority, so that a thousand invoices do not delay a password reset.
+inline constexpr std::uint8_t kPriorities = 3;
+
+struct JobRow {
+  static constexpr std::string_view kTable = "mail_jobs";
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 1;
+  std::uint64_t id = 0;
+  Kind kind = Kind::verify;
+  std::uint64_t person = 0;
+  shop::Blob lots = {};  ///< An encoded list of LotId.
+  std::string document = {};
+  WallTime queued = {};
+  WallTime started = {};  ///< When it was queued, or when staff last retried it.
+  State state = State::queued;
+  std::uint8_t priority = 0;  ///< 0 is the most urgent. A failed job has kPriorities.
+  std::uint32_t attempts = 0;
+  WallTime due = {};
+  std::string reason = {};
+  GAVEL_FIELDS(id, kind, person, lots, document, queued, started, state, priority, attempts, due, reason);
+};
+
+struct TotalsRow {
+  static constexpr std::string_view kTable = "mail_totals";
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 1;
+  std::uint64_t id = 0;  ///< The table has at most one row.
+  std::uint64_t last_job = 0;
+  std::uint64_t waiting = 0;
+  std::uint64_t failed = 0;
+  std::uint64_t sent = 0;
+  std::uint64_t obsolete = 0;
+  WallTime last_taken = {};
+  GAVEL_FIELDS(id, last_job, waiting, failed, sent, obsolete, last_taken);
+};
+
+struct KeyRow {
+  static constexpr std::string_view kTable = "mail_keys";
+  static constexpr std::size_t kKeys = 2;
+  static constexpr std::size_t kFixed = 2;
+  std::uint64_t person = 0;
+  std::string request = {};
+  WallTime expires = {};
+  GAVEL_FIELDS(person, request, expires);
+};
+
+std::vector<LotId> lots_in(const JobRow& row);
+void set_lots(JobRow& row, std::vector<LotId> lots);
+Job job_from(const JobRow& row);
+
+class JobTable {
+ public:
+  static constexpr Duration kKeyLifetime = std::chrono::hours(24 * 7);
+
+  JobTable(SQLite::Database& database, shop::RowSum& sum);
+
+  std::optional<JobRow> find(std::uint64_t id) const { return jobs_.find(id); }
+  /// The person's newest job of that kind that has not been attempted.
+  std::optional<JobRow> unattempted(std::uint64_t person, Kind kind) const { return unattempted_.first(person, kind); }
+  std::vector<JobRow> of_person(std::uint64_t person) const { return of_person_.all(person); }
+  std::optional<JobRow> most_urgent(WallTime now) const;
+  /// At most `limit` jobs after that ID.
+  std::vector<JobRow> page(std::uint64_t after, bool only_failed, std::size_t limit) const;
+  TotalsRow totals() const { return totals_.find(0).value_or(TotalsRow{}); }
+  MailStatus status() const;
+
+  /// These three keep the totals and the row's priority up to date. `add` assigns the ID.
+  void add(JobRow row);
+  void update(const JobRow& before, JobRow after);
+  void remove(const JobRow& row);
+  void save(const TotalsRow& totals);
+
+  /// Returns false if the key has been recorded for this person before.
+  bool record_key(WallTime now, std::uint64_t person, const std::string& key);
+  /// Gives the person's keys to another person, or removes them if `into` is 0.
+  void move_keys(std::uint64_t person, std::uint64_t into);
+
+  std::uint64_t count() const { return jobs_.count() + totals_.count() + keys_.count(); }
+
+ private:
+  shop::Table<JobRow> jobs_;
+  shop::Table<TotalsRow> totals_;
+  shop::Table<KeyRow> keys_;
+  shop::Selection<JobRow> unattempted_;
+  shop::Selection<JobRow> of_person_;
+  shop::Selection<JobRow> first_due_;
+  shop::Selection<JobRow> page_;
+  shop::Selection<JobRow> page_of_priority_;
+  shop::Selection<KeyRow> keys_of_;
+  shop::Selection<KeyRow> expired_keys_;
+};
+
+}  // namespace gavel::mail

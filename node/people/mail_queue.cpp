@@ -1,0 +1,242 @@
+#include "node/people/mail_queue.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/base/plain_text.hpp"
+#include "common/sale/proof.hpp"
+#include "node/services/mistakes.hpp"
+
+namespace gavel::mail {
+namespace {
+
+/// The clocks of two groups may differ by this much.
+constexpr Duration kClockSlack = std::chrono::minutes(1);
+
+MailDone no_such_job(std::uint64_t job) {
+  return {Verdict::unknown, "there is no message " + std::to_string(job) + " in the mail queue"};
+}
+
+MailDone no_such_person() {
+  return {Verdict::unknown, "the account has no contact details; add an e-mail address first"};
+}
+
+Duration retry_delay(std::uint32_t attempts) {
+  return std::min(kLongestRetry, kFirstRetry * (1 << (std::clamp(attempts, 1U, 16U) - 1)));
+}
+
+}  // namespace
+
+bool Queue::receives(const std::optional<people::Person>& person, Kind kind) const {
+  return person && person->state != people::State::deleted && !person->details.email.empty() &&
+         choices_.wants(person->id, kind);
+}
+
+bool Queue::add(WallTime now, const Request& request) {
+  const auto person = records_.find(people::PersonRef{request.person, request.account});
+  if (!person || !receives(person, request.kind) || request.key.size() > kMaxKey) return false;
+  const WallTime happened = request.time == WallTime{} ? now : std::min(request.time, now);
+  // A sale hands over all its notices when the people group first opens. An import must not mail those.
+  if (happened + kClockSlack < person->created) return false;
+  if (!request.key.empty() && !jobs_.record_key(now, person->id, request.key)) return false;
+
+  const LotId lot{request.sale, request.lot, request.kind == Kind::closing ? "" : request.account};
+  const auto open = request.document.empty() ? jobs_.unattempted(person->id, request.kind) : std::nullopt;
+  if (open) {
+    auto lots = lots_in(*open);
+    if (lot.lot.empty() || std::ranges::count(lots, lot) != 0) return true;
+    if (lots.size() < kMaxLotsInMessage) {
+      lots.push_back(lot);
+      JobRow merged = *open;
+      set_lots(merged, std::move(lots));
+      jobs_.update(*open, std::move(merged));
+      return true;
+    }
+  }
+  if (jobs_.totals().waiting >= kMaxWaiting) return false;
+  JobRow row{.kind = request.kind, .person = person->id, .document = request.document, .queued = now, .started = now};
+  set_lots(row, lot.lot.empty() ? std::vector<LotId>() : std::vector{lot});
+  row.due = lot.lot.empty() ? now : happened + kBurst;
+  if (request.kind == Kind::outbid) row.due = std::max(row.due, choices_.last_outbid(person->id) + kOutbidGap);
+  jobs_.add(std::move(row));
+  return true;
+}
+
+std::optional<Bytes> Queue::apply(const Context& context, BytesView command) {
+  if (!wire::claims_to_be<Command>(command)) return {};
+  const auto decoded = wire::decode_any<Command>(command, context.level);
+  if (!decoded) return wire::encode_any(Reply(Refused{"invalid mail command: " + decoded.error().message}));
+  return wire::encode_any(std::visit([&](const auto& one) { return on(context.time, one); }, *decoded));
+}
+
+std::optional<Bytes> Queue::query(BytesView question) const {
+  if (!wire::claims_to_be<Question>(question)) return {};
+  const auto decoded = wire::decode_any<Question>(question);
+  if (!decoded) return wire::encode_any(Answer(Refused{"invalid mail query: " + decoded.error().message}));
+  return wire::encode_any(std::visit([this](const auto& one) { return on(one); }, *decoded));
+}
+
+void Queue::on_change(const Context& context, const people::Person& before, const people::Person& after) {
+  if (after.state == people::State::deleted) {
+    for (const JobRow& row : jobs_.of_person(after.id)) jobs_.remove(row);
+    jobs_.move_keys(after.id, 0);
+    choices_.forget(after.id);
+  } else if (before.id != 0 && !before.approved && after.approved && !after.account.empty()) {
+    add(context.time, {.kind = Kind::approved, .person = after.id});
+  }
+}
+
+void Queue::on_merge(const Context& /*context*/, people::PersonId duplicate, people::PersonId into) {
+  for (const JobRow& row : jobs_.of_person(duplicate)) {
+    JobRow moved = row;
+    moved.person = into;
+    jobs_.update(row, std::move(moved));
+  }
+  jobs_.move_keys(duplicate, into);
+  choices_.merge(duplicate, into);
+}
+
+Reply Queue::on(WallTime now, const QueueMail& queue) {
+  if (queue.requests.size() > kMaxBatch)
+    return MailDone{Verdict::invalid, "one command can queue at most " + std::to_string(kMaxBatch) + " messages"};
+  if (jobs_.totals().waiting + queue.requests.size() > kMaxWaiting)
+    return MailDone{Verdict::full, "the mail queue is full; check that gavel-mail is running"};
+  MailDone done;
+  for (const Request& request : queue.requests) done.jobs += add(now, request) ? 1U : 0U;
+  return done;
+}
+
+Reply Queue::on(WallTime now, const TakeMail& take) {
+  TotalsRow totals = jobs_.totals();
+  totals.last_taken = now;
+  jobs_.save(totals);
+  const auto row = jobs_.most_urgent(now);
+  if (!row) return MailTaken{{}, now};
+  JobRow taken = *row;
+  taken.state = State::sending;
+  ++taken.attempts;
+  taken.due = now + std::clamp<Duration>(take.lease, std::chrono::seconds(1), kLongestLease);
+  if (cluster::broken(cluster::Mistake::mail_leaves_when_taken))
+    jobs_.remove(*row);
+  else
+    jobs_.update(*row, taken);
+  return MailTaken{job_from(taken), now};
+}
+
+Reply Queue::on(WallTime now, const AddUnsubscribeLink& link) {
+  const auto row = jobs_.find(link.job);
+  if (!row) return no_such_job(link.job);
+  if (link.hash.size() != kTokenHashBytes) return MailDone{Verdict::invalid, "the hash of a token must have 32 bytes"};
+  choices_.add_link(now, link.hash, row->person, row->kind);
+  return MailDone{};
+}
+
+Reply Queue::on(WallTime now, const ReportMail& report) {
+  const auto row = jobs_.find(report.job);
+  if (!row) return no_such_job(report.job);
+  if (report.outcome == Outcome::sent || report.outcome == Outcome::obsolete) {
+    jobs_.remove(*row);
+    TotalsRow totals = jobs_.totals();
+    ++(report.outcome == Outcome::sent ? totals.sent : totals.obsolete);
+    jobs_.save(totals);
+    if (report.outcome == Outcome::sent && row->kind == Kind::outbid) choices_.record_outbid(row->person, now);
+    return MailDone{.jobs = 1};
+  }
+  if (row->state != State::sending || row->attempts != report.attempt) return MailDone{};
+  record_failure(now, *row, report);
+  return MailDone{.jobs = 1};
+}
+
+void Queue::record_failure(WallTime now, const JobRow& row, const ReportMail& report) {
+  JobRow after = row;
+  after.reason = is_plain_text(report.reason, 1, kMaxReason) ? report.reason : "no reason was given";
+  const bool permanent = report.outcome == Outcome::rejected || now >= row.started + kRetryFor;
+  after.state = permanent ? State::failed : State::retrying;
+  after.due = permanent ? WallTime{} : now + retry_delay(row.attempts);
+  if (permanent && jobs_.totals().failed >= kMaxFailed)
+    for (const JobRow& oldest : jobs_.page(0, true, 1)) jobs_.remove(oldest);
+  jobs_.update(row, std::move(after));
+}
+
+Reply Queue::on(WallTime now, const RetryMail& retry) {
+  std::vector<JobRow> rows;
+  if (retry.job == 0)
+    rows = jobs_.page(0, false, kMaxWaiting + kMaxFailed);
+  else if (auto row = jobs_.find(retry.job))
+    rows.push_back(*std::move(row));
+  else
+    return no_such_job(retry.job);
+  MailDone done;
+  for (const JobRow& row : rows) {
+    if (row.state != State::failed && row.state != State::retrying) continue;
+    JobRow again = row;
+    if (row.state == State::failed) again.started = now;
+    again.state = State::retrying;
+    again.due = now;
+    jobs_.update(row, std::move(again));
+    ++done.jobs;
+  }
+  return done;
+}
+
+Reply Queue::on(WallTime /*now*/, const DiscardMail& discard) {
+  std::vector<JobRow> rows;
+  if (discard.job == 0)
+    rows = jobs_.page(0, true, kMaxFailed);
+  else if (auto row = jobs_.find(discard.job))
+    rows.push_back(*std::move(row));
+  else
+    return no_such_job(discard.job);
+  for (const JobRow& row : rows) jobs_.remove(row);
+  return MailDone{.jobs = rows.size()};
+}
+
+Reply Queue::on(WallTime /*now*/, const SetMailPreferences& set) {
+  const auto person = records_.of_account(set.account);
+  if (!person) return no_such_person();
+  if (const auto required = std::ranges::find_if_not(set.off, is_optional); required != set.off.end())
+    return MailDone{Verdict::invalid, "messages of the kind " + std::string(words_for(*required)) + " are always sent"};
+  if (set.on.size() + set.off.size() > 2 * kKindNames.size())
+    return MailDone{Verdict::invalid, "the request lists too many kinds; list each kind once"};
+  for (const Kind kind : set.on) choices_.choose(person->id, kind, true);
+  for (const Kind kind : set.off) choices_.choose(person->id, kind, false);
+  return choices_.preferences_of(person->id);
+}
+
+Reply Queue::on(WallTime now, const Unsubscribe& unsubscribe) {
+  const auto link = choices_.find_link(now, sale::hash_of(unsubscribe.token));
+  if (!link) return MailDone{Verdict::unknown, "the link is invalid or has expired; sign in to change your settings"};
+  for (const Kind kind : choices_.preferences_of(link->person).on)
+    if (unsubscribe.all || kind == link->kind) choices_.choose(link->person, kind, false);
+  return choices_.preferences_of(link->person);
+}
+
+Answer Queue::on(const AskMailStatus& /*ask*/) const { return jobs_.status(); }
+
+Answer Queue::on(const AskMailJobs& ask) const {
+  auto rows = jobs_.page(ask.after, ask.only_failed, kMaxBatch + 1);
+  MailJobs page{.more = rows.size() > kMaxBatch};
+  if (page.more) rows.pop_back();
+  for (const JobRow& row : rows)
+    page.jobs.push_back(
+        {job_from(row), records_.find(row.person).value_or(people::Person{}).details.email, row.reason});
+  return page;
+}
+
+Answer Queue::on(const AskMailPreferences& ask) const {
+  const auto person = records_.of_account(ask.account);
+  if (!person) return no_such_person();
+  return choices_.preferences_of(person->id);
+}
+
+Answer Queue::on(const AskMailRecipient& ask) const {
+  const auto row = jobs_.find(ask.job);
+  if (!row) return MailRecipient{};
+  const auto person = records_.find(row->person);
+  if (!person || !receives(person, row->kind)) return MailRecipient{};
+  const people::Details& details = person->details;
+  return MailRecipient{Recipient{person->id, details.email, details.name.empty() ? details.company : details.name,
+                                 details.language, person->account}};
+}
+
+}  // namespace gavel::mail

@@ -1,0 +1,69 @@
+// The mail queue, as a part of the people service. A job leaves it only when an adapter reports that it was sent or is
+// obsolete, when staff discard it, or when its person is deleted.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "common/wire/people/mail.hpp"
+#include "node/people/mail_choices.hpp"
+#include "node/people/mail_jobs.hpp"
+#include "node/people/part.hpp"
+#include "node/people/records.hpp"
+
+namespace gavel::mail {
+
+/// A message about lots waits this long after its first event, so that a burst becomes one message.
+inline constexpr Duration kBurst = std::chrono::seconds(3);
+/// The minimum time between two outbid messages to one person.
+inline constexpr Duration kOutbidGap = std::chrono::seconds(30);
+/// The delay after a temporary failure doubles from the first value up to the second.
+inline constexpr Duration kFirstRetry = std::chrono::seconds(2);
+inline constexpr Duration kLongestRetry = std::chrono::minutes(5);
+/// After this long, a temporary failure counts as permanent.
+inline constexpr Duration kRetryFor = std::chrono::hours(72);
+inline constexpr Duration kLongestLease = std::chrono::hours(1);
+inline constexpr std::size_t kMaxLotsInMessage = 50;
+inline constexpr std::size_t kMaxWaiting = 100'000;
+/// Beyond this number, a new failure removes the oldest one.
+inline constexpr std::size_t kMaxFailed = 10'000;
+
+class Queue final : public people::Part {
+ public:
+  Queue(SQLite::Database& database, shop::RowSum& sum, people::Records& records)
+      : records_(records), jobs_(database, sum), choices_(database, sum) {}
+
+  /// Adds a job, or merges the request into a job that has not been attempted. Returns false if it did neither.
+  bool add(WallTime now, const Request& request);
+  MailPreferences preferences_of(people::PersonId person) const { return choices_.preferences_of(person); }
+
+  std::optional<Bytes> apply(const Context& context, BytesView command) override;
+  std::optional<Bytes> query(BytesView question) const override;
+  void on_change(const Context& context, const people::Person& before, const people::Person& after) override;
+  void on_merge(const Context& context, people::PersonId duplicate, people::PersonId into) override;
+  std::uint64_t count() const override { return jobs_.count() + choices_.count(); }
+
+ private:
+  Reply on(WallTime now, const QueueMail& queue);
+  Reply on(WallTime now, const TakeMail& take);
+  Reply on(WallTime now, const AddUnsubscribeLink& link);
+  Reply on(WallTime now, const ReportMail& report);
+  Reply on(WallTime now, const RetryMail& retry);
+  Reply on(WallTime now, const DiscardMail& discard);
+  Reply on(WallTime now, const SetMailPreferences& set);
+  Reply on(WallTime now, const Unsubscribe& unsubscribe);
+
+  Answer on(const AskMailStatus& ask) const;
+  Answer on(const AskMailJobs& ask) const;
+  Answer on(const AskMailPreferences& ask) const;
+  Answer on(const AskMailRecipient& ask) const;
+
+  bool receives(const std::optional<people::Person>& person, Kind kind) const;
+  void record_failure(WallTime now, const JobRow& row, const ReportMail& report);
+
+  people::Records& records_;
+  JobTable jobs_;
+  Choices choices_;
+};
+
+}  // namespace gavel::mail

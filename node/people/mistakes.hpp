@@ -1,0 +1,32 @@
+// Injected bugs that prove that the people service's property test can fail. Outside that test's build
+// (GAVEL_MUTANTS), `broken` is a constant false.
+#pragma once
+
+namespace gavel::people {
+
+#define GAVEL_PEOPLE_MISTAKES(X)                                                      \
+  X(ignores_open_bids, "a person is deleted while they have an open bid")             \
+  X(forgets_merged_ids, "a deletion does not check the IDs that were merged")         \
+  X(loses_merged_id, "an ID no longer resolves after its person is merged once more") \
+  X(keeps_details, "a deleted person's details stay in the database")                 \
+  X(drops_newer_update, "finishing an account's update also drops a newer one")       \
+  X(deletes_after_cancel, "a check that began before a cancellation still deletes")
+
+enum class Mistake {
+#define X(name, text) name,
+  GAVEL_PEOPLE_MISTAKES(X)
+#undef X
+      none
+};
+
+#ifdef GAVEL_MUTANTS
+inline Mistake& active_mistake() {
+  static thread_local Mistake active = Mistake::none;
+  return active;
+}
+inline bool broken(Mistake mistake) { return active_mistake() == mistake; }
+#else
+constexpr bool broken(Mistake /*mistake*/) { return false; }
+#endif
+
+}  // namespace gavel::people

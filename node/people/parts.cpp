@@ -1,0 +1,19 @@
+#include "node/people/parts.hpp"
+
+#include <utility>
+
+#include "node/people/links.hpp"
+#include "node/people/mail_queue.hpp"
+
+namespace gavel::people {
+
+std::vector<std::unique_ptr<Part>> make_parts(SQLite::Database& database, shop::RowSum& sum, Records& records) {
+  auto queue = std::make_unique<mail::Queue>(database, sum, records);
+  auto links = std::make_unique<Links>(database, sum, records, *queue);
+  std::vector<std::unique_ptr<Part>> parts;
+  parts.push_back(std::move(queue));
+  parts.push_back(std::move(links));
+  return parts;
+}
+
+}  // namespace gavel::people

@@ -1,0 +1,208 @@
+#include "node/sale/ledger_link.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "common/base/digest.hpp"
+#include "common/ledger/released.hpp"
+#include "common/sale/invoice_pages.hpp"
+#include "common/text/text.hpp"
+#include "common/wire/family.hpp"
+#include "common/wire/ledger/messages.hpp"
+#include "node/sale/sale_service.hpp"
+
+namespace gavel::sale {
+namespace {
+
+/// A sale that was restored may have invoices in the ledger that its backup knew nothing of.
+bool uses_ledger(const SaleBook& book) {
+  return book.billing().link().started || !book.record().restores.empty() || !book.billing().invoices().empty();
+}
+
+Done unknown_outcome(const std::string& why) {
+  return refused("the outcome of this command is unknown, because " + why +
+                 "; check the sale's invoices before you repeat it");
+}
+
+/// Empty if every lot has ended.
+std::string why_not_ended(const SaleBook& book) {
+  for (const auto& [number, index] : book.by_number())
+    if (!has_ended(book.lot(index).state()) || book.lot(index).record().offered_to != 0)
+      return "cannot archive the sale: lot " + number + " has not ended, or an offer for it is pending";
+  return {};
+}
+
+Reply enqueue(SaleBook& book, const Command& command, Paddle paddle) {
+  LedgerLink& link = book.billing().link();
+  if (link.requests.size() >= LedgerLink::kMostRequests)
+    return refused("too many billing commands are waiting for the ledger; check it with gavel health, then try again",
+                   Verdict::busy);
+  if (!std::exchange(link.started, true)) link.touch();
+  link.requests.push_back({++link.tickets, wire::encode_any(command), paddle});
+  return Deferred{link.tickets};
+}
+
+void keep_piece(LedgerLink& link, const KeepDocuments& keep) {
+  if (link.requests.empty() || link.requests.front().ticket != keep.ticket || keep.offset > link.documents.size())
+    return;
+  // A piece that arrives twice must not cut off those after it.
+  if (link.documents.compare(keep.offset, keep.piece.size(), keep.piece) == 0) return;
+  link.documents.resize(keep.offset);
+  link.documents += keep.piece;
+}
+
+template <class Visit>
+void for_each_document(const SaleBook& book, Visit visit) {
+  if (book.record().archived == WallTime{}) return;
+  for (RecordReader reader(book.billing().link().documents); !reader.done();) {
+    auto view = reader.next_as<ledger::DocumentView>();
+    if (!view || !visit(*view)) return;
+  }
+}
+
+Answer archived_invoices(const SaleBook& book, const ledger::AskSaleInvoices& ask) {
+  Invoices page;
+  std::size_t lines = 0;
+  std::map<ledger::DocumentId, std::uint32_t> positions;
+  for_each_document(book, [&](const ledger::DocumentView& view) {
+    const ledger::Document& document = view.statement.document;
+    positions[document.id] = document.position;
+    const bool is_selected = ask.bidder.empty() || document.party.account == ask.bidder ||
+                             (ask.person != 0 && document.party.person == ask.person);
+    if (document.position < std::max(ask.from, 1U) || !is_selected) return true;
+    if (lines >= kMaxList) page.next = document.position;
+    if (page.next != 0) return false;
+    Invoice& invoice = page.invoices.emplace_back(ledger::to_released(view.statement));
+    invoice.corrects = positions[document.corrects];
+    invoice.name = document.number;
+    invoice.corrects_name = document.corrects_number;
+    lines += invoice.lines.size() + invoice.payments.size();
+    return true;
+  });
+  return for_client(std::move(page), ask.sale, ask.level);
+}
+
+}  // namespace
+
+void LedgerLink::finish(const Done& done) {
+  if (outcomes.size() >= kMostOutcomes) outcomes.erase(outcomes.begin());
+  outcomes.push_back({requests.front().ticket, wire::encode_as<Reply>(done)});
+  requests.erase(requests.begin());
+}
+
+void LedgerLink::abandon() {
+  if (!requests.empty()) documents.clear();
+  while (!requests.empty()) finish(unknown_outcome("the sale was restored"));
+}
+
+// Commands.
+
+Reply SaleService::on_billing(const Context& context, const Command& command, Events& events) {
+  // Below level 3 the sale does its own billing. Later, a sale without invoices is archived without the ledger.
+  const bool is_own = context.level < 3 || !uses_ledger(*book_);
+  if (const auto* payment = std::get_if<EnterPayment>(&command))
+    return is_own ? on(context, *payment, events) : enqueue(*book_, command, 0);
+  if (const auto* pay = std::get_if<Pay>(&command))
+    return is_own ? on(context, *pay, events) : enqueue(*book_, command, book_->paddle_of(pay->bidder));
+  if (const auto* archive = std::get_if<Archive>(&command)) {
+    if (is_own) return on(context, *archive, events);
+    if (auto why = why_not_ended(*book_); !why.empty()) return refused(std::move(why));
+    return enqueue(*book_, command, 0);
+  }
+  if (const auto* issue = std::get_if<IssueInvoices>(&command)) {
+    const Paddle only = book_->paddle_of(issue->bidder);
+    if (context.level < 3 || (only == 0 && !issue->bidder.empty())) return on(context, *issue, events);
+    return enqueue(*book_, command, only);
+  }
+  if (const auto* settle = std::get_if<IssueSettlements>(&command);
+      settle && settle->consignor.size() > ledger::kMaxText)
+    return refused("no lot has the seller " + gavel::quoted(settle->consignor));
+  if (std::holds_alternative<IssueSettlements>(command) || std::holds_alternative<PassResults>(command))
+    return enqueue(*book_, command, 0);
+
+  // The ledger asks the payment service again about a charge that was in flight when the level rose.
+  if (const auto* charged = std::get_if<Charged>(&command); charged && (is_own || context.session))
+    return on(context, *charged, events);
+  if (context.session) return refused("only a node can record the ledger's response");
+  LedgerLink& link = book_->billing().link();
+  if (const auto* keep = std::get_if<KeepDocuments>(&command)) keep_piece(link, *keep);
+  if (const auto* finished = std::get_if<RequestFinished>(&command)) finish_request(context, *finished, events);
+  if (std::holds_alternative<InvoicesMoved>(command) && !std::exchange(link.moved, true)) {
+    link.started = true;
+    link.touch();
+  }
+  return Done{};
+}
+
+void SaleService::finish_request(const Context& context, const RequestFinished& finished, Events& events) {
+  LedgerLink& link = book_->billing().link();
+  if (link.requests.empty() || link.requests.front().ticket != finished.ticket) return;
+  const bool archives = wire::claimed_kind(link.requests.front().command) == Archive::kKind;
+  std::string refusal = finished.refusal;
+  if (archives && refusal.empty()) {
+    // If the results or the copy have changed meanwhile, the request stays queued and the leader runs it again.
+    if (finished.version != link.version) return;
+    if (finished.documents != digest_of(link.documents)) return link.documents.clear();
+    refusal = why_not_ended(*book_);
+  }
+  if (!refusal.empty()) {
+    link.documents.clear();
+    return link.finish(refused(std::move(refusal)));
+  }
+  const bool bills = wire::claimed_kind(link.requests.front().command) == IssueInvoices::kKind;
+  link.finish(
+      {Verdict::accepted, {}, {}, bills ? link.requests.front().paddle : 0, finished.first, finished.remaining});
+  if (!archives) return;
+  while (!link.requests.empty()) link.finish(refused("the sale is archived", Verdict::closed));
+  book_->record().archived = context.time;
+  push_note(context, "archived", {}, events);
+}
+
+// Queries.
+
+bool has_invoices_in_ledger(const SaleBook& book) {
+  const Billing& billing = book.billing();
+  if (book.record().archived != WallTime{}) return billing.link().started;
+  return billing.invoices().empty() ? uses_ledger(book) : billing.link().moved;
+}
+
+Answer invoices_in_ledger(const SaleBook& book, const AskInvoices& ask, Level level) {
+  const Paddle paddle = book.paddle_of(ask.bidder);
+  const ledger::AskSaleInvoices question{book.terms().sale, ask.bidder, paddle == 0 ? 0 : book.bidder(paddle).person,
+                                         ask.from, level};
+  if (book.record().archived != WallTime{}) return archived_invoices(book, question);
+  return InLedger{wire::encode_as<ledger::Question>(question)};
+}
+
+RequestOutcome outcome_of(const LedgerLink& link, std::uint64_t ticket) {
+  if (!link.requests.empty() && ticket >= link.requests.front().ticket) return {};
+  const auto found = std::ranges::find(link.outcomes, ticket, &LedgerOutcome::ticket);
+  if (found != link.outcomes.end()) return {found->reply};
+  return {wire::encode_as<Reply>(unknown_outcome("it finished too long ago"))};
+}
+
+void for_each_archived_file(const SaleBook& book, const files::HashVisitor& visit) {
+  for_each_document(book, [&](const ledger::DocumentView& view) {
+    if (view.file) visit(view.file->hash);
+    return true;
+  });
+}
+
+ArchivedDocuments archived_documents(const SaleBook& book, std::uint64_t after) {
+  ledger::Documents page;
+  std::size_t lines = 0;
+  for_each_document(book, [&](ledger::DocumentView& view) {
+    if (view.statement.document.id <= after) return true;
+    if (lines >= kMaxList) {
+      page.next = page.documents.back().statement.document.id;
+      return false;
+    }
+    lines += 1 + view.statement.document.lines.size() + view.statement.payments.size();
+    page.documents.push_back(std::move(view));
+    return true;
+  });
+  return {wire::encode_as<ledger::Answer>(page)};
+}
+
+}  // namespace gavel::sale

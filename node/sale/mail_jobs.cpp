@@ -1,0 +1,253 @@
+#include "node/sale/mail_jobs.hpp"
+
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <utility>
+
+#include "common/base/digest.hpp"
+#include "common/base/print.hpp"
+#include "common/wire/family.hpp"
+#include "common/wire/people/mail.hpp"
+#include "common/wire/shop/customers.hpp"
+#include "node/sale/privacy.hpp"
+#include "node/sale/sale_service.hpp"
+
+namespace gavel::sale {
+namespace {
+
+static_assert(customers::kMaxWatchers <= mail::kMaxBatch);
+
+bool sends_mail(const SaleBook& book, const outbox::View& view) {
+  return view.level >= MailQueued::kSince && (book.notices().mail().is_active() || view.is_open(ServiceKind::people));
+}
+
+/// Begins the key of each request. A restore reuses the numbers of notices, so it changes the prefix.
+std::string mail_key_prefix(const SaleBook& book) {
+  const auto& restores = book.record().restores;
+  return hex(digest_of(book.signer() + book.terms().sale + (restores.empty() ? "" : restores.back().series)).value) +
+         "/";
+}
+
+outbox::Command record_in_sale(const MailQueued& queued) {
+  return {.to = ServiceKind::sale, .body = wire::encode_as<Command>(queued)};
+}
+
+/// Continues with `after` once the mail queue has accepted the requests. Otherwise the job starts again.
+outbox::Job queue_mail(const std::string& key, mail::QueueMail requests, outbox::Command after) {
+  if (requests.requests.empty()) return {key, std::move(after)};
+  auto then = [key, after = std::move(after)](const outbox::View& /*view*/, BytesView reply, outbox::Jobs& next) {
+    const wire::Decoded<mail::Reply> decoded(reply);
+    if (const auto* done = decoded.get_if<mail::MailDone>(); done && done->verdict == mail::Verdict::ok)
+      next.push_back({key, after});
+  };
+  return {key, outbox::Command{ServiceKind::people, wire::encode_as<mail::Command>(requests), std::move(then)}};
+}
+
+/// The requests for the next notices after the backlog's position.
+class NoticeBatch {
+ public:
+  explicit NoticeBatch(const SaleBook& book) : book_(book), prefix_(mail_key_prefix(book)) {
+    const NoticeBoard& board = book.notices();
+    std::tie(reached.notices, reached.paddle) = board.mail().position();
+    std::size_t left = kMostNotices;
+    for (const auto& [number, item] : board.mail().dropped())
+      if (left-- == 0 || !add(item)) return;
+    if (reached.notices < board.gone()) reached = {board.gone()};
+    while (left-- > 0 && reached.notices < board.last() && add(board.mail_item(reached.notices + 1))) continue;
+  }
+
+  mail::QueueMail queue;
+  MailQueued reached;
+
+ private:
+  /// Bounds the work of one batch, which shares the leader's thread with bids.
+  static constexpr std::size_t kMostNotices = 16'384;
+
+  /// Returns false if the batch filled up before the notice's last recipient.
+  bool add(const MailBacklog::Item& item) {
+    if (reached.notices + 1 != item.number) reached = {item.number - 1};
+    if (const auto kind = mail_kind_of(item.occasion)) {
+      for (const Paddle paddle : item.to != 0 ? std::span(&item.to, 1) : std::span(book_.lot(item.lot).paddles())) {
+        if (paddle <= reached.paddle) continue;
+        if (!add(item, *kind, paddle)) return false;
+        reached.paddle = paddle;
+      }
+    }
+    reached = {item.number};
+    return true;
+  }
+
+  bool add(const MailBacklog::Item& item, mail::Kind kind, Paddle paddle) {
+    const Bidder& bidder = book_.bidder(paddle);
+    // An account with that name belongs to somebody else.
+    if (bidder.without_account && bidder.person == 0) return true;
+    if (kind == mail::Kind::outbid) {
+      if (const auto earlier = outbid_.find({item.lot, paddle}); earlier != outbid_.end()) {
+        // A new leader's batch may reach further than the old leader's. The earlier key would then hide this notice.
+        queue.requests[earlier->second].key = prefix_ + std::to_string(item.number);
+        return true;
+      }
+    }
+    if (queue.requests.size() == mail::kMaxBatch) return false;
+    if (kind == mail::Kind::outbid) outbid_[{item.lot, paddle}] = queue.requests.size();
+    queue.requests.push_back({.key = prefix_ + std::to_string(item.number),
+                              .kind = kind,
+                              .person = bidder.person,
+                              .account = bidder.name,
+                              .sale = book_.terms().sale,
+                              .lot = book_.lot(item.lot).terms().number,
+                              .time = item.time});
+    return true;
+  }
+
+  const SaleBook& book_;
+  std::string prefix_;
+  std::map<std::pair<LotIndex, Paddle>, std::size_t> outbid_;  ///< Values are positions in `queue`.
+};
+
+class NoticeMail final : public outbox::Source {
+ public:
+  explicit NoticeMail(const SaleService& sale) : Source({.interval = 100ms}), sale_(sale) {}
+
+  bool list(const outbox::View& view, outbox::Jobs& due) override {
+    const SaleBook& book = sale_.book();
+    const MailBacklog& backlog = book.notices().mail();
+    if (!sends_mail(book, view)) return true;
+    if (!backlog.is_active()) {
+      if (book.record().archived == WallTime{}) due.push_back({"activate", record_in_sale({})});
+      return true;
+    }
+    if (!book.notices().owes_mail()) return true;
+    // A batch must not grow while it is pending, because the reply to its shorter form could confirm all of it.
+    if (!job_ || from_ != backlog.position()) {
+      from_ = backlog.position();
+      NoticeBatch batch(book);
+      const std::string key = "notices " + std::to_string(from_.first) + " " + std::to_string(from_.second);
+      job_ = queue_mail(key, std::move(batch.queue), record_in_sale(batch.reached));
+    }
+    due.push_back(*job_);
+    return true;
+  }
+
+ private:
+  const SaleService& sale_;
+  std::pair<std::uint64_t, Paddle> from_;
+  std::optional<outbox::Job> job_;
+};
+
+/// Lots whose watchers are notified together.
+struct ClosingLots {
+  std::string job_key = {};
+  std::string sale = {};
+  std::map<std::string, std::string> request_keys = {};  ///< By lot number.
+  MailQueued done = {};
+};
+
+/// Fetches one page of watchers and queues their messages. It then continues with the next page.
+outbox::Command notify_watchers(const std::shared_ptr<const ClosingLots>& lots, const customers::Watcher& after) {
+  customers::ListWatchers list{lots->sale, {}, after};
+  for (const auto& [number, key] : lots->request_keys) list.lots.push_back(number);
+  auto then = [lots](const outbox::View& /*view*/, BytesView reply, outbox::Jobs& next) {
+    const wire::Decoded<customers::Reply> decoded(reply);
+    const auto* page = decoded.get_if<customers::Watchers>();
+    if (!page) return;
+    mail::QueueMail queue;
+    for (const customers::Watcher& watcher : page->watchers)
+      queue.requests.push_back({.key = lots->request_keys.at(watcher.lot),
+                                .kind = mail::Kind::closing,
+                                .account = watcher.account,
+                                .sale = lots->sale,
+                                .lot = watcher.lot});
+    const bool more = page->watchers.size() == customers::kMaxWatchers;
+    next.push_back(queue_mail(lots->job_key, std::move(queue),
+                              more ? notify_watchers(lots, page->watchers.back()) : record_in_sale(lots->done)));
+  };
+  return {ServiceKind::customers, wire::encode_as<customers::Command>(list), std::move(then)};
+}
+
+class ClosingMail final : public outbox::Source {
+ public:
+  explicit ClosingMail(const SaleService& sale) : Source({.interval = 1s}), sale_(sale) {}
+
+  bool list(const outbox::View& view, outbox::Jobs& due) override {
+    const SaleBook& book = sale_.book();
+    if (!sends_mail(book, view) || !view.is_open(ServiceKind::customers)) return true;
+    const auto is_announced = [&book](LotIndex index) {
+      return book.notices().mail().is_announced(index, book.lot(index).record().round);
+    };
+    if (lots_ && std::ranges::all_of(lots_->done.closing, is_announced)) lots_.reset();
+    if (!lots_ && !book.is_paused()) choose_lots(book, view.time);
+    if (lots_) due.push_back({lots_->job_key, notify_watchers(lots_, {})});
+    return true;
+  }
+
+ private:
+  static constexpr std::size_t kMostLots = 500;
+
+  /// Once one lot is due, those that follow closely join it. Staggered lots would otherwise cause a message each.
+  void choose_lots(const SaleBook& book, WallTime now) {
+    ClosingLots lots{"closing " + std::to_string(++batches_), book.terms().sale};
+    const std::string prefix = mail_key_prefix(book) + "closing/";
+    bool is_due = false;
+    std::vector<LotIndex> near;
+    for (LotIndex index = 0; index < book.size(); ++index) {
+      const LotRecord& lot = book.lot(index).record();
+      if (lot.state != State::open || lot.end == WallTime{}) continue;
+      const Duration lead = std::min(kClosingSoon, (lot.end - lot.start) / 4);
+      if (lot.end - now > lead + lead / 4 || book.notices().mail().is_announced(index, lot.round)) continue;
+      is_due = is_due || lot.end - now <= lead;
+      if (near.size() < kMostLots) near.push_back(index);
+    }
+    if (!is_due) return;
+    for (const LotIndex index : near) {
+      const LotRecord& lot = book.lot(index).record();
+      lots.request_keys[lot.terms.number] = prefix + std::to_string(index) + "/" + std::to_string(lot.round);
+    }
+    lots.done.closing = std::move(near);
+    lots_ = std::make_shared<const ClosingLots>(std::move(lots));
+  }
+
+  const SaleService& sale_;
+  std::shared_ptr<const ClosingLots> lots_;
+  std::uint64_t batches_ = 0;
+};
+
+}  // namespace
+
+outbox::Sources with_mail_sources(const SaleService& sale, outbox::Sources sources) {
+  sources.push_back(std::make_unique<NoticeMail>(sale));
+  sources.push_back(std::make_unique<ClosingMail>(sale));
+  return sources;
+}
+
+Reply SaleService::on(const Context& /*context*/, const MailQueued& queued, Events& /*events*/) {
+  const auto is_lot = [this](LotIndex index) { return index < book_->size(); };
+  if (queued.notices > book_->notices().last() || !std::ranges::all_of(queued.closing, is_lot))
+    return refused("the sale has no such notice or lot");
+  // Activating it now would take back an archiving that the leader may have reported.
+  if (book_->record().archived != WallTime{} && !book_->mail().is_active()) return Done{};
+  book_->mail().advance(queued.notices, queued.paddle);
+  for (const LotIndex index : queued.closing) book_->mail().set_announced(index, book_->lot(index).record().round);
+  return Done{};
+}
+
+Mine mail_lots(const SaleBook& book, const AskMailLots& ask) {
+  Mine mine;
+  mine.paddle = book.paddle_of(ask.bidder);
+  for (const std::string& number : ask.lots) {
+    const auto index = book.find(number);
+    if (!index || mine.lots.size() == kMaxPage) continue;
+    const Lot& lot = book.lot(*index);
+    const Fate fate = mine.paddle == 0 ? Fate::waits : lot.fate_of(mine.paddle);
+    const bool is_own_price = fate == Fate::offered || fate == Fate::won;
+    mine.lots.push_back({lot.terms().title, lot.terms().taxed,
+                         is_own_price ? lot.view(book.now()) : public_view(lot, book.now()), fate});
+  }
+  return mine;
+}
+
+}  // namespace gavel::sale

@@ -1,0 +1,48 @@
+#include "node/sale/obligations.hpp"
+
+#include <algorithm>
+
+#include "common/sale/charges.hpp"
+#include "common/wire/people/person.hpp"
+#include "node/sale/sale_service.hpp"
+
+namespace gavel::sale {
+namespace {
+
+/// A bidder who was outbid counts too, because voiding a bid can make them the high bidder again. Once the ledger has
+/// the sale's results, it reports what is not billed, paid or settled.
+std::string obligation_of(const SaleBook& book, Paddle paddle) {
+  for (const LotIndex index : book.lots_of(paddle)) {
+    const Lot& lot = book.lot(index);
+    if (!has_ended(lot.state())) return "an open bid on lot " + lot.terms().number;
+    if (lot.record().offered_to == paddle) return "the offer of lot " + lot.terms().number;
+  }
+  if (has_invoices_in_ledger(book)) return {};
+  if (!book.billing().due(book, paddle).empty()) return "the invoice for paddle " + std::to_string(paddle);
+  for (const Invoice& invoice : book.billing().invoices())
+    if (invoice.paddle == paddle && open_of(invoice) != 0)
+      return "the payment of invoice " + book.invoice_name(invoice.number);
+  return {};
+}
+
+}  // namespace
+
+Obligations obligations_in(const SaleBook& book, const AskObligations& ask) {
+  std::vector<Paddle> paddles;
+  for (const people::PersonId id : ask.people) paddles.push_back(book.paddle_of_person(id));
+  if (!book.has_no_account(ask.account)) paddles.push_back(book.paddle_of(ask.account));
+  for (const Paddle paddle : paddles)
+    if (std::string what = paddle == 0 ? "" : obligation_of(book, paddle); !what.empty()) return {std::move(what)};
+  for (const auto& [number, index] : book.by_number()) {
+    const Lot& lot = book.lot(index);
+    const bool consigns = std::ranges::count(ask.people, people::id_in(lot.terms().seller)) > 0 ||
+                          (!ask.account.empty() && is_seller(ask.account, lot.terms()));
+    if (consigns && (!has_ended(lot.state()) || lot.record().offered_to != 0))
+      return {"the end of consigned lot " + number};
+    if (consigns && lot.state() == State::sold && !book.billing().link().started)
+      return {"the settlement of lot " + number};
+  }
+  return {};
+}
+
+}  // namespace gavel::sale

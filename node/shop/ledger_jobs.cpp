@@ -1,0 +1,59 @@
+#include "node/shop/ledger_jobs.hpp"
+
+#include <utility>
+
+#include "common/wire/family.hpp"
+#include "common/wire/ledger/messages.hpp"
+#include "common/wire/shop/products.hpp"
+#include "node/outbox/parties.hpp"
+#include "node/outbox/sequence.hpp"
+
+namespace gavel::shop {
+namespace {
+
+class InvoicingJobs final : public outbox::Sequence {
+ public:
+  InvoicingJobs() : Sequence({100ms}) {}
+
+ private:
+  static constexpr std::size_t kMostBytes = std::size_t{16} << 10U;
+
+  void begin(const outbox::View& view) override {
+    if (view.level < 3 || !view.is_open(ServiceKind::ledger)) return;
+    const wire::Decoded<products::Answer> answer(
+        view.query(ServiceKind::products, wire::encode_as<ledger::ShopQuestion>(ledger::AskUnrecordedPurchases{})));
+    const auto* found = answer.get_if<products::Purchases>();
+    if (found == nullptr || found->purchases.empty()) return;
+    batch_ = {.zone = outbox::cluster_zone(view)};
+    for (std::size_t i = 0, size = 0; i < found->purchases.size() && size < kMostBytes; ++i)
+      size += wire::encode(batch_.purchases.emplace_back(found->purchases[i])).size();
+    pass({});
+  }
+
+  void pass(std::vector<ledger::Party> parties) {
+    batch_.parties = std::move(parties);
+    send(ServiceKind::ledger, wire::encode_as<ledger::Command>(batch_),
+         [this](const outbox::View& view, BytesView reply) { on_reply(view, reply); });
+  }
+
+  void on_reply(const outbox::View& view, BytesView bytes) {
+    const wire::Decoded<ledger::Reply> reply(bytes);
+    if (const auto* needed = reply.get_if<ledger::PartiesNeeded>())
+      return outbox::look_up_parties(*this, view, needed->parties,
+                                     [this](std::vector<ledger::Party> found) { pass(std::move(found)); });
+    if (reply.get_if<ledger::Done>() == nullptr) return pause(view);
+    ledger::PurchasesRecorded recorded;
+    for (const Purchase& purchase : batch_.purchases) recorded.purchases.push_back(purchase.number);
+    batch_ = {};
+    send(ServiceKind::products, wire::encode_as<ledger::ShopCommand>(recorded),
+         [](const outbox::View& /*view*/, BytesView /*reply*/) {});
+  }
+
+  ledger::RecordPurchases batch_;
+};
+
+}  // namespace
+
+std::unique_ptr<outbox::Source> ledger_jobs() { return std::make_unique<InvoicingJobs>(); }
+
+}  // namespace gavel::shop

@@ -1,0 +1,45 @@
+// The paid purchases that the ledger has not recorded yet. The table is empty below feature level 3.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+#include <vector>
+
+#include "node/shop/table.hpp"
+
+namespace gavel::shop {
+
+class Unrecorded {
+ public:
+  Unrecorded(SQLite::Database& database, RowSum& sum)
+      : rows_(database, sum), oldest_(database, "ORDER BY purchase LIMIT 100") {}
+
+  void add(std::uint64_t purchase) {
+    if (!rows_.find(purchase)) rows_.insert({purchase});
+  }
+  void remove(std::uint64_t purchase) {
+    if (const auto row = rows_.find(purchase)) rows_.remove(*row);
+  }
+  std::vector<std::uint64_t> oldest() const {
+    std::vector<std::uint64_t> purchases;
+    oldest_.each([&purchases](const Row& row) { purchases.push_back(row.purchase); });
+    return purchases;
+  }
+
+  std::uint64_t count() const { return rows_.count(); }
+
+ private:
+  struct Row {
+    static constexpr std::string_view kTable = "unrecorded_purchases";
+    static constexpr std::size_t kKeys = 1;
+    static constexpr std::size_t kFixed = 1;
+    std::uint64_t purchase = 0;
+    bool unused = false;  ///< A Table needs a column besides its key.
+    GAVEL_FIELDS(purchase, unused);
+  };
+
+  Table<Row> rows_;
+  Selection<Row> oldest_;
+};
+
+}  // namespace gavel::shop

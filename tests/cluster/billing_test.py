@@ -1,0 +1,131 @@
+"""From the last hammer to paid invoices and paid-out consignors, with the commands of the manual."""
+
+import csv
+import json
+import re
+import subprocess
+from decimal import Decimal
+from typing import Any
+
+from examples_test import ManualTest
+from harness import ROOT
+
+PAGE = "tools/docs/how-to/settle-a-sale.md"
+PEOPLE = """name,company,email,billing_street,billing_postcode,billing_city,billing_country,vat_number,language,paddle
+Ines Halvorsen,Halvorsen Interiors,ines@example.org,Beispielweg 8,23552,Lübeck,DE,DE000000002,en,101
+Jörg Weiß,,joerg@example.org,Musterstraße 1,10115,Berlin,DE,,de,102
+Mei Chen,,mei@example.org,12 Example Street,10001,New York,US,,en,218
+Sue Brandt,Brandt Antiques,sue@example.org,Am Markt 3,28195,Bremen,DE,DE000000003,en,104
+Tom Adler,,tom@example.org,Deichweg 5,21129,Hamburg,DE,,en,105
+"""
+LOTS = """Lot,Title,Start,Consignor,Tax treatment,Buyer's premium,Resale right,Ownership
+1,Bronze table lamp,1234.50,person:4,,,,
+2,Steel chronograph,1234.50,person:5,margin-antiques,,,
+3,Harbour at dusk,250000,person:5,margin-art,25 100000:20,buyer,
+4,Oak stool,100,,,,,own
+5,Tin jug,50,person:4,,,,
+"""
+WINNERS = {1: (1, "1234.50"), 2: (2, "1234.50"), 3: (3, "250000"), 4: (5, "100")}
+USAGE, REJECTED, NOT_FOUND = 2, 3, 4
+
+
+class Billing(ManualTest):
+    def gavel(self, line: str, code: int = 0) -> str:
+        done = self.shell(f"gavel --timeout 30 {line}")
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done.stderr if code else done.stdout
+
+    def data(self, line: str) -> Any:
+        return json.loads(self.gavel(f"-o json {line}"))
+
+    def follow(self, heading: str) -> None:
+        """Runs the commands of a section. Where the manual shows their output, it must match."""
+        section = (ROOT / PAGE).read_text().split(f"# {heading}\n")[1].split("\n#")[0]
+        steps = re.findall(r"(?m)^ *\$ gavel ((?:.*\\\n)*.*)\n((?:(?! *(?:\$|```)).*\n)*)", section)
+        self.assertTrue(steps, heading)
+        for line, shown in steps:
+            done = self.shell(f"gavel --timeout 30 {line}")
+            self.assertEqual(done.returncode, 0, done.stderr)
+            for note in re.findall(r"gavel: .*\n", shown):
+                self.assertIn(note, done.stderr)
+                shown = shown.replace(note, "")
+            if shown:
+                self.assertEqual(done.stdout.split(), shown.split(), line)
+
+    def pdf_text(self, number: str) -> str:
+        self.gavel(f"ledger pdf {number} {number}.pdf")
+        text = subprocess.run(["pdftotext", "-layout", f"{number}.pdf", "-"], cwd=self.directory, capture_output=True, text=True,
+                              check=True).stdout
+        return " ".join(text.split())
+
+    def hold_sale(self) -> None:
+        (self.directory / "people.csv").write_text(PEOPLE)
+        (self.directory / "lots.csv").write_text(LOTS)
+        self.gavel("person import people.csv --sale winter")
+        self.gavel("sale import winter lots.csv")
+        self.gavel("sale start winter --duration 1h")
+        for lot, (person, amount) in WINNERS.items():
+            self.gavel(f"bid winter/{lot} {amount} --bidder person:{person}")
+        self.gavel("sale end winter --reason 'the last hammer'")
+
+    def test_manual(self) -> None:
+        """a sale with standard, margin-scheme and export buyers goes to paid invoices and paid-out consignors as the manual says"""
+        self.follow("Set up billing")
+        self.hold_sale()
+        self.assertEqual(self.data("sale mine winter --as person:2")["lots"][0]["total_minor"], 160177)
+        self.follow("Issue invoices")
+        self.assertEqual([row["total_minor"] for row in self.data("sale invoices winter")], [183633, 160177, 14875, 31204800])
+        self.assertIn("not paid in full", self.gavel("ledger collected winter --paddle 101", REJECTED))
+        self.follow("Record payments")
+        self.follow("Hand over the lots")
+        self.kill(self.leader("house/ledger"))
+        self.follow("Settle with consignors")
+
+        settled = self.data("ledger show winter-S0001")
+        self.gavel("sale set winter --commission 30 --reason 'a later change'")
+        self.assertEqual(self.data("ledger settle winter"), [])
+        self.assertEqual(self.data("ledger show winter-S0001"), settled)
+        self.assertEqual(self.data("sale export winter settlements")[1]["commission_minor"], 12345)
+
+        self.follow("Correct an invoice or a settlement")
+        self.follow("Export the books")
+        self.assertEqual(self.data("ledger list winter --open"), [])
+        self.check_documents()
+        self.check_mistakes()
+        self.gavel("sale end winter --reason 'the last lot'")
+        self.gavel("sale archive winter")
+        self.assertIn("archived sale", self.gavel("ledger credit winter-0002 --reason typo", REJECTED))
+        self.gavel("ledger credit winter-0002 --amount 5 --reason scratched")
+        self.gavel("verify house/ledger")
+
+    def check_documents(self) -> None:
+        for number, present, absent in (("winter-0001", ["Halvorsen Interiors", "Beispielweg 8", "293.20", "1,836.33"], []),
+                                        ("winter-0002", ["Antiquitäten/Sonderregelung", "367,27", "1.601,77"], ["58,64", "19 %"]),
+                                        ("winter-0004", ["Exempt export", "7,000.00", "312,048.00"], ["Margin"]),
+                                        ("winter-S0002", ["Tom Adler", "Steel chronograph", "1,014.14"], ["35.18"])):
+            text = self.pdf_text(number)
+            self.assertEqual([part for part in present + absent if part in text], present, text)
+        with open(self.directory / "journal.csv", encoding="utf-8-sig", newline="") as file:
+            rows = list(csv.DictReader(file))
+        money = sum(Decimal(row["debit"] or 0) - Decimal(row["credit"] or 0) for row in rows
+                    if row["account"] in ("bank", "cash", "card terminal"))
+        [summary] = self.data("ledger summary winter")
+        self.assertEqual(money * 100, summary["income_minor"] + summary["tax_minor"] + summary["royalties_minor"])
+
+    def check_mistakes(self) -> None:
+        for line, code, advice in (("ledger buyer winter 999 --tax-status export", NOT_FOUND, "no paddle 999"),
+                                   ("ledger buyer winter 101 --tax-status exprot", REJECTED, "no rule"),
+                                   ("ledger consignor winter nobody --commission 5", NOT_FOUND, "seller"),
+                                   ("ledger extra add winter fee 5", USAGE, "--paddle"),
+                                   ("ledger tax use uk", REJECTED, "--replace"),
+                                   ("ledger tax remove export", REJECTED, "still uses"),
+                                   ("ledger payout winter-0001 --by bank", REJECTED, "sale paid"),
+                                   ("sale paid winter-S0001 --by bank", REJECTED, "ledger payout"),
+                                   ("ledger credit winter-0099 --reason typo", NOT_FOUND, "ledger list"),
+                                   ("ledger collected winter 1", REJECTED, "already marked")):
+            self.assertIn(advice, self.gavel(line, code))
+        self.gavel("ledger buyer winter 105 --tax-status eu-business")
+        self.assertIn("missing for paddle 105", self.shell("gavel --timeout 30 sale bill winter --preview").stderr)
+        self.gavel("ledger buyer winter 105 --tax-status none")
+        self.gavel("lot add winter/9 --title Urn --start 10 --tax-treatment reducd")
+        self.assertIn("no treatment 'reducd'", self.shell("gavel --timeout 30 sale start winter --duration 1h").stderr)

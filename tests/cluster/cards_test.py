@@ -1,0 +1,199 @@
+"""Card payments on a real cluster: checkouts, refunds and disputes, with the mock of Stripe and with the simulator."""
+
+import json
+import pathlib
+import re
+import subprocess
+from typing import Any
+
+import sales_test  # Importing its classes would run their tests here too.
+from local_cluster import LocalCluster
+from payment_test import PROGRAM, Service
+from processes import plain_environment, wait_until
+from sales_test import NOT_FOUND, REJECTED, USAGE
+from stripe_mock import CREATE, EXPIRE, READ, REFUND, WITHOUT_PROXY, Stripe
+
+
+class Paying:
+    """A `pay` or `buy` command that runs in the background."""
+
+    def __init__(self, test: "CardTest", line: str) -> None:
+        test.commands += 1
+        self.output: pathlib.Path = test.directory / f"command-{test.commands}.log"
+        with open(self.output, "wb") as out:
+            self.process = subprocess.Popen(test.command(line), stdin=subprocess.DEVNULL, stdout=out, stderr=out, env=test.environment())
+        test.addCleanup(self.process.wait)
+        test.addCleanup(self.process.kill)
+
+    def checkout(self) -> str:
+        def address() -> Any:
+            text = self.output.read_text()
+            found = re.search(r"http://\S+(?=\n)", text)
+            assert found or self.process.poll() is None, text
+            return found
+        return str(wait_until("the command shows the checkout", address, 60, interval=0.05)[0])
+
+    def result(self) -> tuple[int, str]:
+        return self.process.wait(60), self.output.read_text()
+
+
+class CardTest(sales_test.SaleTest):
+    LANE = "idle"
+    commands = 0
+
+    def environment(self) -> dict[str, str]:
+        return {**plain_environment(), "XDG_STATE_HOME": str(self.directory / "state")}
+
+    def open_shop(self, *buyers: str) -> None:
+        for line in (f"{verb} {name}" for name in ("sue", *buyers) for verb in ("account create", "login")):
+            subprocess.run(self.command(line), input="correct horse\n", env=self.environment(), text=True, check=True, timeout=90)
+        self.typed("shop add 'A lamp' --category Lamps --price 25 --units 3 --as sue")
+
+    def bill(self, count: int) -> list[str]:
+        """Invoices of 100.00 EUR. The buyer of winter-0001 is b1."""
+        (self.directory / "lots.csv").write_text("lot,title,start\n" + "".join(f"{n},Vase,100\n" for n in range(1, count + 1)))
+        self.typed("sale add winter 'Winter sale'")
+        self.typed("sale import winter lots.csv")
+        self.typed("sale start winter --for 1h")
+        for n in range(1, count + 1):
+            self.typed(f"sale register winter --accept --as b{n}")
+            self.typed(f"bid winter/{n} 100 --as b{n}")
+        self.typed("sale end winter --reason 'it is late'")
+        return [row["invoice"] for row in self.data("sale bill winter")]
+
+    def pay(self, invoice: str) -> Paying:
+        return Paying(self, f"sale pay {invoice} --as b{int(invoice[-4:])}")
+
+    def until(self, what: str, condition: Any) -> Any:
+        return wait_until(what, condition, 60, interval=0.25)
+
+    def balances(self) -> dict[str, str]:
+        return {row["invoice"]: row["open"] for row in self.data("sale invoices winter")}
+
+    def stock(self) -> int:
+        return int(self.data("shop list --as sue")[0]["units"])
+
+    def flags(self) -> dict[str, str]:
+        return {row["invoice"] or row["description"]: row["flag"] for row in self.data("ledger card list --flagged")}
+
+    def findings(self) -> list[str]:
+        return sorted(re.findall(r"\[(payment_(?:disputed|flagged))\]", self.client.run("health", "-o", "table")[1]))
+
+
+class WithStripe(CardTest):
+    def make_cluster(self) -> LocalCluster:
+        cluster = super().make_cluster()
+        self.stripe = Stripe(self, self.directory, "--cluster", cluster.name, "--poll", "200ms")
+        self.stripe.start_service()
+        cluster.options += ["--payment", self.stripe.address]
+        return cluster
+
+    def test_kills(self) -> None:
+        """when the client, the leaders or the payment service die at any step, nothing is charged twice and nothing paid stays open"""
+        invoices = self.bill(10)
+        self.open_shop("ada")
+        self.kill_at_each_step(invoices[:5], 1, self.stripe.start_service)
+
+        def kill_leaders() -> None:
+            for leader in {self.leader(group) for group in ("house/ledger", "shop/products")}:
+                self.kill(leader)
+                self.restart(leader)
+        self.kill_at_each_step(invoices[5:], 2, kill_leaders)
+        self.assertEqual((self.stock(), self.flags()), (1, {}))
+        self.typed("verify house/ledger")
+
+    def kill_at_each_step(self, invoices: list[str], purchase: int, kill: Any) -> None:
+        """Holds one invoice at each step of a payment, and a purchase just after its buyer has paid. Then it calls `kill`."""
+        creating, waiting, confirming, refunding, cancelling = invoices
+        faults = [(CREATE, f"Invoice {creating}", "lose response"), (READ, f"Invoice {confirming}", "lose response"),
+                  (REFUND, f"Invoice {refunding}", "lose response"), (EXPIRE, f"Invoice {cancelling}", "lose request"),
+                  (READ, f"Invoice {cancelling}", "lose request"), (READ, f"Purchase {purchase}", "lose response")]
+        self.stripe.break_requests(faults[0], faults[2])
+        commands = {invoice: self.pay(invoice) for invoice in invoices} | {"shop": Paying(self, "shop buy 1 --as ada")}
+        checkouts = {name: command.checkout() for name, command in commands.items() if name != creating}
+        self.until("the first response is lost", lambda: self.stripe.do("state")["faults"][0]["hits"])
+        self.stripe.break_requests(*faults)
+        for name in (confirming, refunding, cancelling, "shop"):
+            self.assertTrue(self.stripe.do("pay", checkouts[name]))
+        self.typed(f"sale paid {cancelling} --by cash")
+        self.assertEqual(commands[refunding].result()[0], 0)
+        refund = Paying(self, f"ledger card refund {refunding} 30")
+        self.until("every step is reached", self.stripe.has_hit_all_faults)
+
+        for command in (*commands.values(), refund):
+            command.process.kill()
+        kill()
+        self.stripe.do("forget keys")
+        self.stripe.break_requests()
+        again = [self.pay(creating), self.pay(waiting)]
+        self.assertEqual(again[1].checkout(), checkouts[waiting])
+        for command in again:
+            self.assertTrue(self.stripe.do("pay", command.checkout()))
+        self.assertEqual([command.result()[0] for command in again], [0, 0])
+        self.assertIn(f"purchase {purchase} is", self.typed("shop buy 1 --as ada"))
+        expected = dict.fromkeys(invoices, "0.00 EUR") | {refunding: "30.00 EUR"}
+        self.until("the late payment is returned", lambda: self.data(f"ledger card list {cancelling}")[0]["state"] == "returned")
+        self.until("the invoices are settled", lambda: expected.items() <= self.balances().items())
+        self.assertEqual([self.stripe.movements(f"Invoice {invoice}") for invoice in invoices],
+                         [[10000], [10000], [10000], [10000, -3000], [10000, -10000]])
+        self.assertEqual(self.stripe.movements(f"Purchase {purchase}"), [2500])
+
+
+class WithSimulator(CardTest):
+    def make_cluster(self) -> LocalCluster:
+        cluster = super().make_cluster()
+        self.payment = Service(self.directory)
+        self.payment.start("--cluster", cluster.name, "--checkout", "--http", "127.0.0.1", "--allow-faults")
+        self.addCleanup(self.payment.kill)
+        cluster.options += ["--payment", str(self.payment.address())]
+        return cluster
+
+    def simulate(self, incident: str, key: str) -> None:
+        subprocess.run([PROGRAM, "--cluster", self.cluster.name, "simulate", str(self.payment.address()), incident, key],
+                       env=plain_environment(), check=True, timeout=20)
+
+    def test_outcomes(self) -> None:
+        """late payments are refunded, and failed refunds and disputes are booked and flagged until staff resolve them"""
+        self.open_shop("ada")
+        buying = Paying(self, "shop buy 1 --as ada")
+        checkout = buying.checkout()
+        self.assertIn(checkout, self.typed("shop purchases --as ada"))
+        self.assertEqual(self.stock(), 2)
+        self.typed("shop cancel 1 --as ada")
+        self.assertEqual(buying.result()[0], REJECTED)
+        self.assertEqual(self.stock(), 3)
+        purchase, = self.payment.journal()
+        self.simulate("pay", purchase)
+        self.simulate("fail-refund", purchase)
+        self.until("the purchase is flagged", lambda: self.flags() == {"Purchase 1": "refund failed"})
+        self.assertIn("25.00 EUR", self.typed(f"ledger card refund '{purchase}'"))
+
+        paid, declined, late = invoices = self.bill(3)
+        commands = [self.pay(invoice) for invoice in invoices]
+        for command, button in zip(commands, (b"do=pay", b"do=decline", None), strict=True):
+            with WITHOUT_PROXY.open(command.checkout(), button, timeout=20) as page:
+                self.assertIn("No money moves", page.read().decode())
+        self.assertEqual([command.result()[0] for command in commands[:2]], [0, REJECTED])
+        keys = {row["invoice"]: row["key"] for row in self.data("ledger card list")}
+        self.simulate("expire", keys[late])
+        self.assertIn("expired", commands[2].result()[1])
+        self.typed(f"sale paid {late} --by cash")
+        self.simulate("pay", keys[late])
+        self.simulate("fail-refund", keys[late])
+
+        self.assertIn("not overpaid", self.typed(f"ledger card refund {paid}", REJECTED))
+        self.assertIn("at most 100.00 EUR", self.typed(f"ledger card refund {paid} 100.01", REJECTED))
+        self.typed(f"ledger card refund {paid} 0", USAGE)
+        self.typed(f"ledger card refund {declined} 1", REJECTED)
+        self.typed("ledger card refund winter-0099 1", NOT_FOUND)
+        self.assertIn("has succeeded", self.typed(f"ledger card refund {paid} 40"))
+        self.simulate("dispute", keys[paid])
+        self.until("health reports both", lambda: self.findings() == ["payment_disputed", "payment_flagged"])
+        self.simulate("lose-dispute", keys[paid])
+        self.until("the dispute is lost", lambda: self.flags() == {paid: "dispute lost", late: "refund failed"})
+        self.assertEqual(self.balances(), {paid: "100.00 EUR", declined: "100.00 EUR", late: "-100.00 EUR"})
+        self.say(self.typed("ledger card list"))
+        self.typed(f"sale paid {late} --by bank --refund")
+        for invoice in (paid, late):
+            self.assertEqual(json.loads(self.run_line(f"-o json ledger card resolve {invoice} --note done").stdout)["note"], "done")
+        self.until("health is clear", lambda: not self.findings())

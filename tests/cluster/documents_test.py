@@ -1,0 +1,159 @@
+"""PDF files of the ledger's documents on real processes: who stores them, who may read them, and where they go."""
+
+import email
+import email.policy
+import hashlib
+import json
+import os
+import pathlib
+import shlex
+import shutil
+import subprocess
+import time
+
+import mail_service
+from harness import ROOT
+from keys_test import KeyedClusterTest
+from local_cluster import LocalCluster
+from processes import plain_environment, wait_until
+
+USAGE, NOT_FOUND, NOT_AUTHORISED = 2, 4, 7
+SAMPLES = ROOT / "tools/docs/sample"
+
+
+class Documents(KeyedClusterTest):
+    LANE = "patient"
+    RECORDS = False
+
+    def typed(self, line: str, code: int = 0, who: str = "office", program: pathlib.Path | None = None) -> str:
+        command = self.client.command("--timeout", 20, *shlex.split(line))
+        done = subprocess.run([program or command[0], *command[1:]], input="correct horse battery\n", capture_output=True, text=True,
+                              timeout=90, check=False, cwd=self.directory,
+                              env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)})
+        self.say(f"{who}$ gavel {line}\n{(done.stdout + done.stderr)[:600]}")
+        self.assertEqual(done.returncode, code)
+        return done.stdout + done.stderr
+
+    def text_of(self, name: str) -> str:
+        return subprocess.run(["pdftotext", "-layout", self.path(name), "-"], capture_output=True, text=True, check=True).stdout
+
+    def issued(self, number: str, who: str = "office") -> bytes:
+        self.typed(f"ledger pdf {number}", who=who)
+        return self.path(f"{number}.pdf").read_bytes()
+
+    def stored_pdfs(self) -> dict[str, pathlib.Path]:
+        store = self.directory / "n1-files"
+        return {file.name: file for file in store.glob("*/files/*/*") if file.read_bytes().startswith(b"%PDF")}
+
+    def attachments(self, address: str, subject: str) -> dict[str, bytes]:
+        def find() -> list[dict[str, bytes]]:
+            messages = [email.message_from_bytes(file.read_bytes(), policy=email.policy.default)
+                        for file in mail_service.folder_of(self.cluster).glob("*.eml")]
+            return [{part.get_filename(): part.get_content() for part in message.iter_attachments()}
+                    for message in messages if address in message["to"] and message["subject"].startswith(subject)]
+        found = wait_until(f"{address} has the message '{subject}'", find, 60, interval=0.1)
+        self.assertEqual(len(found), 1)
+        return found[0]
+
+    def sell_two_lots(self) -> None:
+        """Ann, who reads German, buys lot 1. Bob buys lot 2. Sue has consigned both."""
+        self.typed("account add office --role house")
+        self.typed("login office")
+        self.typed(f"cluster profile --name Moor --logo {SAMPLES / 'logo.png'}")
+        self.typed("ledger house --name 'Moor GmbH' --address 'Musterkai 12' --bank 'IBAN: DE00 1234'")
+        self.typed("sale add winter Winter --premium 25 --commission 15 --tax 19")
+        self.typed("person add --name Sue --email sue@example.org")
+        for lot in (1, 2):
+            self.typed(f"lot add winter/{lot} --title Lamp --start 100 --seller person:1")
+        self.typed("sale start winter --duration 1h")
+        for lot, (who, language) in enumerate((("ann", "de"), ("bob", "en")), 1):
+            self.typed(f"account create {who}", who=who)
+            self.typed(f"login {who}", who=who)
+            self.typed(f"person add --name {who.title()} --email {who}@example.org --city Łódź --country PL --language {language}")
+            self.typed(f"person link {lot + 1} {who}")
+        self.typed("house --accounts required")
+        for lot, who in enumerate(("ann", "bob"), 1):
+            self.typed("sale register winter --accept", who=who)
+            self.typed(f"bid winter/{lot} 100", who=who)
+        self.typed("sale end winter --reason over")
+
+    def test_issued_files(self) -> None:
+        """each document's PDF is stored once, goes out by e-mail, is private, and survives a clean-up and a restore"""
+        self.sell_two_lots()
+        self.assertNotIn("warning", self.typed("sale bill winter --bidder ann"))
+        self.assertEqual(len(self.stored_pdfs()), 1)
+        invoice = self.issued("winter-0001")
+        self.assertIn(hashlib.sha256(invoice).hexdigest(), self.stored_pdfs())
+        for text in ("Rechnung", "Łódź", "Poland", "Musterkai 12", "129,75"):
+            self.assertIn(text, self.text_of("winter-0001.pdf"))
+
+        # This copy of the client has no renderer beside it, and so stores as little as a released one.
+        bare = pathlib.Path(shutil.copy(self.cluster.programs / "gavel", self.directory))
+        self.assertIn("gavel-pdf is not installed", self.typed("sale bill winter", program=bare))
+        self.assertEqual(self.issued("winter-0002", "bob")[:4], b"%PDF")
+        self.assertEqual(len(self.stored_pdfs()), 1)
+        self.typed("ledger send --automatic off")
+        self.typed("ledger settle winter", program=bare)
+        self.kill(self.leader("house/ledger"))
+        mail_service.launch(self.cluster, "http://127.0.0.1")
+        self.addCleanup(self.cluster.mail.kill)
+        self.assertEqual(self.attachments("ann@", "Rechnung"), {"winter-0001.pdf": invoice})
+        self.assertEqual(self.attachments("bob@", "Invoice"), {"winter-0002.pdf": self.issued("winter-0002")})
+        self.restart(*(node for node in self.cluster.nodes if not node.alive()))
+        wait_until("gavel-mail stores the settlement", lambda: len(self.stored_pdfs()) == 3, 60, interval=0.5)
+        self.typed("ledger send --sale winter")
+        self.assertEqual(self.attachments("sue@", "Settlement"), {"winter-S0001.pdf": self.issued("winter-S0001")})
+
+        self.typed("cluster profile --name Renamed")
+        self.typed("sale paid winter-0001 --by cash")
+        self.typed("sale paid winter-0002 29.75 --by cash")
+        self.assertIn("nothing is due", self.typed("ledger remind winter-0001 WINTER-0002"))
+        self.path("reminder.pdf").write_bytes(self.attachments("bob@", "Reminder")["reminder-winter-0002.pdf"])
+        self.assertIn("€100.00", self.text_of("reminder.pdf"))
+        self.attachments("ann@", "Rechnung")
+        self.cluster.mail.kill()
+
+        self.check_privacy(invoice)
+        self.check_exports()
+        self.check_clean_up_and_restore(invoice)
+
+    def check_privacy(self, invoice: bytes) -> None:
+        self.assertEqual(self.issued("winter-0001", "ann"), invoice)
+        self.typed("ledger pdf winter-0001", NOT_FOUND, "bob")
+        self.typed("ledger pdf winter-0001", NOT_AUTHORISED, "stranger")
+        for line in ("ledger pdf --store-missing", "ledger send winter-0002", "ledger journal", "sale export winter pickup"):
+            self.typed(line, NOT_AUTHORISED, "bob")
+        self.typed("sale export winter invoices own.pdf", who="bob")
+        self.assertIn("winter-0002", self.text_of("own.pdf"))
+        self.assertNotIn("winter-0001", self.text_of("own.pdf"))
+
+    def check_exports(self) -> None:
+        for what, text in (("invoices", "Vollständig bezahlt"), ("settlements", "winter-S0001"), ("pickup", "€100.00 due"),
+                           ("journal", "premium"), ("catalogue", "Lamp"), ("results", "200.00"), ("payments", "29.75")):
+            self.typed(f"sale export winter {what} book.pdf")
+            self.assertIn(text, self.text_of("book.pdf"))
+        self.assertIn("no invoice is overdue", self.typed("sale export winter reminders book.pdf", NOT_FOUND))
+        rows = json.loads(self.typed("-o json ledger journal"))
+        self.assertEqual(sum(row.get("debit_minor", 0) for row in rows), sum(row.get("credit_minor", 0) for row in rows))
+        self.assertIn(f"{len(rows)} rows", self.typed("ledger journal journal.xlsx"))
+        self.typed("ledger journal --from 2027-02-30", USAGE)
+
+    def check_clean_up_and_restore(self, invoice: bytes) -> None:
+        self.typed("sale archive winter --unsettled --yes")
+        for file in self.stored_pdfs().values():
+            os.utime(file, (time.time() - 7200,) * 2)
+        self.typed("files clean --yes")
+        self.assertEqual(len(self.stored_pdfs()), 3)
+        self.typed("backup --to all.gavel")
+        self.assertIn("3 files", self.typed("backup winter --to winter.gavel"))
+        self.typed("sale export winter settlements saved.pdf --file winter.gavel")
+        self.assertIn("winter-S0001", self.text_of("saved.pdf"))
+
+        old = self.cluster
+        old.kill_all()
+        shutil.rmtree(self.path("n1-files"))
+        self.cluster = LocalCluster(self.directory / "restored", name=old.name, tied=True, options=old.options)
+        self.cluster.operators_key = old.operators_key
+        self.cluster.start_from(self.path("all.gavel"), 1)
+        self.typed("login ann", who="ann")
+        self.assertEqual(self.issued("winter-0001", "ann"), invoice)

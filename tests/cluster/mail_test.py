@@ -1,0 +1,224 @@
+"""gavel-mail with real nodes and a real SMTP server that requires STARTTLS and a login."""
+
+import email
+import email.policy
+import json
+import pathlib
+import re
+import subprocess
+import urllib.request
+from typing import Any
+
+import advice_test
+import mail_service
+from local_cluster import LocalCluster
+from processes import plain_environment, wait_until
+from smtp_inbox import Inbox
+
+SITE = "https://bid.example.org/auctions"
+ANN, BEN = "ann@example.org", "ben@example.org"
+PASSWORD = "correct horse battery"
+TITLE = "Vase <b>{{house}}</b> & Łódź 花瓶"
+PATIENCE = 60
+
+
+class MailTest(advice_test.AdviceTest):
+    OPTIONS = ("--hold-down", "60000", "--replace-after", "600", "--metrics", "127.0.0.1")
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.inbox = Inbox(self.directory)
+        self.addCleanup(self.inbox.stop)
+
+    def typed(self, who: str, *words: object, code: int = 0) -> Any:
+        """Runs gavel with that user's login, and returns its JSON."""
+        done = subprocess.run(self.client.command("--timeout", 30, "-o", "json", *words), input=PASSWORD + "\n", text=True,
+                              capture_output=True, timeout=PATIENCE, check=False,
+                              env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)})
+        self.assertEqual(done.returncode, code, f"{words}: {done.stderr}")
+        return json.loads(done.stdout) if code == 0 else done.stderr
+
+    def staff(self, *words: object) -> Any:
+        return self.typed("office", *words)
+
+    def start_adapter(self, *options: str) -> None:
+        mail_service.launch(self.cluster, SITE, [*self.inbox.options(), *options])
+
+    def wait_for_status(self, **wanted: int) -> None:
+        def reached() -> bool:
+            setattr(reached, "problem", status := self.staff("mail", "status"))
+            return bool(wanted.items() <= status.items())
+        wait_until(f"the mail queue has {wanted}", reached, PATIENCE, interval=0.3)
+
+
+class Notices(MailTest):
+    def make_cluster(self) -> LocalCluster:
+        cluster = super().make_cluster()
+        key, cluster.operators_key = self.directory / "cluster.key", self.directory / "ops.key"
+        for words in ([key], ["--from", key, "--operator", cluster.operators_key]):
+            subprocess.run([cluster.programs / "gavel", "cluster", "keygen", *words], check=True, capture_output=True)
+        cluster.options += ["--key", str(key)]
+        return cluster
+
+    def sign_up(self, name: str, *details: str) -> None:
+        self.typed(name, "account", "create", name)
+        self.typed(name, "login", name)
+        self.typed(name, "account", "details", "--email", f"{name}@example.org", *details)
+        self.typed(name, "sale", "register", "winter", "--yes")
+
+    def test_sale(self) -> None:
+        """bidders get each kind of e-mail once and in their language, although the sale's leader is killed and the sale is archived"""
+        self.start_adapter()
+        self.staff("account", "add", "office", "--role", "house")
+        self.staff("login", "office")
+        self.staff("cluster", "settings", "--accounts", "required", "--zone", "Europe/Berlin")
+        self.staff("cluster", "profile", "--name", "Lindqvist & Söhne", "--email", "office@example.org")
+        self.staff("sale", "add", "winter", "Winter sale")
+        for number in "1234":
+            self.staff("lot", "add", f"winter/{number}", "--title", TITLE if number == "1" else f"Lamp {number}", "--start", "1000")
+        self.sign_up("ann", "--name", 'Ann "Bcc: x" Lée')
+        self.sign_up("ben", "--name", "Ben Roth", "--language", "de")
+        self.typed("ann", "account", "verify", self.inbox.wait_for(ANN, "Verify")["links"][0])
+        self.staff("person", "approve", "ann")
+        self.staff("sale", "start", "winter", "--duration", "1h")
+
+        for lot in "1234":
+            self.typed("ann", "bid", f"winter/{lot}", 1000)
+        self.inbox.wait_for(ANN, "approved")
+        self.cluster.mail.end(patience=30)  # The burst below must not depend on the speed of this machine.
+        for lot in "1234":
+            self.typed("ben", "bid", f"winter/{lot}", 1200)
+        self.typed("ann", "bid", "winter/3", 1500)
+        self.kill(self.leader("winter"))
+        self.staff("lot", "withdraw", "winter/4", "--reason", "a forgery", "--yes")
+        wait_until("the withdrawal is queued", lambda: "withdrawn" in str(self.staff("mail", "list")), PATIENCE, interval=0.3)
+        self.start_adapter()
+
+        outbid = self.inbox.wait_for(ANN, "outbid")
+        self.say(outbid["text"])
+        self.assertEqual((outbid["subject"], outbid["defects"]), ("You have been outbid on 2 lots", []))
+        self.assertEqual(outbid["links"][:2], [f"{SITE}/sales/winter/lots/1", f"{SITE}/sales/winter/lots/2"])
+        self.assertRegex(outbid["text"], re.escape(TITLE) + r".*\nPrice: 1,200.00 EUR\n.*\nCloses: .* CES?T\n")
+        self.assertIn("Vase &lt;b&gt;{{house}}&lt;/b&gt; &amp; Łódź 花瓶", outbid["html"])
+        self.assertEqual({name: outbid["headers"][name] for name in ("from", "to", "reply-to", "list-unsubscribe")},
+                         {"from": "Lindqvist & Söhne <bids@example.org>", "to": f'"Ann \\"Bcc: x\\" Lée" <{ANN}>',
+                          "reply-to": "office@example.org", "list-unsubscribe": f"<{outbid['links'][2]}>"})
+        self.assertIn("Preis: 1.500,00 EUR", self.inbox.wait_for(BEN, "bei Los 3 überboten")["text"])
+        self.inbox.wait_for(ANN, "Lot 4 has been withdrawn")
+
+        self.typed("ben", "mail", "settings", "--off", "won")
+        self.staff("lot", "end", "winter/1", "--reason", "time is up", "--yes")
+        self.staff("lot", "offer", "winter/1", "--duration", "1d", "--reason", "the buyer does not pay", "--yes")
+        offer = self.inbox.wait_for(ANN, "second chance")
+        self.assertTrue(offer["subject"].endswith(TITLE))
+        self.assertIn("Hammer price: 1,000.00 EUR", offer["text"])
+        self.typed("ann", "lot", "decline", "winter/1", "--yes")
+        self.staff("sale", "end", "winter", "--reason", "time is up", "--yes")
+        self.staff("sale", "archive", "winter", "--unsettled", "--yes")
+        self.inbox.wait_for(ANN, "You have won lot 3")
+        self.wait_for_status(waiting=0, failed=0)
+        self.assertEqual(self.inbox.messages(BEN, "Zuschlag"), [])
+        subjects = [(mail["to"], mail["subject"]) for mail in self.inbox.messages()]
+        self.assertEqual(len(subjects), len(set(subjects)))
+        for log in self.directory.glob("*.log"):
+            self.assertNotIn(ANN, log.read_text(errors="replace"), log)
+
+
+class Failures(MailTest):
+    NODES = 1
+    make_cluster = advice_test.Clocks.make_cluster
+    set_clocks = advice_test.Clocks.set_clocks
+
+    def skip(self, seconds: int) -> None:
+        """Moves the cluster's time forward."""
+        self.offset = getattr(self, "offset", -300) + seconds
+        self.set_clocks(self.offset)
+        wait_until("the cluster's time has moved", lambda: not self.staff("cluster", "sync-time", "--yes")["corrected"], PATIENCE)
+
+    def metric(self, name: str) -> float:
+        with urllib.request.urlopen(self.cluster.nodes[0].card()["metrics"], timeout=PATIENCE) as response:
+            return float(re.findall(rf"(?m)^{re.escape(name)} (.*)", response.read().decode())[0])
+
+    def run_test_message(self, *options: str) -> tuple[int, str]:
+        done = subprocess.run([self.cluster.programs / "gavel-mail", "test", BEN, *options], capture_output=True, text=True,
+                              timeout=PATIENCE, check=False, env=plain_environment())
+        return done.returncode, done.stderr
+
+    def check_test_messages(self) -> None:
+        options = self.inbox.options()
+        self.assertEqual(self.run_test_message(*options), (0, ""))
+        self.inbox.wait_for(BEN, "Test message")
+        for wrong, reason in ((options[:4] + options[6:], "certificate"), ([*options[:7], "eve", *options[8:]], "login"),
+                              (options[:6], "login")):
+            code, message = self.run_test_message(*wrong)
+            self.assertEqual(code, 5, message)
+            self.assertIn(reason, message)
+        self.assertEqual(self.run_test_message(*options, "--no-tls")[0], 2)
+        self.assertEqual(self.run_test_message("--folder", str(self.directory / "eml"))[0], 0)
+        (file,) = pathlib.Path(self.directory / "eml").glob("*.eml")
+        self.assertEqual(email.message_from_bytes(file.read_bytes(), policy=email.policy.default)["to"], BEN)
+
+    def test_failures(self) -> None:
+        """no e-mail is lost while the adapter or the SMTP server fails, and health's advice empties the queue"""
+        self.check_test_messages()
+        self.typed("ann", "account", "create", "ann")
+        self.typed("ann", "login", "ann", "--remember")
+        self.typed("ann", "account", "details", "--email", ANN)
+        self.skip(400)
+        self.assertIn("Start gavel-mail", self.wait_for("mail_backlog")["what"])
+        self.assertGreater(self.metric("gavel_mail_oldest_seconds"), 300)
+        self.assertEqual(self.metric('gavel_mail_queue{state="waiting"}'), 1)
+
+        self.inbox.stop()
+        self.inbox.start(secure=False)  # The adapter must not fall back to an unencrypted connection.
+        self.start_adapter()
+        wait_until("the message is deferred", lambda: "STARTTLS" in self.staff("mail", "list")[0]["reason"], PATIENCE, interval=0.2)
+        self.follow(self.wait_for("mail_backlog"))
+        self.inbox.stop()
+        self.inbox.respond({ANN: "451 Try again later"})
+        self.inbox.start()
+        self.retry_until("451")
+        self.inbox.respond({"bids@example.org": "553 Not your address"})
+        self.retry_until("check --from")
+        self.wait_for_status(waiting=1, failed=0)
+
+        self.inbox.respond({ANN: f"550 No such user {ANN}"})
+        self.retry_until("550 No such user")
+        self.wait_for_status(waiting=0, failed=1)
+        self.follow(self.wait_for("mail_failed"))
+        self.assertEqual(self.inbox.messages(ANN), [])
+
+        self.inbox.respond({ANN: "hang"})
+        self.staff("mail", "retry", "all")
+        first = self.inbox.wait_for(ANN)
+        self.cluster.mail.kill()
+        self.inbox.respond({})
+        self.skip(60)
+        self.start_adapter()
+        second = self.inbox.wait_for(ANN, count=2)
+        self.assertEqual(first["message_id"], second["message_id"])
+        self.assertNotEqual(first["links"][0], second["links"][0])
+        self.typed("ann", "account", "verify", first["links"][0])
+        self.wait_for_status(waiting=0, failed=0, sent=1)
+        self.assertEqual([one for one in self.findings() if one["code"].startswith("mail_")], [])
+        self.assert_healthy()
+        self.assertNotIn(ANN, (self.directory / "mail.log").read_text())
+        self.check_watched_lot()
+
+    def retry_until(self, reason: str) -> None:
+        def shown() -> bool:
+            found = reason in self.staff("mail", "list")[0]["reason"]
+            if not found:
+                self.staff("mail", "retry", "all")
+            return found
+        wait_until(f"staff see {reason}", shown, PATIENCE, interval=0.3)
+
+    def check_watched_lot(self) -> None:
+        self.staff("sale", "add", "winter", "Winter sale")
+        for number in "123":
+            self.staff("lot", "add", f"winter/{number}", "--title", f"Lamp {number}", "--start", "10")
+        for number in "12":
+            self.typed("ann", "sale", "watchlist", "--add", f"winter/{number}")
+        self.staff("sale", "start", "winter", "--duration", "8h", "--every", "5m")
+        self.skip(7 * 3600 + 60)
+        self.inbox.wait_for(ANN, "2 lots on your watchlist close soon")

@@ -1,0 +1,24 @@
+"""Programs of release 1.0.0 keep working after the cluster has opened built-in groups that they do not know."""
+
+from harness import ClusterTest
+from processes import wait_until
+from upgrade_test import released
+
+
+class OlderClients(ClusterTest):
+    NODES = 1
+    LANE = "patient"
+
+    def test_people_group(self) -> None:
+        """a 1.0.0 client uses accounts, rooms, likes and the shop beside the people group, and is too old to back it up"""
+        old = self.cluster.client()
+        old.program = str(released.programs(self.directory / "released", released.FORMAT_2) / "gavel")
+        auction = self.auction()
+        self.client.ask("--timeout", 20, "person", "add", "--name", "Ann Lee", timeout=60)
+        wait_until("the people group is listed", lambda: "house/people" in self.client.run("status")[1], 20)
+        for command in ("status", "health", "account list", "rooms", f"like {auction}", "likes", "buyer search lamps"):
+            code, output, errors = old.run("--timeout", 20, *command.split(), timeout=60)
+            self.assertEqual(code, 0, f"{command}: {output}{errors}")
+        code, _, errors = old.run("backup", "--to", self.directory / "old.gavel", timeout=60)
+        self.assertNotEqual(code, 0)
+        self.assertIn("too old", errors)

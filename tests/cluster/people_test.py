@@ -1,0 +1,209 @@
+"""People on real nodes: records, paddles, registration rules, privacy, and what a deletion leaves on the disks."""
+
+import json
+import shlex
+import shutil
+import subprocess
+from typing import Any
+
+import keys_test
+from examples_test import commands
+from harness import ROOT
+from live_files import contents_under
+from local_cluster import Node
+from processes import plain_environment, wait_until
+
+PASSWORD = "correct horse battery"
+REJECTED, NOT_AUTHORISED = 3, 7
+PAGE = "tools/docs/how-to/manage-people.md"
+# No other bytes of a node look like these.
+PLANTED = {"name": "Zebedee Quillfeather", "email": "zq-planted@example.org", "phone": "+44 7700 900731",
+           "street": "9 Xylophone Mews", "city": "Ubbeston", "vat-number": "GB999123987"}
+FORMER_STREET, NOTE = "4 Yodelling Yard", "Collects ocarinas"
+DEVICE = "gavel on "  # The label of a remembered login, which shop/customers stores.
+SECRETS = [*PLANTED.values(), FORMER_STREET, NOTE]
+
+
+class PeopleTest(keys_test.KeyedClusterTest):
+    LANE = "patient"
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.gavel("ops", "account add office --role house")
+        self.gavel("office", "login office")
+        self.gavel("office", "cluster settings --accounts required")
+        self.gavel("office", "sale add winter Winter")
+
+    def run_as(self, who: str, line: str) -> subprocess.CompletedProcess[str]:
+        command = self.with_key("ops.key" if who == "ops" else "house.pub").command("--timeout", "30", *shlex.split(line))
+        return subprocess.run(command, input=PASSWORD + "\n", capture_output=True, text=True, timeout=90, check=False,
+                              cwd=self.directory, env={**plain_environment(), "XDG_STATE_HOME": str(self.path("users") / who)})
+
+    def gavel(self, who: str, line: str, code: int = 0) -> str:
+        done = self.run_as(who, line)
+        self.say(f"{who}$ gavel {line}\n{(done.stdout + done.stderr)[:1500]}")
+        self.assertEqual(done.returncode, code)
+        return done.stdout + done.stderr
+
+    def data(self, who: str, line: str) -> Any:
+        done = self.run_as(who, "-o json " + line)
+        self.assertEqual(done.returncode, 0, done.stderr)
+        return json.loads(done.stdout)
+
+    def sign_up(self, who: str) -> None:
+        self.gavel(who, f"account create {who}")
+        self.gavel(who, f"login {who}")
+
+    def wait_for_exit(self, who: str, line: str, code: int = 0) -> None:
+        """The accounts learn of a change in a record a moment later."""
+        wait_until(f"`gavel {line}` exits with {code}", lambda: self.run_as(who, line).returncode == code, 60, interval=0.2)
+
+    def paddles(self) -> dict[int, tuple[int, str]]:
+        return {row["paddle"]: (row["id"], row["name"]) for row in self.data("office", "person list --sale winter")}
+
+
+class Records(PeopleTest):
+    RECORDS = False
+
+    def follow(self, heading: str) -> None:
+        for command in commands(PAGE, heading):
+            self.gavel("office", command.removeprefix("gavel "))
+
+    def test_records(self) -> None:
+        """two John Smiths get two paddles, imports and merges keep them, and registration needs what the house requires"""
+        self.follow("Register a bidder at the desk")
+        self.assertEqual(self.paddles(), {101: (1, "John Smith"), 102: (2, "John Smith")})
+        self.assertIn("is taken", self.gavel("office", "person add --name Late --sale winter --paddle 101", REJECTED))
+        self.gavel("office", "sale register winter --bidder dora")
+        self.assertEqual([row["paddle"] for row in self.data("office", "sale bidders winter")], [1, 101, 102])
+
+        self.path("bidders.csv").write_text((ROOT / PAGE).read_text().split("```csv\n")[1].split("```")[0])
+        self.follow("Import a spreadsheet")
+        self.assertEqual(self.paddles()[201], (3, "Łukasz Nowak"))
+        self.assertIn("0 new, 0 changed, 3 unchanged", self.gavel("office", "person import bidders.csv --sale winter"))
+        self.assertEqual([row["id"] for row in self.data("office", "person list ŁUKASZ")], [3])
+
+        self.gavel("office", "lot add winter/1 --title Lamp --start 10 --seller C-17")
+        self.follow("Record the consignor of a lot")
+        self.gavel("office", "sale start winter --duration 1h")
+        self.assertIn("own item", self.gavel("office", "bid winter/1 10 --bidder person:3", REJECTED))
+        self.gavel("office", "bid winter/1 --max 50 --bidder person:1")
+        self.gavel("office", "sale register winter --person 1 --paddle 7", REJECTED)
+
+        self.sign_up("john")
+        self.gavel("john", "person list", NOT_AUTHORISED)
+        self.gavel("john", "person show 1", NOT_AUTHORISED)
+        self.gavel("nobody", "account details", NOT_AUTHORISED)
+        self.gavel("john", "account details --name 'Smith, John' --phone '020 7946 0001'")
+        self.follow("Merge duplicates")
+        self.assertEqual(self.data("office", "person show 1")["id"], 6)
+        self.assertEqual(self.paddles()[101], (6, "Smith, John"))
+        self.sign_up("ann")
+        self.gavel("office", "person link 4 john", REJECTED)
+        self.gavel("office", "person link 4 ann")
+        self.assertEqual(self.data("ann", "sale mine winter")["sales"][0]["paddle"], 202)
+
+        self.gavel("office", "person requirements --address required --approval required")
+        self.wait_for_exit("john", "sale register winter --accept", NOT_AUTHORISED)
+        self.gavel("office", "person approve john")
+        wait_until("only the address is missing",
+                   lambda: "a billing address" in self.run_as("john", "sale register winter --accept").stderr, 60)
+        self.gavel("john", "account details --street '1 High St' --city Leeds --country England")
+        self.wait_for_exit("john", "sale register winter --accept")
+        self.assertEqual([(row["paddle"], len(row["lots"])) for row in self.data("john", "account export")["sales"]], [(101, 1)])
+        self.gavel("office", "person requirements --email required")
+        self.assertIn("a verified e-mail address", self.gavel("john", "sale register winter --accept", NOT_AUTHORISED))
+
+
+class Erasure(PeopleTest):
+    def traces(self, node: Node) -> list[str]:
+        files = {**contents_under(node.data), node.log: node.log.read_bytes()}
+        return [f"{path}: {secret}" for path, content in files.items() for secret in [*SECRETS, DEVICE]
+                if secret.encode() in content]
+
+    def wait_for_erasure(self, *nodes: Node) -> None:
+        for node in nodes:
+            wait_until(f"{node.name} overwrites its log", lambda node=node: "overwrote the log" in node.log.read_text(), 90)
+            wait_until(f"{node.name} keeps no details", lambda node=node: not self.traces(node), 90, interval=0.5)
+
+    def waits_for(self, text: str, person: int) -> None:
+        wait_until(f"the deletion waits for {text}",
+                   lambda: text in (self.data("office", f"person show {person}")["waits_for"] or ""), 60, interval=0.3)
+
+    def test_erasure(self) -> None:
+        """a deletion waits for bids and invoices, and then no byte of the details is left, also on a node that was down"""
+        self.sign_up("zeb")
+        self.sign_up("ann")
+        self.gavel("zeb", f"account details --street '{FORMER_STREET}'")
+        self.gavel("zeb", "account details " + " ".join(f"--{key} '{value}'" for key, value in PLANTED.items()))
+        self.gavel("office", f"person set zeb --notes '{NOTE}'")
+        self.gavel("ann", "account details --name 'Ann Lee'")
+        self.gavel("ops", "account set zeb --role seller")
+        self.wait_for_exit("zeb", "shop add Vase --category Vases --price 25 --units 3")
+        self.gavel("zeb", "login zeb --remember")
+        # So many rows make SQLite move the planted one between pages.
+        self.path("many.csv").write_text("Name,E-mail\n" + "".join(f"Guest {i},z{i}@example.org\n" for i in range(300)))
+        self.gavel("office", "person import many.csv")
+        self.assertEqual(self.data("zeb", "account export")["person"]["notes"], NOTE)
+        self.assertNotIn(NOTE, self.gavel("zeb", "account details"))
+        for line in ("lot add winter/1 --title Lamp --start 10", "sale start winter --duration 1h"):
+            self.gavel("office", line)
+        for who, amount in (("zeb", 10), ("ann", 20)):
+            self.gavel(who, "sale register winter --accept")
+            self.gavel(who, f"bid winter/1 {amount}")
+        for node in self.cluster.nodes:
+            self.assertTrue(self.traces(node))
+
+        for who, person in (("zeb", 1), ("ann", 2)):
+            self.gavel(who, "account delete --yes")
+            self.waits_for("an open bid on lot 1 in sale winter", person)
+        self.assertIn("is being deleted", self.gavel("zeb", "bid winter/1 30", NOT_AUTHORISED))
+        absent = self.leader("house/people")
+        self.kill(absent)
+        self.gavel("office", "lot end winter/1 --reason late --yes")
+        self.waits_for("the invoice", 2)
+        self.gavel("office", "sale bill winter")
+        self.waits_for("winter-0001", 2)
+        self.wait_for_exit("zeb", "login zeb", NOT_AUTHORISED)
+        self.assertEqual(self.data("office", "person show 1")["state"], "deleted")
+        self.gavel("zeb", "account create zeb", REJECTED)
+        self.assertEqual(self.data("office", "shop show 1")["units"], 0)
+        self.wait_for_erasure(*self.cluster.live())
+        self.assertTrue(self.traces(absent))
+        self.restart(absent)
+        self.wait_for_erasure(absent)
+
+        self.gavel("office", "sale paid winter-0001 --by cash")
+        self.wait_for_exit("ann", "login ann", NOT_AUTHORISED)
+        self.assertEqual(self.data("office", "person export 2")["documents"][0]["recipient"]["name"], "Ann Lee")
+        self.assertNotIn("log_warning", absent.log.read_text())
+        self.gavel("ops", "cluster verify house/people")
+        self.assertEqual(len(self.data("office", "person list")), 300)
+        self.gavel("ops", "cluster backup --to backup.gavel")
+        self.assertEqual([secret for secret in SECRETS if secret.encode() in self.path("backup.gavel").read_bytes()], [])
+        if self.recorder:
+            self.assertEqual(self.recorder.end(), "")
+            recording, self.recorder = self.recorder.file.read_bytes(), None
+            self.assertIn(b"Lamp", recording)
+            self.assertEqual([secret for secret in [*SECRETS, "Ann Lee"] if secret.encode() in recording], [])
+
+    def test_cancel_and_restore(self) -> None:
+        """a deletion waits for a single auction and can be cancelled, and a restore skips IDs"""
+        self.sign_up("zeb")
+        self.gavel("zeb", f"account details --name '{PLANTED['name']}'")
+        self.gavel("ops", "cluster backup --to backup.gavel")
+        for line in ("auction item add Lamp --start 10 --id lamp", "auction start lamp --duration 1h"):
+            self.gavel("office", line)
+        self.gavel("zeb", "bid lamp 10")
+        self.gavel("office", "person delete zeb")
+        self.waits_for("an open bid in auction lamp", 1)
+        self.gavel("zeb", "account delete --cancel")
+        self.wait_for_exit("zeb", "bid lamp 20")
+
+        self.cluster.kill_all()
+        for node in self.cluster.nodes:
+            shutil.rmtree(node.data)
+        self.cluster.nodes.clear()
+        self.cluster.start_from(self.path("backup.gavel"), 1)
+        self.assertEqual(self.data("ops", "person show zeb")["name"], PLANTED["name"])
+        self.assertEqual(self.data("ops", "person add --name Later")["id"], 100_002)

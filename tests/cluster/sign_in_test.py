@@ -1,0 +1,142 @@
+"""Logins, links, the second factor and the clerk role, through the command line and real processes."""
+
+import base64
+import email
+import email.policy
+import hmac
+import json
+import re
+import struct
+import subprocess
+import time
+from typing import Any
+
+import keys_test
+from live_files import contents_under
+from processes import Process, plain_environment, wait_until
+
+PASSWORD, NEXT_PASSWORD = "planted horse battery", "planted staple again"
+USAGE, REJECTED, NOT_FOUND, NOT_AUTHORISED = 2, 3, 4, 7
+
+
+def totp_code(secret: str, steps_ahead: int = 0) -> str:
+    """Computes the code of RFC 6238, independently of Gavel."""
+    mac = hmac.digest(base64.b32decode(secret), struct.pack(">Q", int(time.time()) // 30 + steps_ahead), "sha1")
+    return f"{(struct.unpack_from('>I', mac, mac[-1] & 15)[0] & 0x7fffffff) % 10**6:06}"
+
+
+class SignIn(keys_test.KeyedClusterTest):
+    LANE = "patient"
+
+    def start(self, who: str, line: str) -> subprocess.Popen[str]:
+        """Each `who` is a machine with its own state directory."""
+        command = self.with_key("ops.key" if who == "ops" else "house.pub").command("--timeout", "30", *line.split())
+        self.say(f"{who}$ gavel {line}")
+        return subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
+                                env={**plain_environment(), "XDG_STATE_HOME": str(self.path("people") / who)})
+
+    def typed(self, who: str, line: str, *stdin: str, code: int = 0) -> str:
+        with self.start(who, line) as process:
+            out, errors = process.communicate("".join(one + "\n" for one in stdin), timeout=90)
+        self.say((out + errors)[:400])
+        self.assertEqual(process.returncode, code)
+        return errors if code else out
+
+    def data(self, who: str, line: str) -> Any:
+        return json.loads(self.typed(who, "-o json " + line))
+
+    def enable_totp(self, who: str) -> tuple[str, list[str]]:
+        with self.start(who, "-o json account totp enable") as process:
+            assert process.stdin and process.stderr
+            process.stdin.write(PASSWORD + "\n")
+            process.stdin.flush()
+            secret = process.stderr.readline().split()[-1]
+            out, _ = process.communicate(totp_code(secret) + "\n", timeout=90)
+        return secret, json.loads(out)["recovery_codes"]
+
+    def link(self, path: str) -> str:
+        def find() -> str | None:
+            for file in self.path("mail").glob("*.eml"):
+                body = email.message_from_bytes(file.read_bytes(), policy=email.policy.default).get_body(("plain",))
+                if body and (found := re.search(rf"http\S*{path}\?token=\w+", body.get_content())):
+                    return found[0]
+            return None
+        return wait_until(f"a message with a link to {path}", find, 60)
+
+    def test_sign_in(self) -> None:
+        """a bidder verifies an address and resets a password, and staff use a second factor and the clerk role"""
+        self.typed("ops", "account add office --role house", PASSWORD)
+        self.typed("office", "login office --remember", PASSWORD)
+        self.typed("office", "cluster settings --accounts required")
+        self.check_links_and_logins()
+        self.check_clerk()
+        self.check_second_factor()
+
+    def check_links_and_logins(self) -> None:
+        mail = Process.start([str(self.cluster.programs / "gavel-mail"), *self.with_key("ops.key").options, "--site",
+                              "http://127.0.0.1:8080", "--folder", str(self.path("mail"))], self.path("mail.log"), True)
+        self.addCleanup(mail.kill)
+        self.typed("phone", "account create Łukasz", PASSWORD)
+        self.assertIn("logged in as Łukasz", self.typed("phone", "login łukasz --remember", PASSWORD))
+        self.assertEqual(self.data("office", "account set ŁUKASZ --limit 500")["account"], "Łukasz")
+        self.typed("phone", "account verify", code=REJECTED)
+        self.typed("phone", "account details --email Lukasz@example.org --as łukasz")
+        self.typed("laptop", "login lukasz@example.org", PASSWORD, code=NOT_AUTHORISED)
+        verify = self.link("verify")
+        self.typed("laptop", f"account verify {verify}")
+        self.typed("laptop", f"account verify {verify}", code=REJECTED)
+        self.typed("laptop", "login lukasz@example.org", PASSWORD)
+
+        phone, = (login for login in self.data("laptop", "account logins") if not login["current"])
+        self.assertTrue(phone["remembered"])
+        self.typed("laptop", f"account revoke {phone['login']}")
+        self.assertIn("not logged in", self.typed("phone", "account show", code=NOT_AUTHORISED))
+
+        known, unknown = (self.typed("phone", f"account recover {name}@example.org").replace(name, "")
+                          for name in ("lukasz", "stranger"))
+        self.assertEqual(known, unknown)
+        reset = self.link("reset")
+        self.assertIn("easy to guess", self.typed("phone", "account recover --link", reset, "passwordpassword", code=USAGE))
+        self.typed("phone", "account recover --link", reset, NEXT_PASSWORD)
+        self.typed("phone", "account recover --link", reset, PASSWORD, code=REJECTED)
+        self.typed("laptop", "account show", code=NOT_AUTHORISED)
+        self.typed("phone", "login Łukasz", NEXT_PASSWORD)
+
+        secrets = [link.split("=")[1] for link in (verify, reset)] + [PASSWORD, NEXT_PASSWORD, "stranger@example.org"]
+        for file, content in contents_under(self.directory).items():
+            if self.path("mail") not in file.parents:
+                self.assertEqual([secret for secret in secrets if secret.encode() in content], [], file)
+
+    def check_clerk(self) -> None:
+        self.typed("office", "account add carl --role clerk", PASSWORD)
+        self.assertEqual([row["account"] for row in self.data("office", "account list --role clerk")], ["carl"])
+        self.typed("carl", "login carl", PASSWORD)
+        self.typed("office", "sale add winter Winter")
+        self.typed("office", "lot add winter/1 --title Lamp --start 10 --seller Susanna")
+        self.typed("office", "sale start winter --for 1h")
+        self.typed("carl", "sale register winter --for علی\u200cرضا")
+        self.typed("carl", "bid winter/1 10 --for علی\u200cرضا")
+        self.assertNotIn("Susanna", self.typed("carl", "sale export winter catalogue"))
+        self.typed("office", "lot end winter/1 --reason sold")
+        self.typed("office", "sale bill winter")
+        self.assertNotIn("10.00", self.typed("carl", "sale export winter invoices"))
+        for line in ("sale export winter settlements", "sale invoices winter --for Łukasz", "sale bill winter", "lot withdraw winter/1 --reason x",
+                     "account set carl --role house"):
+            self.typed("carl", line, code=NOT_AUTHORISED)
+
+    def check_second_factor(self) -> None:
+        self.typed("office", "account policy --staff-totp required --password-rules everywhere")
+        self.assertIn("15 characters", self.typed("eve", "account create eve", "😀😀", code=USAGE))
+        self.assertIn("totp enable", self.typed("office", "account list", code=NOT_AUTHORISED))
+        secret, recovery_codes = self.enable_totp("office")
+        self.typed("office", "account list")
+        self.assertIn("no second-factor code", self.typed("home", "login office", PASSWORD, code=USAGE))
+        code = totp_code(secret, 1)
+        self.typed("home", "login office", PASSWORD, code)
+        self.assertIn("already used", self.typed("eve", "login office", PASSWORD, code, code=NOT_AUTHORISED))
+        self.typed("home", "login office --remember", PASSWORD, recovery_codes[0])
+        self.typed("home", "account password", PASSWORD, NEXT_PASSWORD)
+        self.assertEqual(self.data("home", "account totp")["recovery_codes_left"], 9)
+        self.typed("home", "account totp reset office", code=NOT_AUTHORISED)
+        self.typed("ops", "account totp reset office")
+        self.typed("home", "login office", NEXT_PASSWORD)

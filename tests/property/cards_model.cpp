@@ -1,0 +1,293 @@
+// Card payments under a seeded schedule. The ledger's card payments, the shop, their outboxes and the payment simulator
+// are the real ones. Messages between them are lost, repeated and reordered, leaders change, and buyers, staff and
+// banks act at any moment. At the end, the books must agree with the provider's journal.
+#include <catch2/catch.hpp>
+#include <deque>
+#include <map>
+#include <set>
+
+#include "common/base/random.hpp"
+#include "node/ledger/card_jobs.hpp"
+#include "node/ledger/card_payments.hpp"
+#include "node/outbox/outbox.hpp"
+#include "node/shop/jobs.hpp"
+#include "node/shop/products.hpp"
+#include "tests/unit/store_directory.hpp"
+#include "tools/payment/cashier.hpp"
+
+namespace gavel::cards {
+namespace {
+
+constexpr std::int64_t kPrice = 10'000;
+constexpr std::uint32_t kStock = 100;
+constexpr Duration kCheckoutTime = 5min;
+
+struct Violation {
+  std::string text;
+};
+void expect(bool holds, const std::string& text) {
+  if (!holds) throw Violation{text};
+}
+
+class World final : private Invoices {
+ public:
+  explicit World(std::uint64_t seed) : random_(seed) {
+    payment::Method method{{"simulator", true, true}, false, kCheckoutTime};
+    method.page = [](const std::string& key) { return "https://pay.example/" + key; };
+    cashier_.emplace(*journal_, payment::Chances{}, method);
+    shop(products::RegisterItem{{"sue", {}}, "lamp", "lamps", {}, {}, {kPrice, {}}, kStock});
+    change_leader();
+  }
+
+  void run() {
+    for (int step = 0; step < 120; ++step) {
+      act();
+      turn(random_.chance(0.05) ? Duration(100s) : Duration(1s), 0.25);
+    }
+    for (int step = 0; step < 14; ++step) turn(step == 2 ? Duration(10min) : Duration(3s), 0);
+    check_invoices();
+    check_shop();
+    expect(cards_.count() == sum_.stored(), "the stored digest differs from the rows");
+  }
+
+ private:
+  void book(const Context& /*context*/, const Entry& entry, Events& /*events*/) override {
+    expect(entries_.emplace(entry.kind, entry.reference).second || entry.kind >= Entry::Kind::chargeback,
+           entry.reference + " is booked twice");
+    by_card_[entry.document] += entry.amount;
+  }
+  std::int64_t balance_of(const std::string& document) const override {
+    const auto card = by_card_.find(document);
+    return (in_cash_.contains(document) ? 0 : kPrice) - (card == by_card_.end() ? 0 : card->second);
+  }
+  void on_card_changed(const Context& /*context*/, const CardPayment& /*payment*/, Events& /*events*/) override {}
+
+  Context context() const { return {{}, time_, {}, {}}; }
+  std::size_t below(std::size_t count) { return static_cast<std::size_t>(random_.next() % count); }
+
+  Bytes apply(ServiceKind to, BytesView command) {
+    if (to == ServiceKind::products) return products_.apply(context(), command, events_);
+    sum_.load();
+    Bytes reply = cards_.apply(context(), command, events_);
+    sum_.store();
+    return reply;
+  }
+  void shop(const products::Command& command) { apply(ServiceKind::products, wire::encode_any(command)); }
+  template <class Wanted>
+  Wanted ask_shop(const products::Question& question) const {
+    return std::get<Wanted>(*wire::decode_any<products::Answer>(products_.query(wire::encode_any(question))));
+  }
+  std::vector<shop::Purchase> purchases() const {
+    return ask_shop<products::Purchases>(products::AskPurchases{{"ann", {}}}).purchases;
+  }
+  payment::Answer serve(const payment::Request& request) { return cashier_->serve({request}, time_)->front(); }
+
+  void change_leader() {
+    boxes_.clear();
+    boxes_.emplace_back(job_source());
+    for (auto& source : shop::job_sources(nullptr)) boxes_.emplace_back(std::move(source));
+  }
+
+  void act() {
+    const std::string invoice = "winter-" + std::to_string(below(5));
+    const std::size_t what = below(100);
+    sum_.load();
+    if (what < 15 && balance_of(invoice) > 0 && !cards_.under_way(invoice)) {
+      const std::string& key = keys_.emplace_back("key-" + std::to_string(keys_.size()));
+      cards_.begin(context(), {.key = key, .document = invoice, .payer = "ann", .amount = {balance_of(invoice), {}}});
+    } else if (what >= 15 && what < 18) {
+      in_cash_.insert(invoice);
+      cards_.cancel(invoice);
+    }
+    sum_.store();
+    const std::string purchase = "purchase-" + std::to_string(below(8));
+    if (what >= 18 && what < 30) {
+      const auto amount = static_cast<std::int64_t>(below(3)) * 1'500;
+      apply(ServiceKind::ledger, wire::encode_any(Command(RefundCard{invoice, amount})));
+    } else if (what >= 30 && what < 37) {
+      shop(products::Buy{{"ann", {}}, purchase, {{1, 1, {kPrice, {}}}}});
+      keys_.push_back(purchase + "#1");
+    } else if (what >= 37 && what < 39) {
+      shop(products::CancelCheckout{{"ann", {}}, purchase});
+    } else if (what >= 39 && what < 42) {
+      change_leader();
+    } else if (what >= 42 && !keys_.empty()) {
+      const auto incident = what < 60   ? payment::Incident::pay
+                            : what < 80 ? payment::Incident::fail_refund
+                                        : static_cast<payment::Incident>(below(payment::kIncidentNames.size()));
+      serve(payment::Simulate{keys_[below(keys_.size())], incident});
+    }
+  }
+
+  /// Delivers what waits in a queue. With `trouble`, messages are also dropped, delayed and repeated.
+  template <class T, class Deliver>
+  void drain(std::vector<T>& queue, double trouble, const Deliver& deliver) {
+    for (const T& message : std::exchange(queue, {})) {
+      if (random_.chance(trouble * 2)) queue.push_back(message);
+      if (!random_.chance(trouble * 2)) deliver(message);
+    }
+  }
+
+  void turn(Duration pause, double trouble) {
+    time_ = time_ + pause;
+    now_ += pause;
+    expire_reservations();
+    if (!random_.chance(trouble)) provider_ = std::get<payment::Provider>(serve(payment::AskProvider{}));
+    const auto query = [this](ServiceKind of, BytesView question) {
+      return of == ServiceKind::ledger     ? cards_.query(question)
+             : of == ServiceKind::products ? products_.query(question)
+                                           : Bytes();
+    };
+    outbox::Turn turn{now_, {kLevel, time_, auctions_, query}, last_ticket_, calls_};
+    turn.view.provider = &provider_;
+    for (auto& box : boxes_) box.run(turn);
+    drain(calls_, trouble, [this](const payment::Call& call) {
+      std::visit(
+          [this]<class T>(const T& answer) {
+            if constexpr (std::is_constructible_v<payment::Outcome, T>) outcomes_.emplace_back(answer);
+          },
+          serve(std::visit([](const auto& one) { return payment::Request(one); }, call)));
+    });
+    drain(outcomes_, trouble, [&](const payment::Outcome& outcome) {
+      for (auto& box : boxes_) box.on_payment(turn, outcome);
+    });
+    for (auto& proposal : std::exchange(turn.proposals, {}))
+      if (proposal.to != ServiceKind::customers) proposals_.push_back(std::move(proposal));
+    // A command of a former leader can arrive much later.
+    if (!applied_.empty() && random_.chance(trouble * 3)) proposals_.push_back(applied_[below(applied_.size())]);
+    drain(proposals_, trouble, [&](const outbox::Turn::Proposal& proposal) {
+      const Bytes reply = apply(proposal.to, proposal.body);
+      applied_.push_back(proposal);
+      for (auto& box : boxes_) box.on_reply(turn, proposal.ticket, reply);
+    });
+  }
+
+  std::vector<products::Checkout> checkouts() const {
+    products::AskCheckouts question{{"ann", {}}};
+    for (const auto& purchase : purchases()) question.keys.push_back(purchase.key);
+    return ask_shop<products::Checkouts>(question).checkouts;
+  }
+
+  void expire_reservations() {
+    if (products_.next_deadline().value_or(time_ + 1s) > time_) return;
+    const auto before = checkouts();
+    shop(products::Expire{});
+    const auto after = checkouts();
+    for (const auto& checkout : before)
+      expect(checkout.expires <= time_ || std::ranges::count(after, checkout.key, &products::Checkout::key) == 1,
+             "the reservation of " + checkout.key + " ended before its checkout");
+  }
+
+  /// The money that the provider holds for the house under a key, and whether staff must know about it.
+  std::pair<std::int64_t, bool> held_under(const std::string& key) {
+    std::optional<payment::Entry> entry;
+    REQUIRE(journal_->together([&] { entry = journal_->find(key); }));
+    if (!entry) return {0, false};
+    std::int64_t held = received_for(*entry).value_or(Money{}).minor;
+    bool is_disputed = false;
+    for (const auto& refund : entry->details.refunds)
+      if (refund.status.state != payment::RefundState::failed) held -= refund.status.amount;
+    const bool kept_by_mistake =
+        entry->state == payment::State::undone && held > 0 && entry->details.refunds.size() == 1;
+    for (const auto& dispute : entry->details.disputes) {
+      if (dispute.state == payment::DisputeState::lost) held -= dispute.amount;
+      is_disputed = is_disputed || dispute.state != payment::DisputeState::won;
+    }
+    return {held,
+            is_disputed || (kept_by_mistake && entry->details.refunds[0].status.state == payment::RefundState::failed)};
+  }
+
+  bool is_flagged(const std::string& key) const {
+    const auto answer = wire::decode_any<Answer>(cards_.query(wire::encode_any(Question(AskCardPayments{key, true}))));
+    const auto* found = std::get_if<CardPayments>(&*answer);
+    return found && !found->payments.empty();
+  }
+
+  void check_invoices() {
+    for (int number = 0; number < 5; ++number) {
+      const std::string invoice = "winter-" + std::to_string(number);
+      std::int64_t held = 0;
+      for (const auto& payment : cards_.of_document(invoice)) held += held_under(payment.key).first;
+      expect(!cards_.under_way(invoice), "a payment of " + invoice + " never ends");
+      expect(held == by_card_[invoice], invoice + " has " + std::to_string(by_card_[invoice]) +
+                                            " booked, but the provider holds " + std::to_string(held));
+    }
+    for (const auto& key : keys_) expect(!held_under(key).second || is_flagged(key), key + " is not flagged");
+  }
+
+  void check_shop() {
+    std::uint64_t sold = 0;
+    for (const auto& purchase : purchases()) {
+      const auto [held, needs_staff] = held_under(charge_key(purchase));
+      const bool is_paid = purchase.state == shop::PurchaseState::paid;
+      expect(purchase.state > shop::PurchaseState::cancelling, purchase.key + " never ends");
+      expect(needs_staff || is_flagged(charge_key(purchase)) || held == (is_paid ? kPrice : 0),
+             purchase.key + " and its money disagree");
+      sold += is_paid ? 1 : 0;
+    }
+    expect(ask_shop<products::ItemNow>(products::AskItem{1}).item.units + sold == kStock, "stock was lost or made up");
+  }
+
+  Random random_;
+  WallTime time_{1'700'000'000'000'000};
+  TimePoint now_{};
+  store::Directory directory_;
+  std::unique_ptr<payment::Journal> journal_ = *payment::Journal::open(directory_.path() + "/payments.db");
+  std::optional<payment::Cashier> cashier_;
+  SQLite::Database ledger_database_{":memory:", SQLite::OPEN_READWRITE};
+  SQLite::Database shop_database_{":memory:", SQLite::OPEN_READWRITE};
+  shop::RowSum sum_{ledger_database_};
+  Cards cards_{ledger_database_, sum_, *this};
+  ProductsService products_{shop_database_};
+  Events events_;
+
+  std::deque<outbox::Outbox> boxes_;
+  std::map<std::string, directory::Auction> auctions_;
+  std::uint64_t last_ticket_ = 0;
+  payment::Provider provider_;
+  std::vector<payment::Call> calls_;
+  std::vector<payment::Outcome> outcomes_;
+  std::vector<outbox::Turn::Proposal> proposals_;
+  std::vector<outbox::Turn::Proposal> applied_;
+
+  std::vector<std::string> keys_;
+  std::map<std::string, std::int64_t> by_card_;
+  std::set<std::string> in_cash_;
+  std::set<std::pair<Entry::Kind, std::string>> entries_;
+};
+
+/// Empty if the seed keeps every invariant.
+std::string violation_in(std::uint64_t seed) {
+  try {
+    World(seed).run();
+    return {};
+  } catch (const Violation& violation) {
+    return violation.text;
+  }
+}
+
+constexpr std::uint64_t kSeeds = 30;
+
+}  // namespace
+
+TEST_CASE("whatever is lost, repeated or late, every card payment is booked once and trouble is flagged") {
+  for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
+    INFO("seed " << seed);
+    REQUIRE(violation_in(seed) == "");
+  }
+}
+
+TEST_CASE("the checks of card payments find each injected bug") {
+#define X(name, text) std::pair(shop::Mistake::name, text),
+  for (const auto& [mistake, text] : {GAVEL_CARD_MISTAKES(X)}) {
+#undef X
+    shop::active_mistake() = mistake;
+    std::uint64_t seed = 1;
+    while (seed <= kSeeds && violation_in(seed).empty()) ++seed;
+    shop::active_mistake() = shop::Mistake::none;
+    INFO(text);
+    CHECK(seed <= kSeeds);
+  }
+}
+
+}  // namespace gavel::cards

@@ -1,0 +1,17 @@
+// What must hold of the ledger once a sale is over, billed and settled.
+#pragma once
+
+#include "node/ledger/ledger_service.hpp"
+#include "node/sale/sale_book.hpp"
+#include "tests/sim/cluster/payment_house.hpp"
+
+namespace gavel::sim {
+
+/// The sale gets this letterhead after its last document, so no document may show it.
+inline constexpr const char* kLaterLetterhead = "A new owner";
+
+/// Throws a Violation. `cash` is the sum of the cash payments and refunds that clients saw accepted, if known.
+void check_ledger(const ledger::LedgerService& service, const sale::SaleBook& book,
+                  const PaymentHouse::Journal& journal, std::optional<sale::Amount> cash);
+
+}  // namespace gavel::sim

@@ -1,0 +1,32 @@
+"""Starts gavel-mail beside a local cluster. Without further options, it writes each message to DIRECTORY/mail."""
+
+import os
+import pathlib
+from typing import Sequence
+
+from local_cluster import LocalCluster
+from processes import Failure, Process, wait_until
+
+
+def folder_of(cluster: LocalCluster) -> pathlib.Path:
+    return pathlib.Path(cluster.directory) / "mail"
+
+
+def launch(cluster: LocalCluster, site: str, options: Sequence[str] = ()) -> Process:
+    """Returns when the adapter has started. It stops with the cluster. Its links begin with `site`."""
+    program = cluster.programs / "gavel-mail"
+    if not os.access(program, os.X_OK):
+        raise Failure(f"there is no gavel-mail in {cluster.programs}: run `make build` first, or set GAVEL_BIN")
+    log = cluster.directory / "mail.log"
+    logged = log.stat().st_size if log.exists() else 0
+    command = [str(program), *cluster.client().options, "--site", site, "--folder", str(folder_of(cluster)), *options]
+    process: Process = Process.start(command, log, cluster.tied)
+    cluster.mail = process
+    cluster.save()
+
+    def started() -> bool:
+        if not process.alive():
+            raise Failure(f"gavel-mail did not start; see {log}")
+        return b"gavel-mail " in log.read_bytes()[logged:]
+    wait_until("gavel-mail starts", started, 30)
+    return process

@@ -1,0 +1,162 @@
+#include "tools/mail/adapter.hpp"
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <iostream>
+#include <utility>
+
+#include "client/documents/background_filer.hpp"
+#include "client/print/advice.hpp"
+#include "common/base/print.hpp"
+#include "common/bus/clock.hpp"
+#include "tools/mail/content.hpp"
+
+namespace gavel::mail {
+namespace {
+
+constexpr Duration kPoll = 200ms;
+/// A lease covers the SMTP timeout, and this much for the requests to the cluster.
+constexpr Duration kLeaseMargin = 10s;
+/// The cluster's clock may be corrected while the adapter waits.
+constexpr Duration kLongestWait = 5s;
+
+void log_line(const std::string& text) { std::cerr << "gavel-mail: " + cli::harmless(text) + "\n"; }
+
+std::string host_of(const std::string& site) {
+  const auto scheme = site.find("://");
+  if (scheme == std::string::npos || site[scheme + 3] == '[') return "localhost";
+  return site.substr(scheme + 3, site.find_first_of(":/", scheme + 3) - scheme - 3);
+}
+
+/// Printable ASCII that fits into a report.
+std::string reason_for_staff(const Delivery& delivery) {
+  std::string text = delivery.response.empty() ? delivery.reason : delivery.reason + " (" + delivery.response + ")";
+  text.resize(std::min(text.size(), kMaxReason));
+  std::ranges::replace_if(
+      text, [](char c) { return c < ' ' || c > '~'; }, '?');
+  text.erase(text.find_last_not_of(' ') + 1);
+  return text;
+}
+
+}  // namespace
+
+void Adapter::run() {
+  const documents::BackgroundFiler filer(options_.settings, log_line);
+  std::string trouble;
+  while (!cli::interrupted()) {
+    const auto sent = send_next();
+    if (!sent && sent.error().kind == cli::ErrorKind::not_allowed) cli::fail_with(sent.error());
+    if (cli::interrupted()) break;
+    const std::string now = sent ? "" : sent.error().message;
+    if (now != trouble)
+      log_line(sent ? "the mail queue is reachable again" : "cannot reach the mail queue, retrying: " + now);
+    trouble = now;
+    if (!sent) queue_.reset();  // A restore gives the group a new number.
+    was_busy_ = sent.value_or(false);
+    if (!was_busy_) pause();
+  }
+}
+
+void Adapter::pause() {
+  const TimePoint until = bus::steady_now() + kPoll;
+  while (!cli::interrupted() && bus::steady_now() < until) cluster_.connection().turn(until);
+}
+
+cli::ClusterResult<bool> Adapter::send_next() {
+  if (!queue_) {
+    const auto found = cli::MailCalls::find(cluster_);
+    if (!found) return cli::fail(found.error());
+    if (!found->has_value()) return false;
+    queue_ = *found;
+    next_due_ = {};
+  }
+  cli::MailCalls& queue = queue_.value();
+  if (!was_busy_) {
+    const auto status = queue.status_near();
+    if (!status) return cli::fail(status.error());
+    const bool is_known = std::exchange(next_due_, status->next_due) == status->next_due;
+    if (status->waiting == 0 || (is_known && bus::steady_now() < take_at_)) return false;
+  }
+  const Duration lease = options_.smtp.timeout + kLeaseMargin;
+  const auto taken = queue.tell<MailTaken>(TakeMail{lease});
+  if (!taken) return cli::fail(taken.error());
+  const TimePoint now = bus::steady_now();
+  take_at_ = now + std::clamp(next_due_ - taken->now, Duration{}, kLongestWait);
+  if (!taken->job) return false;
+  const Job& job = taken->job.value();
+  const auto delivery = deliver(job, taken->now);
+  report(job,
+         delivery ? *delivery
+                  : Delivery{Outcome::deferred, "cannot read the message's content: " + delivery.error().message},
+         now + lease);
+  return true;
+}
+
+cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
+  const auto found = queue_.value().ask<MailRecipient>(AskMailRecipient{job.id});
+  if (!found) return cli::fail(found.error());
+  if (!found->recipient) return Delivery{Outcome::obsolete};
+  const Recipient& to = found->recipient.value();
+  if (!is_address(to.email)) return Delivery{Outcome::rejected, "the person's e-mail address is not valid"};
+  const auto house = cli::expect<directory::HouseProfileNow, directory::Answer>(
+      cluster_.connection().local(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseProfile{})));
+  if (!house) return cli::fail(house.error());
+
+  const std::string name(words_for(job.kind));
+  // Anyone can enter a stranger's address, so the first message to it carries no text of theirs.
+  const bool is_stranger = job.kind == Kind::verify;
+  Content content{{house_fields(house->profile, options_.site)}};
+  content.values.fields["name"] = is_stranger ? "" : to.name;
+  content.values.fields["account"] = is_stranger ? "" : to.account;
+  const Gathering from{cluster_, queue_.value(), job, to, options_.site, templates_.language_for(name, to.language),
+                       files_};
+  if (const auto gathered = gather(from, content); !gathered) return cli::fail(gathered.error());
+  if (content.obsolete) return Delivery{Outcome::obsolete};
+
+  Message message{.id = std::to_string(job.queued.micros) + "." + std::to_string(job.id) + "." + name + "@" +
+                        host_of(options_.site),
+                  .date = now,
+                  .from = {house->profile.name, options_.from},
+                  .to = {content.values.fields["name"], to.email},
+                  .reply_to = is_address(house->profile.email) ? house->profile.email : "",
+                  .unsubscribe_url = content.values.fields["unsubscribe_url"],
+                  .attachments = std::move(content.attachments)};
+  templates_.render(name, to.language, std::move(content.values), message);
+  return transport_.send(message);
+}
+
+void Adapter::report(const Job& job, const Delivery& delivery, TimePoint lease_end) {
+  constexpr std::array<const char*, 4> kWhat{"sent", "dropped, because it is no longer needed",
+                                             "will be retried: ", "failed: "};
+  log_line("message " + std::to_string(job.id) + " (" + std::string(words_for(job.kind)) + ") " +
+           kWhat[static_cast<std::size_t>(delivery.outcome)] + delivery.reason);
+  // Without the report, the message would be sent again. A request to stop therefore waits for one attempt.
+  const bool stops = cli::interrupted();
+  cli::forget_interrupt();
+  const ReportMail outcome{job.id, job.attempts, delivery.outcome, reason_for_staff(delivery)};
+  for (;;) {
+    const auto done = queue_.value().tell<MailDone>(outcome);
+    if (done || done.error().kind == cli::ErrorKind::not_found) break;
+    if (stops || cli::interrupted() || bus::steady_now() >= lease_end) {
+      log_line("cannot record the result of message " + std::to_string(job.id) +
+               ", so it will be attempted again: " + done.error().message);
+      break;
+    }
+    pause();
+  }
+  if (stops) static_cast<void>(std::raise(SIGTERM));
+}
+
+Delivery send_test_message(const Options& options, const Templates& templates, Transport& transport) {
+  const WallTime now = bus::wall_now();
+  Message message{
+      .id = std::to_string(now.micros) + "." + in_hex(bus::random_bytes(4)) + ".test@" + host_of(options.site),
+      .date = now,
+      .from = {"", options.from},
+      .to = {"", options.test_address}};
+  templates.render("test", options.language, {house_fields({}, options.site)}, message);
+  return transport.send(message);
+}
+
+}  // namespace gavel::mail

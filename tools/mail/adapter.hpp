@@ -1,0 +1,45 @@
+// Takes jobs from the mail queue, one at a time, and sends them. It keeps nothing on disk, so any number of adapters
+// can run, and each may be killed at any moment.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "client/documents/issued_files.hpp"
+#include "client/remote/mail_calls.hpp"
+#include "tools/mail/options.hpp"
+#include "tools/mail/templates.hpp"
+#include "tools/mail/transport.hpp"
+
+namespace gavel::mail {
+
+class Adapter {
+ public:
+  Adapter(const Options& options, cli::Cluster& cluster, const Templates& templates, Transport& transport)
+      : options_(options), cluster_(cluster), templates_(templates), transport_(transport) {}
+
+  /// Runs until a signal interrupts it. It waits out outages, but throws cli::Failure if it lacks permission.
+  void run();
+
+ private:
+  /// Returns true if it took a job, so that another may be due.
+  cli::ClusterResult<bool> send_next();
+  cli::ClusterResult<Delivery> deliver(const Job& job, WallTime now);
+  void report(const Job& job, const Delivery& delivery, TimePoint lease_end);
+  void pause();
+
+  const Options& options_;
+  cli::Cluster& cluster_;
+  const Templates& templates_;
+  Transport& transport_;
+  documents::IssuedFiles files_{options_.settings, documents::Access::operator_key};
+  std::optional<cli::MailCalls> queue_;
+  bool was_busy_ = false;
+  WallTime next_due_;  ///< As the queue last reported it.
+  TimePoint take_at_;  ///< When that time comes, by this machine's clock.
+};
+
+/// Sends the test message, without the cluster.
+Delivery send_test_message(const Options& options, const Templates& templates, Transport& transport);
+
+}  // namespace gavel::mail

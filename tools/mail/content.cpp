@@ -1,0 +1,177 @@
+#include "tools/mail/content.hpp"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "client/print/zones.hpp"
+#include "client/remote/sale_calls.hpp"
+#include "common/base/print.hpp"
+#include "common/bus/clock.hpp"
+#include "common/sale/proof.hpp"
+#include "common/wire/people/links.hpp"
+#include "tools/mail/documents.hpp"
+
+namespace gavel::mail {
+namespace {
+
+using cli::ClusterResult;
+
+std::string new_token() { return in_hex(bus::random_bytes(32)); }
+
+std::string url_segment(const std::string& text) {
+  constexpr std::string_view kUnreserved = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.~";
+  std::string out;
+  for (const char c : text)
+    out += kUnreserved.find(c) != std::string_view::npos ? std::string(1, c) : "%" + in_hex(BytesView(&c, 1));
+  return out;
+}
+
+/// "2026-12-20 18:00 CET", or "20.12.2026 18:00 CET" in German.
+std::string time_text(WallTime time, const std::string& zone, const std::string& language) {
+  const std::string full = cli::moment_at(time, zone);
+  const std::string day = language.starts_with("de")
+                              ? full.substr(8, 2) + "." + full.substr(5, 2) + "." + full.substr(0, 4)
+                              : full.substr(0, 10);
+  return day + full.substr(10, 6) + full.substr(19);
+}
+
+Fields lot_id_fields(const Gathering& from, const std::string& sale_id, const std::string& number) {
+  const std::string sale_url = from.site + "/sales/" + url_segment(sale_id);
+  return {{"sale", sale_id},
+          {"sale_title", sale_id},
+          {"sale_url", sale_url},
+          {"number", number},
+          {"lot_url", sale_url + "/lots/" + url_segment(number)}};
+}
+
+/// Adds those of a bidder's lots in one sale that the message is still true of.
+ClusterResult<void> add_sale(const Gathering& from, const std::string& sale_id, const sale::AskMailLots& ask,
+                             Content& content) {
+  auto calls = cli::SaleCalls::open(from.cluster, sale_id);
+  const bool is_gone = calls ? calls->listed().archived.has_value() : calls.error().kind == cli::ErrorKind::not_found;
+  if (is_gone) {
+    // The result of an archived sale is final, and its titles and prices can no longer be read.
+    if (from.job.kind == Kind::won || from.job.kind == Kind::withdrawn)
+      for (const std::string& number : ask.lots) content.values.lots.push_back(lot_id_fields(from, sale_id, number));
+    return {};
+  }
+  if (!calls) return cli::fail(calls.error());
+  const auto view = calls->view();
+  if (!view) return cli::fail(view.error());
+  const auto mine = calls->ask<sale::Mine>(ask);
+  if (!mine) return cli::fail(mine.error());
+  std::string zone = view->terms.zone;
+  if (zone.empty()) zone = from.cluster.house_rules_near().value_or({}).zone;
+  for (const sale::MyLot& lot : mine->lots) {
+    if (!is_still_true(from.job.kind, lot)) continue;
+    Fields fields = lot_id_fields(from, sale_id, lot.view.number);
+    const bool is_over = sale::has_ended(lot.view.state) && lot.fate != sale::Fate::offered;
+    fields["sale_title"] = view->terms.title;
+    fields["title"] = lot.title;
+    fields["closed"] = is_over ? "yes" : "";
+    fields["price"] = lot.view.price.minor == 0 ? "" : money_text(lot.view.price, from.language);
+    fields["minimum_bid"] =
+        lot.view.enough == 0 ? "" : money_text({lot.view.enough, lot.view.price.currency}, from.language);
+    fields["end"] = is_over || lot.view.end == WallTime{} ? "" : time_text(lot.view.end, zone, from.language);
+    content.values.lots.push_back(std::move(fields));
+  }
+  return {};
+}
+
+ClusterResult<void> add_lots(const Gathering& from, Content& content) {
+  std::map<std::pair<std::string, std::string>, sale::AskMailLots> asks;
+  for (const LotId& lot : from.job.lots) {
+    sale::AskMailLots& ask = asks[{lot.sale, lot.bidder}];
+    ask.bidder = lot.bidder;
+    ask.lots.push_back(lot.lot);
+  }
+  for (const auto& [key, ask] : asks)
+    if (auto added = add_sale(from, key.first, ask, content); !added) return added;
+  const std::size_t count = content.values.lots.size();
+  content.obsolete = count == 0;
+  content.values.fields["count"] = std::to_string(count);
+  content.values.fields["several"] = count > 1 ? "yes" : "";
+  return {};
+}
+
+ClusterResult<void> add_account_link(const Gathering& from, Content& content) {
+  const bool verifies = from.job.kind == Kind::verify;
+  const std::string token = new_token();
+  const people::IssueLink issue{verifies ? people::LinkPurpose::verify : people::LinkPurpose::reset,
+                                from.recipient.person,
+                                {from.recipient.email},
+                                {token}};
+  const auto outcome =
+      from.cluster.connection().command(from.queue.group(), wire::encode_as<people::LinkCommand>(issue));
+  if (const auto error = cli::error_in(outcome)) return cli::fail(*error);
+  const wire::Decoded<people::LinkReply> reply(outcome.body);
+  const auto* issued = reply.get_if<people::LinkOutcome>();
+  if (!issued) return cli::fail(cli::ErrorKind::internal, cli::unexpected_response(outcome.gateway_name));
+  content.obsolete = issued->verdict != people::LinkVerdict::ok;
+  const Duration lifetime = verifies ? people::kVerifyLinkLifetime : people::kResetLinkLifetime;
+  content.values.fields["link_url"] = from.site + (verifies ? "/account/verify" : "/account/reset") + "?token=" + token;
+  content.values.fields["link_hours"] = std::to_string(lifetime / std::chrono::hours(1));
+  content.values.fields["link_minutes"] = std::to_string(lifetime / std::chrono::minutes(1));
+  return {};
+}
+
+ClusterResult<void> add_unsubscribe_link(const Gathering& from, Content& content) {
+  const std::string token = new_token();
+  const auto added = from.queue.tell<MailDone>(AddUnsubscribeLink{from.job.id, sale::hash_of(token)});
+  if (!added) return cli::fail(added.error());
+  content.values.fields["unsubscribe_url"] = from.site + "/unsubscribe?token=" + token;
+  if (!from.recipient.account.empty())
+    content.values.fields["settings_url"] = from.site + "/account/settings#notifications";
+  return {};
+}
+
+}  // namespace
+
+Fields house_fields(const directory::HouseProfile& house, const std::string& site) {
+  return {{"house", house.name.empty() ? "Gavel" : house.name},
+          {"house_address", house.address},
+          {"house_email", house.email},
+          {"house_phone", house.phone},
+          {"house_colour", house.colour.empty() ? "#1f3a5f" : house.colour},
+          {"site_url", site}};
+}
+
+bool is_still_true(Kind kind, const sale::MyLot& lot) {
+  switch (kind) {
+    case Kind::outbid:
+      return lot.view.state != sale::State::withdrawn &&
+             (lot.fate == sale::Fate::outbid || lot.fate == sale::Fate::lost);
+    case Kind::closing:
+      return !sale::has_ended(lot.view.state);
+    case Kind::won:
+      return lot.fate == sale::Fate::won;
+    case Kind::withdrawn:
+      return lot.view.state == sale::State::withdrawn;
+    case Kind::offered:
+      return lot.fate == sale::Fate::offered;
+    default:
+      return false;
+  }
+}
+
+std::string money_text(Money money, const std::string& language) {
+  const bool german = language.starts_with("de");
+  std::string text = format_amount(money);
+  std::size_t point = std::min(text.find('.'), text.size());
+  if (german && point < text.size()) text[point] = ',';
+  for (const std::size_t first = text.starts_with('-') ? 1 : 0; point > first + 3;)
+    text.insert(point -= 3, 1, german ? '.' : ',');
+  return text + " " + std::string(money.currency.code());
+}
+
+ClusterResult<void> gather(const Gathering& from, Content& content) {
+  const Kind kind = from.job.kind;
+  if (kind == Kind::verify || kind == Kind::reset) return add_account_link(from, content);
+  if (!is_optional(kind)) return add_document(from, content);
+  if (kind != Kind::approved)
+    if (auto added = add_lots(from, content); !added || content.obsolete) return added;
+  return add_unsubscribe_link(from, content);
+}
+
+}  // namespace gavel::mail

@@ -1,0 +1,46 @@
+// Fetches what a message shows from the cluster, at the time when it is sent.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client/documents/issued_files.hpp"
+#include "client/remote/mail_calls.hpp"
+#include "common/wire/sale/messages.hpp"
+#include "common/wire/services/house_profile.hpp"
+#include "tools/mail/message.hpp"
+#include "tools/mail/template.hpp"
+
+namespace gavel::mail {
+
+struct Content {
+  Values values = {};
+  std::vector<Attachment> attachments = {};
+  /// The message is no longer true, and must not be sent.
+  bool obsolete = false;
+};
+
+/// What the functions that gather a message's content share.
+struct Gathering {
+  cli::Cluster& cluster;
+  cli::MailCalls& queue;
+  const Job& job;
+  const Recipient& recipient;
+  std::string site;      ///< The site's address, without a final slash.
+  std::string language;  ///< Of the template.
+  documents::IssuedFiles& files;
+};
+
+Fields house_fields(const directory::HouseProfile& house, const std::string& site);
+
+/// Whether a message of that kind is still true of the lot.
+bool is_still_true(Kind kind, const sale::MyLot& lot);
+
+/// "1,234.50 EUR", or "1.234,50 EUR" in German.
+std::string money_text(Money money, const std::string& language);
+
+/// Adds the job's lots, links and documents. It commits the hash of each new token before it returns.
+cli::ClusterResult<void> gather(const Gathering& from, Content& content);
+
+}  // namespace gavel::mail

@@ -1,0 +1,65 @@
+#include <csignal>
+#include <iostream>
+
+#include "client/print/advice.hpp"
+#include "common/bus/standard_streams.hpp"
+#include "tools/mail/adapter.hpp"
+
+namespace gavel::mail {
+namespace {
+
+template <class T>
+T value_or_exit(Result<T> result, cli::Exit code) {
+  if (!result) cli::fail_with(code, result.error().message);
+  return *std::move(result);
+}
+
+void run(const Options& options) {
+  cli::Output output(std::cout, options.settings.format);
+  if (options.action == Options::Action::write_templates) {
+    const std::size_t files = value_or_exit(Templates::write_built_in(options.templates), cli::Exit::internal);
+    return output.record({{"directory", options.templates}, {"files", files}},
+                         "wrote " + cli::plural(files, "template") + " to " + options.templates);
+  }
+  const auto templates = value_or_exit(Templates::load(options.templates, options.language), cli::Exit::usage);
+  const bool uses_smtp = !options.smtp.url.empty();
+  const auto transport =
+      uses_smtp ? smtp_transport(options.smtp) : value_or_exit(folder_transport(options.folder), cli::Exit::internal);
+  const std::string destination = uses_smtp ? options.smtp.url : options.folder;
+  if (options.action == Options::Action::test) {
+    const Delivery delivery = send_test_message(options, templates, *transport);
+    if (delivery.outcome != Outcome::sent)
+      cli::fail_with(delivery.outcome == Outcome::rejected ? cli::Exit::rejected : cli::Exit::no_quorum,
+                     "the test message was not sent: " + delivery.reason +
+                         (delivery.response.empty() ? "" : " (" + delivery.response + ")"));
+    return output.record({{"to", options.test_address}, {"destination", destination}},
+                         uses_smtp
+                             ? destination + " accepted the test message for " + options.test_address
+                             : "wrote the test message to the folder " + destination + "; to send it, add --smtp");
+  }
+  auto cluster = cli::need(cli::Cluster::at(options.settings));
+  cli::catch_interrupts();
+  static_cast<void>(std::signal(SIGPIPE, SIG_IGN));
+  output.line({{"destination", destination}},
+              (uses_smtp ? "gavel-mail sends through " : "gavel-mail writes messages to the folder ") + destination);
+  std::cout.flush();
+  Adapter(options, cluster, templates, *transport).run();
+}
+
+}  // namespace
+}  // namespace gavel::mail
+
+int main(int argc, char** argv) {
+  using namespace gavel;
+  bus::keep_standard_streams();
+  const auto parsed = mail::parse_options(argc, argv);
+  if (const int* code = std::get_if<int>(&parsed)) return *code;
+  static_cast<void>(std::signal(SIGPIPE, SIG_IGN));
+  try {
+    mail::run(std::get<mail::Options>(parsed));
+  } catch (const cli::Failure& failure) {
+    std::cerr << "gavel-mail: " << cli::harmless(failure.message) << '\n';
+    return static_cast<int>(failure.code);
+  }
+  return 0;
+}

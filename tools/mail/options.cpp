@@ -1,0 +1,141 @@
+#include "tools/mail/options.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <fstream>
+#include <iostream>
+
+#include "client/print/options.hpp"
+#include "client/print/output.hpp"
+#include "common/base/version.hpp"
+
+namespace gavel::mail {
+namespace {
+
+constexpr const char* kAbout =
+    "Send the e-mail of a Gavel cluster through an SMTP server, or write it to a folder.\n\n"
+    "Examples:\n"
+    "  gavel-mail --site http://127.0.0.1:8080 --folder mail\n"
+    "  gavel-mail --site https://bid.example.org --from bids@example.org --key ops.key \\\n"
+    "      --smtp smtp://mail.example.org:587 --smtp-user bids --smtp-password-file password\n"
+    "  gavel-mail test you@example.org --from bids@example.org --smtp smtp://mail.example.org:587\n"
+    "  gavel-mail templates /etc/gavel/mail\n\n"
+    "It needs the operator key. If the cluster has no key, run it on a node's machine.\n"
+    "Exit codes: 0 ok, 1 cannot use a file or folder, 2 usage, 3 the server rejected the test message,\n"
+    "5 the test message could not be sent, 7 not authorized.";
+
+bool is_url(const std::string& text, const std::string& scheme) {
+  const auto is_unsafe = [](char c) {
+    return c <= ' ' || c > '~' || std::string_view("\"<>?#@\\").find(c) != std::string_view::npos;
+  };
+  const auto host = text.find("://") + 3;
+  return (text.starts_with(scheme + "://") || text.starts_with(scheme + "s://")) && host < text.size() &&
+         text[host] != '/' && text[host] != ':' && std::ranges::none_of(text, is_unsafe);
+}
+
+std::string check_site(const std::string& text) {
+  return is_url(text, "http") ? "" : "expected the site's address, such as https://bid.example.org";
+}
+
+std::string check_smtp(const std::string& text) {
+  return is_url(text, "smtp") ? ""
+                              : "expected smtp://HOST:PORT (STARTTLS) or smtps://HOST:PORT, without a user or password";
+}
+
+std::string check_email(const std::string& text) {
+  return is_address(text) ? "" : "expected one e-mail address without a name, such as bids@example.org";
+}
+
+void add_mail_options(args::Command& app, Options& options, std::string& password_file) {
+  const auto text = [&app](const char* name, std::string& value, const char* variable, const char* type,
+                           const char* help) {
+    return app.add_option(name, value, help)->envname(variable)->type_name(type);
+  };
+  text("--site", options.site, "GAVEL_MAIL_SITE", "URL", "Link to the site at this address")->check(check_site);
+  text("--from", options.from, "GAVEL_MAIL_FROM", "ADDRESS", "Send from this address (required with --smtp)")
+      ->check(check_email);
+  text("--smtp", options.smtp.url, "GAVEL_MAIL_SMTP", "URL",
+       "Send through smtp://HOST:PORT with STARTTLS, or through smtps://HOST:PORT")
+      ->check(check_smtp);
+  text("--smtp-user", options.smtp.user, "GAVEL_MAIL_SMTP_USER", "NAME", "Log in to the SMTP server as this user");
+  text("--smtp-password-file", password_file, "GAVEL_MAIL_SMTP_PASSWORD_FILE", "FILE",
+       "Read the SMTP password from the first line of this file");
+  text("--smtp-ca", options.smtp.ca_file, "GAVEL_MAIL_SMTP_CA", "FILE", "Trust the certificates in this PEM file");
+  app.add_option_function<std::string>(
+         "--smtp-timeout", [&options](const std::string& typed) { options.smtp.timeout = *cli::parse_timeout(typed); },
+         "Give up one attempt after this time (default: 30s)")
+      ->envname("GAVEL_MAIL_SMTP_TIMEOUT")
+      ->check(cli::timeout_given)
+      ->type_name("DURATION");
+  app.add_flag("--no-tls", options.smtp.without_tls, "Send unencrypted, for example to a relay on this machine")
+      ->envname("GAVEL_MAIL_NO_TLS");
+  text("--folder", options.folder, "GAVEL_MAIL_FOLDER", "DIR", "Without --smtp, write .eml files to this folder")
+      ->check(cli::given)
+      ->capture_default_str();
+  text("--templates", options.templates, "GAVEL_MAIL_TEMPLATES", "DIR",
+       "Override built-in templates with the files in this directory");
+  text("--language", options.language, "GAVEL_MAIL_LANGUAGE", "CODE",
+       "Use this language if a person has none, or one without templates")
+      ->capture_default_str();
+}
+
+/// Returns what is wrong, or an empty string.
+std::string complete(Options& options, const std::string& password_file) {
+  SmtpSettings& smtp = options.smtp;
+  while (options.site.ends_with('/')) options.site.pop_back();
+  if (options.action == Options::Action::run && options.site.empty())
+    return "--site is required, because messages link to the site";
+  if (smtp.url.empty()) {
+    if (options.from.empty()) options.from = "gavel@localhost";
+    return smtp.user.empty() && password_file.empty() ? "" : "an SMTP login requires --smtp";
+  }
+  if (options.from.empty()) return "--from is required with --smtp";
+  if (smtp.timeout > std::chrono::minutes(30)) return "--smtp-timeout must not exceed 30m";
+  if (smtp.user.empty() != password_file.empty()) return "--smtp-user and --smtp-password-file must be used together";
+  if (smtp.without_tls && smtp.url.starts_with("smtps")) return "--no-tls cannot be used with smtps://";
+  if (smtp.without_tls && !smtp.user.empty())
+    return "--no-tls would send the password unencrypted; remove one of the two";
+  if (!smtp.ca_file.empty() && !std::ifstream(smtp.ca_file)) return "cannot read " + smtp.ca_file;
+  if (password_file.empty()) return {};
+  std::ifstream file(password_file);
+  if (!std::getline(file, smtp.password)) return "cannot read a password from " + password_file;
+  if (smtp.password.ends_with('\r')) smtp.password.pop_back();
+  return {};
+}
+
+int refuse(const std::string& what) {
+  std::cerr << "gavel-mail: " << cli::harmless(what) << "; see gavel-mail --help\n";
+  return static_cast<int>(cli::Exit::usage);
+}
+
+}  // namespace
+
+std::variant<int, Options> parse_options(int argc, char** argv) {
+  Options options;
+  std::string password_file;
+  std::string directory;
+  args::Command app(kAbout, "gavel-mail");
+  app.set_version_flag("--version", std::string("gavel-mail ") + kVersion);
+  app.fallthrough();
+  add_mail_options(app, options, password_file);
+  cli::add_global_options(app, options.settings);
+  app.remove_option("--as");
+  args::Command* test = app.add_subcommand("test", "Send a test message, without connecting to the cluster");
+  test->add_option("ADDRESS", options.test_address, "Send to this address")->required()->check(check_email);
+  args::Command* templates = app.add_subcommand("templates", "Write the built-in templates, so that you can edit them");
+  templates->add_option("DIR", directory, "Write to this directory, and keep the files that exist")
+      ->required()
+      ->check(cli::given);
+  if (const auto stop = app.parse(argc, argv)) return stop->is_error() ? refuse(cli::what_is_wrong(app, *stop)) : 0;
+  if (&app.chosen() == templates) {
+    options.action = Options::Action::write_templates;
+    options.templates = directory;
+    return options;
+  }
+  if (&app.chosen() == test) options.action = Options::Action::test;
+  options.settings.stays = true;
+  if (const std::string wrong = complete(options, password_file); !wrong.empty()) return refuse(wrong);
+  return options;
+}
+
+}  // namespace gavel::mail

@@ -1,0 +1,30 @@
+// The command line of gavel-mail.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <variant>
+
+#include "client/print/settings.hpp"
+#include "tools/mail/transport.hpp"
+
+namespace gavel::mail {
+
+struct Options {
+  enum class Action : std::uint8_t { run, test, write_templates };
+
+  Action action = Action::run;
+  cli::Settings settings = {};
+  std::string site = {};  ///< Without a final slash.
+  std::string from = {};
+  SmtpSettings smtp = {};  ///< Without a URL, messages go to `folder`.
+  std::string folder = "mail";
+  std::string templates = {};
+  std::string language = "en";
+  std::string test_address = {};
+};
+
+/// Returns the exit code if the program has nothing more to do.
+std::variant<int, Options> parse_options(int argc, char** argv);
+
+}  // namespace gavel::mail

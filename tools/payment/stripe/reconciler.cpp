@@ -1,0 +1,247 @@
+#include "tools/payment/stripe/reconciler.hpp"
+
+#include <algorithm>
+#include <cctype>
+
+#include "common/base/random.hpp"
+#include "common/bus/clock.hpp"
+#include "tools/payment/http_server.hpp"
+#include "tools/payment/log.hpp"
+#include "tools/payment/stripe/amounts.hpp"
+
+namespace gavel::payment::stripe {
+namespace {
+
+using nlohmann::json;
+
+/// A session request is repeated for this long. Then its `expires_at` is too close, and a new request replaces it.
+constexpr Duration kRequestLife = 1min;
+
+std::string words_of(std::string code) {
+  std::ranges::replace(code, '_', ' ');
+  return code;
+}
+
+Money amount_in(const json& object, const char* name) {
+  std::string code = text_in(object, "currency");
+  for (char& letter : code) letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
+  const auto currency = Currency::parse(code);
+  if (!currency) throw ApiError("Stripe sent an unknown currency", false);
+  return from_stripe(object.at(name).get<std::int64_t>(), *currency);
+}
+
+std::string stripe_amount(Money amount) {
+  const auto converted = to_stripe(amount);
+  if (!converted) throw ApiError(converted.error().message, true);
+  return std::to_string(*converted);
+}
+
+/// Records a refund as Stripe describes it. One that was made in the dashboard gets Stripe's ID as its key.
+void record_refund(Entry& entry, const json& refund) {
+  const std::string id = text_in(refund, "id");
+  auto* known = find_refund(entry, text_in(refund.value("metadata", json::object()), "gavel_refund"));
+  if (!known || (!known->id.empty() && known->id != id)) known = find_refund(entry, id);
+  if (!known) known = &entry.details.refunds.emplace_back(RefundEntry{{id, amount_in(refund, "amount").minor}});
+  known->id = id;
+  const std::string status = text_in(refund, "status");
+  RefundState state = status == "succeeded" ? RefundState::succeeded : RefundState::pending;
+  if (status == "failed" || status == "canceled") {
+    state = RefundState::failed;
+    const std::string reason = words_of(text_in(refund, "failure_reason"));
+    known->status.reason = reason.empty() ? status : reason;
+  }
+  known->status.state = std::max(known->status.state, state);
+}
+
+/// A status that this version does not know counts as open, so that staff look at it.
+DisputeState dispute_state(const std::string& status) {
+  if (status == "won" || status == "warning_closed") return DisputeState::won;
+  return status == "lost" ? DisputeState::lost : DisputeState::open;
+}
+
+bool has_refund_in(const Entry& entry, RefundState state) {
+  return std::ranges::any_of(entry.details.refunds,
+                             [state](const RefundEntry& one) { return one.status.state == state; });
+}
+
+/// Backs off from 0.5 to 5 seconds with jitter, and to a minute if the failure persists.
+Duration retry_pause(std::uint32_t failures, WallTime now) {
+  const Duration most = failures > 20 ? Duration(1min) : Duration(5s);
+  const Duration pause = std::min(Duration(500ms) * (std::int64_t{1} << std::min(failures - 1, 7U)), most);
+  return Random(static_cast<std::uint64_t>(now.micros)).between(pause * 3 / 4, pause);
+}
+
+/// Stripe rations reads, so polling slows down. After a payment has settled, the list of events takes over.
+WallTime next_poll(const Entry& entry, Duration poll, WallTime now) {
+  const Details& details = entry.details;
+  if (has_refund_in(entry, RefundState::requested)) return now;
+  const Duration age = now - details.created;
+  if (details.processing || has_refund_in(entry, RefundState::pending))
+    return now + std::clamp(age / 4, poll, poll * 2'000);
+  if (!details.open) return {};
+  const WallTime next = now + std::clamp(age / 4, poll, poll * 30);
+  return details.expires > now ? std::min(next, details.expires + 1s) : next;
+}
+
+}  // namespace
+
+void Reconciler::run() {
+  change([](Entry&) {});
+  const std::uint64_t wakes = entry_.details.wakes;
+  std::string trouble;
+  try {
+    if (entry_.details.open) entry_.details.session.empty() ? create_session() : read_session();
+    if (!entry_.details.intent.empty() && received_for(entry_)) {
+      read_refunds();
+      read_disputes();
+      send_refunds();  // It comes last, because a refund can keep failing for a day.
+    }
+  } catch (const ApiError& error) {
+    trouble = error.what();
+  } catch (const json::exception& error) {
+    trouble = std::string("cannot understand Stripe's response: ") + error.what();
+  }
+  if (!trouble.empty() && trouble != entry_.details.trouble)
+    say("payment " + entry_.key + ": " + trouble + "; retrying", "warn");
+  change([&](Entry& entry) {
+    const WallTime now = bus::wall_now();
+    Details& details = entry.details;
+    details.trouble = trouble;
+    details.failures = trouble.empty() ? 0 : details.failures + 1;
+    if (!trouble.empty())
+      details.due = now + retry_pause(details.failures, now);
+    else if (details.wakes == wakes)
+      details.due = next_poll(entry, settings_.poll, now);
+  });
+}
+
+std::string Reconciler::session_request(WallTime now) const {
+  const Money amount = entry_.amount.value_or(Money{});
+  const std::string back = settings_.site_url + entry_.details.return_path;
+  // Stripe requires 30 minutes to 24 hours, counted from the moment at which the request arrives.
+  const WallTime expires = now + std::min<Duration>(settings_.checkout_time + 2 * kRequestLife, kMaxCheckout - 5min);
+  return encoded({{"mode", "payment"},
+                  {"line_items[0][quantity]", "1"},
+                  {"line_items[0][price_data][currency]", stripe_code(amount.currency)},
+                  {"line_items[0][price_data][unit_amount]", stripe_amount(amount)},
+                  {"line_items[0][price_data][product_data][name]", entry_.details.description},
+                  {"allowed_payment_method_types[0]", "card"},
+                  {"adaptive_pricing[enabled]", "false"},
+                  {"client_reference_id", entry_.key},
+                  {"metadata[gavel_payment]", entry_.key},
+                  {"payment_intent_data[description]", entry_.details.description},
+                  {"payment_intent_data[metadata][gavel_payment]", entry_.key},
+                  {"success_url", back},
+                  {"cancel_url", back},
+                  {"expires_at", std::to_string(expires.micros / 1'000'000)}});
+}
+
+void Reconciler::create_session() {
+  if (entry_.state != State::pending) return change([](Entry& entry) { close_unpaid(entry, State::undone); });
+  try {
+    if (const WallTime now = bus::wall_now(); now > entry_.details.requested + kRequestLife) {
+      change([now, request = session_request(now)](Entry& entry) {
+        entry.details.request = request;
+        entry.details.requested = now;
+      });
+    }
+    const json session =
+        api_.post("/v1/checkout/sessions", entry_.details.request,
+                  journal_.id() + "-" + entry_.key + "-" + std::to_string(entry_.details.requested.micros));
+    const auto id = session.at("id").get<std::string>();
+    const auto url = session.at("url").get<std::string>();
+    const WallTime expires{session.at("expires_at").get<std::int64_t>() * 1'000'000};
+    change([&](Entry& entry) {
+      entry.details.session = id;
+      entry.details.url = url;
+      entry.details.expires = expires;
+      entry.details.request.clear();
+    });
+  } catch (const ApiError& error) {
+    if (!error.refused) throw;
+    say("payment " + entry_.key + ": Stripe refused to open a checkout: " + error.what(), "warn");
+    change([&error](Entry& entry) { close_unpaid(entry, State::declined, error.what()); });
+  }
+}
+
+void Reconciler::read_session() {
+  const std::string path = "/v1/checkout/sessions/" + url_encoded(entry_.details.session);
+  if (entry_.state != State::pending && !entry_.details.processing) {
+    try {
+      // Expiring twice is harmless, and a stored 500 must not be replayed, so each attempt has its own key.
+      api_.post(path + "/expire", "", entry_.details.session + "-" + std::to_string(bus::wall_now().micros));
+    } catch (const ApiError& error) {
+      if (!error.refused) throw;  // A refusal means that the session has expired or that the buyer has paid.
+    }
+  }
+  const json session = api_.get(path, {{"expand[0]", "payment_intent"}});
+  const json intent = session.value("payment_intent", json());
+  const std::string status = text_in(session, "status");
+  change([&](Entry& entry) {
+    if (intent.is_object()) entry.details.intent = text_in(intent, "id");
+    if (text_in(session, "payment_status") == "paid" && !entry.details.intent.empty()) {
+      receive(entry, amount_in(session, "amount_total"));
+    } else if (status == "expired") {
+      close_unpaid(entry, State::undone);
+    } else if (status == "complete") {
+      const std::string progress = text_in(intent, "status");
+      entry.details.processing = true;
+      if (progress == "requires_payment_method" || progress == "canceled")
+        close_unpaid(entry, State::declined, "the bank did not confirm the payment");
+    }
+  });
+}
+
+void Reconciler::read_refunds() {
+  const auto refunds = api_.list("/v1/refunds", {{"payment_intent", entry_.details.intent}});
+  change([&refunds](Entry& entry) {
+    for (const json& refund : refunds) record_refund(entry, refund);
+  });
+}
+
+void Reconciler::send_refunds() {
+  const Currency currency = received_for(entry_).value_or(Money{}).currency;
+  for (const RefundEntry& one : std::vector(entry_.details.refunds)) {
+    if (one.status.state != RefundState::requested) continue;
+    const std::string& key = one.status.key;
+    try {
+      const std::string body = encoded({{"payment_intent", entry_.details.intent},
+                                        {"amount", stripe_amount({one.status.amount, currency})},
+                                        {"metadata[gavel_refund]", key}});
+      const json refund = api_.post("/v1/refunds", body, journal_.id() + "-" + key);
+      change([&refund](Entry& entry) { record_refund(entry, refund); });
+    } catch (const ApiError& error) {
+      if (!error.refused) throw;
+      say("payment " + entry_.key + ": Stripe refused a refund: " + error.what(), "warn");
+      change([&](Entry& entry) {
+        find_refund(entry, key)->status = {key, one.status.amount, RefundState::failed, error.what()};
+      });
+    }
+  }
+}
+
+void Reconciler::read_disputes() {
+  std::vector<DisputeStatus> disputes;
+  const Money received = received_for(entry_).value_or(Money{});
+  for (const json& dispute : api_.list("/v1/disputes", {{"payment_intent", entry_.details.intent}})) {
+    // Exchange rates can make a dispute larger than its payment. The difference is the house's cost.
+    const Money amount = amount_in(dispute, "amount");
+    disputes.push_back({text_in(dispute, "id"),
+                        amount.currency == received.currency ? std::min(amount.minor, received.minor) : received.minor,
+                        dispute_state(text_in(dispute, "status")), words_of(text_in(dispute, "reason"))});
+  }
+  change([&disputes](Entry& entry) { entry.details.disputes = disputes; });
+}
+
+void Reconciler::change(const std::function<void(Entry&)>& edit) {
+  journal_.together_or_exit([&] {
+    const auto before = journal_.find(entry_.key);
+    if (!before) return;
+    Entry now = *before;
+    edit(now);
+    journal_.update(*before, now, bus::wall_now());
+    entry_ = std::move(now);
+  });
+}
+
+}  // namespace gavel::payment::stripe
