@@ -222,7 +222,13 @@ std::string lacking(Least least, const Sender& sender, const directory::HouseRul
 
 const Permission& permission_for(std::uint64_t kind) { return kPermissions[kind]; }
 
-std::string objection_to_clerk(BytesView message) {
+std::string limit_clerk(Bytes& message) {
+  if (wire::claimed_kind(message) == people::PutPeople::kKind) {
+    auto command = wire::decode_any<people::Command>(message);
+    if (!command) return "malformed message";
+    std::get<people::PutPeople>(*command).keeps_emails = true;
+    message = wire::encode_any(*command);
+  }
   if (wire::claimed_kind(message) != sale::Intervene::kKind) return {};
   const auto command = wire::decode_any<sale::Command>(message);
   if (!command || std::get<sale::Intervene>(*command).action <= sale::Action::resume) return {};

@@ -506,10 +506,7 @@ Reply DirectoryService::on(const Context& context, const directory::RecordBackup
   return Done{true};
 }
 
-void DirectoryService::skip_group_numbers() {
-  static constexpr std::uint64_t kGroupsSkipped = std::uint64_t{1} << 20U;
-  state_.groups += kGroupsSkipped;
-}
+void DirectoryService::skip_group_numbers() { state_.groups += kGroupsSkipped; }
 
 std::vector<std::string> DirectoryService::found_anew(Uid self, const std::set<GroupId>& groups, ClusterId cluster) {
   std::vector<std::string> put_back;

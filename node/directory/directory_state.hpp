@@ -16,6 +16,9 @@
 
 namespace gavel {
 
+/// A restore or a recovery skips this many group numbers, so that it reuses none that was lost.
+inline constexpr std::uint64_t kGroupsSkipped = std::uint64_t{1} << 20U;
+
 /// Groups numbered above `groups` begin with that feature level.
 struct LevelRise {
   Level level = kFirstLevel;

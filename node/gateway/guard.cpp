@@ -256,7 +256,7 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   if (auto refusal = forbid(client, call, access::objection_to(permission, sender, state.rules), lacks_log_in))
     return refusal;
   if (sender.log_in && sender.log_in->profile.clerk)
-    if (auto refusal = forbid(client, call, access::objection_to_clerk(call.body))) return refusal;
+    if (auto refusal = forbid(client, call, access::limit_clerk(call.body))) return refusal;
   access::hash_link_secrets(call.body);
   client.uploads = kind == files::PutPiece::kKind;
   if (!by_rules && !asks_sale) return {};

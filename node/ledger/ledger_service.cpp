@@ -46,7 +46,10 @@ Reply LedgerService::execute(const Context& context, BytesView bytes) {
   if (!command) return Refused{"invalid ledger command: " + command.error().message};
   if (const auto* payment = command.get_if<RecordPayment>()) return record_payment(context, *payment);
   if (context.session) return Refused{"only a node can send this command to the ledger"};
-  if (const auto* offer = command.get_if<OfferResults>()) return store_.results().on(*offer);
+  if (const auto* offer = command.get_if<OfferResults>()) {
+    if (offer->restored_cluster) store_.numbering().on_restored_cluster(context);
+    return store_.results().on(*offer);
+  }
   if (const auto* put = command.get_if<PutResults>()) return store_.results().on(*put);
   if (const auto* move = command.get_if<MoveInvoices>()) return sales_.on(context, *move);
   if (const auto* run = command.get_if<RunSaleRequest>()) return sales_.on(context, *run);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/sale/charges.hpp"
+#include "common/sale/mistakes.hpp"
 #include "common/wire/recovery.hpp"
 #include "node/ledger/stored.hpp"
 
@@ -19,6 +20,11 @@ std::pair<std::string, std::uint64_t> split_number(const std::string& number) {
   return {number.substr(0, digits), serial};
 }
 
+std::string new_series(const Context& context) {
+  return sale::series_of(
+      digest_of(std::to_string(context.slot.value) + " " + std::to_string(context.time.micros)).value);
+}
+
 }  // namespace
 
 void Numbering::observe(const Context& context) {
@@ -27,11 +33,15 @@ void Numbering::observe(const Context& context) {
   const auto before = series_.find(1);
   SeriesRow row = before.value_or(SeriesRow{});
   if (context.slot.value < row.log_index + kLag) return;
-  if (wire::recovered_since(Slot{row.log_index}, context.slot))
-    row.name = sale::series_of(
-        digest_of(std::to_string(context.slot.value) + " " + std::to_string(context.time.micros)).value);
+  if (wire::recovered_since(Slot{row.log_index}, context.slot)) row.name = new_series(context);
   row.log_index = context.slot.value;
   put_row(series_, before, row);
+}
+
+void Numbering::on_restored_cluster(const Context& context) {
+  const auto before = series_.find(1);
+  if ((before && !before->name.empty()) || any_counter_.first()) return;
+  put_row(series_, before, SeriesRow{.log_index = context.slot.value, .name = new_series(context)});
 }
 
 std::string Numbering::next(const Document& document, const std::string& sale_series) {
@@ -41,7 +51,7 @@ std::string Numbering::next(const Document& document, const std::string& sale_se
                              (series.empty() ? "" : series + "-") + (is_for_consignor(document.kind) ? "S" : "");
   const auto before = counters_.find(prefix);
   const CounterRow row{prefix, before ? before->serial + 1 : 1};
-  put_row(counters_, before, row);
+  if (!sale::broken(sale::Mistake::reuses_numbers)) put_row(counters_, before, row);
   const std::string digits = std::to_string(row.serial);
   return prefix + std::string(4 - std::min<std::size_t>(digits.size(), 4), '0') + digits;
 }

@@ -13,11 +13,15 @@ namespace gavel::ledger {
 
 class Numbering {
  public:
-  Numbering(SQLite::Database& database, shop::RowSum& sum) : series_(database, sum), counters_(database, sum) {}
+  Numbering(SQLite::Database& database, shop::RowSum& sum)
+      : series_(database, sum), counters_(database, sum), any_counter_(database, "LIMIT 1") {}
 
   /// Call it before each command. A restore or a recovery makes the log index jump, and then a new series starts,
   /// because the entries that were lost may have used further numbers of the old one.
   void observe(const Context& context);
+  /// Call it in a cluster that was restored. If this ledger has no numbers yet, the backup may predate an earlier
+  /// ledger, so a series starts.
+  void on_restored_cluster(const Context& context);
   /// `sale_series` applies until the ledger has a series of its own.
   std::string next(const Document& document, const std::string& sale_series);
   /// Makes sure that a number which a sale issued is not issued again.
@@ -46,6 +50,7 @@ class Numbering {
 
   shop::Table<SeriesRow> series_;
   shop::Table<CounterRow> counters_;
+  shop::Selection<CounterRow> any_counter_;
 };
 
 /// The key of an attempt to pay an invoice by card. It has the form that 1.0.0 used, and it repeats after a restore of

@@ -169,6 +169,10 @@ OfficeReply Office::on(const Context& context, const CorrectDocument& correct) {
     return OfficeRefused{"a shop invoice is credited when its purchase is refunded. Use gavel ledger card refund"};
   const auto books = store_.books_of(sale);
   if (!books) return OfficeRefused{"the ledger does not have this sale's results yet; try again"};
+  if (const auto state = store_.results().sale(sale); state && state->closed && correct.amount == 0)
+    return OfficeRefused{
+        "cannot cancel lines of an archived sale, because it cannot issue them again. To reduce an invoice, use "
+        "--amount"};
   auto correction =
       correction_of(*books, original->document.id, {correct.lots, correct.amount, correct.reason}, context.time);
   if (!correction) return refusal(correction.error());

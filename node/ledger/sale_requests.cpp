@@ -212,7 +212,7 @@ Result<void> SaleRequests::pay(const Context& context, const SaleState& state, c
         "it");
   if (invoice->payments.size() >= kMaxPayments / 2)
     return fail("the invoice has too many payment attempts; pay by bank transfer or in cash");
-  store_.begin_card_payment(context, *invoice, payment_key(state.identity, *invoice));
+  store_.begin_card_payment(context, *invoice, payment_key(state.identity, *invoice), command.bidder);
   return {};
 }
 

@@ -27,6 +27,7 @@ void ShopInvoices::on_settings(const Context& context, const Settings& settings)
 }
 
 Reply ShopInvoices::on(const Context& context, const RecordPurchases& record, const Settings& settings) {
+  if (record.restored_cluster) store_.numbering().on_restored_cluster(context);
   const auto start = start_.find(1);
   PartiesNeeded needed;
   for (const shop::Purchase& purchase : record.purchases) {

@@ -120,7 +120,8 @@ void Store::offset(const Context& context, const std::string& sale) {
 
 // Card payments. Each attempt also has a row among the document's payments, which follows its state.
 
-void Store::begin_card_payment(const Context& context, const Statement& invoice, const std::string& key) {
+void Store::begin_card_payment(const Context& context, const Statement& invoice, const std::string& key,
+                               const std::string& payer) {
   const Payment attempt{.document = invoice.document.id,
                         .time = context.time,
                         .amount = ledger::balance_of(invoice),
@@ -128,7 +129,9 @@ void Store::begin_card_payment(const Context& context, const Statement& invoice,
                         .state = PaymentState::pending,
                         .reference = key};
   documents_.put(attempt);
-  cards_.begin(context, card_payment_of(invoice.document, attempt));
+  cards::CardPayment payment = card_payment_of(invoice.document, attempt);
+  payment.payer = payer;
+  cards_.begin(context, std::move(payment));
 }
 
 void Store::cancel_card_payment(DocumentId document) {

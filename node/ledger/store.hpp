@@ -38,8 +38,9 @@ class Store final : private cards::Invoices {
 
   /// Stores an invoice that was issued by a sale, with its payments. It already has its number.
   void adopt(const Context& context, Statement statement, bool without_account);
-  /// Asks the payment service for the balance of an invoice.
-  void begin_card_payment(const Context& context, const Statement& invoice, const std::string& key);
+  /// Asks the payment service for the balance of an invoice. Only the account `payer` can read the checkout's address.
+  void begin_card_payment(const Context& context, const Statement& invoice, const std::string& key,
+                          const std::string& payer);
   /// A page of documents from the rows of a search.
   Documents page_of(const std::vector<DocumentRow>& rows) const;
 

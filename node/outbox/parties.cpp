@@ -68,4 +68,8 @@ std::string cluster_zone(const View& view) {
   return view.directory == nullptr || view.directory->rules.zone.empty() ? "UTC" : view.directory->rules.zone;
 }
 
+bool is_restored_cluster(const View& view) {
+  return view.directory != nullptr && view.directory->groups > kGroupsSkipped;
+}
+
 }  // namespace gavel::outbox

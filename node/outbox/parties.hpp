@@ -1,4 +1,4 @@
-// What the jobs that issue documents need from other groups: the parties' details, and the cluster's time zone.
+// What the jobs that issue documents need from other groups: the parties' details, and facts about the cluster.
 #pragma once
 
 #include <functional>
@@ -16,5 +16,6 @@ void look_up_parties(Sequence& job, const View& view, const std::vector<ledger::
                      const std::function<void(std::vector<ledger::Party>)>& then);
 
 std::string cluster_zone(const View& view);
+bool is_restored_cluster(const View& view);
 
 }  // namespace gavel::outbox

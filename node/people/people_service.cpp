@@ -81,7 +81,7 @@ Saved PeopleService::save_if_changed(const Context& context, const Person& befor
 
 // ---- staff ------------------------------------------------------------------------------------------------------
 
-std::optional<Refused> PeopleService::check_put(const Put& put) const {
+std::optional<Refused> PeopleService::check_put(const Put& put, bool keeps_email) const {
   if (auto refused = check(put.details)) return refused;
   if (auto refused = check(put.staff)) return refused;
   if (put.id == 0) {
@@ -93,6 +93,12 @@ std::optional<Refused> PeopleService::check_put(const Put& put) const {
   if (person->id != put.id) return person_conflict(put.id, "was merged into person " + std::to_string(person->id));
   if (put.revision != 0 && put.revision != person->revision)
     return person_conflict(put.id, "has changed since you read the record. Try again");
+  const std::string& email = person->details.email;
+  if (keeps_email && !email.empty() && email_key(email) != email_key(put.details.email))
+    return Refused{Refusal::bad_field,
+                   "a clerk cannot change the e-mail address of person " + std::to_string(put.id) +
+                       ", because invoices go there. Ask an admin to change it",
+                   "email"};
   return {};
 }
 
@@ -100,7 +106,7 @@ Reply PeopleService::on(const Context& context, const PutPeople& put) {
   if (put.people.size() > kPage) return too_many_people();
   std::set<PersonId> ids;
   for (const Put& one : put.people) {
-    if (auto refused = check_put(one)) return *std::move(refused);
+    if (auto refused = check_put(one, put.keeps_emails)) return *std::move(refused);
     if (one.id != 0 && !ids.insert(one.id).second) return person_conflict(one.id, "is listed twice");
   }
   Saved saved;

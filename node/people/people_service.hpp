@@ -53,7 +53,7 @@ class PeopleService {
   std::optional<Person> existing(const PersonRef& ref) const;
   /// The account's person, or a new one that is not stored yet. Returns nothing if the account cannot have one.
   std::optional<Person> for_account(const std::string& account) const;
-  std::optional<Refused> check_put(const Put& put) const;
+  std::optional<Refused> check_put(const Put& put, bool keeps_email) const;
   Saved save_if_changed(const Context& context, const Person& before, const Person& after);
   Reply request_deletion(const Context& context, const Person& person, bool cancel);
   People listed(const std::vector<PersonRef>& refs, bool with_notes) const;

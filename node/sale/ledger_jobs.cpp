@@ -73,6 +73,7 @@ class LedgerJobs final : public outbox::Sequence {
               ledger::terms_of(book().terms()),
               print(digest_of(book().signer()))};
     if (offer_.terms.zone.empty()) offer_.terms.zone = outbox::cluster_zone(view);
+    offer_.restored_cluster = outbox::is_restored_cluster(view);
     pages_ = pages_of(book());
     for (const auto& page : pages_) offer_.pages.push_back(digest_of(wire::encode(page)));
     invoices_ = own_invoices(book());

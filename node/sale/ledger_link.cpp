@@ -35,7 +35,8 @@ std::string why_not_ended(const SaleBook& book) {
 
 Reply enqueue(SaleBook& book, const Command& command, Paddle paddle) {
   LedgerLink& link = book.billing().link();
-  if (link.requests.size() >= LedgerLink::kMostRequests)
+  const std::size_t reserved = std::holds_alternative<Pay>(command) ? LedgerLink::kPlacesForStaff : 0;
+  if (link.requests.size() + reserved >= LedgerLink::kMostRequests)
     return refused("too many billing commands are waiting for the ledger; check it with gavel health, then try again",
                    Verdict::busy);
   if (!std::exchange(link.started, true)) link.touch();

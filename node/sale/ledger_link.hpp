@@ -27,6 +27,8 @@ struct LedgerOutcome {
 
 struct LedgerLink {
   static constexpr std::size_t kMostRequests = 256;
+  /// Buyers' requests to pay leave the last places to staff.
+  static constexpr std::size_t kPlacesForStaff = 32;
   static constexpr std::size_t kMostOutcomes = 2 * kMostRequests;
 
   bool started = false;  ///< The sale passes its results to the ledger.

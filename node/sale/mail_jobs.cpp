@@ -15,6 +15,7 @@
 #include "common/wire/shop/customers.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/sale/sale_service.hpp"
+#include "node/services/mistakes.hpp"
 
 namespace gavel::sale {
 namespace {
@@ -126,6 +127,8 @@ class NoticeMail final : public outbox::Source {
     if (!job_ || from_ != backlog.position()) {
       from_ = backlog.position();
       NoticeBatch batch(book);
+      if (cluster::broken(cluster::Mistake::mail_skips_a_notice) && !batch.queue.requests.empty())
+        batch.queue.requests.pop_back();
       const std::string key = "notices " + std::to_string(from_.first) + " " + std::to_string(from_.second);
       job_ = queue_mail(key, std::move(batch.queue), record_in_sale(batch.reached));
     }

@@ -60,7 +60,9 @@ namespace gavel::cluster {
   X(pushes_draft_events, "a draft's events go to every watcher")
 
 // Of e-mail: tests/sim/mail_test.cpp looks for them.
-#define GAVEL_MAIL_MISTAKES(X) X(mail_leaves_when_taken, "a job leaves the mail queue when an adapter takes it")
+#define GAVEL_MAIL_MISTAKES(X)                                                      \
+  X(mail_leaves_when_taken, "a job leaves the mail queue when an adapter takes it") \
+  X(mail_skips_a_notice, "a sale counts the last notice of a batch as queued without sending it")
 
 enum class Mistake {
 #define X(name, text) name,

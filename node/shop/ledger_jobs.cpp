@@ -24,7 +24,7 @@ class InvoicingJobs final : public outbox::Sequence {
         view.query(ServiceKind::products, wire::encode_as<ledger::ShopQuestion>(ledger::AskUnrecordedPurchases{})));
     const auto* found = answer.get_if<products::Purchases>();
     if (found == nullptr || found->purchases.empty()) return;
-    batch_ = {.zone = outbox::cluster_zone(view)};
+    batch_ = {.zone = outbox::cluster_zone(view), .restored_cluster = outbox::is_restored_cluster(view)};
     for (std::size_t i = 0, size = 0; i < found->purchases.size() && size < kMostBytes; ++i)
       size += wire::encode(batch_.purchases.emplace_back(found->purchases[i])).size();
     pass({});

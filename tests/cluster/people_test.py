@@ -185,7 +185,20 @@ class Erasure(PeopleTest):
             self.assertEqual(self.recorder.end(), "")
             recording, self.recorder = self.recorder.file.read_bytes(), None
             self.assertIn(b"Lamp", recording)
-            self.assertEqual([secret for secret in [*SECRETS, "Ann Lee"] if secret.encode() in recording], [])
+            self.assertEqual([secret for secret in [*SECRETS, DEVICE, "Ann Lee"] if secret.encode() in recording], [])
+
+    def test_drained_node(self) -> None:
+        """a node whose replicas have moved to another node still erases a person who is deleted later"""
+        self.sign_up("zeb")
+        self.gavel("zeb", f"account details --name '{PLANTED['name']}'")
+        drained = self.cluster.nodes[0]
+        wait_until("the node has the details", lambda: self.traces(drained), 30)
+        self.cluster.wait_serving([self.cluster.add_node()])
+        self.cluster.wait_joined()
+        self.gavel("ops", f"cluster drain {drained.name}")
+        wait_until("the node no longer votes", lambda: not self.votes(drained), 60, interval=0.3)
+        self.gavel("zeb", "account delete --yes")
+        self.wait_for_erasure(*self.cluster.nodes)
 
     def test_cancel_and_restore(self) -> None:
         """a deletion waits for a single auction and can be cancelled, and a restore skips IDs"""

@@ -116,6 +116,10 @@ class SignIn(keys_test.KeyedClusterTest):
         self.typed("office", "sale start winter --for 1h")
         self.typed("carl", "sale register winter --for علی\u200cرضا")
         self.typed("carl", "bid winter/1 10 --for علی\u200cرضا")
+        walk_in = self.data("carl", "person add --name Walker")["id"]
+        self.typed("carl", f"person set {walk_in} --email walker@example.org")
+        self.assertIn("Ask an admin", self.typed("carl", f"person set {walk_in} --email carl@example.org", code=USAGE))
+        self.typed("office", f"person set {walk_in} --email walker@example.net")
         self.assertNotIn("Susanna", self.typed("carl", "sale export winter catalogue"))
         self.typed("office", "lot end winter/1 --reason sold")
         self.typed("office", "sale bill winter")

@@ -16,8 +16,8 @@ add_library(gavel_simulator_cluster OBJECT
   cluster/cluster_survival.cpp cluster/cluster_talk.cpp cluster/cluster_trade.cpp cluster/cluster_users.cpp cluster/cluster_world.cpp
   cluster/kept_replicas.cpp cluster/likes_checks.cpp cluster/market_machine.cpp cluster/meeting.cpp cluster/payment_house.cpp
   cluster/purchase_aims.cpp cluster/purchase_checks.cpp cluster/room_checks.cpp cluster/service_checks.cpp
-  cluster/cluster_sale.cpp cluster/sale_checks.cpp cluster/domain_checks.cpp cluster/domain_drill.cpp cluster/cluster_mail.cpp)
-  cluster/cluster_sale.cpp cluster/sale_checks.cpp cluster/ledger_checks.cpp cluster/domain_checks.cpp cluster/domain_drill.cpp)
+  cluster/cluster_sale.cpp cluster/sale_checks.cpp cluster/domain_checks.cpp cluster/domain_drill.cpp cluster/cluster_mail.cpp
+  cluster/ledger_checks.cpp)
 target_link_libraries(gavel_simulator_cluster PUBLIC gavel_wire)
 
 gavel_unity(gavel_simulator_parts gavel_simulator_cluster)

@@ -37,6 +37,7 @@ struct BilledRoom : Saleroom {
   std::unique_ptr<SQLite::Database> database = new_database();
   std::optional<ledger::LedgerService> ledger;
   Slot ledger_slot;
+  DirectoryState metadata;
   std::unique_ptr<outbox::Source> jobs = ledger_jobs(sale);
   std::vector<outbox::Command> delivered;  ///< Every step so far, so that a test can deliver one again.
 
@@ -51,7 +52,6 @@ struct BilledRoom : Saleroom {
   }
   /// Delivers the job's next step. Returns false if there is none. If the leader dies, it never sees the reply.
   bool step(bool leader_dies = false) {
-    const DirectoryState metadata;
     const outbox::View view{level, now, metadata.auctions, {}, &metadata};
     outbox::Jobs due;
     jobs->list(view, due);

@@ -178,6 +178,20 @@ TEST_CASE("a sale that was restored before the ledger knew it bills in the resto
   CHECK(numbers_in(room.statements()) == Names{"winter-0001", "winter-" + series_of(11) + "-0001"});
 }
 
+TEST_CASE("a ledger that is opened in a restored cluster starts a series, because an earlier one may be lost") {
+  const bool is_restored_first = GENERATE(true, false);
+  BilledRoom room;
+  room.metadata.groups += is_restored_first ? kGroupsSkipped : 0;
+  room.sell("1", "ann");
+  room.done(IssueInvoices{});
+  room.metadata.groups += kGroupsSkipped;
+  room.sell("2", "bob");
+  room.done(IssueInvoices{});
+  const Names numbers = numbers_in(room.statements());
+  CHECK((numbers[0] != "winter-0001") == is_restored_first);
+  CHECK(numbers[1] == numbers[0].substr(0, numbers[0].size() - 1) + "2");
+}
+
 TEST_CASE("a correction reaches the ledger without another command") {
   BilledRoom room;
   room.sell("1", "ann");
@@ -212,6 +226,9 @@ TEST_CASE("an archived sale has its documents, even if a result changed while th
   CHECK(room.invoices("bob").size() == 2);
   const wire::Decoded<ledger::Answer> page(room.question<ArchivedDocuments>(AskArchivedDocuments{}).page);
   CHECK(page.get_if<ledger::Documents>()->documents.size() == 4);
+  const Bytes cancel = wire::encode_any(ledger::OfficeCommand(ledger::CorrectDocument{"winter-0001", {}, 0, "late"}));
+  const auto reply = wire::decode_any<ledger::OfficeReply>(room.to_ledger(cancel, SessionId{7}));
+  CHECK(std::get<ledger::OfficeRefused>(*reply).message.starts_with("cannot cancel lines of an archived sale"));
 }
 
 TEST_CASE("an account reads only its own documents, and not those of a namesake or a seller") {
@@ -272,7 +289,10 @@ TEST_CASE("billing 250 buyers needs few commands, and a limit leaves the rest fo
 
 TEST_CASE("a sale refuses billing commands once too many wait for the ledger, and a client cannot finish one") {
   BilledRoom room;
-  for (std::size_t i = 0; i < LedgerLink::kMostRequests; ++i) queue(room, PassResults{});
+  queue(room, PassResults{});
+  for (std::size_t i = 0; i < LedgerLink::kMostRequests; ++i) queue(room, Pay{1, "ann"});
+  CHECK(room.sale.book().billing().link().requests.size() == LedgerLink::kMostRequests - LedgerLink::kPlacesForStaff);
+  for (std::size_t i = 0; i < LedgerLink::kPlacesForStaff; ++i) queue(room, PassResults{});
   CHECK(room.ask(PassResults{}).verdict == Verdict::busy);
   CHECK(room.refusal(RequestFinished{1}) == "only a node can record the ledger's response");
   CHECK(room.sale.book().billing().link().requests.size() == LedgerLink::kMostRequests);

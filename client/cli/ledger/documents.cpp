@@ -63,12 +63,6 @@ void credit_document(Context& context, const TypedWords& typed) {
   const ledger::CorrectDocument correct{original.number, typed_list(typed, "LOT"),
                                         typed.amount("--amount", original.currency), typed["--reason"]};
   if (typed.has("--amount") && correct.amount == 0) fail_with(Exit::usage, "--amount: the amount must be above 0");
-  if (correct.amount == 0 && !original.sale.empty())
-    for (const auto& listed : need(context.cluster().sales(original.sale)))
-      if (listed.id == original.sale && listed.archived)
-        fail_with(Exit::rejected,
-                  "cannot cancel lines of an archived sale, because it cannot issue them again. To reduce an invoice, "
-                  "use --amount");
   const std::string number = need(calls.tell(correct)).document;
   store_issued_files(context, original.sale);
   print_statement(context, need(calls.statement(number)));

@@ -63,7 +63,8 @@ struct OfferResults {
   std::string identity = {};       ///< Unique to the sale. It is part of its payment keys.
   std::vector<Digest> pages = {};  ///< Of each encoded page of results.
   Digest invoices = {};            ///< Of the invoices that the sale issued itself; 0 if there are none.
-  GAVEL_FIELDS(stamp, terms, identity, pages, invoices);
+  bool restored_cluster = false;   ///< The cluster was restored or recovered at some time.
+  GAVEL_FIELDS(stamp, terms, identity, pages, invoices, restored_cluster);
 };
 struct PassedLot {
   LotResult result = {};
@@ -133,7 +134,8 @@ struct RecordPurchases {
   std::vector<shop::Purchase> purchases = {};
   std::string zone = {};
   std::vector<Party> parties = {};
-  GAVEL_FIELDS(purchases, zone, parties);
+  bool restored_cluster = false;  ///< As in OfferResults.
+  GAVEL_FIELDS(purchases, zone, parties, restored_cluster);
 };
 /// Whether money is still owed by or to a person. The reply is Unpaid.
 struct CheckUnpaid {

@@ -32,7 +32,9 @@ struct PutPeople {
   static constexpr std::uint64_t kKind = 6500;
   static constexpr Level kSince = 3;
   std::vector<Put> people = {};
-  GAVEL_FIELDS(people);
+  /// Refuses to replace or remove an e-mail address (bad_field "email"). The gateway sets this for a clerk.
+  bool keeps_emails = false;
+  GAVEL_FIELDS(people, keeps_emails);
 };
 /// Gives a person a login. An empty `name` removes the link.
 struct LinkAccount {

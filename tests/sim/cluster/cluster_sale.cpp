@@ -63,7 +63,7 @@ void ClusterSale::tick() {
   } else if (left_ > 0 && under_way_ < 8) {
     left_ = std::min(left_ - 1, world_.healed() ? 20 : left_);
     auto& client = world_.clients[static_cast<std::size_t>(random_.between(0, kBiddersOfSale))];
-    random_.chance(0.6) ? bid(client) : send(client, office_work(), {});
+    random_.chance(0.6) ? bid(client) : do_office_work(client);
     if (!world_.healed() && random_.chance(0.01)) payments_.fail(400ms);
   } else if (left_ == 0 && under_way_ == 0 && world_.healed()) {
     closes_ = true;
@@ -118,6 +118,13 @@ void ClusterSale::bid(ClusterClient& client) {
     if (reply.lot->enough != 0) enough_[bid.lot] = reply.lot->enough;
     answered_.push_back({outcome.session, outcome.number, bid, reply});
   });
+}
+
+void ClusterSale::do_office_work(ClusterClient& client) {
+  const sale::Command command = office_work();
+  send(client, command, {});
+  // A buyer who clicks twice sends a second request while the first payment is pending.
+  if (std::holds_alternative<sale::Pay>(command)) send(client, command, {});
 }
 
 sale::Command ClusterSale::office_work() {

@@ -35,6 +35,7 @@ class ClusterSale {
   void add();
   void take_next_step();
   void bid(ClusterClient& client);
+  void do_office_work(ClusterClient& client);
   sale::Command office_work();
   void send(ClusterClient& client, const sale::Command& command, const ClusterCalls::Then& then);
   std::vector<const sale::SaleBook*> books() const;

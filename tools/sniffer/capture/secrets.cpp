@@ -20,10 +20,15 @@ using WithSecretBytes = std::variant<directory::AddSale, sale::BidReply, sale::A
 
 constexpr int kMostNesting = 3;  // a request in a batch in a frame that the tap has copied
 
+/// A login's messages contain an e-mail address, an IP address or the name of a device.
+using WithLoginDetails =
+    std::variant<desk::SignUp, desk::SignIn, customers::BeginLogin, customers::OpenAccount, customers::SetPassword,
+                 customers::SetPasswordByLink, customers::SetTotp, customers::AskCredentials, customers::Logins>;
+
 /// The messages of these services can contain people's details anywhere.
-bool is_personal(std::uint64_t kind) {
+bool is_personal(std::uint64_t kind, BytesView message) {
   const std::string_view service = wire::service_of_kind(kind);
-  return service == "people" || service == "ledger";
+  return service == "people" || service == "ledger" || wire::claims_to_be<WithLoginDetails>(message);
 }
 
 class Blanking {
@@ -34,7 +39,7 @@ class Blanking {
   void look_into(BytesView bytes, int depth) {
     blank_in_sale(bytes);
     if (const auto kind = wire::claimed_kind(bytes))
-      return is_personal(*kind) ? blank_texts(bytes) : look_at_message(*kind, bytes, depth);
+      return is_personal(*kind, bytes) ? blank_texts(bytes) : look_at_message(*kind, bytes, depth);
     wire::Cursor cursor(bytes);
     std::size_t elements = 0;
     if (depth >= kMostNesting || !cursor.array(elements)) return;
