@@ -196,7 +196,9 @@ class Erasure(PeopleTest):
         self.cluster.wait_serving([self.cluster.add_node()])
         self.cluster.wait_joined()
         self.gavel("ops", f"cluster drain {drained.name}")
-        wait_until("the node no longer votes", lambda: not self.votes(drained), 60, interval=0.3)
+        wait_until("the node no longer votes", lambda: not any(
+            row["node"] == drained.name and row["role"] in ("leader", "voter")
+            for row in self.data("ops", "cluster members house/people")), 60, interval=0.3)
         self.gavel("zeb", "account delete --yes")
         self.wait_for_erasure(*self.cluster.nodes)
 

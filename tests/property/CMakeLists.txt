@@ -13,7 +13,7 @@ gavel_add_test(property_cards LABEL property LIBRARIES gavel_payment
 gavel_link_mutants(property_cards node/services node/shop)
 # A sale beside its rules on paper, with mistakes that can be switched on.
 gavel_add_test(property_sale LABEL property SOURCES sale_model.cpp sale_play.cpp)
-gavel_link_mutants(property_sale common/sale node/sale)
+gavel_link_mutants(property_sale common/sale node/services node/sale)
 # Who may do what, on whole nodes with mistakes that can be switched on.
 gavel_add_test(property_access LABEL property LIBRARIES gavel_host
                SOURCES access_cases.cpp access_drafts.cpp access_model.cpp ../unit/host_cluster.cpp ../unit/host_small_world.cpp)

@@ -210,10 +210,9 @@ class PaperCustomers {
   customers::Reply apply(WallTime now, const customers::Command& command) {
     return std::visit(
         [&]<class T>(const T& one) -> customers::Reply {
-          if constexpr (std::same_as<T, customers::TakeAlias> || std::same_as<T, customers::SetRights> ||
-                        std::same_as<T, customers::ReplacePassword> || std::same_as<T, customers::WatchLot> ||
-                        std::same_as<T, customers::UnwatchLot>) {
-            return no(Refusal::malformed);  // access_model.cpp and catalogue_state_test.cpp cover these.
+          if constexpr (
+              !requires(Session session) { on(session, one); } && !requires { on(now, one); }) {
+            return no(Refusal::malformed);  // The tests of access, signing in and watch lists cover these.
           } else if constexpr (requires { one.by; }) {
             const auto at = sessions.find(one.by.session);
             if (at == sessions.end() || at->second.account != one.by.account || at->second.until <= now)

@@ -65,14 +65,15 @@ TEST_CASE("an old remembered login cannot change the e-mail address or delete th
   };
   const people::PutOwnDetails new_address{{}, {.name = "Ann", .email = "eve@example.org"}};
   site.world.run(kRecentLogin + 1s);
-  CHECK(reply<people::Refused>(tell(new_address)).field == "login");
+  CHECK(SignInSite::reply<people::Refused>(tell(new_address)).field == "login");
   CHECK_THAT(tell(people::DeleteOwnAccount{}).message, Catch::Contains("needs a recent login"));
-  CHECK(reply<people::Saved>(tell(people::PutOwnDetails{{}, {.name = "Ann", .email = "ann@example.org"}})).changed);
+  CHECK(SignInSite::reply<people::Saved>(tell(people::PutOwnDetails{{}, {.name = "Ann", .email = "ann@example.org"}}))
+            .changed);
 
   REQUIRE(site.sign_in("ann@example.org") == "ok");
   login.session = site.last_session;
-  CHECK(reply<people::Saved>(tell(new_address)).changed);
-  CHECK(reply<people::Saved>(tell(people::DeleteOwnAccount{})).changed);
+  CHECK(SignInSite::reply<people::Saved>(tell(new_address)).changed);
+  CHECK(SignInSite::reply<people::Saved>(tell(people::DeleteOwnAccount{})).changed);
 }
 
 TEST_CASE("codes and reset links work exactly once, whichever node dies") {

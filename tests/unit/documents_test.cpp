@@ -6,7 +6,6 @@
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
-#include <regex>
 #include <set>
 #include <sstream>
 
@@ -132,10 +131,12 @@ TEST_CASE("a document uses the recipient's language, and else the issuer's") {
 
 TEST_CASE("each language has the entries and the placeholders of English") {
   const auto placeholders = [](const Language& language) {
-    const std::regex placeholder(R"(\{\w+\})");
     std::map<std::string, std::set<std::string>> all;
-    for (const auto& [key, text] : language.entries())
-      all[key] = {std::sregex_token_iterator(text.begin(), text.end(), placeholder), {}};
+    for (const auto& [key, text] : language.entries()) {
+      std::set<std::string>& names = all[key];
+      for (std::size_t at = text.find('{'); at != std::string::npos; at = text.find('{', at + 1))
+        names.insert(text.substr(at, text.find('}', at) - at));
+    }
     return all;
   };
   REQUIRE(Language::codes().size() >= 2);

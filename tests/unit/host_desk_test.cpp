@@ -3,6 +3,7 @@
 #include <set>
 
 #include "node/gateway/desk.hpp"
+#include "node/gateway/password_requests.hpp"
 #include "tests/unit/host_market.hpp"
 
 namespace gavel::gateway {

@@ -7,24 +7,6 @@
 
 namespace gavel::cli {
 
-namespace {
-
-office::Statements archived_statements(SaleCalls& sale) {
-  office::Statements statements;
-  ledger::DocumentId after = 0;
-  do {
-    const Bytes encoded = need(sale.ask<sale::ArchivedDocuments>(sale::AskArchivedDocuments{after})).page;
-    const wire::Decoded<ledger::Answer> answer(encoded);
-    auto* page = answer.get_if<ledger::Documents>();
-    if (!page) fail_with(Exit::internal, "cannot read the archive's documents; use a newer version of gavel");
-    for (ledger::DocumentView& view : page->documents) statements.push_back(std::move(view.statement));
-    after = page->next;
-  } while (after != 0);
-  return statements;
-}
-
-}  // namespace
-
 LedgerDocuments::LedgerDocuments(Context& context, SaleCalls* in_file)
     : context_(context), in_file_(in_file), files_(context.settings) {
   if (in_file) return;
@@ -34,7 +16,7 @@ LedgerDocuments::LedgerDocuments(Context& context, SaleCalls* in_file)
 }
 
 office::Statements LedgerDocuments::of_sale(const std::optional<std::string>& sale, bool or_own) {
-  if (in_file_) return archived_statements(*in_file_);
+  if (in_file_) return need(archived_statements(*in_file_));
   office::Statements statements;
   bool is_staff = true;
   for (ledger::DocumentId after = 0; group_;) {
