@@ -66,7 +66,10 @@ void put_list(Writer& out, Erased self) {
 bool take_list(Cursor& from, Erased self) {
   std::size_t count = 0;
   if (!from.array(count)) return false;
-  self.layout->clear(self.value, believable(count, from));
+  // Large elements would multiply a false claim, so the memory is limited too.
+  constexpr std::size_t kReservedPerByte = 32;
+  const std::size_t affordable = kReservedPerByte * from.left() / self.layout->element_size + 1;
+  self.layout->clear(self.value, std::min(believable(count, from), affordable));
   for (std::size_t i = 0; i < count; ++i)
     if (!take(from, appended(self))) return false;
   return true;

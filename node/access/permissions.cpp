@@ -25,10 +25,10 @@ constexpr PermissionTable all_permissions() {
   table.allow<everybody, products::AskItem, products::AskItems, products::AskItemsOf, products::Search,
               products::AskCategories, customers::AskRating>("reading");
   table.allow<everybody, desk::Enrol, desk::Enter, desk::SignUp, desk::SignIn, desk::FinishReset,
-              customers::AskSignInPolicy, people::VerifyAddress, people::RequestReset>("logging in");
+              customers::AskSignInPolicy, people::RequestReset>("logging in");
   table.allow_own<guest, &desk::ChangePassword::by, &desk::EnableTotp::by, &desk::DisableTotp::by,
-                  &customers::AskLogins::by, &customers::RevokeLogin::by, &people::RequestVerification::account>(
-      "using an account");
+                  &customers::AskLogins::by, &customers::RevokeLogin::by, &people::RequestVerification::account,
+                  &people::VerifyAddress::account>("using an account");
   table.allow<managers, customers::SetSignInPolicy>("changing the sign-in policy");
   table.allow<owners, customers::ResetTotp>("removing a second factor");
   table.allow<owners, people::IssueLink>("issuing a link");

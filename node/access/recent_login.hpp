@@ -1,4 +1,4 @@
-// A remembered login lasts 30 days, so it is easier to steal than a password. It must not be enough to take over the
+// A login can last for days, so it is easier to steal than a password. It must not be enough to take over the
 // account with a new e-mail address and a reset link, or to delete the account.
 #pragma once
 
@@ -13,10 +13,7 @@ namespace gavel::access {
 
 inline constexpr Duration kRecentLogin = std::chrono::minutes(15);
 
-/// A login that is not remembered always counts as recent, because it ends a few minutes after its last use.
-inline bool is_recent(const customers::SessionNow& login, WallTime now) {
-  return !login.is_remembered() || now + customers::kRemembered < login.until + kRecentLogin;
-}
+inline bool is_recent(const customers::SessionNow& login, WallTime now) { return now < login.began + kRecentLogin; }
 
 inline bool changes_own_account(std::uint64_t kind) {
   return kind == people::PutOwnDetails::kKind || kind == people::DeleteOwnAccount::kKind;

@@ -7,6 +7,7 @@
 #include "common/order/sessions.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/limits.hpp"
+#include "common/wire/people/links.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/unavailable.hpp"
 #include "node/host/cut_off.hpp"
@@ -435,8 +436,12 @@ void Gateway::on(Now now, const wire::Member& from, wire::PassedCalls& passed, h
 
 void Gateway::on(Now now, const wire::Member& from, wire::PassedAnswers& passed, host::NodeEffects& effects) {
   if (passed.life != setup_.self.incarnation) return;
-  for (auto& answer : passed.answers)
+  using Internal = std::variant<customers::Credentials, customers::Password, people::LinkOwner>;
+  for (auto& answer : passed.answers) {
+    // A login's reads and its command share one ID. A late response to a read must not reach the client.
+    if (wire::claims_to_be<Internal>(answer.body) && !passwords_.asks(order::SubmitId{answer.id})) continue;
     if (passing_.settles(now.at, from.uid, answer)) on_passed_answer(now, std::move(answer), effects);
+  }
 }
 
 void Gateway::on_passed_answer(Now now, wire::Answer answer, host::NodeEffects& effects) {

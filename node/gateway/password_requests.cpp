@@ -230,7 +230,9 @@ std::optional<customers::Credentials> PasswordRequests::credentials_in(BytesView
   auto* known = std::get_if<customers::Credentials>(&*decoded);
   if (!known) return {};
   // A name that only looks like the account's is not its name.
-  if (unicode::folded(known->account) != unicode::folded(name)) return customers::Credentials{.policy = known->policy};
+  // An address without an owner leaves no name, and must not find an account whose name is invisible.
+  if (name.empty() || unicode::folded(known->account) != unicode::folded(name))
+    return customers::Credentials{.policy = known->policy};
   return std::move(*known);
 }
 
@@ -331,9 +333,14 @@ PasswordRequests::Outcome PasswordRequests::on_compared(const Turn& turn) {
       return ask_for_address(turn);
     }
   }
-  // A failure of ChangePassword is not counted without a login, so it must take as long as a success.
-  const bool hashes = pending.proof.matched || is_one_of<desk::ChangePassword>(pending.request);
-  if (!hashes || !new_password_in(pending.request)) return submit(turn, {});
+  // A failure is not counted if the log drops the command, for example as a repeat. So that such requests reveal
+  // nothing, a right password takes as many hashes as a wrong one.
+  if (pending.proof.matched && may_be_address(pending.request, pending.proof)) {
+    pending.step = Step::new_hash;
+    turn.effects.hashing.push_back({turn.id.value, password_in(pending.request), {}});
+    return {};
+  }
+  if (!new_password_in(pending.request)) return submit(turn, {});
   hash_new_password(turn);
   return {};
 }
@@ -348,8 +355,8 @@ customers::Command PasswordRequests::command_for(const Pending& pending, shop::P
   proof.account = pending.known.account;
   proof.compared = digest_of(pending.known.hash.bytes);
   if (const auto* enter = std::get_if<desk::Enter>(&request))
-    return customers::LogIn{account, digest_of_session(enter->session), proof.matched, proof.place, proof.compared,
-                            hash};
+    return customers::LogIn{account,        digest_of_session(enter->session),          proof.matched, proof.place,
+                            proof.compared, proof.matched ? hash : shop::PasswordHash{}};
   if (is_one_of<desk::Enrol>(request)) return customers::CreateAccount{name, hash, access::likeness_of(name)};
   if (const auto* add = std::get_if<desk::AddAccount>(&request))
     return customers::CreateAccount{name, hash, access::likeness_of(name), add->role, add->clerk};

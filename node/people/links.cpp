@@ -53,8 +53,9 @@ LinkOutcome Links::on(const Context& context, const RequestVerification& request
     forget(request.account);
     addresses_.insert({request.account, address, false});
   }
-  // This limit is silent, because it would show that other accounts have the address.
-  if (allows(context.time, "verify " + address.bytes))
+  // This limit is silent, because it would show that other accounts have the address. An account's first link is
+  // exempt, so that another account cannot suppress it.
+  if (allows(context.time, "verify " + address.bytes) || !is_known)
     mail_.add(context.time, {.kind = mail::Kind::verify, .person = person->id});
   return {};
 }
@@ -62,6 +63,8 @@ LinkOutcome Links::on(const Context& context, const RequestVerification& request
 LinkOutcome Links::on(const Context& context, const VerifyAddress& verify) {
   const auto link = links_.find(verify.token);
   if (!link || link->purpose != LinkPurpose::verify || link->until <= context.time) return invalid_link();
+  if (link->account != verify.account)
+    return {LinkVerdict::no_address, "another account requested this link. Log in to that account, then open the link"};
   const auto row = addresses_.find(link->account);
   auto person = row ? person_at(*row) : std::nullopt;
   if (!row || !person) return invalid_link();

@@ -130,8 +130,10 @@ Reply CustomersService::on(const Context& /*context*/, const SetRegistrationRule
 
 SessionNow CustomersService::told(const SessionRow& session) const {
   SessionNow now{session.account, session.until, profiles_.of(session.account)};
-  if (const auto login = sessions_.login(session.session); login && login->remembered)
-    now.remembered_use = login->last_used;
+  if (const auto login = sessions_.login(session.session)) {
+    now.began = login->began;
+    if (login->remembered) now.remembered_use = login->last_used;
+  }
   now.totp_missing = needs_totp(now.profile) && !second_factors_.is_on(session.account);
   now.eligibility = account_people_.eligibility_of(session.account);
   if (now.totp_missing || now.eligibility.leaving) {

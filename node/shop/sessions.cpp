@@ -132,7 +132,11 @@ Sessions::Begun Sessions::begin(const Context& context, const AccountRow& accoun
   const SessionRow session{login.session, account.name,
                            context.time + (login.remember ? customers::kRemembered : customers::kIdle)};
   Begun begun{session, true, {}, {}};
-  const auto others = of(account.name);
+  auto others = of(account.name);
+  std::ranges::stable_sort(others, {}, [this](const SessionRow& one) {
+    const auto row = logins_.find(one.session);
+    return row && row->remembered ? row->last_used : one.until + -customers::kIdle;
+  });
   for (std::size_t i = 0; i + customers::kMaxSessions <= others.size(); ++i) {
     end(others[i]);
     begun.ended.push_back(others[i].session);

@@ -83,8 +83,8 @@ class SignIn(keys_test.KeyedClusterTest):
         self.typed("phone", "account details --email Lukasz@example.org --as łukasz")
         self.typed("laptop", "login lukasz@example.org", PASSWORD, code=NOT_AUTHORISED)
         verify = self.link("verify")
-        self.typed("laptop", f"account verify {verify}")
-        self.typed("laptop", f"account verify {verify}", code=REJECTED)
+        self.typed("phone", f"account verify {verify}")
+        self.typed("phone", f"account verify {verify}", code=REJECTED)
         self.typed("laptop", "login lukasz@example.org", PASSWORD)
 
         phone, = (login for login in self.data("laptop", "account logins") if not login["current"])

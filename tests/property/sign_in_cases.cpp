@@ -158,15 +158,36 @@ TEST_CASE("no response shows whether an address has an account") {
   CHECK(site.reply<customers::SessionNow>(site.last).account == "ann");
 }
 
+TEST_CASE("an address without an owner does not log in to an account whose name is invisible") {
+  SignInSite site;
+  site.send(desk::Enrol{"\u200d", {kRightPassword}});
+  CHECK(site.sign_in("nobody@example.org") == "wrong password");
+}
+
+TEST_CASE("a login that is kept alive stops being recent") {
+  SignInSite site;
+  site.sign_up("ann");
+  const auto login = site.log_in("ann");
+  for (Duration age{}; age <= kRecentLogin; age += customers::kIdle / 2) {
+    site.world.run(customers::kIdle / 2);
+    site.guest = site.visit(1, 'g');
+    REQUIRE(site.is_logged_in(login));
+  }
+  auto owner = site.visit(1, 'g', login);
+  CHECK_THAT(site.tell(owner, site.persons, people::DeleteOwnAccount{}).message, Catch::Contains("a recent login"));
+}
+
 TEST_CASE("a retried message leaves its earlier link valid, until one of them is used") {
   SignInSite site;
-  const auto person = site.give_address(site.sign_up("ann"), "ann@example.org");
+  const auto ann = site.sign_up("ann");
+  const auto person = site.give_address(ann, "ann@example.org");
   CHECK(site.issue(LinkPurpose::reset, person, "ann@example.org", "early") == LinkVerdict::no_address);
   for (const char* token : {"v1", "v2"}) site.issue(LinkPurpose::verify, person, "ann@example.org", token);
-  CHECK(site.verify("v1") == LinkVerdict::ok);
-  CHECK(site.verify("v2") == LinkVerdict::link_invalid);
+  CHECK(site.verify(site.sign_up("eve"), "v1") == LinkVerdict::no_address);
+  CHECK(site.verify(ann, "v1") == LinkVerdict::ok);
+  CHECK(site.verify(ann, "v2") == LinkVerdict::link_invalid);
   for (const char* token : {"r1", "r2"}) site.issue(LinkPurpose::reset, person, "ann@example.org", token);
-  CHECK(site.verify("r1") == LinkVerdict::link_invalid);
+  CHECK(site.verify(ann, "r1") == LinkVerdict::link_invalid);
   CHECK(site.send(desk::FinishReset{{"r1"}, {"short"}}) == "password too short");
   CHECK(site.send(desk::FinishReset{{"r1"}, {kOtherPassword}}) == "ok");
   CHECK(site.send(desk::FinishReset{{"r2"}, {kRightPassword}}) == "link invalid");
@@ -178,9 +199,10 @@ TEST_CASE("a link counts only for the address that the account's owner asked for
   const auto person = site.give_verified_address(ann, "ann@example.org");
   site.issue(LinkPurpose::reset, person, "ann@example.org", "old");
 
-  const auto eve = site.give_address(site.sign_up("eve"), "ann@example.org");
+  const auto eves_login = site.sign_up("eve");
+  const auto eve = site.give_address(eves_login, "ann@example.org");
   site.issue(LinkPurpose::verify, eve, "ann@example.org", "second");
-  CHECK(site.verify("second") == LinkVerdict::address_taken);
+  CHECK(site.verify(eves_login, "second") == LinkVerdict::address_taken);
   CHECK(site.issue(LinkPurpose::verify, eve, "eve@example.org", "other") == LinkVerdict::no_address);
 
   people::PutPeople edit{{{}}};

@@ -65,14 +65,14 @@ class SignInSite : public GuardedHouse {
     return reply<people::LinkOutcome>(tell(adapter, persons, people::IssueLink{purpose, person, {email}, {token}}))
         .verdict;
   }
-  people::LinkVerdict verify(const std::string& token) {
-    guest = visit(guest.node, 'g');
-    return reply<people::LinkOutcome>(tell(guest, persons, people::VerifyAddress{{token}})).verdict;
+  people::LinkVerdict verify(const shop::Caller& by, const std::string& token) {
+    auto owner = visit(guest.node, 'g', by);
+    return reply<people::LinkOutcome>(tell(owner, persons, people::VerifyAddress{{}, {token}})).verdict;
   }
   std::uint64_t give_verified_address(const shop::Caller& by, const std::string& email) {
     const auto person = give_address(by, email);
     REQUIRE(issue(people::LinkPurpose::verify, person, email, "verify " + email) == people::LinkVerdict::ok);
-    REQUIRE(verify("verify " + email) == people::LinkVerdict::ok);
+    REQUIRE(verify(by, "verify " + email) == people::LinkVerdict::ok);
     world.run(100ms);
     return person;
   }

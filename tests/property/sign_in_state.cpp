@@ -146,7 +146,7 @@ TEST_CASE("a verification link expires, and an account can request five links an
   const people::SignInAddress address{people::address_hash("ann@example.org")};
   CHECK(verdict(people::IssueLink{people::LinkPurpose::verify, 1, address, {"hash"}}) == people::LinkVerdict::ok);
   service.pass(people::kVerifyLinkLifetime);
-  CHECK(verdict(people::VerifyAddress{{"hash"}}) == people::LinkVerdict::link_invalid);
+  CHECK(verdict(people::VerifyAddress{"ann", {"hash"}}) == people::LinkVerdict::link_invalid);
   service.meet_deadlines();
   CHECK(service.database.execAndGet("SELECT count(*) FROM links").getInt() == 0);
   CHECK(verdict(people::RequestVerification{"ann"}) == people::LinkVerdict::ok);

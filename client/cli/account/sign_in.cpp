@@ -46,7 +46,7 @@ void revoke_login(Context& context, const std::string& login) {
 void verify_address(Context& context, const std::string& link) {
   SignInCalls calls(context.cluster());
   if (!link.empty()) {
-    need(calls.send(people::VerifyAddress{{token_in(link)}}));
+    need(calls.send(people::VerifyAddress{Shopping(context).by().account, {token_in(link)}}));
     return context.output().record({{"verified", true}}, "verified your e-mail address; you can now log in with it");
   }
   const bool verified =

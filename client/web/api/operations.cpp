@@ -126,7 +126,7 @@ void add_people(Table& table) {
   table.add<PutOwnDetails, Saved>(command, "", "Replace your details; a new e-mail address is not verified");
   table.add<DeleteOwnAccount, Saved>(command, "/delete", "Request the deletion of your account, or cancel the request");
   table.add<RequestVerification, LinkOutcome>(command, "/verify/send", "Send a link that verifies your e-mail address");
-  table.add<VerifyAddress, LinkOutcome>(password, "/verify", "Verify an e-mail address with the token from its link");
+  table.add<VerifyAddress, LinkOutcome>(command, "/verify", "Verify your e-mail address with the token from its link");
   table.add<RequestReset, LinkOutcome>(password, "/reset", "Request a link that resets a password");
   table.add<mail::AskMailPreferences, mail::MailPreferences>(ask, "/notifications",
                                                              "Get the kinds of e-mail you receive");

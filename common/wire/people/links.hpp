@@ -46,11 +46,14 @@ struct RequestVerification {
   std::string account = {};
   GAVEL_FIELDS(account);
 };
+/// Needs the login of the account that requested the link. Otherwise a stranger who receives the link after a typing
+/// error could verify the address and then reset the password.
 struct VerifyAddress {
   static constexpr std::uint64_t kKind = 6651;
   static constexpr Level kSince = 3;
+  std::string account = {};
   LinkToken token = {};
-  GAVEL_FIELDS(token);
+  GAVEL_FIELDS(account, token);
 };
 /// Sends a reset link if an account has verified this address. The reply is the same if none has.
 struct RequestReset {

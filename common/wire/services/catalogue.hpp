@@ -87,10 +87,10 @@ void for_each_family(Visit&& visit) {
   visit("customers-question", Form::service, std::type_identity<customers::Question>{});
   visit("customers-answer", Form::service, std::type_identity<customers::Answer>{});
   visit("desk-request", Form::service, std::type_identity<desk::Request>{});
-  visit("link-command", Form::service, std::type_identity<people::LinkCommand>{});
-  visit("link-reply", Form::service, std::type_identity<people::LinkReply>{});
-  visit("link-question", Form::service, std::type_identity<people::LinkQuestion>{});
-  visit("link-answer", Form::service, std::type_identity<people::LinkAnswer>{});
+  visit("people-link-command", Form::service, std::type_identity<people::LinkCommand>{});
+  visit("people-link-reply", Form::service, std::type_identity<people::LinkReply>{});
+  visit("people-link-question", Form::service, std::type_identity<people::LinkQuestion>{});
+  visit("people-link-answer", Form::service, std::type_identity<people::LinkAnswer>{});
   visit("rows-question", Form::service, std::type_identity<rows::Question>{});
   visit("rows-answer", Form::service, std::type_identity<rows::Answer>{});
   visit("sale-command", Form::service, std::type_identity<sale::Command>{});
@@ -102,10 +102,10 @@ void for_each_family(Visit&& visit) {
   visit("people-reply", Form::service, std::type_identity<people::Reply>{});
   visit("people-question", Form::service, std::type_identity<people::Question>{});
   visit("people-answer", Form::service, std::type_identity<people::Answer>{});
-  visit("mail-command", Form::service, std::type_identity<mail::Command>{});
-  visit("mail-reply", Form::service, std::type_identity<mail::Reply>{});
-  visit("mail-question", Form::service, std::type_identity<mail::Question>{});
-  visit("mail-answer", Form::service, std::type_identity<mail::Answer>{});
+  visit("people-mail-command", Form::service, std::type_identity<mail::Command>{});
+  visit("people-mail-reply", Form::service, std::type_identity<mail::Reply>{});
+  visit("people-mail-question", Form::service, std::type_identity<mail::Question>{});
+  visit("people-mail-answer", Form::service, std::type_identity<mail::Answer>{});
   visit("files-request", Form::service, std::type_identity<files::Request>{});
   visit("files-response", Form::service, std::type_identity<files::Response>{});
   visit("ledger-command", Form::service, std::type_identity<ledger::Command>{});
@@ -116,16 +116,16 @@ void for_each_family(Visit&& visit) {
   visit("ledger-office-reply", Form::service, std::type_identity<ledger::OfficeReply>{});
   visit("ledger-office-question", Form::service, std::type_identity<ledger::OfficeQuestion>{});
   visit("ledger-office-answer", Form::service, std::type_identity<ledger::OfficeAnswer>{});
-  visit("cards-command", Form::service, std::type_identity<cards::Command>{});
-  visit("cards-reply", Form::service, std::type_identity<cards::Reply>{});
-  visit("cards-question", Form::service, std::type_identity<cards::Question>{});
-  visit("cards-answer", Form::service, std::type_identity<cards::Answer>{});
-  visit("filing-command", Form::service, std::type_identity<filing::Command>{});
-  visit("filing-reply", Form::service, std::type_identity<filing::Reply>{});
-  visit("filing-question", Form::service, std::type_identity<filing::Question>{});
-  visit("filing-answer", Form::service, std::type_identity<filing::Answer>{});
-  visit("ledger-shop-command", Form::service, std::type_identity<ledger::ShopCommand>{});
-  visit("ledger-shop-question", Form::service, std::type_identity<ledger::ShopQuestion>{});
+  visit("ledger-cards-command", Form::service, std::type_identity<cards::Command>{});
+  visit("ledger-cards-reply", Form::service, std::type_identity<cards::Reply>{});
+  visit("ledger-cards-question", Form::service, std::type_identity<cards::Question>{});
+  visit("ledger-cards-answer", Form::service, std::type_identity<cards::Answer>{});
+  visit("ledger-filing-command", Form::service, std::type_identity<filing::Command>{});
+  visit("ledger-filing-reply", Form::service, std::type_identity<filing::Reply>{});
+  visit("ledger-filing-question", Form::service, std::type_identity<filing::Question>{});
+  visit("ledger-filing-answer", Form::service, std::type_identity<filing::Answer>{});
+  visit("products-ledger-command", Form::service, std::type_identity<ledger::ShopCommand>{});
+  visit("products-ledger-question", Form::service, std::type_identity<ledger::ShopQuestion>{});
 }
 
 /// What stands without a kind: its place says what it is.

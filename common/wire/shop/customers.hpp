@@ -221,8 +221,9 @@ struct SessionNow {
   /// The account is an admin's or a clerk's, but `profile` shows a bidder until it has a second factor.
   bool totp_missing = false;
   Eligibility eligibility = {};
-  GAVEL_FIELDS(account, until, profile, remembered_use, totp_missing, eligibility);
-  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 2 : level < 3 ? 3 : 6; }
+  WallTime began = {};  ///< 0 for a login that began below feature level 3.
+  GAVEL_FIELDS(account, until, profile, remembered_use, totp_missing, eligibility, began);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 2 : level < 3 ? 3 : 7; }
   bool is_remembered() const { return remembered_use != WallTime{}; }
 };
 struct LoggedOut {

@@ -41,7 +41,7 @@ async function renewLogin() {
   const { logins, totp } = await gavel.get('/api/account/logins');
   const name = account.me?.account ?? '';
   const isRenewed = await ask(t('Confirm your password'), [el('p', t('For your security, log in again to make this change.')), passwordField(), totp && codeField()],
-    t('Confirm'), ({ password, code = '' }) => gavel.signIn({ name, password, code: code.trim(), remember: true, device: device() }));
+    t('Confirm'), ({ password, code = '' }) => gavel.signIn({ name, password, code: code.trim(), remember: Boolean(account.me?.remembered_use), device: device() }));
   // If this fails, the old login stays in the list of devices, where the visitor can end it.
   if (isRenewed) await gavel.command('/api/account/logins/revoke', { login: logins.find(login => login.current)?.id }).catch(() => {});
   return isRenewed;

@@ -3,7 +3,7 @@
 import { config, houseName, url } from '../all/config.js';
 import { $, button, el, fill, link, set } from '../all/dom.js';
 import { setTitle, startPage } from '../all/frame.js';
-import { askForReset, logIn, newPasswordField } from '../all/login.js';
+import { askForReset, loggedIn, logIn, newPasswordField } from '../all/login.js';
 import { account, become, explain, gavel, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
 
@@ -48,7 +48,8 @@ function offer(heading, about, fields, action, submit, remedy) {
 }
 
 async function verify() {
-  await gavel.post('/api/person/verify', { token });
+  if (!await loggedIn()) return;
+  await gavel.command('/api/person/verify', { token });
   show(t('Your address is verified'), t('You can now log in with it, and we will use it to tell you about your bids.'),
     el('p.line', link('a.button.main', t('All sales'), url('/')), settingsLink(t('Your details'), 'details')));
 }
