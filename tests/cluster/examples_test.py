@@ -93,9 +93,14 @@ class Examples(ManualTest):
         self.load(self.auction())
         self.cluster.client(self.cluster.nodes[:1]).ask("shop", "search", "lamps")  # This creates a database.
         wait_until("n1 has a database", lambda: "gavel_database_wal_bytes" in self.metrics(), 20)
+        self.client.ask("person", "add", "--name", "Ann")  # The leader of house/people reports the mail queue.
+        leader = self.cluster.node(self.client.wait_for_leader("house/people"))
+        with urllib.request.urlopen(leader.card()["metrics"], timeout=20) as answer:
+            reported = self.metrics() + answer.read().decode()
         rows = re.findall(r"(?m)^\| (`gavel_.*?) \| (\w+) \|", (ROOT / "tools/docs/reference/monitoring.md").read_text())
         documented = {name: kind for names, kind in rows for name in re.findall(r"`(\w+)", names)}
-        self.assertEqual(dict(re.findall(r"(?m)^# TYPE (\w+) (\w+)", self.metrics())), documented)
+        self.maxDiff = None
+        self.assertEqual(dict(re.findall(r"(?m)^# TYPE (\w+) (\w+)", reported)), documented)
 
     def metrics(self) -> str:
         with urllib.request.urlopen(self.cluster.nodes[0].card()["metrics"], timeout=20) as answer:

@@ -63,8 +63,12 @@ class InvoiceRecords(SaleTest):
             self.assertEqual(self.data(f"sale paid {typed} 1 --by cash")["invoice"], number)
         lookalike = number.lower().removesuffix("-0001")
         self.typed(f"sale add {lookalike} Other")
-        self.assertIn(f"in {lookalike}", self.typed(f"sale paid {number.lower()} 1 --by cash", NOT_FOUND))
-        self.assertEqual(self.data(f"sale paid {number} 1 --by cash")["invoice"], number)
+        for line in (f"lot add {lookalike}/1 --title Lamp --start 10", f"sale start {lookalike} --for 1h",
+                     f"sale register {lookalike} --accept --as bob", f"bid {lookalike}/1 10 --as bob",
+                     f"lot end {lookalike}/1 --reason late", f"sale bill {lookalike}"):
+            self.typed(line)
+        for typed in (number, number.lower()):
+            self.assertEqual(self.data(f"sale paid {typed} 1 --by cash")["invoice"], typed)
 
     def test_restores(self) -> None:
         """a restored sale keeps the ledger, a recovered or restored ledger starts a new series, and every buyer is charged once"""

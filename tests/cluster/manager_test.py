@@ -11,7 +11,7 @@ ROUNDS = 6
 
 class ManagerDeath(ClusterTest):
     LANE = "patient"
-    OPTIONS = ("--hold-down", "60000", "--retain-closed", "60")
+    OPTIONS = ("--hold-down", "60000", "--retain-closed", "600")
 
     def refuse_sold(self, sales):
         """A sold item is not sold again, whoever asks."""

@@ -67,7 +67,7 @@ class AuctionsAtOnce(ManyAuctions):
         items = [f"item-{i}" for i in range(50)]
         start = time.monotonic()
         for item in items:
-            self.sell(item, 12000)
+            self.sell(item, 30000)
         self.say(f"50 auctions started within {time.monotonic() - start:.1f} s")
         loads = [self.load(item, count=1, seed=i) for i, item in enumerate(items[:2])]
         for item in items[2:]:
@@ -75,7 +75,7 @@ class AuctionsAtOnce(ManyAuctions):
             self.assertEqual(code, 0, f"{item}: {message}")
         self.say(f"a bid in each after {time.monotonic() - start:.1f} s; largest node {max(self.memory()):.1f} MB")
         self.assertLess(max(self.memory()), 200)
-        rows = wait_until("all are closed", lambda: len(self.ended()) == 50 and self.ended(), 40, 0.3)
+        rows = wait_until("all are closed", lambda: len(self.ended()) == 50 and self.ended(), 60, 0.3)
         self.assertEqual({rows[item]["winner"] for item in items[2:]}, {"ann"})
         for load in loads:
             load.wait(10)

@@ -193,7 +193,7 @@ class Erasure(PeopleTest):
         self.gavel("zeb", f"account details --name '{PLANTED['name']}'")
         drained = self.cluster.nodes[0]
         wait_until("the node has the details", lambda: self.traces(drained), 30)
-        self.cluster.wait_serving([self.cluster.add_node()])
+        self.cluster.wait_serving([self.cluster.add_node(), self.cluster.add_node()])
         self.cluster.wait_joined()
         self.gavel("ops", f"cluster drain {drained.name}")
         wait_until("the node no longer votes", lambda: not any(
