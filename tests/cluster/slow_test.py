@@ -43,7 +43,7 @@ class Slow(ClusterTest):
 
     def fill_log(self, node, auction):
         """By some megabytes. How many entries the bids alone make in a given time depends on the disk."""
-        group = self.client.members(auction)[node.name]["id"]
+        group = wait_until(f"{node.name} responds", lambda: self.client.members(auction).get(node.name), 20)["id"]
         with Gateway(node.address(), self.cluster.name, timeout=30) as gateway:
             for _ in range(64):
                 gateway.ask(CALL, ANSWER, group, QUERY, 0, 0, pack([ASK_RESULT, [bytes(60_000)]]))

@@ -655,6 +655,7 @@ export interface components {
             remembered_use: components["schemas"]["Time"];
             totp_missing: boolean;
             eligibility: components["schemas"]["Eligibility"];
+            began: components["schemas"]["Time"];
         };
         LoggedOut: {
             sessions: number;
