@@ -87,7 +87,26 @@ Connection::~Connection() {
   carry_out();
 }
 
+void Connection::act_for(wire::Visitor visitor) {
+  visitor_ = std::move(visitor);
+  visitor_sessions_.clear();
+}
+client::Outcome Connection::wait_for_visitor(const wire::Visitor& visitor, wire::Call call) {
+  if (call.kind == wire::CallKind::command) {
+    auto& [session, number] = visitor_sessions_[call.group];
+    if (!session) {
+      auto opened = wait_for_visitor(visitor, {0, call.group, wire::CallKind::open, {}, {}, {}});
+      if (!opened.session) return opened;
+      session = opened.session;
+    }
+    ++number.value;
+    call.session = session;
+    call.number = number;
+  }
+  return wait(client_.call_for(bus::steady_now(), {visitor, std::move(call)}, settings_.timeout));
+}
 client::Outcome Connection::command(GroupId group, Bytes body, const std::string& undone) {
+  if (visitor_) return wait_for_visitor(*visitor_, {0, group, wire::CallKind::command, {}, {}, std::move(body)});
   auto outcome = wait(client_.command(bus::steady_now(), group, std::move(body), settings_.timeout));
   if (outcome.kind == client::OutcomeKind::ok) {
     has_commanded_ = true;
@@ -99,6 +118,7 @@ client::Outcome Connection::command(GroupId group, Bytes body, const std::string
   return outcome;
 }
 client::Outcome Connection::query(GroupId group, Bytes body) {
+  if (visitor_) return wait_for_visitor(*visitor_, {0, group, wire::CallKind::query, {}, {}, std::move(body)});
   return wait(client_.query(bus::steady_now(), group, std::move(body), settings_.timeout));
 }
 client::Outcome Connection::local(GroupId group, Bytes body) {

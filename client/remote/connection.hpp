@@ -35,6 +35,9 @@ class Connection final : private bus::ClientSink {
   /// In the place of the one that the settings had.
   void set_log_in(const std::string& account, const Bytes& id);
 
+  /// For a web server: command() and query() are from now on sent with this visitor's login.
+  void act_for(wire::Visitor visitor);
+
   /// Each waits for its outcome; on Ctrl-C it is `cancelled`.
   /// `undone` begins what is said if certainly nothing was done.
   client::Outcome command(GroupId group, Bytes body, const std::string& undone = "nothing was done");
@@ -104,6 +107,7 @@ class Connection final : private bus::ClientSink {
 
   Connection(const Settings& settings, client::Options options);
   client::Outcome wait(client::CallId call);
+  client::Outcome wait_for_visitor(const wire::Visitor& visitor, wire::Call call);
   void carry_out();
   void carry_out(client::Effect& effect);
   client::CallId begin(client::CallId call, Done done);
@@ -139,6 +143,8 @@ class Connection final : private bus::ClientSink {
   std::map<client::Watches::Topic, std::shared_ptr<const Heard>> listeners_;
   std::uint64_t last_watch_ = 0;
   std::map<client::CallId, Done> begun_;
+  std::optional<wire::Visitor> visitor_;
+  std::map<GroupId, std::pair<SessionId, RequestNumber>> visitor_sessions_;  ///< With the last number used.
 };
 
 }  // namespace gavel::cli

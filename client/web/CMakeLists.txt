@@ -3,6 +3,7 @@ find_package(OpenSSL REQUIRED)
 find_package(ZLIB REQUIRED)
 
 file(GLOB_RECURSE embedded CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} pages/* api/*.json ../js/src/*.js)
+list(FILTER embedded EXCLUDE REGEX "\\.d\\.ts$")
 list(TRANSFORM embedded PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/ OUTPUT_VARIABLE paths)
 add_custom_command(OUTPUT embedded.cpp DEPENDS embed.cmake ${paths} WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR} VERBATIM
                    COMMAND ${CMAKE_COMMAND} "-DFILES=${embedded}" -DOUT=${CMAKE_CURRENT_BINARY_DIR}/embedded.cpp -P embed.cmake)
@@ -24,7 +25,10 @@ target_link_libraries(gavel_web_photos PRIVATE gavel_web gavel_storefront gavel_
 
 gavel_library(gavel_web_customer customer)
 target_link_libraries(gavel_web_customer PRIVATE gavel_web gavel_storefront gavel_web_photos gavel_books gavel_documents gavel_office gavel_totp qrencode)
-target_link_libraries(gavel_web PRIVATE gavel_storefront gavel_web_photos gavel_web_customer)
+
+gavel_library(gavel_web_office office)
+target_link_libraries(gavel_web_office PRIVATE gavel_web gavel_storefront gavel_web_photos gavel_staff gavel_documents qrencode)
+target_link_libraries(gavel_web PRIVATE gavel_storefront gavel_web_photos gavel_web_customer gavel_web_office)
 set_target_properties(gavel_web PROPERTIES LINK_INTERFACE_MULTIPLICITY 3)
 
 add_executable(gavel-web main.cpp)
@@ -34,4 +38,5 @@ gavel_quickest_to_build(gavel_web)
 gavel_quickest_to_build(gavel_storefront)
 gavel_quickest_to_build(gavel_web_photos)
 gavel_quickest_to_build(gavel_web_customer)
+gavel_quickest_to_build(gavel_web_office)
 install(TARGETS gavel-web)

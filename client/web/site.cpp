@@ -5,6 +5,7 @@
 #include "client/web/api/documents.hpp"
 #include "client/web/api/openapi.hpp"
 #include "client/web/customer/routes.hpp"
+#include "client/web/office/tasks.hpp"
 #include "client/web/photos/photo_routes.hpp"
 #include "client/web/storefront/routes.hpp"
 #include "common/bus/clock.hpp"
@@ -62,6 +63,7 @@ void Site::add_cluster(const WebOptions& options, Loop& loop, Link& link) {
   add_upload_routes(routes_, loop, link, settings);
   add_document_routes(routes_, loop, link, settings);
   add_person_routes(routes_, link, profile_);
+  add_office_routes(routes_, loop, link, settings);
   routes_.push_back({"GET", "/api/sales/{sale}",
                      [&](const Fields& named, const Visit& visit) { sales.board(named.at("sale"), visit); },
                      kWeightOfBoard});
@@ -77,16 +79,17 @@ void Site::add_cluster(const WebOptions& options, Loop& loop, Link& link) {
     routes_.push_back({"POST", std::string(scope.path) + "/sessions",
                        [&](const Fields& named, const Visit& visit) { open_session(link, scope, named, visit); },
                        kWeightOfBoard});
-  for (const Operation& operation : operations())
-    routes_.push_back(
-        {operation.method(), operation.path,
-         [&](const Fields& named, const Visit& visit) {
-           const auto serve = operation.scope.path == kLikesScope.path       ? like_lot
-                              : operation.kind == customers::WatchLot::kKind ? watch_lot
-                                                                             : carry_out;
-           serve(link, operation, named, visit);
-         },
-         operation.manner == Manner::password || operation.has_field("password") ? kWeightOfPassword : 1});
+  for (const auto* table : {&operations(), &office_operations()})
+    for (const Operation& operation : *table)
+      routes_.push_back(
+          {operation.method(), operation.path,
+           [&](const Fields& named, const Visit& visit) {
+             const auto serve = operation.scope.path == kLikesScope.path       ? like_lot
+                                : operation.kind == customers::WatchLot::kKind ? watch_lot
+                                                                               : carry_out;
+             serve(link, operation, named, visit);
+           },
+           operation.manner == Manner::password || operation.has_field("password") ? kWeightOfPassword : 1});
 }
 
 void Site::add_house(House* house, Link* of_staff) {

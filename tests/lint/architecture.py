@@ -38,6 +38,7 @@ LEDGER_MESSAGES, LEDGER = "common/wire/ledger", "node/ledger"  # invoices, payme
 ACCOUNTING = "common/ledger"  # the arithmetic of tax, invoices and the journal
 UNICODE, TOTP = "common/unicode", "common/totp"  # ICU, which no state machine may use; and one-time codes
 DOCUMENTS, PDF = "client/documents", "client/pdf"  # stores issued documents; and gavel-pdf, which renders them
+STAFF = "client/staff"  # tasks of several requests, for the CLI and the web server
 MAIL = "tools/mail"
 SMALL_SERVICES = [DIRECTORY, AUCTION, ROOMS, LIKES]
 
@@ -94,9 +95,10 @@ MAY_INCLUDE = {
              LEDGER_MESSAGES, ACCOUNTING],
     CLI: [FILE_CLIENT, ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, CORE, BUS, KEYS, ORDER, TEXT, STORE, SURVIVOR, PRINT, REMOTE,
           SALE_MESSAGES, SALE_RULES, SHEET, OFFICE, PHOTO, PEOPLE_MESSAGES, LEDGER_MESSAGES, ACCOUNTING, UNICODE, TOTP,
-          DOCUMENTS],
+          DOCUMENTS, STAFF],
+    STAFF: [SHOP_MESSAGES, REMOTE, OFFICE, FILE_CLIENT],
     WEB: [FILE_CLIENT, ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, SALE_RULES, CORE, PRINT, REMOTE, OFFICE, PHOTO,
-          BUS, KEYS, TOOLS, PEOPLE_MESSAGES, LEDGER_MESSAGES, ACCOUNTING, UNICODE, TOTP, DOCUMENTS],
+          BUS, KEYS, TOOLS, PEOPLE_MESSAGES, LEDGER_MESSAGES, ACCOUNTING, UNICODE, TOTP, DOCUMENTS, STAFF, SHEET],
     PEOPLE_MESSAGES: [BASE, WIRE, MESSAGES],
     LEDGER_MESSAGES: [BASE, WIRE, MESSAGES, SALE_MESSAGES, SHOP_MESSAGES, PEOPLE_MESSAGES],
     UNICODE: [BASE],

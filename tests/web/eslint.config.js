@@ -1,7 +1,7 @@
 import js from '@eslint/js';
 import globals from 'globals';
 
-export default [js.configs.recommended, {
+export default [{ ignores: ['**/preact.js'] }, js.configs.recommended, {
   languageOptions: { globals: { ...globals.browser, ...globals.node } },
   rules: {
     eqeqeq: 'error',

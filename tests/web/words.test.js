@@ -6,7 +6,7 @@ import { root } from './house.js';
 const pages = `${root}client/web/pages`;
 const read = file => String(readFileSync(file));
 const inHtml = html => [...html.replace(/\{\{\w+\}\}/g, '').matchAll(/(?:>|aria-label="|placeholder=")([^<>"]+)/g)];
-const inPages = readdirSync(pages).filter(page => !['house', 'languages'].includes(page)).flatMap(page => readdirSync(`${pages}/${page}`).flatMap(file =>
+const inPages = readdirSync(pages).filter(page => !['house', 'languages'].includes(page)).flatMap(page => readdirSync(`${pages}/${page}`).filter(file => file !== 'preact.js').flatMap(file =>
   file.endsWith('.html') ? inHtml(read(`${pages}/${page}/${file}`)) : [...read(`${pages}/${page}/${file}`).matchAll(/\bt\('([^']+)'/g)]));
 // The server names the details of a lot. The page has its own places for the maker and the condition.
 const lotFields = ['Category', 'Fair market value'];

@@ -45,9 +45,10 @@ void add_person(Context& context, const TypedWords& typed) {
   const sale::Paddle paddle = typed_paddle(typed);
   if (paddle != 0 && !typed.has("--sale")) fail_with(Exit::usage, "--paddle requires --sale");
   std::optional<OpenedSale> opened;
-  std::optional<Registrar> registrar;
+  std::optional<staff::Registrar> registrar;
   if (typed.has("--sale"))
-    registrar.emplace(context, opened.emplace(open_sale(context, typed["--sale"]))).require_free(paddle);
+    need(registrar.emplace(registrar_for(context, opened.emplace(open_sale(context, typed["--sale"]))))
+             .check_free(paddle));
   PeopleCalls calls(context.cluster());
   const auto others = need(calls.all());
   const people::Person person = need(calls.find({need(calls.tell(people::PutPeople{{put}})).ids.at(0)}));
@@ -55,7 +56,7 @@ void add_person(Context& context, const TypedWords& typed) {
   Row row = office::person_json(person);
   std::string sentence = "added " + describe_person(person);
   if (registrar) {
-    const sale::Paddle given = registrar->add(person, paddle).paddle;
+    const sale::Paddle given = need(registrar->add(person, paddle)).paddle;
     row.update(SaleRow().text("sale", typed["--sale"]).number("paddle", given).row);
     sentence += " with paddle " + std::to_string(given) + " in " + harmless(typed["--sale"]);
   }

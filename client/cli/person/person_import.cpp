@@ -74,41 +74,11 @@ void preview_people(Context& context, const office::PeoplePlan& plan, bool regis
     std::cerr << "gavel: " << harmless(question.problem + "; " + question.remedy) << '\n';
 }
 
-/// Gives the new people's lines their IDs. After a failure, importing the file again completes the work.
-void save_people(Context& context, std::vector<office::PersonLine>& lines) {
-  constexpr std::size_t kBatchBytes = std::size_t{32} << 10U;
-  ProgressLine progress("importing");
-  for (std::size_t next = 0; next < lines.size(); progress.show(next, lines.size())) {
-    people::PutPeople batch;
-    std::vector<office::PersonLine*> sent;
-    for (std::size_t bytes = 0; next < lines.size() && bytes < kBatchBytes && sent.size() < people::kPage; ++next) {
-      if (lines[next].finding == Finding::same) continue;
-      sent.push_back(&lines[next]);
-      batch.people.push_back(lines[next].put);
-      bytes += wire::encode(lines[next].put).size();
-    }
-    if (sent.empty()) return;
-    const people::Saved saved = need(PeopleCalls(context.cluster()).tell(batch));
-    for (std::size_t i = 0; i < sent.size(); ++i) sent[i]->put.id = saved.ids.at(i);
-  }
-}
-
-/// Chosen paddles come first, so that none of them is assigned to another line.
-void register_people(Context& context, Registrar& registrar, std::vector<office::PersonLine> lines) {
-  std::erase_if(lines, [](const office::PersonLine& line) { return line.finding == Finding::same; });
-  std::stable_partition(lines.begin(), lines.end(), [](const office::PersonLine& line) { return line.paddle != 0; });
-  std::vector<people::PersonRef> refs;
-  for (const office::PersonLine& line : lines) refs.push_back({line.put.id});
-  const auto found = need(PeopleCalls(context.cluster()).listed(refs));
-  ProgressLine progress("registering");
-  for (std::size_t i = 0; i < lines.size(); progress.show(++i, lines.size())) registrar.add(found[i], lines[i].paddle);
-}
-
 void import_people(Context& context, const TypedWords& typed) {
   office::CatalogueFile file = spreadsheet_of(typed, office::person_vocabulary());
   std::optional<OpenedSale> opened;
-  std::optional<Registrar> registrar;
-  if (typed.has("--sale")) registrar.emplace(context, opened.emplace(open_sale(context, typed["--sale"])));
+  std::optional<staff::Registrar> registrar;
+  if (typed.has("--sale")) registrar = registrar_for(context, opened.emplace(open_sale(context, typed["--sale"])));
   office::PeoplePlan plan = plan_people(context, typed, std::move(file), registrar ? &registrar->bidders() : nullptr);
   preview_people(context, plan, registrar.has_value());
   if (!plan.can_be_imported())
@@ -123,8 +93,12 @@ void import_people(Context& context, const TypedWords& typed) {
     return context.output().text(sum + "; nothing was imported");
   if (!typed.has("--yes") && somebody_is_there(context) && !agrees(context, sum + "; import?"))
     fail_with(Exit::rejected, "nothing was imported");
-  save_people(context, plan.lines);
-  if (registrar) register_people(context, *registrar, std::move(plan.lines));
+  {
+    ProgressLine progress("importing");
+    const auto show = [&progress](std::size_t done, std::size_t all) { progress.show(done, all); };
+    need(staff::save_people(context.cluster(), plan.lines, show));
+    if (registrar) need(registrar->add_all(std::move(plan.lines), show));
+  }
   context.output().text(
       "imported: " + sum +
       (registrar ? "\nTo list the paddles, run: gavel person list --sale " + harmless(typed["--sale"]) : ""));

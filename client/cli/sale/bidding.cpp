@@ -66,7 +66,7 @@ void register_bidder(Context& context, const TypedWords& typed) {
   if (typed.has("--person") || people::id_in(typed["--for"]) != 0) {
     const auto person =
         need(PeopleCalls(context.cluster()).find(person_named(name.empty() ? typed["--person"] : name)));
-    name = Registrar(context, opened).add(person, typed_paddle(typed), limit_in(typed, opened)).name;
+    name = need(registrar_for(context, opened).add(person, typed_paddle(typed), limit_in(typed, opened))).name;
   } else if (!by_staff) {
     if (!typed.has("--accept")) accept_terms(context, opened);
     need(opened.calls.tell(sale::Enrol{name, opened.view.revision}, Remedy::see_mine));

@@ -2,8 +2,8 @@
 
 #include <utility>
 
+#include "client/office/books/printed_books.hpp"
 #include "client/remote/ledger_calls.hpp"
-#include "common/ledger/totals.hpp"
 
 namespace gavel::cli {
 
@@ -57,12 +57,7 @@ office::PrintOptions LedgerDocuments::options_for(const ledger::Document& docume
 }
 
 office::Document LedgerDocuments::on_house_paper(office::Document list) {
-  office::Brand house = brand();
-  // The sale's letterhead comes first, as in release 1.0.0.
-  if (!list.brand.name.empty() && list.brand.name != house.name) house = {list.brand.name, {}, std::move(house.logo)};
-  if (house.name.empty()) house.name = ledger::display_name(issuer().party);
-  list.brand = std::move(house);
-  list.is_letter = issuer().letter_paper;
+  office::put_on_house_paper(list, brand(), issuer());
   return list;
 }
 

@@ -10,6 +10,7 @@
 #include "client/files/file_client.hpp"
 #include "client/office/books/printed_books.hpp"
 #include "client/sheet/text_file.hpp"
+#include "client/staff/sale_records.hpp"
 #include "common/bus/clock.hpp"
 #include "common/ledger/released.hpp"
 
@@ -26,14 +27,9 @@ office::SaleRecords fetch_records(Context& context, OpenedSale& opened, const of
   if (by_seller) records.seller = only;
   if ((type.needs & office::kNeedsInvoices) != 0)
     records.invoices = by_seller ? need(opened.calls.invoices({})) : invoices_in_sight(context, opened, only);
-  if ((type.needs & office::kNeedsLots) != 0) records.lots = need(opened.calls.catalogue());
-  if ((type.needs & office::kNeedsBids) != 0) {
-    const auto lots = need(opened.calls.lots());
-    ProgressLine progress("reading the bids");
-    for (std::size_t i = 0; i < lots.size(); progress.show(++i, lots.size()))
-      records.bids.push_back({lots[i].terms.number, need(opened.calls.bids(lots[i].terms.number, true))});
-  }
-  if ((type.needs & office::kNeedsBidders) != 0) need(opened.calls.more_bidders(records.bidders));
+  ProgressLine progress("reading the bids");
+  need(staff::fetch_records(opened.calls, type.needs, records,
+                            [&progress](std::size_t done, std::size_t all) { progress.show(done, all); }));
   return records;
 }
 
@@ -41,24 +37,8 @@ office::SaleRecords fetch_records(Context& context, OpenedSale& opened, const of
 void fetch_pictures(Context& context, OpenedSale& opened, office::SaleRecords& records, bool has_store) {
   FileClient files(context.settings);
   ProgressLine progress("reading the pictures");
-  for (std::size_t i = 0; i < records.lots.size(); progress.show(++i, records.lots.size())) {
-    sale::LotEntry& lot = records.lots[i];
-    Bytes& hash = lot.terms.picture_hash;
-    if (!hash.empty()) {
-      records.pictures[hash] = need(opened.calls.ask<sale::Picture>(sale::AskPicture{hash})).bytes;
-    } else if (lot.terms.picture.empty() && !lot.photos.empty() && has_store) {
-      hash = lot.photos.front().small.hash;
-      records.pictures[hash] = need(files.get({opened.calls.listed().group}, hash));
-    }
-  }
-}
-
-/// Puts the names of each lot's photographs into the column `picture`, as an import reads them.
-void name_photos(office::SaleRecords& records) {
-  for (sale::LotEntry& lot : records.lots) {
-    if (lot.terms.picture.find("://") != std::string::npos) continue;
-    for (const Photo& photo : lot.photos) lot.terms.picture += (lot.terms.picture.empty() ? "" : "; ") + photo.name;
-  }
+  need(staff::fetch_pictures(opened.calls, has_store ? &files : nullptr, records,
+                             [&progress](std::size_t done, std::size_t all) { progress.show(done, all); }));
 }
 
 /// Replaces the sale's own invoices or settlement previews with the ledger's documents, where it has them.
@@ -103,6 +83,8 @@ void export_sale_book(Context& context, OpenedSale& opened, const TypedWords& ty
   if (is_live) records.cluster_zone = need(context.cluster().house_rules()).zone;
   if (!file.is_printed()) name_photos(records);
   const office::Book book = type.make(records);
+  if (file.is_printed() && !book.headers.empty())
+    fail_with(Exit::usage, book.name + " is an upload format. End the file name with .csv or .xlsx");
   if (book.rows.empty() && !records.seller.empty())
     fail_with(Exit::not_found, "no lot has the seller " + harmless(records.seller));
   file.write(context, book, opened.currency(), opened.view.terms.title + ": " + book.name,

@@ -4,7 +4,7 @@
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/site/photo_import.hpp"
 #include "client/cli/site/site_commands.hpp"
-#include "client/office/import/cell_values.hpp"
+#include "client/office/new_sale.hpp"
 #include "client/print/zones.hpp"
 #include "client/remote/ledger_calls.hpp"
 #include "client/remote/placement.hpp"
@@ -14,8 +14,6 @@
 
 namespace gavel::cli {
 namespace {
-
-constexpr const char* kUsualSteps = "1 20:2 50:5 100:10 200:20 500:50 1000:100 2000:200 5000:500 10000:1000 50000:5000";
 
 /// Uploads the cover. Returns nothing if no option changes how the sale looks.
 std::optional<sale::SetPresentation> typed_presentation(Context& context, const TypedWords& typed) {
@@ -101,13 +99,10 @@ void set_sale_replicas(Context& context, const TypedWords& typed) {
 }
 
 void add_sale(Context& context, const TypedWords& typed) {
-  sale::Terms terms;
+  sale::Terms terms = office::usual_terms(
+      typed.has("--currency") ? typed_right("--currency", Currency::parse(typed["--currency"])) : Currency());
   terms.sale = typed["SALE"];
   terms.title = typed["TITLE"];
-  if (typed.has("--currency")) terms.limit.currency = typed_right("--currency", Currency::parse(typed["--currency"]));
-  terms.steps = office::parse_steps(kUsualSteps, terms.limit.currency).value();
-  terms.factor = 10;
-  terms.patience = 30s;
   terms = with_typed_terms(terms, typed);
   if (terms.zone.empty()) terms.zone = need(context.cluster().house_rules()).zone;
   const bool draft = typed.has("--draft");

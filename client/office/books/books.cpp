@@ -5,6 +5,7 @@
 #include <cwctype>
 #include <stdexcept>
 
+#include "client/office/books/marketplaces.hpp"
 #include "client/office/invoice.hpp"
 #include "client/print/zones.hpp"
 #include "client/sheet/text_file.hpp"
@@ -209,8 +210,38 @@ Book settlements_book(const SaleRecords& records) {
   return book;
 }
 
-constexpr std::array<BookType, 7> kBookTypes{
-    {{"bidders", kNeedsBidders, bidders_book},
+/// "450.00 (paddle 12), 300.00 (paddle 7)": the highest bid of each of the three highest bidders.
+std::string highest_bids(const sale::Bids& all, Currency currency) {
+  constexpr std::size_t kShown = 3;
+  std::vector<sale::Offer> bids = all.bids;
+  std::ranges::stable_sort(bids, std::greater(), &sale::Offer::amount);
+  std::vector<sale::Paddle> paddles;
+  std::vector<std::string> shown;
+  for (const sale::Offer& bid : bids) {
+    if (shown.size() == kShown || bid.amount == 0) break;
+    if (std::ranges::count(all.voided, bid.ordinal) > 0 || std::ranges::count(paddles, bid.paddle) > 0) continue;
+    paddles.push_back(bid.paddle);
+    shown.push_back(format_amount({bid.amount, currency}) + " (paddle " + std::to_string(bid.paddle) + ")");
+  }
+  return cli::joined(shown);
+}
+
+Book auctioneer_book(const SaleRecords& records) {
+  Book book{"auctioneer", "lot title estimate_low estimate_high start reserve currency absentee_bids"};
+  std::map<std::string, std::string> bids;
+  for (const auto& [lot, all] : records.bids) bids[lot] = highest_bids(all, records.currency());
+  for (const auto& lot : records.lots)
+    if (lot.view.state != sale::State::withdrawn)
+      book.rows.push_back(
+          SaleRow(records.currency()).fields(lot.terms, kExported).text("absentee_bids", bids[lot.terms.number]).row);
+  return book;
+}
+
+constexpr std::array<BookType, 10> kBookTypes{
+    {{"auctioneer", kNeedsLots | kNeedsBids, auctioneer_book},
+     {"liveauctioneers", kNeedsLots, liveauctioneers_book},
+     {"the-saleroom", kNeedsLots, saleroom_book},
+     {"bidders", kNeedsBidders, bidders_book},
      {"bids", kNeedsBids | kNeedsBidders, bids_book},
      {"catalogue", kNeedsLots, catalogue_book},
      {"invoices", kNeedsInvoices, invoices_book},
@@ -232,16 +263,25 @@ const BookType& book_type(std::string_view name) {
   throw std::out_of_range("unknown book");
 }
 
+void name_photos(SaleRecords& records) {
+  for (sale::LotEntry& lot : records.lots) {
+    if (lot.terms.picture.find("://") != std::string::npos) continue;
+    for (const Photo& photo : lot.photos) lot.terms.picture += (lot.terms.picture.empty() ? "" : "; ") + photo.name;
+  }
+}
+
 sheet::Table as_table(const Book& book, Currency currency) {
   const std::vector<std::string> keys = sheet::split_at(book.columns, " ");
   sheet::Table table{book.name, {{}}};
-  for (const std::string& key : keys) table.lines.back().cells.push_back({key});
+  for (const std::string& key : book.headers.empty() ? keys : book.headers) table.lines.back().cells.push_back({key});
   for (const cli::Row& one : book.rows) {
     auto& cells = table.lines.emplace_back().cells;
     for (const std::string& key : keys) {
       const cli::Row value = one.value(key, cli::Row());
       if (const auto minor = one.find(key + "_minor"); minor != one.end())
         cells.push_back({format_amount({minor->get<sale::Amount>(), currency_of(one, currency)}), true});
+      else if (value.is_null() && !book.headers.empty())
+        cells.emplace_back();
       else
         cells.push_back({value.is_string() ? value.get<std::string>() : cli::cell(value), value.is_number()});
     }

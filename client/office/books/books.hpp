@@ -41,6 +41,7 @@ struct Book {
   std::string columns;  ///< Keys of the rows, separated by spaces.
   std::string if_empty = {};
   std::vector<cli::Row> rows = {};
+  std::vector<std::string> headers = {};  ///< In an upload format, these replace the keys in the header row.
 };
 
 inline constexpr unsigned kNeedsLots = 1;
@@ -58,6 +59,8 @@ std::span<const BookType> book_types();
 /// Throws std::out_of_range for a name that book_types() does not list.
 const BookType& book_type(std::string_view name);
 
+/// Puts the names of each lot's photographs into the column `picture`, as an import reads them.
+void name_photos(SaleRecords& records);
 /// The first line is the header. Amounts are numbers, because the currency has its own column.
 sheet::Table as_table(const Book& book, Currency currency);
 /// Replaces amounts such as "12.50 EUR" with numbers, as exports in JSON have them.

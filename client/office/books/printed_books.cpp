@@ -6,6 +6,7 @@
 
 #include "client/office/invoice.hpp"
 #include "client/sheet/text_file.hpp"
+#include "common/ledger/totals.hpp"
 
 namespace gavel::office {
 namespace {
@@ -132,10 +133,19 @@ std::vector<Document> documents_of(const Book& book, const SaleRecords& records,
   if (book.name == "catalogue") documents.push_back(printed_catalogue(records, book.rows, now));
   if (book.name == "results") add("Results", "lot title state paddle hammer", true);
   if (book.name == "bids") add("Bids", "lot ordinal time paddle bidder amount maximum via voided");
+  if (book.name == "auctioneer")
+    add("Auctioneer's book", "lot title estimate_low estimate_high start reserve absentee_bids");
   if (book.name == "bidders") add("Bidders", "paddle bidder limit");
   if (book.name == "payments") add("Payments", "invoice buyer date amount method state reference");
   for (Document& document : documents) finish(document);
   return documents;
+}
+
+void put_on_house_paper(Document& list, Brand house, const ledger::Issuer& issuer) {
+  if (!list.brand.name.empty() && list.brand.name != house.name) house = {list.brand.name, {}, std::move(house.logo)};
+  if (house.name.empty()) house.name = ledger::display_name(issuer.party);
+  list.brand = std::move(house);
+  list.is_letter = issuer.letter_paper;
 }
 
 }  // namespace gavel::office

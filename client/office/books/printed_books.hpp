@@ -15,4 +15,7 @@ Document printed_list(const Book& book, Currency currency, std::string heading, 
 /// are dated `now`.
 std::vector<Document> documents_of(const Book& book, const SaleRecords& records, WallTime now);
 
+/// Gives a list the house's name, logo and paper size. A sale's letterhead takes precedence over the house's name.
+void put_on_house_paper(Document& list, Brand house, const ledger::Issuer& issuer);
+
 }  // namespace gavel::office

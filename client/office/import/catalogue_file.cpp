@@ -1,6 +1,7 @@
 #include "client/office/import/catalogue_file.hpp"
 
 #include <algorithm>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -61,9 +62,7 @@ Table split_text(const std::string& text, const std::vector<ColumnChoice>& choic
   return best;
 }
 
-}  // namespace
-
-Result<Table> table_in(const CatalogueFile& file, const Vocabulary& vocabulary) {
+Result<Table> table_as_saved(const CatalogueFile& file, const Vocabulary& vocabulary) {
   if (file.bytes.starts_with("PK\x03\x04")) return choose_sheet(file, vocabulary);
   if (file.bytes.starts_with("\xd0\xcf\x11\xe0"))
     return fail("the file is an old xls workbook or has a password; save it as xlsx or CSV without a password");
@@ -77,6 +76,22 @@ Result<Table> table_in(const CatalogueFile& file, const Vocabulary& vocabulary) 
   if (text->utf8.find("Ã¤") != std::string::npos || text->utf8.find("Ã¼") != std::string::npos ||
       text->utf8.find("Ã©") != std::string::npos || text->utf8.find("\ufffd") != std::string::npos)
     table.remarks.emplace_back("some letters were already garbled when the file was saved; check the titles");
+  return table;
+}
+
+}  // namespace
+
+Result<Table> table_in(const CatalogueFile& file, const Vocabulary& vocabulary) {
+  auto table = table_as_saved(file, vocabulary);
+  if (!table) return table;
+  const std::set<std::size_t> skipped(file.skipped.begin(), file.skipped.end());
+  std::erase_if(table->lines, [&skipped](const Line& line) { return skipped.contains(line.number); });
+  for (const CellFix& fix : file.fixes) {
+    const auto line = std::ranges::find(table->lines, fix.row, &Line::number);
+    if (line == table->lines.end() || fix.column >= sheet::kMostColumns) continue;
+    line->cells.resize(std::max<std::size_t>(line->cells.size(), fix.column + 1));
+    line->cells[fix.column] = {fix.text};
+  }
   return table;
 }
 

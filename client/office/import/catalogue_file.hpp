@@ -9,6 +9,14 @@
 
 namespace gavel::office {
 
+/// Replaces the text of one cell.
+struct CellFix {
+  std::uint32_t row = 0;     ///< As the spreadsheet counts.
+  std::uint32_t column = 0;  ///< Counted from 0.
+  std::string text = {};
+  GAVEL_FIELDS(row, column, text);
+};
+
 /// A file, and what the user said about it. Every member but `bytes` may be empty.
 struct CatalogueFile {
   Bytes bytes;
@@ -22,6 +30,8 @@ struct CatalogueFile {
   /// If this is set, picture files are listed in CatalogueLine::photos, from any number of columns. It fails if a file
   /// does not exist. Otherwise `find_picture` reads one file for each lot, which the sale stores as it is.
   std::function<Result<void>(const std::string& path)> find_photo = {};
+  std::vector<CellFix> fixes = {};
+  std::vector<std::uint32_t> skipped = {};  ///< The numbers of rows to leave out.
 };
 
 Result<Table> table_in(const CatalogueFile& file, const Vocabulary& vocabulary = lot_vocabulary());

@@ -5,6 +5,8 @@
 #include "client/print/output.hpp"
 #include "client/web/api/log_in.hpp"
 #include "client/web/reader.hpp"
+#include "common/wire/ledger/messages.hpp"
+#include "common/wire/ledger/office.hpp"
 #include "common/wire/people/mail.hpp"
 #include "common/wire/people/messages.hpp"
 #include "common/wire/shop/customers.hpp"
@@ -103,6 +105,12 @@ Response refusal_of_people(wire::Value body) {
 Response refusal_in(bool of_query, std::uint64_t kind, wire::Value body) {
   if (kind == mail::MailDone::kKind) return refusal_of_mail(body);
   if (kind == people::Refused::kKind) return refusal_of_people(body);
+  if (kind == directory::Refused::kKind) return refusal(409, "refused", body[1].bin().value_or(""));
+  if (kind == ledger::Refused::kKind || kind == ledger::OfficeRefused::kKind || kind == filing::FilingRefused::kKind) {
+    const Json refused = read_as(shape_of(ledger::Refused{}), body);
+    const bool not_found = refused["not_found"].get<bool>();
+    return refusal(not_found ? 404 : 409, not_found ? "not_found" : "refused", refused["message"].get<std::string>());
+  }
   const auto fields = body.elements().value_or(0);
   if (fields == 1) {
     const auto message = body[0].bin().value_or("");
@@ -139,6 +147,7 @@ Response response_to(const Operation& operation, const Request& request, LogIn l
 void in_group(Link& link, const Scope& scope, const Fields& named, const Visit& visit,
               const std::function<void(const Reader&)>& go_on) {
   if (scope.standing.empty()) return find_sale(link, visit, named.at("sale"), or_refuse(visit, go_on));
+  if (scope.path == kSettingsScope.path) return go_on({&link, kDirectoryGroup});
   // A visitor without a login has no data in the people group, and so no reason to create it.
   const bool opens = visit->request.method == "POST" && (scope.path != kPersonScope.path || LogIn::of(visit->request));
   link.find_standing(std::string(scope.standing), opens, or_refuse(visit, [&link, go_on](GroupId group) {
@@ -179,7 +188,9 @@ std::optional<Response> refusal_of_command(const client::Outcome& outcome) {
   const auto kind = wire::claimed_kind(outcome.body);
   if (!document || !kind) return refusal_for(outcome);
   const auto done = answer_in<sale::Done, sale::Reply>(outcome);
-  if (kind == products::Done::kKind || (done && done->verdict == sale::Verdict::accepted)) return {};
+  if (kind == products::Done::kKind || kind == directory::Done::kKind ||
+      (done && done->verdict == sale::Verdict::accepted))
+    return {};
   return refusal_in(false, *kind, document->root()[1]);
 }
 
@@ -247,7 +258,7 @@ void watch_lot(Link& link, const Operation& operation, const Fields& named, cons
 void open_session(Link& link, const Scope& scope, const Fields& named, const Visit& visit) {
   const auto log_in = LogIn::of(visit->request);
   if (!log_in) return visit->answer(without_log_in());
-  if (scope.path == kPersonScope.path && !link.has_level(people::PutOwnDetails::kSince))
+  if (scope.standing.starts_with("house/") && !link.has_level(people::PutOwnDetails::kSince))
     return visit->answer(needs_upgrade("this request"));
   in_group(link, scope, named, visit, [&link, visit, log_in](const Reader& reader) {
     open_for(link, log_in->visitor(visit->request), reader.group, [visit](const client::Outcome& opened) {

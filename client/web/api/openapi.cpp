@@ -2,6 +2,7 @@
 
 #include "client/web/api/operations.hpp"
 #include "client/web/files.hpp"
+#include "client/web/office/tasks.hpp"
 #include "common/base/check.hpp"
 #include "common/base/version.hpp"
 #include "common/wire/ledger/records.hpp"
@@ -93,6 +94,18 @@ class OpenApi {
     document_["paths"][operation.path][posts ? "post" : "get"] = about;
   }
 
+  void add(const OfficeTask& task) {
+    enter({task.path, {}});
+    const std::string summary =
+        std::string(task.summary) + (task.role == TaskRole::admin ? " (admins only)" : " (staff only)");
+    Json about = begin(task.path, summary, task.reply ? schema_of(*task.reply) : Json());
+    if (!task.reply)
+      about["responses"]["200"]["content"] = {
+          {"application/octet-stream", {{"schema", {{"type", "string"}, {"format", "binary"}}}}}};
+    if (task.method == "POST") about["requestBody"]["content"] = holding(object_of(task.request));
+    document_["paths"][std::string(task.path)][task.method == "POST" ? "post" : "get"] = about;
+  }
+
   /// Adds a schema to which openapi.base.json refers.
   void add_schema(const Scope& scope, const Shape& shape) {
     enter(scope);
@@ -155,6 +168,9 @@ std::string openapi_document(const std::string& base_path) {
   for (const Operation& operation : operations()) api.add(operation);
   api.add_schema(kLedgerScope, shape_of(ledger::Statement{}));
   api.add_schema(kLedgerScope, shape_of(ledger::RoyaltyScale{}));
+  // These come last, so that the schemas above keep their names.
+  for (const Operation& operation : office_operations()) api.add(operation);
+  for (const OfficeTask& task : office_tasks()) api.add(task);
   for (const Scope& scope : kScopes) api.add_sessions(scope);
   return api.finish();
 }

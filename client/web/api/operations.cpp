@@ -16,27 +16,7 @@
 namespace gavel::web {
 namespace {
 
-template <class Message>
-Shape default_shape() {
-  return shape_of(Message{});
-}
-
-struct Table {
-  template <class Message, class Reply>
-  void add(Manner manner, std::string_view path, std::string_view summary) {
-    add_row(manner, path, summary, Message::kKind, default_shape<Message>, Reply::kKind, default_shape<Reply>);
-    rows.back().exists_at = wire::exists_at<Message>;
-  }
-  void add_row(Manner manner, std::string_view path, std::string_view summary, std::uint64_t kind, Shape (*request)(),
-               std::uint64_t reply_kind, Shape (*reply)()) {
-    rows.push_back(
-        {manner, scope, std::string(scope.path).append(path), summary, kind, request(), reply_kind, reply()});
-  }
-  Scope scope;
-  std::vector<Operation> rows;
-};
-
-void add_sales(Table& table) {
+void add_sales(OperationTable& table) {
   using namespace sale;
   using enum Manner;
   table.scope = kSaleScope;
@@ -64,7 +44,7 @@ void add_sales(Table& table) {
   table.add<likes::Like, likes::Liked>(command, "/{sale}/{lot}", "Like a lot");
 }
 
-void add_accounts(Table& table) {
+void add_accounts(OperationTable& table) {
   using namespace customers;
   using enum Manner;
   table.scope = kAccountScope;
@@ -95,7 +75,7 @@ void add_accounts(Table& table) {
   table.add<AskRating, Rating>(look, "/ratings/{seller}", "Get a seller's rating");
 }
 
-void add_shop(Table& table) {
+void add_shop(OperationTable& table) {
   using namespace products;
   using enum Manner;
   table.scope = kShopScope;
@@ -118,7 +98,7 @@ void add_shop(Table& table) {
   table.add<AskSales, Purchases>(ask, "/sold", "List the purchases of items that you sell");
 }
 
-void add_people(Table& table) {
+void add_people(OperationTable& table) {
   using namespace people;
   using enum Manner;
   table.scope = kPersonScope;
@@ -136,7 +116,7 @@ void add_people(Table& table) {
                                                       "Turn off e-mail with the token from an unsubscribe link");
 }
 
-void add_ledger(Table& table) {
+void add_ledger(OperationTable& table) {
   using namespace cards;
   using enum Manner;
   table.scope = kLedgerScope;
@@ -145,6 +125,11 @@ void add_ledger(Table& table) {
 }
 
 }  // namespace
+
+void OperationTable::add_row(Manner manner, std::string_view path, std::string_view summary, std::uint64_t kind,
+                             Shape (*request)(), std::uint64_t reply_kind, Shape (*reply)()) {
+  rows.push_back({manner, scope, std::string(scope.path).append(path), summary, kind, request(), reply_kind, reply()});
+}
 
 bool Operation::logs_in() const {
   return kind == desk::Enter::kKind || kind == desk::SignIn::kKind || kind == desk::SignUp::kKind;
@@ -160,8 +145,9 @@ bool Operation::is_in_path(std::string_view field) const {
 
 Shape Operation::given() const {
   // This server or the gateway fills them in.
-  constexpr std::array<std::string_view, 10> kFilled{"account", "by",      "count", "cover",   "keeps_email",
-                                                     "room",    "session", "thing", "vouched", "who"};
+  constexpr std::array<std::string_view, 14> kFilled{
+      "account", "by",       "count", "cover",   "from_level_2", "keeps_email", "keeps_emails",
+      "logo",    "receipts", "room",  "session", "thing",        "vouched",     "who"};
   Shape shape = request;
   std::erase_if(shape.parts, [&](const Shape& part) {
     return std::ranges::binary_search(kFilled, part.field) || is_in_path(part.field);
@@ -171,7 +157,7 @@ Shape Operation::given() const {
 
 const std::vector<Operation>& operations() {
   static const std::vector<Operation> kAll = [] {
-    Table table;
+    OperationTable table;
     for (const auto add : {add_sales, add_accounts, add_shop, add_people, add_ledger}) add(table);
     return table.rows;
   }();

@@ -17,8 +17,12 @@ inline constexpr Scope kShopScope{"/api/shop", "shop/products"};
 inline constexpr Scope kLikesScope{"/api/likes", "likes"};
 inline constexpr Scope kPersonScope{"/api/person", "house/people"};
 inline constexpr Scope kLedgerScope{"/api/ledger", "house/ledger"};
+inline constexpr Scope kPeopleScope{"/api/people", "house/people"};
+inline constexpr Scope kAccountsScope{"/api/accounts", "shop/customers"};
+inline constexpr Scope kSettingsScope{"/api/settings", "directory"};
 /// The scopes that accept commands.
-inline constexpr std::array<Scope, 5> kScopes{kSaleScope, kAccountScope, kShopScope, kLikesScope, kPersonScope};
+inline constexpr std::array<Scope, 9> kScopes{kSaleScope,   kAccountScope, kShopScope,     kLikesScope,   kPersonScope,
+                                              kLedgerScope, kPeopleScope,  kAccountsScope, kSettingsScope};
 
 enum class Manner : std::uint8_t {
   look,      ///< a question whose answer is the same for everybody
@@ -47,7 +51,26 @@ struct Operation {
   Shape given() const;
 };
 
+struct OperationTable {
+  template <class Message, class Reply>
+  void add(Manner manner, std::string_view path, std::string_view summary) {
+    add_row(manner, path, summary, Message::kKind, default_shape<Message>, Reply::kKind, default_shape<Reply>);
+    rows.back().exists_at = wire::exists_at<Message>;
+  }
+  template <class Message>
+  static Shape default_shape() {
+    return shape_of(Message{});
+  }
+  void add_row(Manner manner, std::string_view path, std::string_view summary, std::uint64_t kind, Shape (*request)(),
+               std::uint64_t reply_kind, Shape (*reply)());
+
+  Scope scope;
+  std::vector<Operation> rows;
+};
+
+/// Those of bidders and of the clerk's desk.
 const std::vector<Operation>& operations();
+const std::vector<Operation>& office_operations();
 
 /// What stands in the braces, if the path is of that pattern.
 std::optional<Fields> match(std::string_view pattern, const std::vector<std::string>& path);

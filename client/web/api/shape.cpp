@@ -181,6 +181,7 @@ Json read_as(const Shape& shape, std::optional<wire::Value> value) {
       for (std::size_t i = 0; i < elements; ++i) json.push_back(read_as(shape.parts.front(), element(i)));
       break;
     case Form::record:
+      json = Json::object();
       for (std::size_t i = 0; i < shape.parts.size(); ++i)
         json[std::string(shape.parts[i].field)] = read_as(shape.parts[i], element(i));
       break;

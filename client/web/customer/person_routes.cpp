@@ -1,10 +1,9 @@
 // The registration rules, the secrets for a new second factor, and one-click unsubscribe.
-#include <qrencode.h>
-
 #include <algorithm>
 #include <memory>
 
 #include "client/web/api/calls.hpp"
+#include "client/web/customer/qr_code.hpp"
 #include "client/web/customer/routes.hpp"
 #include "client/web/reader.hpp"
 #include "client/web/storefront/profile.hpp"
@@ -38,19 +37,6 @@ void serve_registration_rules(Link& link, const Visit& visit) {
                 rules ? send_registration_rules(link, visit, *rules) : visit->answer(refusal_for(outcome));
               });
   });
-}
-
-/// Returns the rows of a QR code, in which "1" is a dark module. There are none if the text is too long.
-Json qr_rows(const std::string& text) {
-  const std::unique_ptr<QRcode, decltype(&QRcode_free)> code(QRcode_encodeString8bit(text.c_str(), 0, QR_ECLEVEL_M),
-                                                             QRcode_free);
-  Json rows = Json::array();
-  for (int y = 0; code && y < code->width; ++y) {
-    std::string row;
-    for (int x = 0; x < code->width; ++x) row += (code->data[y * code->width + x] & 1U) != 0 ? '1' : '0';
-    rows.push_back(row);
-  }
-  return rows;
 }
 
 /// Nothing is stored until the visitor sends these secrets back with a valid code.

@@ -1,11 +1,6 @@
 // Accepts photographs. The server checks the visitor's role before it reads the body, and writes the body to a
 // temporary file. A worker thread scales and stores it. Only then does a command add the photograph to its owner.
-#include <fcntl.h>
-#include <unistd.h>
-
 #include <algorithm>
-#include <cerrno>
-#include <filesystem>
 #include <system_error>
 
 #include "client/photo/storing.hpp"
@@ -14,6 +9,7 @@
 #include "client/web/http/headers.hpp"
 #include "client/web/photos/photo_routes.hpp"
 #include "client/web/photos/store_access.hpp"
+#include "client/web/photos/temporary_file.hpp"
 #include "client/web/photos/workers.hpp"
 #include "client/web/reader.hpp"
 #include "common/wire/shop/products.hpp"
@@ -24,39 +20,6 @@ namespace {
 /// This bounds the temporary files, and the queue of the workers.
 constexpr long kMostUploads = 16;
 constexpr std::size_t kWeightOfUpload = 20;
-
-class TemporaryFile {
- public:
-  TemporaryFile() {
-    std::error_code ignored;
-    path_ = std::filesystem::temp_directory_path(ignored) / "gavel-upload-XXXXXX";
-    fd_ = ignored ? -1 : ::mkostemp(path_.data(), O_CLOEXEC);
-    if (fd_ < 0) error_ = ignored ? ignored.value() : errno;
-  }
-  TemporaryFile(const TemporaryFile&) = delete;
-  TemporaryFile& operator=(const TemporaryFile&) = delete;
-  ~TemporaryFile() {
-    if (fd_ < 0) return;
-    ::close(fd_);
-    ::unlink(path_.c_str());
-  }
-
-  void append(std::string_view bytes) {
-    while (error_ == 0 && !bytes.empty()) {
-      const ssize_t written = ::write(fd_, bytes.data(), bytes.size());
-      if (written >= 0) bytes.remove_prefix(static_cast<std::size_t>(written));
-      if (written < 0 && errno != EINTR) error_ = errno;
-    }
-  }
-  const std::string& path() const { return path_; }
-  /// The first errno, or 0.
-  int error() const { return error_; }
-
- private:
-  std::string path_;
-  int fd_ = -1;
-  int error_ = 0;
-};
 
 struct Upload {
   using Command = std::function<Bytes(const Photo&, const std::vector<files::Receipt>&)>;
@@ -107,6 +70,14 @@ class Uploads {
       find_sale(link_, visit, named.at("sale"), or_refuse(visit, [this, named, visit](const Reader& reader) {
                   named.contains("lot") ? to_lot(reader, named.at("lot"), visit) : to_cover(reader, visit);
                 }));
+    });
+  }
+
+  void to_logo(const Visit& visit) {
+    if_of_house(link_, visit, [this, visit] {
+      receive(kDirectoryGroup, visit, [](const Photo& photo, const std::vector<files::Receipt>& receipts) {
+        return wire::encode_as<directory::Command>(directory::SetHouseProfile{.logo = photo, .receipts = receipts});
+      });
     });
   }
 
@@ -213,6 +184,8 @@ void add_upload_routes(Routes& routes, Loop& loop, Link& link, const cli::Settin
     routes.push_back({"POST", path,
                       [uploads](const Fields& named, const Visit& visit) { uploads->to_sale(named, visit); },
                       kWeightOfUpload, true});
+  routes.push_back({"POST", "/api/settings/logo",
+                    [uploads](const Fields&, const Visit& visit) { uploads->to_logo(visit); }, kWeightOfUpload, true});
   routes.push_back({"POST", "/api/shop/items/{item}/photos",
                     [uploads](const Fields& named, const Visit& visit) { uploads->to_item(named, visit); },
                     kWeightOfUpload, true});

@@ -84,11 +84,9 @@ struct Pages::Page {
 };
 
 void Pages::add_routes(Routes& routes) {
-  constexpr std::pair<const char*, std::string_view> kPlain[]{{"/", "home"},
-                                                              {"/shop", "shop"},
-                                                              {"/account", "account"},
-                                                              {"/account/settings", "settings"},
-                                                              {"/house", "house"}};
+  constexpr std::pair<const char*, std::string_view> kPlain[]{
+      {"/", "home"},         {"/shop", "shop"},  {"/account", "account"}, {"/account/settings", "settings"},
+      {"/office", "office"}, {"/house", "house"}};
   for (const auto& plain : kPlain)
     routes.push_back({"GET", plain.first, [this, plain](const Fields&, const Visit& visit) {
                         const auto page = std::make_shared<Page>(visit, plain.second);
@@ -96,6 +94,7 @@ void Pages::add_routes(Routes& routes) {
                         if (page->file == "shop") page->heading = "Shop";
                         if (page->file == "account" || page->file == "settings") page->heading = "Your account";
                         if (page->file == "house") page->heading = "Cluster";
+                        if (page->file == "office") page->heading = "Back office";
                         send(page);
                       }});
   for (const std::string name : {"legal", "privacy"})

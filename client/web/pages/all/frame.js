@@ -17,7 +17,7 @@ function luminanceOf(channels) {
 }
 
 /** Text and status colours need AA contrast on the house's colour. A pale colour gets dark text, and a medium one is darkened. */
-function applyColour() {
+export function applyColour() {
   let channels = house.colour.match(/[0-9a-f]{2}/gi)?.map(digits => parseInt(digits, 16));
   if (!channels) return;
   const isPale = luminanceOf(channels) >= 0.72;

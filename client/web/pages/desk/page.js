@@ -5,6 +5,7 @@ import { $, el, field, fill, set } from '../all/dom.js';
 import { homeLink, setTitle } from '../all/frame.js';
 import { hasEnded } from '../all/lots.js';
 import { picturesOf, show } from '../all/photos.js';
+import { putLot } from '../all/put_lot.js';
 import { amount, api, atTheDesk, bidderOf, board, currency, estimateOf, follow, id, reserveOf, timeLeft, watch } from '../all/sale.js';
 import { accountButton, loggedIn } from '../all/login.js';
 import { account, ask, complain, explain, gavel, isStaff, notice, recognise, verdictOf } from '../all/site.js';
@@ -19,7 +20,7 @@ let queue = Promise.resolve();
 /** The lot on the desk, with its highest bid and its asking price. */
 const display = new Display();
 /** These keys record a bid or end a lot, so they apply only to what the clerk saw. */
-const guarded = ['floor', 'telephone', 'hammer', 'pass'];
+const guarded = ['floor', 'telephone', 'hammer', 'pass', 'under'];
 
 const summaryOf = (/** @type {Api['LotView']} */ view) => [view.number, view.state, view.bids, view.leader, view.price.minor, view.enough].join();
 const tellChanged = () => notice('out', t('Not recorded'), t('The lot has just changed. Check the amounts and press the key again.'));
@@ -67,15 +68,50 @@ const callAt = (call, seen, paddle) => tell('/desk', { call, lot: seen.number, b
 const bidFrom = (via, view) => tell(`/lots/${view.number}/bids`, { bidder: '', via, amount: { minor: view.enough, currency }, meant: true },
   result => result.leader === 0 && result.price.minor === view.enough);
 
-/** @param {Api['LotView']} view */
-const askAnother = view => ask(t('Set the asking price'), [field(currency, { name: 'typed', inputmode: 'decimal', autocomplete: 'off' })], t('Confirm'),
-  ({ typed }) => tell('/desk', { call: 'ask', lot: view.number, amount: priceIn(typed, currency).minor }, result => result.bids === view.bids));
+const reasonField = (/** @type {string} */ label, required = true) => field(label, { name: 'reason', autocomplete: 'off', required: required && '' });
+
+/** An admin can open a lot below its start price. That is a correction of the lot, so it needs a reason. @param {Api['LotView']} view */
+function askAnother(view) {
+  const mayLower = isStaff() && view.bids === 0;
+  return ask(t('Set the asking price'), [field(currency, { name: 'typed', inputmode: 'decimal', autocomplete: 'off' }),
+    mayLower && reasonField(t('Reason, if this is below the start price'), false)], t('Confirm'), async ({ typed, reason }) => {
+    const price = priceIn(typed, currency);
+    if (mayLower && price.minor < board.lots[view.number].start_price.minor) {
+      if (!reason.trim()) throw new Error(t('Give a reason for opening below the start price.'));
+      await putLot(api, view.number, lot => ({ ...lot, start_price: price }), reason);
+    }
+    await tell('/desk', { call: 'ask', lot: view.number, amount: price.minor }, result => result.bids === view.bids);
+  });
+}
+
+/** Asks who on the floor has bought the lot, and registers a walk-in. @param {Api['LotView']} view */
+function askForBuyer(view) {
+  let person = 0;
+  return ask(t('Sold to the floor for {0}', amount(view.price.minor)), [
+    field(t('Paddle number'), { name: 'paddle', inputmode: 'numeric', pattern: '[0-9]{1,9}', autocomplete: 'off', required: false }),
+    field(t('Name, if the buyer is not registered'), { name: 'name', autocomplete: 'off', required: false }),
+  ], t('Confirm'), async values => {
+    const name = values.name.trim();
+    let paddle = Number(values.paddle);
+    if (!name && !paddle) throw new Error(t('Enter a paddle number or a name.'));
+    if (name) {
+      [person] = (await gavel.command('/api/people', { people: [{ id: person, details: { name } }] })).ids;
+      ({ paddle } = await gavel.post(`${api}/paddles`, { person, paddle }));
+    }
+    await callAt('hammer', view, paddle);
+  });
+}
 
 /** @param {Api['LotView']} view */
-const hammer = view => view.leader || view.reserve === 'not_met' ? callAt('hammer', view)
-  : ask(t('Sold to the floor for {0}', amount(view.price.minor)),
-    [field(t('Paddle number'), { name: 'paddle', inputmode: 'numeric', pattern: '[0-9]{1,9}', autocomplete: 'off' })], t('Confirm'),
-    ({ paddle }) => callAt('hammer', view, Number(paddle)));
+const hammer = view => view.leader || view.reserve === 'not_met' ? callAt('hammer', view) : askForBuyer(view);
+
+/** Lowers the reserve to the highest bid, and then sells. @param {Api['LotView']} view */
+const sellBelowReserve = async view => await ask(t('Sell for {0}, below the reserve', amount(view.price.minor)), [reasonField(t('Reason (bidders can see it)'))], t('Confirm'),
+  ({ reason }) => putLot(api, view.number, lot => ({ ...lot, reserve: view.price.minor > lot.start_price.minor ? view.price.minor : 0 }), reason))
+  && hammer({ ...view, reserve: 'met' });
+
+const jump = () => ask(t('Go to a lot'), [field(t('Lot number'), { name: 'lot', autocomplete: 'off' })], t('Confirm'),
+  ({ lot }) => tell('/desk', { call: 'next', lot: lot.trim() }));
 
 /** What each key does now; nothing if it is of no use. @returns {Record<string, (() => Promise<unknown>) | undefined | false>} */
 function actions() {
@@ -84,10 +120,11 @@ function actions() {
   if (!isClerk()) return {};
   if (board.sale.paused || live?.state === 'paused')
     return { floor: () => tell('/intervene', { lot: board.sale.paused ? '' : live?.number, action: 'resume', reason: 'resumed by the clerk' }) };
-  if (!live) return { floor: next.length > 0 && (() => tell('/desk', { call: 'next', lot: next[0].number })), undo };
+  if (!live) return { floor: next.length > 0 && (() => tell('/desk', { call: 'next', lot: next[0].number })), jump: next.length > 0 && jump, undo };
   return {
     floor: () => bidFrom('floor', live), telephone: () => bidFrom('telephone', live), ask: () => askAnother(live),
     going: live.calls < 2 && (() => callAt('going', live)), hammer: live.bids > 0 && (() => hammer(live)), pass: () => callAt('pass', live), undo,
+    under: isStaff() && live.bids > 0 && live.reserve === 'not_met' && (() => sellBelowReserve(live)),
   };
 }
 

@@ -2,6 +2,7 @@
 import { $, button, el, fill, set, svg } from '../all/dom.js';
 import { codeField, logOut, newPasswordField, passwordField } from '../all/login.js';
 import { ifThere } from '../all/person.js';
+import { qrShape } from '../all/qr.js';
 import { ask, checkLogin, complain, gavel, inform, notice } from '../all/site.js';
 import { date, day, number, t } from '../all/words.js';
 import { rowOf } from './row.js';
@@ -19,10 +20,8 @@ const changePassword = () => ask(t('Change your password'), [passwordField(t('Cu
 
 /** @param {string[]} rows of the digits 0 and 1 */
 function qrCode(rows) {
-  const margin = 4;
-  const size = rows.length + 2 * margin;
-  const d = rows.flatMap((row, y) => [...row].map((dark, x) => dark === '1' ? `M${x + margin} ${y + margin}h1v1h-1z` : '')).join('');
-  return svg('svg', { class: 'qr', viewBox: `0 0 ${size} ${size}`, role: 'img', 'aria-label': t('QR code for your authenticator app') }, svg('path', { d }));
+  const { viewBox, d } = qrShape(rows);
+  return svg('svg', { class: 'qr', viewBox, role: 'img', 'aria-label': t('QR code for your authenticator app') }, svg('path', { d }));
 }
 
 async function enableTotp() {

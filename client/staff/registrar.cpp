@@ -1,0 +1,92 @@
+#include "client/staff/registrar.hpp"
+
+#include <algorithm>
+
+#include "client/remote/shop_calls.hpp"
+
+namespace gavel::staff {
+
+using cli::ErrorKind;
+using cli::fail;
+
+ClusterResult<Registrar> Registrar::open(cli::Cluster& cluster, cli::SaleCalls& sale) {
+  Registrar registrar(cluster, sale);
+  const auto rules = cluster.house_rules();
+  if (!rules) return fail(rules.error());
+  registrar.rules_ = *rules;
+  if (const auto read = sale.more_bidders(registrar.bidders_); !read) return fail(read.error());
+  return registrar;
+}
+
+ClusterResult<void> Registrar::check_free(sale::Paddle paddle) const {
+  if (paddle == 0 || paddle > bidders_.size() || bidders_[paddle - 1].name.empty()) return {};
+  return fail(ErrorKind::rejected, "paddle " + std::to_string(paddle) + " is taken; choose another number");
+}
+
+/// A clerk cannot list accounts. The account's own limit then applies from its first bid on.
+Money Registrar::account_limit(const std::string& account) {
+  if (!rules_.accounts_required) return {};
+  if (account.empty()) return rules_.limit;
+  if (!accounts_) accounts_ = cli::ShopCalls(*cluster_).accounts().value_or(std::vector<customers::Account>());
+  const auto found = std::ranges::find(*accounts_, account, &customers::Account::name);
+  return found == accounts_->end() ? rules_.limit : shop::in_effect(found->profile, rules_).limit;
+}
+
+ClusterResult<sale::BidderEntry> Registrar::add(const people::Person& person, sale::Paddle paddle,
+                                                std::optional<sale::Amount> limit) {
+  if (person.state != people::State::active)
+    return fail(ErrorKind::rejected, "cannot register person " + std::to_string(person.id) + ": the record is " +
+                                         (person.state == people::State::deleted ? "deleted" : "being deleted"));
+  sale::Register registration{person.account.empty() ? people::name_for(person.id) : person.account, limit};
+  registration.cover = account_limit(person.account);
+  registration.paddle = paddle;
+  registration.person = person.id;
+  // The sale does not know of merges. A paddle under a merged ID first passes to the person, under its old name.
+  const sale::BidderEntry* entry = office::registration_of(person, bidders_);
+  if (entry != nullptr && entry->person != 0 && entry->person != person.id) {
+    const auto passed =
+        sale_->tell(sale::Register{.bidder = entry->name, .cover = registration.cover, .person = person.id});
+    if (!passed) return fail(passed.error());
+  }
+  const auto done = sale_->tell(registration);
+  if (!done) return fail(done.error());
+  return sale::BidderEntry{done->paddle, registration.bidder, 0, {}, person.id};
+}
+
+/// Chosen paddles come first, so that none of them is assigned to another line.
+ClusterResult<void> Registrar::add_all(std::vector<office::PersonLine> lines, const Progress& progress) {
+  std::erase_if(lines, [](const office::PersonLine& line) { return line.finding == office::Finding::same; });
+  std::stable_partition(lines.begin(), lines.end(), [](const office::PersonLine& line) { return line.paddle != 0; });
+  std::vector<people::PersonRef> refs;
+  for (const office::PersonLine& line : lines) refs.push_back({line.put.id});
+  const auto found = cli::PeopleCalls(*cluster_).listed(refs);
+  if (!found) return fail(found.error());
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (const auto added = add(found->at(i), lines[i].paddle); !added) return fail(added.error());
+    if (progress) progress(i + 1, lines.size());
+  }
+  return {};
+}
+
+ClusterResult<void> save_people(cli::Cluster& cluster, std::vector<office::PersonLine>& lines,
+                                const Progress& progress) {
+  constexpr std::size_t kBatchBytes = std::size_t{32} << 10U;
+  for (std::size_t next = 0; next < lines.size();) {
+    people::PutPeople batch;
+    std::vector<office::PersonLine*> sent;
+    for (std::size_t bytes = 0; next < lines.size() && bytes < kBatchBytes && sent.size() < people::kPage; ++next) {
+      if (lines[next].finding == office::Finding::same) continue;
+      sent.push_back(&lines[next]);
+      batch.people.push_back(lines[next].put);
+      bytes += wire::encode(lines[next].put).size();
+    }
+    if (sent.empty()) break;
+    const auto saved = cli::PeopleCalls(cluster).tell(batch);
+    if (!saved) return fail(saved.error());
+    for (std::size_t i = 0; i < sent.size(); ++i) sent[i]->put.id = saved->ids.at(i);
+    if (progress) progress(next, lines.size());
+  }
+  return {};
+}
+
+}  // namespace gavel::staff

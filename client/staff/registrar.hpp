@@ -1,0 +1,46 @@
+// Stores imported people, and registers people for a sale.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client/office/people/person_import.hpp"
+#include "client/remote/people_calls.hpp"
+#include "client/remote/sale_calls.hpp"
+#include "common/wire/shop/customers.hpp"
+
+namespace gavel::staff {
+
+using cli::ClusterResult;
+using Progress = cli::SaleCalls::Progress;
+
+class Registrar {
+ public:
+  static ClusterResult<Registrar> open(cli::Cluster& cluster, cli::SaleCalls& sale);
+
+  /// The sale's bidders when this object was created, by paddle.
+  const std::vector<sale::BidderEntry>& bidders() const { return bidders_; }
+  ClusterResult<void> check_free(sale::Paddle paddle) const;
+  /// With `paddle` 0, the person keeps their paddle or gets the lowest free one. Returns their name and paddle.
+  ClusterResult<sale::BidderEntry> add(const people::Person& person, sale::Paddle paddle,
+                                       std::optional<sale::Amount> limit = {});
+  /// Registers the people of an import, after save_people().
+  ClusterResult<void> add_all(std::vector<office::PersonLine> lines, const Progress& progress = {});
+
+ private:
+  Registrar(cli::Cluster& cluster, cli::SaleCalls& sale) : cluster_(&cluster), sale_(&sale) {}
+  Money account_limit(const std::string& account);
+
+  cli::Cluster* cluster_;
+  cli::SaleCalls* sale_;
+  directory::HouseRules rules_;
+  std::vector<sale::BidderEntry> bidders_;
+  std::optional<std::vector<customers::Account>> accounts_;
+};
+
+/// Gives the new people's lines their IDs. After a failure, importing the file again completes the work.
+ClusterResult<void> save_people(cli::Cluster& cluster, std::vector<office::PersonLine>& lines,
+                                const Progress& progress = {});
+
+}  // namespace gavel::staff

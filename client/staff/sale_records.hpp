@@ -1,0 +1,18 @@
+// Fetches what a sale's books are made from.
+#pragma once
+
+#include "client/files/file_client.hpp"
+#include "client/office/books/books.hpp"
+#include "client/remote/sale_calls.hpp"
+
+namespace gavel::staff {
+
+/// Reads the lots, bids and bidders if `needs` lists them. The caller reads invoices and the ledger.
+cli::ClusterResult<void> fetch_records(cli::SaleCalls& sale, unsigned needs, office::SaleRecords& records,
+                                       const cli::SaleCalls::Progress& progress = {});
+
+/// Reads one picture of each lot for the printed catalogue. Without `files`, photographs are left out.
+cli::ClusterResult<void> fetch_pictures(cli::SaleCalls& sale, cli::FileClient* files, office::SaleRecords& records,
+                                        const cli::SaleCalls::Progress& progress = {});
+
+}  // namespace gavel::staff

@@ -1,0 +1,179 @@
+// Imports of lots and of people. The server keeps nothing between requests: the page sends the file again with each
+// change to the columns or the rows, and once more with `commit`.
+#include <algorithm>
+
+#include "client/office/import/questions.hpp"
+#include "client/office/people/person_columns.hpp"
+#include "client/staff/registrar.hpp"
+#include "client/web/office/tasks.hpp"
+
+namespace gavel::web {
+namespace {
+
+struct ColumnMapping {
+  std::uint32_t column = 0;  ///< Counted from 0.
+  std::string field = {};    ///< Empty leaves the column out.
+  GAVEL_FIELDS(column, field);
+};
+struct SheetImport {
+  std::string file = {};
+  std::string sheet = {};
+  std::string encoding = {};
+  std::string decimal_mark = {};
+  std::vector<ColumnMapping> columns = {};
+  std::vector<office::CellFix> fixes = {};
+  std::vector<std::uint32_t> skipped = {};
+  std::optional<std::uint32_t> number_from = {};   ///< For lots.
+  std::optional<sale::Amount> default_start = {};  ///< For lots.
+  std::string reason = {};                         ///< For lots that are open or have bids.
+  std::optional<std::uint64_t> edition = {};       ///< For lots: refuses if the catalogue has changed since.
+  std::string sale = {};                           ///< For people: also registers them for this sale.
+  bool commit = false;
+  GAVEL_FIELDS(file, sheet, encoding, decimal_mark, columns, fixes, skipped, number_from, default_start, reason,
+               edition, sale, commit);
+};
+
+struct PlannedColumn {
+  std::string header = {};
+  std::string field = {};
+  std::vector<std::string> samples = {};
+  GAVEL_FIELDS(header, field, samples);
+};
+struct PlanQuestion {
+  std::string problem = {};
+  std::optional<std::uint32_t> column = {};
+  bool blocks = false;
+  GAVEL_FIELDS(problem, column, blocks);
+};
+struct PlannedRow {
+  std::uint32_t row = 0;
+  std::string finding = {};  ///< "added", "changed", "same" or "bad".
+  std::string lot = {};
+  std::string title = {};
+  std::string remark = {};
+  std::vector<std::string> cells = {};   ///< Only of a bad row.
+  std::vector<std::string> photos = {};  ///< The picture files that the row names.
+  GAVEL_FIELDS(row, finding, lot, title, remark, cells, photos);
+};
+struct ImportPlan {
+  std::vector<std::string> known_fields = {};
+  std::vector<PlannedColumn> columns = {};
+  std::vector<PlanQuestion> questions = {};
+  std::vector<PlannedRow> rows = {};
+  std::vector<std::string> remarks = {};
+  std::uint64_t edition = 0;
+  bool ready = false;
+  GAVEL_FIELDS(known_fields, columns, questions, rows, remarks, edition, ready);
+};
+
+office::CatalogueFile spreadsheet_in(TaskCall& call, const SheetImport& request, const office::Vocabulary& vocabulary) {
+  if (!request.decimal_mark.empty() && request.decimal_mark != "," && request.decimal_mark != ".")
+    throw TaskFailure(cli::ErrorKind::misused, "invalid decimal_mark: expected a comma or a point");
+  office::CatalogueFile file{std::move(call.file)};
+  file.sheet = request.sheet;
+  file.encoding = request.encoding;
+  file.decimal_mark = request.decimal_mark.empty() ? '\0' : request.decimal_mark.front();
+  file.number_from = request.number_from;
+  file.default_start = request.default_start;
+  file.fixes = request.fixes;
+  file.skipped = request.skipped;
+  for (const auto& [column, field] : request.columns)
+    file.choices.push_back(must(office::parse_column_choice(
+        std::to_string(std::uint64_t{column} + 1) + '=' + (field.empty() ? "none" : field), vocabulary)));
+  return file;
+}
+
+ImportPlan plan_of(const office::ColumnPlan& columns, const office::Vocabulary& vocabulary) {
+  using enum office::OpenQuestion::Kind;
+  ImportPlan plan;
+  for (const office::LotField& field : vocabulary.fields) plan.known_fields.emplace_back(field.key);
+  for (const office::ImportColumn& column : columns.columns)
+    plan.columns.push_back(
+        {column.header, std::string(column.field != nullptr ? column.field->key : ""), column.samples});
+  for (const office::OpenQuestion& question : columns.questions) {
+    plan.questions.push_back({question.problem, {}, question.kind != guessed_column});
+    if (question.kind <= rival_column) plan.questions.back().column = static_cast<std::uint32_t>(question.column);
+  }
+  return plan;
+}
+
+template <class Line>
+PlannedRow planned_row(const Line& line, const std::string& title) {
+  constexpr std::array<const char*, 4> kFindings{"added", "changed", "same", "bad"};
+  PlannedRow row{static_cast<std::uint32_t>(line.number), kFindings.at(static_cast<std::size_t>(line.finding))};
+  row.title = title;
+  row.remark = line.words;
+  if (line.finding == office::Finding::bad) row.cells = line.cells;
+  return row;
+}
+
+void require_ready(const ImportPlan& plan) {
+  if (!plan.ready)
+    throw TaskFailure(cli::ErrorKind::rejected,
+                      "the file has bad rows or unclear columns, so nothing was imported; check the preview");
+}
+
+ImportPlan import_lots(TaskCall& call, const SheetImport& request) {
+  cli::SaleCalls sale = call.open_sale();
+  const sale::SaleView view = must(sale.view());
+  office::CatalogueFile file = spreadsheet_in(call, request, office::lot_vocabulary());
+  // The client uploads the pictures afterwards, so any name of one picture file is accepted.
+  file.find_photo = [](const std::string& name) -> Result<void> {
+    if (name.find_first_of(",;|\n") == std::string::npos) return {};
+    return fail(ErrorCode::not_found, "cannot use the picture " + name + ", because its name contains a separator");
+  };
+  const office::Comparison comparison = must(office::compare_catalogue(file, view.terms, must(sale.catalogue())));
+  ImportPlan plan = plan_of(comparison, office::lot_vocabulary());
+  for (const office::CatalogueLine& line : comparison.lines) {
+    plan.rows.push_back(planned_row(line, line.lot.title));
+    plan.rows.back().lot = line.lot.number;
+    plan.rows.back().photos = line.photos;
+  }
+  plan.remarks = comparison.remarks;
+  plan.edition = view.edition;
+  plan.ready = comparison.can_be_imported();
+  if (!request.commit) return plan;
+
+  require_ready(plan);
+  sale::Import whole;
+  whole.edition = request.edition.value_or(view.edition);
+  whole.reason = request.reason.empty() ? "the catalogue was imported again" : request.reason;
+  whole.lots = comparison.lots_to_send();
+  if (!whole.lots.empty()) must(sale.import(whole, comparison.pictures));
+  return plan;
+}
+
+ImportPlan import_persons(TaskCall& call, const SheetImport& request) {
+  std::optional<cli::SaleCalls> sale;
+  std::optional<staff::Registrar> registrar;
+  if (!request.sale.empty())
+    registrar = must(
+        staff::Registrar::open(call.cluster, sale.emplace(must(cli::SaleCalls::open(call.cluster, request.sale)))));
+  office::PeoplePlan people = must(office::compare_people(spreadsheet_in(call, request, office::person_vocabulary()),
+                                                          must(cli::PeopleCalls(call.cluster).all()),
+                                                          registrar ? &registrar->bidders() : nullptr));
+  ImportPlan plan = plan_of(people, office::person_vocabulary());
+  for (const office::PersonLine& line : people.lines)
+    plan.rows.push_back(
+        planned_row(line, line.put.details.name.empty() ? line.put.details.company : line.put.details.name));
+  plan.remarks = people.remarks;
+  plan.ready = people.can_be_imported();
+  if (!request.commit) return plan;
+
+  require_ready(plan);
+  must(staff::save_people(call.cluster, people.lines));
+  if (registrar) must(registrar->add_all(std::move(people.lines)));
+  return plan;
+}
+
+}  // namespace
+
+void add_import_tasks(OfficeTasks& tasks) {
+  tasks.push_back(json_task("POST", "/api/sales/{sale}/import", TaskRole::admin,
+                            "Preview an import of lots from a spreadsheet in base64, or `commit` it", import_lots));
+  tasks.push_back(json_task("POST", "/api/people/import", TaskRole::clerk,
+                            "Preview an import of people from a spreadsheet in base64, or `commit` it",
+                            import_persons));
+}
+
+}  // namespace gavel::web

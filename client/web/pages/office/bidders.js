@@ -1,0 +1,65 @@
+// The bidders of one sale: approvals, paddles, limits and absentee bids.
+import { gavel, isStaff, notice } from '../all/site.js';
+import { t } from '../all/words.js';
+import { listPeople, nameOf, personFinder } from './data.js';
+import { amount, choice, count, edit, required } from './forms.js';
+import { approvals, editPerson, personLink, waitingAccounts } from './people.js';
+import { ListState, action, h, rowAction, section, table } from './view.js';
+
+/** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+
+const list = new ListState();
+
+/** @param {Sale} sale @param {{person: number, paddle?: number, limit?: number | null}} request */
+async function register(sale, request) {
+  const { paddle } = await gavel.post(`${sale.api}/paddles`, request);
+  notice('lead', t('Registered'), t('Paddle {0}', paddle));
+}
+
+/** @param {Sale} sale @param {Api['Person'][]} people */
+const registerKnown = (sale, people) => edit(t('Register a returning bidder'), {
+  person: choice(t('Bidder'), people.map(person => /** @type {[string, string]} */ ([String(person.id), [nameOf(person), person.details.billing.city, person.details.email].filter(Boolean).join(', ')]))
+    .sort((a, b) => a[1].localeCompare(b[1]))),
+  paddle: count(t('Paddle (empty: the next free one)'), 0),
+  limit: amount(t('Bidding limit'), 0, sale.currency),
+}, ({ person, paddle, limit }) => register(sale, { person: Number(person), paddle, limit: limit || null }));
+
+/** @param {Sale} sale @param {Api['BidderEntry']} bidder @param {Api['Person'] | undefined} person */
+const editPaddle = (sale, bidder, person) => edit(t('Paddle {0}', bidder.paddle), {
+  paddle: count(t('Paddle'), bidder.paddle),
+  limit: amount(t('Bidding limit'), bidder.limit, sale.currency),
+}, values => person ? register(sale, { person: person.id, ...values }) : gavel.command(`${sale.api}/bidders`, { bidder: bidder.name, ...values }));
+
+/** @param {Sale} sale @param {Api['BidderEntry']} bidder */
+const absenteeBid = (sale, bidder) => edit(t('Absentee bid for paddle {0}', bidder.paddle), {
+  lot: required(t('Lot number')),
+  minor: amount(t('Maximum bid'), 0, sale.currency),
+}, async ({ lot, minor }) => {
+  const kind = sale.lots.find(one => one.terms.number.toLowerCase() === lot.toLowerCase())?.terms.kind ?? 'english';
+  const { verdict } = await gavel.command(`${sale.lotApi(lot)}/bids`,
+    { bidder: bidder.name, amount: { minor, currency: sale.currency }, maximum: kind === 'english', meant: true, via: 'absentee' });
+  if (verdict === 'outbid') notice('out', t('Outbid by an earlier maximum bid'));
+  else notice('lead', t('Bid placed'), `${t('Lot {0}', lot)}, ${sale.money(minor)}`);
+});
+
+/** @param {Sale} sale @returns {Promise<Draw>} */
+export async function biddersTab(sale) {
+  const [bidders, people] = await Promise.all([sale.bidders(), listPeople()]);
+  const waiting = await waitingAccounts(people);
+  const findPerson = personFinder(people);
+  const rows = bidders.map(bidder => ({ bidder, person: findPerson(bidder.person ? `person:${bidder.person}` : bidder.name) }));
+  const registered = new Set(rows.map(row => row.person));
+  const others = people.filter(person => !registered.has(person) && person.state === 'active');
+  return () => [approvals(waiting, people), section(t('Registered for this sale: {0}', rows.length), [list.search(t('Search people')),
+    h('a.button', { href: `#/people/import/${sale.id}` }, t('Import a spreadsheet')),
+    others.length > 0 && action(t('Register a returning bidder'), () => registerKnown(sale, others)),
+    action(t('Register a walk-in'), () => editPerson(t('Register a walk-in'), undefined, person => register(sale, { person })), 'button.main')],
+  list.paged(rows.filter(({ bidder, person }) => list.matches(bidder.paddle, bidder.name, person && nameOf(person), person?.details.email)), some => table(t('Bidders'), some, [
+    [t('Paddle'), row => h('span.paddle', null, row.bidder.paddle)],
+    [t('Bidder'), row => personLink(row.person, row.bidder.name)],
+    [t('Registered'), row => row.bidder.accepted ? t('Online') : t('By staff')],
+    [t('Bidding limit'), row => row.bidder.limit > 0 && sale.money(row.bidder.limit), 'num fig'],
+    ['', ({ bidder, person }) => h('div.line', null, rowAction(t('Absentee bid'), t('Paddle {0}', bidder.paddle), () => absenteeBid(sale, bidder)),
+      isStaff() && rowAction(t('Edit'), t('Paddle {0}', bidder.paddle), () => editPaddle(sale, bidder, person)))],
+  ])))];
+}

@@ -1,0 +1,46 @@
+// Corrections of a lot or a sale: pause, resume, end, withdraw, reopen, offer and void. Each needs a reason.
+import { gavel, isStaff, whole } from '../all/site.js';
+import { t, time } from '../all/words.js';
+import { choice, edit, moment, reason } from './forms.js';
+import { rowAction, status } from './view.js';
+
+/** @import { Sale } from './data.js' @import { Api } from '../all/words.js' */
+
+/** @param {Api['LotView']} view */
+export const stateOf = view => ({
+  planned: status('watch', t('Planned')), open: status('move', t('Open')), paused: status('out', t('Paused')),
+  sold: status('lead', t('Sold')), passed: status('done', t('Unsold')), withdrawn: status('done', t('Withdrawn')),
+})[view.state];
+
+/** A clerk can only pause and resume. @param {Api['LotView']} view @returns {[string, string][]} */
+function possibleFor({ state, bids }) {
+  const hasEnded = state === 'sold' || state === 'passed';
+  /** @type {[string, string, unknown][]} */
+  const all = [['pause', t('Pause'), state === 'open'], ['resume', t('Resume'), state === 'paused'],
+    ['end', t('End now'), isStaff() && (state === 'open' || state === 'paused')], ['reopen', t('Reopen'), isStaff() && (hasEnded || state === 'withdrawn')],
+    ['offer_next', t('Offer to the next bidder'), isStaff() && hasEnded && bids], ['withdraw', t('Withdraw'), isStaff() && state !== 'withdrawn']];
+  return all.filter(([, , isPossible]) => isPossible).map(([name, label]) => [name, label]);
+}
+
+/** @param {Sale} sale @param {Api['LotEntry']} lot */
+async function correct(sale, { terms: { number }, view }) {
+  /** @type {Api['Bids']} */
+  const book = isStaff() ? await whole(`${sale.lotApi(number)}/book`, 'bids') : { bids: [], voided: [] };
+  /** @type {[string, string][]} */
+  const voidable = book.bids.filter(bid => !book.voided.includes(bid.ordinal)).reverse()
+    .map(bid => [String(bid.ordinal), t('Void bid {0}: {1} by paddle {2} at {3}', bid.ordinal, sale.money(bid.amount), bid.paddle, time(bid.time))]);
+  const actions = possibleFor(view);
+  return edit(t('Correct lot {0}', number), {
+    action: choice(t('Correction'), [...actions, ...voidable]),
+    ...actions.some(([name]) => name === 'reopen') && { until: moment(t('Reopen or offer until')) },
+    reason: reason(),
+  }, ({ action, until, reason }) => Number(action) ? gavel.command(`${sale.lotApi(number)}/void`, { ordinal: Number(action), reason })
+    : gavel.command(`${sale.api}/intervene`, { lot: number, action, until, reason }), { action: t('Confirm') });
+}
+
+/** @param {Sale} sale @param {Api['LotEntry']} lot */
+export const corrections = (sale, lot) => possibleFor(lot.view).length > 0 && rowAction(t('Correct'), t('Lot {0}', lot.terms.number), () => correct(sale, lot));
+
+/** @param {Sale} sale @param {'pause' | 'resume' | 'end'} action @param {string} title */
+export const correctSale = (sale, action, title) =>
+  edit(title, { reason: reason() }, ({ reason }) => gavel.command(`${sale.api}/intervene`, { action, reason }), { action: t('Confirm') });

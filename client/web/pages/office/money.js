@@ -1,0 +1,164 @@
+// A sale's results, invoices and settlements.
+import { url } from '../all/config.js';
+import { el, percent } from '../all/dom.js';
+import { confirmed, gavel, notice } from '../all/site.js';
+import { day, money, t } from '../all/words.js';
+import { sum } from './data.js';
+import { amount, choice, count, edit, required, text, tick } from './forms.js';
+import { ListState, action, figures, h, rowAction, section, status, table } from './view.js';
+
+/** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+/** @typedef {Api['DocumentSummary']} Issued */
+
+const [invoiceList, settlementList] = [new ListState(), new ListState()];
+const isSettlement = (/** @type {Issued} */ one) => one.kind.startsWith('settlement');
+const isCorrection = (/** @type {Issued} */ one) => one.kind === 'credit_note' || one.kind === 'settlement_correction';
+const isOverdue = (/** @type {Issued} */ one) => one.kind === 'invoice' && one.balance.minor > 0 && one.due > 0 && one.due + 86400000 < Date.now();
+
+/** @param {Issued} one */
+function stateOf(one) {
+  if (isCorrection(one)) return status('done', isSettlement(one) ? t('Correction') : t('Credit note'));
+  if (one.payments.some(payment => payment.state === 'pending')) return status('move', t('Processing'));
+  if (one.balance.minor < 0) return status('out', t('Refund due'));
+  if (one.balance.minor === 0) return status('lead', one.payments.length ? t('Paid') : t('Nothing due'));
+  return isOverdue(one) ? status('out', t('Overdue')) : status('watch', t('Unpaid'));
+}
+
+/** @param {Issued} one @param {string} title @param {boolean} refund */
+function recordPayment(one, title, refund) {
+  const byCard = refund && one.payments.some(payment => payment.method === 'service' && payment.state === 'made');
+  /** @type {[string, string][]} */
+  const methods = [['bank', t('Bank transfer')], ['cash', t('Cash')], ['terminal', t('Card terminal')], ['cheque', t('Cheque')]];
+  if (byCard) methods.unshift(['service', t('Back to the buyer’s card')]);
+  return edit(`${title}: ${one.number}`, {
+    amount: amount(t('Amount'), Math.abs(one.balance.minor), one.total.currency),
+    method: choice(t('Method'), methods),
+    reference: text(t('Reference')),
+  }, ({ amount, method, reference }) => {
+    // To the API, 0 means the whole balance.
+    if (!amount) throw new Error(t('Enter an amount above zero.'));
+    return method === 'service' ? gavel.command('/api/ledger/refunds', { payment: one.number, amount })
+      : gavel.command('/api/ledger/payments', { document: one.number, amount, method, reference, refund });
+  });
+}
+
+/** @param {Issued} one */
+const credit = one => edit(`${t('Credit note')}: ${one.number}`, {
+  lots: text(t('Only these lots, separated by spaces')),
+  amount: amount(t('Only this amount, including tax'), 0, one.total.currency),
+  reason: required(t('Reason (the credit note prints it)')),
+}, ({ lots, ...rest }) => gavel.command('/api/ledger/corrections', { document: one.number, lots: lots.split(/[\s,]+/).filter(Boolean), ...rest }),
+{ action: t('Issue'), about: t('Without lots or an amount, this cancels the whole invoice.') });
+
+/** @param {Issued[]} documents @param {boolean} reminders */
+async function send(documents, reminders) {
+  const title = reminders ? t('Send reminders') : t('Send by e-mail');
+  if (!await confirmed(title, [el('p', t('Documents: {0}', documents.length))], t('Send'))) return false;
+  let [queued, withoutAddress] = [0, 0];
+  for (let i = 0; i < documents.length; i += 500) {
+    /** @type {Api['DocumentsSent']} */
+    const sent = await gavel.command('/api/ledger/send', { numbers: documents.slice(i, i + 500).map(one => one.number), reminders });
+    queued += sent.queued.length;
+    withoutAddress += sent.without_address.length;
+  }
+  notice(withoutAddress ? 'watch' : 'lead', t('Done'), t('Queued: {0}. Without an e-mail address: {1}.', queued, withoutAddress));
+}
+
+/** @param {Issued} one */
+function actionsFor(one) {
+  const [payment, refund] = [isSettlement(one) ? t('Record payout') : t('Record payment'), isSettlement(one) ? t('Record repayment') : t('Refund')];
+  return h('div.line', null,
+    !isCorrection(one) && one.balance.minor > 0 && rowAction(payment, one.number, () => recordPayment(one, payment, false)),
+    !isCorrection(one) && one.balance.minor < 0 && rowAction(refund, one.number, () => recordPayment(one, refund, true)),
+    one.kind === 'invoice' && rowAction(t('Credit'), one.number, () => credit(one)),
+    rowAction(t('Send'), one.number, () => send([one], false)));
+}
+
+/** @param {string} label @param {Issued[]} documents */
+export const documentTable = (label, documents) => table(label, documents, [
+  [t('Number'), one => [h('a', { href: url(`/api/ledger/documents/${encodeURIComponent(one.number)}/pdf`), target: '_blank' }, one.number), h('span.cap', null, day(one.issued))]],
+  [t('Name'), one => [one.paddle > 0 && h('span.paddle', null, one.paddle), ' ', one.recipient]],
+  [t('Status'), stateOf],
+  [t('Total'), one => money(one.total, true), 'num fig'],
+  [t('Balance'), one => !isCorrection(one) && money(one.balance, true), 'num fig'],
+  ['', actionsFor],
+], { props: one => ({ key: one.number }) });
+
+/** Each category's hammer total against the estimate of its sold lots. @param {Sale} sale @param {Api['LotEntry'][]} sold */
+function chart(sale, sold) {
+  const rows = [...new Set(sold.map(lot => lot.terms.category))].map(category => {
+    const lots = sold.filter(lot => lot.terms.category === category);
+    const low = sum(lots, lot => lot.terms.estimate_low);
+    return { category, low, high: sum(lots, lot => lot.terms.estimate_high || lot.terms.estimate_low), hammer: sum(lots, lot => lot.view.price.minor) };
+  }).sort((a, b) => b.hammer - a.hammer).slice(0, 12);
+  const most = Math.max(1, ...rows.flatMap(row => [row.high, row.hammer]));
+  return h('figure.chart', null, h('figcaption.cap', null, t('The bar is the estimate of the sold lots. The mark is their hammer total.')),
+    rows.map(({ category, low, high, hammer }) => [h('span', null, category || t('No category')),
+      h('span.track', { role: 'img', 'aria-label': t('Estimate {0}', `${sale.money(low)}–${sale.money(high)}`) },
+        h('i', { style: { '--at': percent(low / most), '--to': percent(high / most) } }), h('b', { style: { '--at': percent(hammer / most) } })),
+      h('span.fig.num', null, sale.money(hammer))]));
+}
+
+/** @param {Sale} sale @param {Issued[]} invoices */
+function results(sale, invoices) {
+  const sold = sale.lots.filter(lot => lot.view.state === 'sold');
+  const offered = sale.lots.filter(lot => lot.view.state === 'sold' || lot.view.state === 'passed').length;
+  const share = offered ? sold.length / offered : 0;
+  return section(t('Results'), null, h('div.columns', null, figures([
+    [t('Hammer total'), sale.money(sale.view.hammer),
+      t('Estimate {0}', `${sale.money(sum(sold, lot => lot.terms.estimate_low))}–${sale.money(sum(sold, lot => lot.terms.estimate_high || lot.terms.estimate_low))}`)],
+    [t('Still to collect'), sale.money(sum(invoices, one => one.kind === 'invoice' ? Math.max(0, one.balance.minor) : 0)), t('Of {0} invoiced', sale.money(sum(invoices, one => one.total.minor)))],
+    [t('Share sold'), `${Math.round(100 * share)}%`, [h('span.share', { style: { '--at': percent(share) } }), t('{0} of {1}', sold.length, offered)]],
+  ]), sold.length > 0 && chart(sale, sold)));
+}
+
+/** @param {Promise<Api['DocumentsIssued']>} request */
+async function issue(request) {
+  const { issued } = await request;
+  notice(issued ? 'lead' : 'watch', issued ? t('Done') : t('Nothing to issue'));
+}
+
+/** @param {Sale} sale */
+const addExtra = sale => edit(t('Add a charge'), {
+  paddle: count(t('Paddle'), 0),
+  kind: choice(t('Kind'), [['shipping', t('Shipping')], ['fee', t('Fee')], ['discount', t('Discount')], ['donation', t('Donation')]]),
+  description: required(t('Description')),
+  amount: amount(t('Amount before tax'), 0, sale.currency),
+}, extra => gavel.command('/api/ledger/extras', { extra: { ...extra, sale: sale.id } }), { about: t('The buyer’s next invoice includes this line.') });
+
+/** @param {Sale} sale */
+const handOver = sale => edit(t('Hand over lots'), {
+  paddle: count(t('Paddle'), 0),
+  state: choice(t('Status'), [['collected', t('Collected')], ['shipped', t('Shipped')]]),
+  note: text(t('Who collected them, or a tracking number')),
+  allow_unpaid: tick(t('Even if the invoice is unpaid')),
+}, async values => notice('lead', t('Done'), t('Lots: {0}', (await gavel.command('/api/ledger/deliveries', { ...values, sale: sale.id })).lots.join(', '))));
+
+/** @param {ListState} list @param {string} label @param {Issued[]} documents */
+function filteredTable(list, label, documents) {
+  const [tabs, shown] = list.filtered(documents, [[t('All'), () => true], [t('Unpaid'), one => !isCorrection(one) && one.balance.minor !== 0],
+    .../** @type {[string, (one: Issued) => boolean][]} */ (list === invoiceList ? [[t('Overdue'), isOverdue]] : [])]);
+  return [h('div.spread', null, tabs, h('div.line', null, list.search(t('Search')))),
+    list.paged(shown.filter(one => list.matches(one.number, one.recipient, one.paddle)), some => documentTable(label, some))];
+}
+
+/** @param {Sale} sale @returns {Promise<Draw>} */
+export async function invoicesTab(sale) {
+  const invoices = (await sale.documents()).filter(one => !isSettlement(one));
+  const unpaid = invoices.filter(one => one.kind === 'invoice' && one.balance.minor > 0);
+  const bill = async () => await confirmed(t('Issue invoices'), [el('p', t('Each buyer gets an invoice for the lots that have none. A corrected lot gets a credit note.'))], t('Issue'))
+    && issue(gavel.post(`${sale.api}/bill`, {}));
+  return () => [results(sale, invoices), section(t('Invoices'), [action(t('Add a charge'), () => addExtra(sale)),
+    invoices.length > 0 && action(t('Hand over lots'), () => handOver(sale)), unpaid.length > 0 && action(t('Send reminders'), () => send(unpaid, true)),
+    action(t('Issue invoices'), bill, 'button.main')], filteredTable(invoiceList, t('Invoices'), invoices))];
+}
+
+/** @param {Sale} sale @returns {Promise<Draw>} */
+export async function settlementsTab(sale) {
+  const settlements = (await sale.documents()).filter(isSettlement);
+  const settle = () => edit(t('Issue settlements'), {
+    paid_only: tick(t('Only lots that their buyers have paid for'), true),
+    net: tick(t('Deduct the consignors’ own unpaid invoices')),
+  }, values => issue(gavel.post(`${sale.api}/settle`, values)), { action: t('Issue') });
+  return () => section(t('Settlements'), action(t('Issue settlements'), settle, 'button.main'), filteredTable(settlementList, t('Settlements'), settlements));
+}

@@ -1,0 +1,78 @@
+// The back office: its navigation, and which screen an address shows. The pages use only the documented HTTP API.
+import { houseName, url } from '../all/config.js';
+import { $, fill } from '../all/dom.js';
+import { applyColour, setTitle } from '../all/frame.js';
+import { logIn, logOut } from '../all/login.js';
+import { account, explain, isStaff, recognise } from '../all/site.js';
+import { t, translatePage } from '../all/words.js';
+import { peopleImport } from './import.js';
+import { peopleScreen, personScreen } from './people.js';
+import { render } from './preact.js';
+import { saleScreen, salesScreen } from './sales.js';
+import { settingsScreen } from './settings.js';
+import { action, h, heading, screen } from './view.js';
+
+/** @import { Draw } from './view.js' */
+
+const pathNow = () => location.hash.slice(1).split('/').filter(Boolean).map(decodeURIComponent);
+
+/** @returns {Draw} */
+function loginScreen() {
+  const why = account.me?.totp_missing ? t('Two-step login is required for staff.') : t('To use the back office, log in as an admin or a clerk.');
+  return () => [heading(t('Back office'), null), h('p', null, why), h('p', null, action(t('Log in'), () => logIn(), 'button.main'))];
+}
+
+/** @param {string[]} path @returns {Draw | Promise<Draw>} */
+function load([area, id, tab]) {
+  if (!isStaff() && !account.me?.profile.clerk) return loginScreen();
+  if (area === 'settings') return settingsScreen();
+  if (area === 'people') return id === 'import' ? peopleImport(tab) : id ? personScreen(Number(id)) : peopleScreen();
+  return id ? saleScreen(id, tab) : salesScreen();
+}
+
+function rail() {
+  const current = location.hash.split('/')[1] || 'sales';
+  const areas = [['sales', t('Sales')], ['people', t('People')], ...isStaff() ? [['settings', t('Settings')]] : []];
+  return h('div', null, h('a.brand', { href: '#/sales' }, h('span', null, houseName, h('small', null, t('Back office')))),
+    h('nav', { 'aria-label': t('Back office') }, areas.map(([area, label]) => h('a', { href: `#/${area}`, 'aria-current': area === current ? 'page' : undefined }, label))),
+    h('p.user', null, account.me && h('b', null, account.me.account), h('a', { href: url('/') }, t('View site')), account.me && action(t('Log out'), logOut, 'button.link')));
+}
+
+/** @type {Draw} */
+let draw = () => null;
+let loads = 0;
+let shownAddress = '';
+
+screen.draw = () => {
+  render(rail(), $('rail'));
+  render(draw(), $('screen'));
+};
+
+screen.reload = async () => {
+  const [own, address] = [++loads, location.hash];
+  /** @type {Draw} */
+  let next;
+  for (const leave of screen.onLeave.splice(0)) leave();
+  try {
+    next = await load(pathNow());
+  } catch (error) {
+    next = () => [heading(t('Back office'), null), h('p.wrong', { role: 'alert' }, explain(error)), h('p', null, action(t('Try again'), () => true))];
+  }
+  if (own !== loads) return;
+  const isNew = address !== shownAddress;
+  [draw, shownAddress] = [next, address];
+  if (isNew) render(null, $('screen'));
+  screen.draw();
+  const title = document.querySelector('h1');
+  setTitle(title?.textContent ?? '');
+  if (isNew) title?.focus();
+};
+
+addEventListener('hashchange', () => {
+  fill($('notice'));
+  void screen.reload();
+});
+translatePage();
+applyColour();
+account.onchange = screen.reload;
+await recognise();

@@ -1,0 +1,1 @@
+export * from '../../../../tests/web/node_modules/preact/src/index.js';

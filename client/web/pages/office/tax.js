@@ -1,0 +1,75 @@
+// The ledger's settings: what invoices print about the house, and the tax table.
+import { gavel } from '../all/site.js';
+import { rate, t } from '../all/words.js';
+import { choice, count, edit, lines, merged, percentage, required, text, tick } from './forms.js';
+import { action, facts, h, orEmpty, rowAction, section, status, table } from './view.js';
+
+/** @import { Api } from '../all/words.js' */
+
+/** Opening a session creates the ledger if it does not exist yet. @returns {Promise<Api['Settings']>} */
+export async function readLedgerSettings() {
+  const read = () => gavel.get('/api/ledger/settings');
+  return (await orEmpty(read(), null) ?? await gavel.post('/api/ledger/sessions', {}).then(read)).settings;
+}
+
+/** @param {Api['TaxTable']} tax @param {string} none @param {string} [current] is offered even if the table lacks it @returns {[string, string][]} */
+export const treatmentOptions = (tax, none, current = '') =>
+  [...new Set(['', ...tax.treatments.map(one => one.name), current])].map(name => [name, name || none]);
+
+/** @template {'issuer' | 'tax'} Part @param {Api['Settings']} seen @param {Part} part @param {Partial<Api['Settings'][Part]>} change */
+async function save(seen, part, change) {
+  const now = await readLedgerSettings();
+  await gavel.command('/api/ledger/settings', { settings: { ...now, [part]: merged(seen[part], change, now[part]) } });
+}
+
+/** @param {Api['Settings']} settings */
+function editIssuer(settings) {
+  const { issuer, issuer: { party } } = settings;
+  return edit(t('Invoice details'), {
+    company: required(t('Legal name'), party.company),
+    address: lines(t('Address'), party.address),
+    email: text(t('E-mail address'), party.email),
+    vat_id: text(t('VAT number'), party.vat_id),
+    language: choice(t('Language of documents'), [['', 'English'], ['de', 'Deutsch']], party.language),
+    bank: lines(t('Bank details'), issuer.bank),
+    note: lines(t('Note on every invoice'), issuer.note),
+    footer: lines(t('Footer'), issuer.footer),
+    due_days: count(t('Days until an invoice is due'), issuer.due_days),
+    letter_paper: tick(t('Use US Letter paper'), issuer.letter_paper),
+    charity: tick(t('We are a charity'), issuer.charity),
+  }, ({ company, address, email, vat_id, language, ...rest }) => save(settings, 'issuer', { ...rest, party: { ...party, company, address, email, vat_id, language } }));
+}
+
+/** @param {Api['Settings']} settings */
+const useExample = settings => edit(t('Start from an example'), {
+  country: choice(t('Country'), [['de', t('Germany')], ['uk', t('United Kingdom')], ['us', t('United States')]]),
+}, async ({ country }) => save(settings, 'tax', await gavel.get(`/api/ledger/tax-examples/${country}`)),
+{ about: t('This replaces your tax table. The examples are not tax advice, so ask your accountant to check them.') });
+
+/** @param {Api['Settings']} settings @param {Api['Treatment']} [old] */
+const editTreatment = (settings, old) => edit(t('Tax treatment'), {
+  name: text(t('Name'), old?.name, { required: '', readonly: old && '' }),
+  hammer_rate: percentage(t('Tax on the hammer price'), old?.hammer_rate ?? 0),
+  premium_rate: percentage(t('Tax on the premium'), old?.premium_rate ?? 0),
+  commission_rate: percentage(t('Tax on the commission'), old?.commission_rate ?? 0),
+  included: tick(t('Do not show the tax (margin scheme)'), old?.included),
+  wording: text(t('Wording on invoices'), old?.wording),
+}, values => save(settings, 'tax', {
+  treatments: old ? settings.tax.treatments.map(one => one === old ? { ...old, ...values } : one)
+    : [...settings.tax.treatments, { ...values, gross_premium: false, payout_rate: 0, translations: [] }],
+}));
+
+/** @param {Api['Settings']} settings */
+export const issuerSection = settings => section(t('Invoice details'), action(t('Edit invoice details'), () => editIssuer(settings)), facts([
+  [t('Legal name'), settings.issuer.party.company], [t('Address'), settings.issuer.party.address],
+  [t('VAT number'), settings.issuer.party.vat_id], [t('Bank details'), settings.issuer.bank]]));
+
+/** @param {Api['Settings']} settings */
+export const taxSection = settings => section(t('Tax'),
+  [action(t('Start from an example'), () => useExample(settings)), action(t('Add a treatment'), () => editTreatment(settings))],
+  settings.tax.example && h('p.line', null, status('watch', t('This table is an example.')), action(t('My accountant has checked it'), () => save(settings, 'tax', { example: false }))),
+  table(t('Tax'), settings.tax.treatments, [
+    [t('Tax treatment'), one => [one.name, h('span.cap', null, one.wording)]], [t('Tax on the hammer price'), one => rate(one.hammer_rate), 'num fig'],
+    [t('Tax on the premium'), one => rate(one.premium_rate), 'num fig'], [t('Tax on the commission'), one => rate(one.commission_rate), 'num fig'],
+    ['', one => rowAction(t('Edit'), one.name, () => editTreatment(settings, one)), 'num'],
+  ], { empty: t('Without a tax table, each sale uses the single rate in its terms.') }));

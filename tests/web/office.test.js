@@ -1,0 +1,205 @@
+// Staff run a house's week in the back office, from a spreadsheet to the settlements.
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { browserFor, logIn, look, press, read, shows } from './browser.js';
+import { eur, inHouse, root, until } from './house.js';
+
+const sample = `${root}tools/docs/sample`;
+const photos = readdirSync(sample).filter(name => name.endsWith('.jpg')).map(name => readFileSync(`${sample}/${name}`));
+const picture = (name, i) => ({ name, mimeType: 'image/jpeg', buffer: photos[i] });
+const sheet = lines => ({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) });
+
+/** Fills the open dialog by its labels, and submits it. */
+async function submit(page, values = {}) {
+  const dialog = page.locator('dialog[open]').last();
+  for (const [label, value] of Object.entries(values)) {
+    const control = dialog.getByLabel(RegExp(`^${label}`)).first();
+    if (typeof value === 'boolean') await control.setChecked(value);
+    else if (await control.evaluate(element => element.tagName === 'SELECT')) await control.selectOption(value);
+    else await control.fill(value);
+  }
+  const shown = await dialog.elementHandle();
+  await dialog.locator('button.main').click();
+  await shown.waitForElementState('hidden').catch(async () => assert.fail(await dialog.locator('.wrong').last().textContent()));
+}
+const fillIn = async (page, button, values) => press(page, button).then(() => submit(page, values));
+const follow = (page, name) => page.getByRole('link', { name, exact: true }).first().click();
+
+await inHouse({}, async (house, claim) => {
+  const { url } = await house.web();
+  const visit = await browserFor(house);
+  const open = async (path, options) => {
+    const opened = await visit(`${url}${path}`, options);
+    if (path.startsWith('/office')) await opened.click('main button.main');
+    await logIn(opened, 'office');
+    return opened;
+  };
+  const page = await open('/office');
+  const admin = await house.client(url, 'office');
+  const winter = '/api/sales/winter';
+  const termsOf = async (lot, sale = winter) => (await admin.get(`${sale}/catalogue`, { lot, alone: true })).lots[0];
+
+  await claim('an admin sets up the house', async () => {
+    await follow(page, 'Settings');
+    await shows(page, 'main', '3 of 3 nodes are up');
+    await fillIn(page, 'Edit branding', { Name: 'Moor & <Sons>' });
+    await page.getByLabel('Choose a logo').setInputFiles(picture('logo.jpg', 0));
+    await shows(page, 'dd', 'logo.jpg');
+    await fillIn(page, 'Edit rules', { 'Time zone': 'Europe/Berlin', 'Every bidder': true, 'Staff approve': true });
+    await fillIn(page, 'Edit invoice details', { 'Legal name': 'Moor GmbH', Address: 'Kai 1\nHamburg' });
+    await fillIn(page, 'Start from an example', { Country: 'de' });
+    await fillIn(page, 'Add a staff member', { 'User name': 'cleo', Password: 'seven violins in the attic' });
+    await shows(page, 'tr', /cleo.*Clerk/);
+    await look(page, 'settings-office');
+    assert.equal((await admin.get('/api/settings')).rules.zone, 'Europe/Berlin');
+  });
+
+  await claim('a draft gets its terms, and its lots from a spreadsheet with a bad row and a totals row', async () => {
+    await follow(page, 'Sales');
+    await fillIn(page, 'New sale', { Title: 'Winter sale', 'Short name': 'winter' });
+    await fillIn(page, 'Edit terms', { Rate: '25', 'Tax on premium': '19' });
+    await shows(page, 'dd', '25%');
+    await follow(page, 'Lots');
+    await follow(page, 'Import a spreadsheet');
+    await page.getByLabel('Drop a spreadsheet').setInputFiles(sheet(['Lot;Title;Start;Estimate;Reserve;Seller;Category;Shelf;Picture',
+      '1;Brass <b>lamp</b>;100;200-300;;sue;Lighting;Oak;front.jpg', '2;Clock;about forty;100-150;;sue;Clocks;Teak;', '3;Vase;100;400-500;400;tom;Glass;;', '4;Rug;100;;;tom;;;', ';Total;;;;;;;']));
+    await shows(page, '.commit', '3 ready, 2 to fix');
+    await look(page, 'office-import');
+    await page.getByLabel('Field for column Shelf').selectOption('maker');
+    await page.locator('tr', { hasText: 'Total' }).getByRole('button', { name: 'Skip' }).click();
+    await shows(page, '.commit', '1 to fix, 1 skipped');
+    await fillIn(page, 'Fix', { Start: '40' });
+    await page.getByLabel('Drop photographs').setInputFiles([picture('FRONT.jpg', 0), picture('1-2.jpg', 1), picture('3.jpg', 2)]);
+    await press(page, 'Import');
+    await shows(page, 'h2', 'Lots: 4');
+    assert.deepEqual((await termsOf('1')).photos.map(photo => photo.name), ['FRONT.jpg', '1-2.jpg']);
+    const { terms } = await termsOf('2');
+    assert.deepEqual([terms.start_price, terms.maker], [eur(40), 'Teak']);
+    await look(page, 'office-lots');
+  });
+
+  await claim('two editors keep each other’s changes, and cannot both change one cell', async () => {
+    const other = await open('/office#/sales/winter/lots');
+    const type = async (on, label, text) => on.getByLabel(label).fill(text).then(() => on.keyboard.press('Tab'));
+    await shows(other, 'h2', 'Lots: 4');
+    await type(page, 'Title, Lot 2', 'Bracket clock');
+    await shows(page, '#notice', 'Saved');
+    await type(other, 'Reserve, Lot 2', '90');
+    await shows(other, '#notice', 'Saved');
+    await type(other, 'Title, Lot 4', 'Wool rug');
+    await until(async () => (await termsOf('4')).terms.title === 'Wool rug');
+    await type(page, 'Title, Lot 4', 'Silk rug');
+    await shows(page, '#notice', 'Somebody else');
+    const [{ terms }, rug] = [await termsOf('2'), await termsOf('4')];
+    assert.deepEqual([terms.title, terms.reserve, rug.terms.title], ['Bracket clock', 9000, 'Wool rug']);
+    await other.close();
+  });
+
+  await claim('staff import, register and approve bidders, and enter an absentee bid', async () => {
+    await house.client(url, 'ann');
+    await follow(page, 'Bidders');
+    await follow(page, 'Import a spreadsheet');
+    await shows(page, 'h1', 'Import people');
+    await page.getByLabel('Drop a spreadsheet').setInputFiles(sheet(['Name,E-mail,Paddle', 'Bo Berg,bo@example.org,7', 'Cy Dahl,,8']));
+    await press(page, 'Import');
+    await shows(page, 'h2', 'Registered for this sale: 2');
+    await look(page, 'office-bidders');
+    await press(page, 'Approve: ann');
+    await fillIn(page, 'Register a walk-in', { Name: 'Di Eck' });
+    await fillIn(page, 'Edit: Paddle 7', { 'Bidding limit': '5000' });
+    await shows(page, 'tr', /Bo Berg.*€5,000/);
+    await fillIn(page, 'Absentee bid: Paddle 7', { 'Lot number': '1', 'Maximum bid': '250' });
+  });
+
+  await claim('a timed sale runs through the loss of its leader, and takes corrections', async () => {
+    await follow(page, 'Overview');
+    await look(page, 'office-overview');
+    await fillIn(page, 'Schedule', { 'Close the first lot': new Date(Date.now() + 2 * 86400000).toISOString().slice(0, 16) });
+    await fillIn(page, 'Publish');
+    await follow(page, 'Sale day');
+    const ann = await until(() => house.client(url, 'ann', 'winter'));
+    await house.allVoteIn('winter');
+    house.nodes[await house.leaderOf('winter')].kill('SIGKILL');
+    for (const [lot, euros] of [[1, 150], [2, 100], [3, 100], [4, 100]]) await ann.command(`${winter}/lots/${lot}/bids`, { amount: eur(euros) });
+    await shows(page, '.tabs button', 'Under reserve 1');
+    await look(page, 'office-day');
+    await fillIn(page, 'Correct: Lot 4', { Correction: '1', Reason: 'a slip' });
+    await shows(page, '.tabs button', 'Without bids 1');
+    await fillIn(page, 'End all lots', { Reason: 'closing time' });
+    await shows(page, 'tr', /Brass <b>lamp<\/b>Sold/);
+  });
+
+  await claim('staff issue invoices, record a payment, refund a card, and settle', async () => {
+    await follow(page, 'Invoices');
+    await fillIn(page, 'Issue invoices');
+    const rowOf = name => page.locator('tr', { hasText: name }).first();
+    const numberOf = name => rowOf(name).locator('a').textContent();
+    const [bos, anns] = [await numberOf('Bo Berg'), await numberOf('ann')];
+    await look(page, 'office-invoices');
+    await fillIn(page, `Record payment: ${bos}`, { Method: 'cash' });
+    await shows(page, 'tr', /Bo BergPaid/);
+    const ann = await house.client(url, 'ann');
+    await ann.command(`${winter}/invoices/${Number(anns.slice(-4))}/pay`);
+    await until(async () => (await admin.get(`${winter}/documents`)).documents.every(one => one.balance.minor === 0));
+    await page.reload();
+    await fillIn(page, `Credit: ${anns}`, { 'Only this amount': '10', Reason: 'a scratch' });
+    await fillIn(page, `Refund: ${anns}`);
+    await until(async () => (await admin.get(`${winter}/documents`)).documents.find(one => one.number === anns).balance.minor === 0);
+    await follow(page, 'Settlements');
+    await fillIn(page, 'Issue settlements');
+    await fillIn(page, /^Record payout: .*S0001/);
+    await shows(page, 'tr', /suePaid/);
+    await follow(page, 'People');
+    await follow(page, 'Bo Berg');
+    await shows(page, 'tr', /Brass.*Won/);
+    await shows(page, 'tr', bos);
+    await look(page, 'office-person');
+  });
+
+  await claim('every list downloads, and the upload formats import again unchanged', async () => {
+    await page.goto(`${url}/office#/sales/winter/print`);
+    await shows(page, 'th', 'Pickup list');
+    await look(page, 'office-print');
+    for (const href of await page.locator('a[href*=exports]').evaluateAll(links => links.map(link => link.href))) {
+      const response = await page.request.get(href);
+      const body = await response.body();
+      assert.match(body.toString('latin1'), { pdf: /^%PDF/, xlsx: /^PK/, csv: /^\xef\xbb\xbf\w+,/ }[href.split('.').pop()], href);
+      if (process.env.PICTURES) writeFileSync(`${process.env.PICTURES}/${href.split('/').pop()}`, body);
+      if (href.endsWith('auctioneer.csv')) assert.match(String(body), /250\.00 \(paddle 7\)/);
+      if (!/liveauctioneers|the-saleroom/.test(href)) continue;
+      const plan = await admin.post(`${winter}/import`, { file: body.toString('base64') });
+      assert.deepEqual([plan.ready, plan.rows.map(row => row.finding)], [true, Array(4).fill('same')], JSON.stringify(plan));
+    }
+    await follow(page, 'Lot labels');
+    await page.getByRole('img', { name: `${url}/sales/winter/lots/3` }).waitFor();
+    await look(page, 'office-labels');
+  });
+
+  await claim('a copy has the unsold lots, and the desk jumps, opens low, and sells below the reserve to a walk-in', async () => {
+    await follow(page, 'Sales');
+    await fillIn(page, 'New sale', { Title: 'Spring sale', 'Short name': 'spring', 'Copy the terms': 'winter', 'Also copy': true });
+    await fillIn(page, 'Schedule', { 'Kind of sale': 'live' });
+    assert.equal((await termsOf('3', '/api/sales/spring')).photos.length, 1);
+    await fillIn(page, 'Publish');
+    await page.goto(`${url}/sales/spring/desk`);
+    await fillIn(page, /^Go to lot/, { 'Lot number': '4' });
+    await read(page, '#main', 'Floor bid');
+    assert.equal(await page.textContent('#no'), '4');
+    await page.click('#pass');
+    await fillIn(page, /^Go to lot/, { 'Lot number': '3' });
+    await fillIn(page, /^Ask/, { EUR: '80', Reason: 'no interest' });
+    await read(page, '#main', 'Floor bid €80');
+    await page.click('#floor');
+    await read(page, '#have', '€80');
+    await fillIn(page, /^Sell below reserve/, { Reason: 'the seller agrees' });
+    await submit(page, { 'Name, if': 'Fay Gold' });
+    const { view } = await termsOf('3', '/api/sales/spring');
+    assert.deepEqual([view.state, view.price, view.leader], ['sold', eur(80), 1]);
+  });
+
+  await claim('the pages are in German too', async () => {
+    const german = await open('/office#/sales/winter/invoices', { locale: 'de-DE', viewport: { width: 820, height: 1100 } });
+    await shows(german, 'dt', 'Verkaufsquote');
+    await look(german, 'office-german');
+  });
+});
