@@ -214,6 +214,8 @@ void Node::on_log_level(Now machine, LogLevel level, NodeEffects& effects) {
   parts_->settle(now, effects);
 }
 
+void Node::add_seed(const std::string& seed) { parts_->mesh.add_seed(seed); }
+
 TimePoint Node::next_deadline() const {
   const auto& parts = *parts_;
   TimePoint next = std::min(parts.replicas.next_deadline(), parts.upkeep_wakes_at);
@@ -259,6 +261,7 @@ std::optional<WallTime> Node::time(TimePoint at) const {
   return now.sure ? std::optional(now.wall) : std::nullopt;
 }
 Company Node::company(Now now) const { return parts_->company(now); }
+ClusterId Node::cluster_id() const { return parts_->mesh.cluster(); }
 void Node::skip(Duration time) { parts_->clock.skip(time); }
 std::vector<std::string> Node::neighbours() const {
   std::vector<std::string> out;

@@ -87,6 +87,8 @@ class Node {
   void on_payment(Now now, const payment::Outcome& outcome, NodeEffects& effects);
   /// Somebody at the node wants more logged, or less.
   void on_log_level(Now now, LogLevel level, NodeEffects& effects);
+  /// The operator names another seed, in the form of NodeSetup::seeds. The node contacts it in its next upkeep.
+  void add_seed(const std::string& seed);
 
   /// When on_tick is due at the latest.
   TimePoint next_deadline() const;
@@ -113,6 +115,8 @@ class Node {
   /// "directory", the standing service's name, or the auction's id; empty if that is not known here.
   std::string name_of(GroupId group) const;
   Company company(Now now) const;
+  /// The cluster that this node belongs to or is joining; 0 if it has not found one.
+  ClusterId cluster_id() const;
   /// The cluster's time; nothing while this node does not know it.
   std::optional<WallTime> time(TimePoint at) const;
   /// For simulations, in which nobody has the patience: the cluster's time is later by so much, if all its nodes are

@@ -15,7 +15,7 @@ using cluster::broken;
 using cluster::Mistake;
 
 Mesh::Mesh(const NodeSetup& setup, Counters& counters)
-    : setup_(setup), counters_(counters), cluster_(setup.belongs_to) {}
+    : setup_(setup), counters_(counters), seeds_(setup.seeds), cluster_(setup.belongs_to) {}
 
 bool Mesh::believes(Uid uid) const {
   if (broken(Mistake::takes_namesakes)) return true;
@@ -31,7 +31,7 @@ bool Mesh::is_stranger(Now now, const wire::Beacon& beacon, bool by_unicast) {
   if (broken(Mistake::takes_namesakes)) return false;
   const ClusterId theirs = wire::introduction_in(beacon).cluster;
   if (theirs && theirs == setup_.left) return true;
-  const bool may_join = !own_.member && !setup_.bootstrap && beacon.member && (setup_.seeds.empty() || by_unicast);
+  const bool may_join = !own_.member && !setup_.bootstrap && beacon.member && (seeds_.empty() || by_unicast);
   const bool waits_in_vain = chosen_at_ != kNever && !settled_ && now.at >= chosen_at_ + kTriesAnother;
   if (theirs && may_join && (!cluster_ || (waits_in_vain && theirs != cluster_))) {
     cluster_ = theirs;  // the others are strangers from their next beacon on
@@ -167,6 +167,11 @@ void Mesh::greet(Now now, NodeEffects& effects) {
   introduce(now, false, effects);
 }
 
+void Mesh::add_seed(const std::string& seed) {
+  if (std::find(seeds_.begin(), seeds_.end(), seed) == seeds_.end()) seeds_.push_back(seed);
+  seeds_told_ = kLongAgo;
+}
+
 void Mesh::reply(Uid to, const std::string& endpoint, Bytes frame, NodeEffects& effects) {
   const auto it = peers_.find(to);
   if (it != peers_.end() && it->second.endpoints.peer == endpoint)
@@ -273,7 +278,7 @@ void Mesh::introduce(Now now, bool settled, NodeEffects& effects) {
   }
   if (now.at < seeds_told_ + (settled ? kReintroduce : kIntroduce)) return;
   seeds_told_ = now.at;
-  for (const auto& seed : setup_.seeds) {
+  for (const auto& seed : seeds_) {
     effects.seeds.push_back({seed, sealed(own_)});
     effects.seeds.push_back({seed, sealed_probe()});
   }

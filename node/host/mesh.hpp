@@ -64,6 +64,8 @@ class Mesh {
   bool hears_twin(Now now, const wire::Member& of, const std::string& endpoint) const;
   /// Introduces this node at once to those who have not answered to that.
   void greet(Now now, NodeEffects& effects);
+  /// Adds a seed as if it were in NodeSetup::seeds, and contacts the seeds in the next run().
+  void add_seed(const std::string& seed);
   /// To a node that says where it is, and to whom the links may not lead yet.
   void reply(Uid to, const std::string& endpoint, Bytes frame, NodeEffects& effects);
   /// Any valid frame of that node; of an earlier life than the latest known it is no sign of this one.
@@ -143,6 +145,7 @@ class Mesh {
 
   const NodeSetup& setup_;
   Counters& counters_;
+  std::vector<std::string> seeds_;
   std::map<Uid, Peer> peers_;
   ClusterId cluster_;
   TimePoint chosen_at_ = kNever;  ///< when a new node heard of it; kNever: it belongs there

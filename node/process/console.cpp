@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <csignal>
+#include <utility>
 #include <vector>
 
 #include "common/base/print.hpp"
@@ -120,6 +121,38 @@ std::string clients(const host::Node& node, Now now) {
   return table(rows) + (more > 0 ? "and " + std::to_string(more) + " more\n" : "");
 }
 
+const char* membership_of(const Sightings::Sighting& other, const host::Node& node) {
+  if (other.cluster != node.setup().cluster) return "other cluster";
+  if (other.wrong_key) return "wrong key";
+  if (other.cluster_id && node.cluster_id() && other.cluster_id != node.cluster_id()) return "other cluster, same name";
+  return other.member ? "member" : "not a member";
+}
+
+/// Where beacons do not arrive, the nodes that are connected to this one are all that it can find.
+std::string nodes_on_network(const Sightings& sightings, const host::Node& node, Now now) {
+  std::vector<Cells> rows{{"NODE", "UID", "ADDRESS", "CLUSTER", "STATE", "FOUND BY"}};
+  const auto beacons = sightings.recent(now.at);
+  for (const auto& other : beacons)
+    if (other.uid != node.setup().self.uid)
+      rows.push_back({shown(other.name), hex(other.uid.value),
+                      shown(other.endpoint.substr(other.endpoint.rfind('/') + 1)), shown(other.cluster),
+                      membership_of(other, node), "beacon"});
+  for (const auto& caller : node.company(now).callers) {
+    if (std::any_of(beacons.begin(), beacons.end(), [&](const auto& one) { return one.uid == caller.uid; })) continue;
+    const bool listed = node.directory() != nullptr && node.directory()->nodes().contains(caller.uid);
+    rows.push_back({shown(caller.name), hex(caller.uid.value), shown(caller.address), node.setup().cluster,
+                    listed ? "member" : "not listed", "connection"});
+  }
+  if (rows.size() == 1) return "no other nodes found; if beacons cannot cross your network, type join HOST:PORT\n";
+  std::sort(rows.begin() + 1, rows.end());
+  return table(rows);
+}
+
+std::string without_outer_blanks(const std::string& text) {
+  const auto first = text.find_first_not_of(" \t\r");
+  return first == std::string::npos ? std::string() : text.substr(first, text.find_last_not_of(" \t\r") - first + 1);
+}
+
 std::string set_level(const std::string& wish, host::Node& node, Now now, host::NodeEffects& effects) {
   if (!wish.empty()) {
     const auto level = log_level_of(wish);
@@ -132,12 +165,15 @@ std::string set_level(const std::string& wish, host::Node& node, Now now, host::
 }
 
 constexpr const char* kHelp =
-    "report    Show this node's groups and their leaders\n"
-    "servers   List the cluster's nodes as this node sees them\n"
-    "clients   List the clients that are connected to this node\n"
-    "log LEVEL Set the log level: trace, debug, info, warn or error\n"
-    "help      Show this help\n"
-    "Ctrl-D closes the console and leaves the node running. Ctrl-C transfers leadership and stops the node.\n";
+    "report        Show this node's groups and their leaders\n"
+    "servers       List the cluster's nodes as this node sees them (also: server)\n"
+    "clients       List the clients that are connected to this node (also: client)\n"
+    "find          List the other nodes on the network, including those that are not members\n"
+    "join ADDRESS  Join the cluster through the node at HOST:PORT, as --join does\n"
+    "log LEVEL     Set the log level: trace, debug, info, warn or error\n"
+    "exit          Transfer leadership and stop the node, as Ctrl-C does\n"
+    "help          Show this help\n"
+    "Ctrl-D closes the console and leaves the node running.\n";
 
 /// As much as can be written without waiting.
 void write_what_fits(const std::string& text) {
@@ -154,20 +190,36 @@ void write_what_fits(const std::string& text) {
 
 }  // namespace
 
-std::string console_answer(const std::string& line, host::Node& node, Now now, host::NodeEffects& effects) {
-  const auto first = line.find_first_not_of(" \t\r");
-  if (first == std::string::npos) return {};
-  const std::string word = line.substr(first, line.find_last_not_of(" \t\r") - first + 1);
-  if (word == "report") return report(node, now);
-  if (word == "servers") return servers(node, now);
-  if (word == "clients") return clients(node, now);
-  if (word == "help") return kHelp;
-  if (word == "log") return set_level({}, node, now, effects);
-  if (word.starts_with("log ")) return set_level(word.substr(word.find_first_not_of(' ', 4)), node, now, effects);
-  return "unknown command " + shown(word.substr(0, 40)) + "; type help to list the commands\n";
+std::string Console::answer(const std::string& line, host::Node& node, Now now, host::NodeEffects& effects) const {
+  const std::string typed = without_outer_blanks(line);
+  if (typed.empty()) return {};
+  const std::string command = typed.substr(0, typed.find_first_of(" \t"));
+  const std::string argument = without_outer_blanks(typed.substr(command.size()));
+  if (command == "log") return set_level(argument, node, now, effects);
+  if (command == "join") return join(argument, node, now);
+  if (typed == "report") return report(node, now);
+  if (typed == "servers" || typed == "server") return servers(node, now);
+  if (typed == "clients" || typed == "client") return clients(node, now);
+  if (typed == "find") return nodes_on_network(sightings_, node, now);
+  if (typed == "help") return kHelp;
+  if (typed == "exit") {
+    node.on_drain(now, effects);
+    return "stopping this node\n";
+  }
+  return "unknown command " + shown(typed.substr(0, 40)) + "; type help to list the commands\n";
 }
 
-Console::Console(bool wanted) {
+std::string Console::join(const std::string& address, host::Node& node, Now now) const {
+  if (address.empty() || address.find_first_of(" \t,") != std::string::npos)
+    return "cannot join: expected one address, such as join 10.0.0.5:7400\n";
+  if (const auto added = add_seed_(address); !added) return "cannot join: " + shown(added.error().message) + "\n";
+  node.add_seed(address);
+  return "contacting " + address +
+         (node.company(now).member ? "; this node is already a member of a cluster, and stays in it\n"
+                                   : "; type servers to see whether this node has joined\n");
+}
+
+Console::Console(bool wanted, AddSeed add_seed) : add_seed_(std::move(add_seed)) {
   const bool terminal = ::isatty(STDIN_FILENO) != 0 && ::tcgetpgrp(STDIN_FILENO) == ::getpgrp();
   if (!wanted && !terminal) return;
   // What could be read may be gone again by the time it is (Ctrl-C empties a terminal), and the node must not wait for
@@ -188,6 +240,10 @@ void Console::end() {
   fd_ = -1;
 }
 
+void Console::on_datagram(TimePoint now, BytesView datagram, bool wrong_key) {
+  if (fd_ >= 0) sightings_.on_datagram(now, datagram, wrong_key);
+}
+
 void Console::on_readable(host::Node& node, Now now, host::NodeEffects& effects) {
   constexpr std::size_t kLongestLine = 4096;
   char buffer[1024];
@@ -196,7 +252,7 @@ void Console::on_readable(host::Node& node, Now now, host::NodeEffects& effects)
   if (count <= 0) return end();
   typed_.append(buffer, static_cast<std::size_t>(count));
   for (auto end = typed_.find('\n'); end != std::string::npos; end = typed_.find('\n')) {
-    write_what_fits(console_answer(typed_.substr(0, end), node, now, effects));
+    write_what_fits(answer(typed_.substr(0, end), node, now, effects));
     typed_.erase(0, end + 1);
   }
   if (typed_.size() > kLongestLine) typed_.clear();

@@ -1,22 +1,23 @@
-// The node's own console: whoever sits at its terminal types `report`, `servers` or `clients`, and is told how things
-// look from this node, or says with `log` what it is to log. It reads the standard input only when that is a terminal
-// in the foreground, or when told to, and never keeps the node waiting: what the terminal does not take at once is
-// dropped.
+// The node's own console. At its terminal, an operator can inspect the node and its network, add a seed, set the log
+// level and stop the node. The console reads the standard input only when that is a terminal in the foreground, or with
+// --console. It never keeps the node waiting: output that the terminal does not accept immediately is dropped.
 #pragma once
 
+#include <functional>
 #include <string>
 
 #include "node/core/node.hpp"
+#include "node/process/network/sightings.hpp"
 
 namespace gavel::node {
 
-/// What a line typed at the console is answered with; ends with a newline, or is empty for an empty line.
-std::string console_answer(const std::string& line, host::Node& node, Now now, host::NodeEffects& effects);
-
 class Console {
  public:
+  /// Prepares the process to send to a new seed, "host:port". An error's message is for the operator.
+  using AddSeed = std::function<Result<void>(const std::string&)>;
+
   /// Reads the standard input if `wanted` or if it is a terminal in whose foreground this process is.
-  explicit Console(bool wanted);
+  Console(bool wanted, AddSeed add_seed);
   ~Console();
   Console(const Console&) = delete;
   Console& operator=(const Console&) = delete;
@@ -26,10 +27,17 @@ class Console {
   /// There is something to read: answers every whole line, to the standard output. At the end of the input the console
   /// ends, and nothing else.
   void on_readable(host::Node& node, Now now, host::NodeEffects& effects);
+  /// Any datagram on the beacon port, including those that the node ignores.
+  void on_datagram(TimePoint now, BytesView datagram, bool wrong_key);
 
  private:
+  /// Ends with a newline, or is empty for an empty line.
+  std::string answer(const std::string& line, host::Node& node, Now now, host::NodeEffects& effects) const;
+  std::string join(const std::string& address, host::Node& node, Now now) const;
   void end();
 
+  const AddSeed add_seed_;
+  Sightings sightings_;
   int fd_ = -1;
   std::string typed_;
 };

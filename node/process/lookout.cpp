@@ -62,6 +62,7 @@ bool is_little(const Lookout::Space& space) {
 
 Lookout::Lookout(const Settings& settings, Log& log)
     : settings_(settings),
+      seeds_(settings.seeds),
       door_(settings.keys.empty() ? 0 : keys::lock_of(settings.keys.front()).door),
       log_(log),
       conditions_(log),
@@ -88,6 +89,10 @@ void Lookout::on_objection(TimePoint now, const std::string& node, std::string w
   if (objections_.size() < kMostObjections || objections_.contains(node)) objections_[node] = {std::move(why), now};
 }
 
+void Lookout::add_seed(const std::string& seed) {
+  if (std::find(seeds_.begin(), seeds_.end(), seed) == seeds_.end()) seeds_.push_back(seed);
+}
+
 void Lookout::look_at_objections(TimePoint now) {
   std::erase_if(objections_, [&](auto& entry) {
     auto& [node, objection] = entry;
@@ -99,8 +104,7 @@ void Lookout::look_at_objections(TimePoint now) {
 }
 
 void Lookout::look_for_company(Now now, const host::Node& node, const bus::Bus& bus) {
-  const Reach reach{settings_.cluster, bus.endpoints().client.substr(kScheme), bus.beacon_address(), settings_.seeds,
-                    door_};
+  const Reach reach{settings_.cluster, bus.endpoints().client.substr(kScheme), bus.beacon_address(), seeds_, door_};
   const auto company = node.company(now);
   look_at_callers(now.at, company, reach);
   std::string why = isolation(company, reach);

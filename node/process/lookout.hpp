@@ -54,6 +54,8 @@ class Lookout {
   bool is_alone(TimePoint now) const;
   /// A node is not heeded, and that for a reason that people can end.
   void on_objection(TimePoint now, const std::string& node, std::string why);
+  /// The operator added a seed, which the warning about isolation names too.
+  void add_seed(const std::string& seed);
   /// A message to this node could not be sent.
   void on_unsent(Uid peer) { unsent_.insert(peer); }
   void add_alarms(std::vector<wire::Alarm>& alarms) const { conditions_.add_to(alarms); }
@@ -67,6 +69,7 @@ class Lookout {
   void look_at_objections(TimePoint now);
 
   const Settings& settings_;
+  std::vector<std::string> seeds_;
   const int door_;  ///< Reach::door
   Log& log_;
   Conditions conditions_;

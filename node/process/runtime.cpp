@@ -66,7 +66,7 @@ Runtime::Runtime(const Settings& settings, DataDirectory directory, const Signal
       time_note_(directory_.path + "/time"),
       seeds_(settings.seeds, neighbours_.former()),
       lookout_(settings, log),
-      console_(settings.console),
+      console_(settings.console, [this](const std::string& seed) { return add_seed(seed); }),
       payments_(settings.payment, settings.cluster, ways_to_payments(settings), log) {}
 
 Runtime::~Runtime() = default;
@@ -352,8 +352,9 @@ void Runtime::on_client_left(BytesView routing_id) { node_->on_client_unreachabl
 void Runtime::on_peer_lost(Uid peer) { lost_.push_back(peer); }
 
 void Runtime::on_beacon(BytesView datagram, const std::string& /*from*/) {
-  if (auto objection = proofs_.objection(datagram); !objection.why.empty())
-    return lookout_.on_objection(bus::steady_now(), objection.node, std::move(objection.why));
+  auto objection = proofs_.objection(datagram);
+  console_.on_datagram(bus::steady_now(), datagram, !objection.why.empty());
+  if (!objection.why.empty()) return lookout_.on_objection(bus::steady_now(), objection.node, std::move(objection.why));
   node_->on_datagram(bus::now(), datagram, effects_);
 }
 
@@ -367,6 +368,12 @@ void Runtime::on_fd(int fd) {
   if (fd != console_.fd()) return on_storage();
   console_.on_readable(*node_, bus::now(), effects_);
   if (console_.fd() < 0) bus_->unwatch_fd(fd);
+}
+
+Result<void> Runtime::add_seed(const std::string& seed) {
+  auto added = seeds_.add(seed, *bus_);
+  if (added) lookout_.add_seed(seed);
+  return added;
 }
 
 void Runtime::on_storage() {

@@ -65,6 +65,7 @@ class Runtime final : private bus::Sink {
   void on_file_results();
   void on_metrics_wanted();
   void on_signal();
+  Result<void> add_seed(const std::string& seed);
   void tell_of_lost_peers();
   void look_around();
   void look_at_disk(Now now);

@@ -1,11 +1,14 @@
 #!/usr/bin/env python3
 """One node: its console, at its terminal, at a pipe, and not at all, and where it runs.   console_test.py GAVEL_NODE"""
 
+import json
 import os
+import re
 import socket
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 
 from terminal import Terminal
@@ -37,6 +40,56 @@ class Console(unittest.TestCase):
         while "ready" not in node.stderr.readline():
             self.assertIsNone(node.poll())
         return node
+
+    def another(self, name: str, *options: str) -> tuple[subprocess.Popen, str]:
+        """A node with a console, on loopback and the test's beacon port, and its address."""
+        self.command = [NODE, "--data-dir", f"{self.place.name}/{name}", "--name", name, "--listen", "127.0.0.1",
+                        "--console", "--beacon-port", self.command[-1]]
+        node = self.started(*options)
+        with open(f"{self.place.name}/{name}/node.json") as card:
+            return node, json.load(card)["endpoints"]["client"].removeprefix("tcp://")
+
+    def answer(self, node: subprocess.Popen, command: str) -> str:
+        """The answer to `log` marks the end of the output."""
+        print(f"{command}\nlog", file=node.stdin, flush=True)
+        lines = ""
+        while not (line := node.stdout.readline()).startswith("log level:"):
+            self.assertTrue(line, "the node exited")
+            lines += line
+        return lines
+
+    def await_answer(self, node: subprocess.Popen, command: str, pattern: str) -> None:
+        deadline = time.monotonic() + 20
+        while not re.search(pattern, text := self.answer(node, command)) and time.monotonic() < deadline:
+            time.sleep(0.05)
+        self.assertRegex(text, pattern)
+
+    def test_find_lists_members_and_other_nodes(self) -> None:
+        first, address = self.another("first", "--cluster", "ours", "--bootstrap")
+        second, _ = self.another("second", "--cluster", "ours")
+        self.another("third", "--cluster", "theirs")
+        self.await_answer(second, "find", rf"first +\w+ +{address} +ours +member +beacon")
+        self.await_answer(first, "find", r"third .* theirs +other cluster +beacon")
+        self.assertNotIn("first", self.answer(first, "find"))
+
+    def test_join_adds_a_seed_and_exit_stops_the_node(self) -> None:
+        _, seed = self.another("first", "--no-beacon", "--bootstrap")
+        second, own = self.another("second", "--no-beacon")
+        third, _ = self.another("third", "--no-beacon")
+        self.assertIn("no other nodes found", self.answer(second, "find"))
+        self.assertIn("has not joined", self.answer(second, "server"))
+        self.assertIn("no clients", self.answer(second, "client"))
+        for address, error in (("", "expected one address"), ("127.0.0.1:1 127.0.0.1:2", "expected one address"),
+                               ("127.0.0.1", "should be HOST:PORT"), ("127.0.0.999:7400", "not a valid IPv4 address"),
+                               ("127.0.0.1:65535", "three consecutive ports"), (own, "own address")):
+            self.assertRegex(self.answer(second, f"join {address}"), f"^cannot join: .*{error}")
+        for node, address in ((second, seed), (third, seed.replace("127.0.0.1", "localhost"))):
+            self.assertIn(f"contacting {address}", self.answer(node, f"join {address}"))
+            self.await_answer(node, "servers", "first")
+        self.await_answer(second, "find", r"first .* member +connection")
+        print("exit", file=second.stdin, flush=True)
+        self.assertEqual(second.wait(timeout=20), 0)
+        self.assertIn("draining", second.stderr.read())
 
     def test_it_keeps_to_its_processors(self):
         last = max(os.sched_getaffinity(0))
@@ -70,9 +123,9 @@ class Console(unittest.TestCase):
     def test_a_pipe_is_answered_when_that_was_asked_for(self):
         node = self.started("--console")
         print("help\nreport", file=node.stdin, flush=True)
-        said = [node.stdout.readline() for _ in range(7)]
+        said = [node.stdout.readline() for _ in range(10)]
         self.assertIn("report", said[0])
-        self.assertIn("solo, uid", said[6])
+        self.assertIn("solo, uid", said[9])
         node.stdin.close()
         node.terminate()
         self.assertEqual(node.wait(timeout=20), 0)

@@ -4,8 +4,6 @@
 #include <string_view>
 #include <utility>
 
-#include "common/bus/endpoint.hpp"
-
 namespace gavel::node {
 namespace {
 
@@ -15,21 +13,47 @@ constexpr std::string_view kFormer = "former ";
 }  // namespace
 
 Seeds::Seeds(const std::vector<std::string>& typed, std::vector<std::string> former) : former_(std::move(former)) {
-  std::vector<std::string> hosts;
-  for (const auto& each : typed) {
-    const auto place = bus::parse_host(each);
-    if (!place) continue;
-    const auto [seed, is_new] = seeds_.emplace(each, Seed{place->port, {}});
-    if (!is_new) continue;
-    if (bus::parse_address(each)) {  // a number means itself
-      seed->second.addresses = {place->host};
-      continue;
-    }
-    auto& same_host = typed_by_host_[place->host];
-    if (same_host.empty()) hosts.push_back(place->host);
-    same_host.push_back(each);
+  for (const auto& each : typed)
+    if (const auto place = bus::parse_host(each)) insert(each, *place);
+  if (!typed_by_host_.empty()) start_resolver();
+}
+
+bool Seeds::insert(const std::string& typed, const bus::HostAndPort& place) {
+  const auto [seed, is_new] = seeds_.emplace(typed, Seed{place.port, {}});
+  if (!is_new) return false;
+  if (bus::parse_address(typed)) {  // a number means itself
+    seed->second.addresses = {place.host};
+    return false;
   }
-  if (!hosts.empty()) resolver_.emplace(hosts);
+  auto& same_host = typed_by_host_[place.host];
+  // The resolver reports only changes, so it would not repeat the addresses of a known name.
+  if (!same_host.empty()) seed->second.addresses = seeds_.at(same_host.front()).addresses;
+  same_host.push_back(typed);
+  return same_host.size() == 1;
+}
+
+void Seeds::start_resolver() {
+  std::vector<std::string> hosts;
+  for (const auto& [host, typed] : typed_by_host_) hosts.push_back(host);
+  resolver_.emplace(hosts);
+}
+
+Result<void> Seeds::add(const std::string& typed, bus::Bus& bus) {
+  const auto place = bus::parse_host(typed);
+  if (!place) return fail(place.error().message);
+  if (place->port == 0) return fail("'" + typed + "' should be HOST:PORT, such as 10.0.0.5:7400");
+  if (bus::is_any(place->host)) return fail("'" + typed + "' is not an address that a node can connect to");
+  const auto at = bus::endpoints_at({place->host, place->port});
+  if (!at) return fail(at.error().message);
+  if (at->client == bus.endpoints().client) return fail(typed + " is this node's own address; name another node");
+  if (seeds_.size() >= kMostSeeds && !seeds_.contains(typed))
+    return fail("this node already has " + std::to_string(seeds_.size()) +
+                " addresses to join; restart it with --join and the ones that you need");
+  if (!insert(typed, *place)) return {};
+  if (resolver_) bus.unwatch_fd(resolver_->fd());
+  start_resolver();
+  bus.watch_fd(resolver_->fd());
+  return {};
 }
 
 std::vector<std::string> Seeds::names() const {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "common/bus/bus.hpp"
+#include "common/bus/endpoint.hpp"
 #include "common/bus/resolver.hpp"
 #include "node/process/log.hpp"
 
@@ -17,6 +18,10 @@ class Seeds {
  public:
   /// `typed`: "host:port" each, checked before; `former`: endpoints.
   Seeds(const std::vector<std::string>& typed, std::vector<std::string> former);
+
+  /// Adds a seed while the node runs. A new host name changes fd(), and `bus` then watches the new one. An error's
+  /// message is for the operator.
+  Result<void> add(const std::string& typed, bus::Bus& bus);
 
   /// All of them, as send() takes them.
   std::vector<std::string> names() const;
@@ -37,6 +42,11 @@ class Seeds {
     std::uint16_t port = 0;
     std::vector<std::string> addresses;
   };
+  static constexpr std::size_t kMostSeeds = 64;  ///< Limits add(), because each seed costs a connection.
+
+  /// Returns whether the seed has a host name that is new to the resolver.
+  bool insert(const std::string& typed, const bus::HostAndPort& place);
+  void start_resolver();
   static std::string endpoint(const std::string& address, std::uint16_t port);
 
   std::map<std::string, std::vector<std::string>> typed_by_host_;

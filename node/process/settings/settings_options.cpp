@@ -350,9 +350,8 @@ std::vector<Declared> declare_options(args::Command& app, Typed& typed) {
   Declaration on(app, all);
   Settings& s = typed.settings;
   declare_node(on, typed);
-  on.flag(
-      "--console", s.console,
-      "Read console commands (report, servers, clients, log, help) from standard input even if it is not a terminal");
+  on.flag("--console", s.console,
+          "Read console commands (type help for a list) from standard input even if it is not a terminal");
   on.flag("--allow-faults", s.allow_faults,
           "Accept fault injection requests. Use this for demonstrations and tests, never in production");
   on.flag("--allow-restore", s.allow_restore,

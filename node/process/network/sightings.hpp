@@ -1,0 +1,39 @@
+// The nodes whose beacons arrive here, whatever their cluster or key, for the console's `find`. Anyone can send a
+// beacon, so the list is bounded and is only ever displayed.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "common/wire/envelope.hpp"
+
+namespace gavel::node {
+
+class Sightings {
+ public:
+  struct Sighting {
+    Uid uid;
+    std::string name;
+    std::string endpoint;  ///< For clients, as the node advertises it.
+    std::string cluster;
+    ClusterId cluster_id;    ///< 0 if the node has not found a cluster yet.
+    bool member = false;     ///< Of its own cluster.
+    bool wrong_key = false;  ///< Only known for nodes with this node's cluster name.
+    TimePoint heard;
+  };
+
+  /// Ignores a datagram that is not a beacon.
+  void on_datagram(TimePoint now, BytesView datagram, bool wrong_key);
+  /// The nodes that sent a beacon in the last few seconds.
+  std::vector<Sighting> recent(TimePoint now) const;
+
+ private:
+  static constexpr std::size_t kMostNodes = 512;
+  /// Nodes send one beacon per second.
+  static constexpr Duration kExpiry = 5s;
+
+  std::map<Uid, Sighting> by_uid_;
+};
+
+}  // namespace gavel::node
