@@ -86,6 +86,8 @@ void add_files_commands(args::Command& app, Context& context);
 /// Adds commands below the nouns sale, lot, shop and cluster, which must exist.
 void add_site_commands(args::Command& app, Context& context);
 void add_cancel_command(args::Command& shop, Context& context);
+void add_listing_commands(args::Command& app, Context& context);
+void add_staff_log_command(args::Command& account, Context& context);
 /// Adds the noun person, and commands below the noun account, which must exist.
 void add_person_commands(args::Command& app, Context& context);
 /// All of the above, in the grammar of grammar.hpp.

@@ -43,6 +43,12 @@ Help help_for(shop::Refusal refusal) {
   return {};
 }
 
+/// A node of release 1.0.0, and a group below feature level 3, refuse a newer request as malformed.
+ClusterError or_not_upgraded(ClusterError error) {
+  if (error.kind != ErrorKind::internal) return error;
+  return {ErrorKind::rejected, std::string("the cluster cannot do this yet: ") + kNotUpgraded, {}};
+}
+
 }  // namespace
 
 ClusterError refusal_of(shop::Refusal refusal, const std::string& message) {
@@ -205,6 +211,19 @@ ClusterResult<std::vector<customers::Account>> ShopCalls::accounts() {
   }
 }
 
+ClusterResult<std::vector<customers::Change>> ShopCalls::changes(const std::string& sale, std::size_t most) {
+  std::vector<customers::Change> all;
+  for (customers::AskChanges question{sale}; all.size() < most;) {
+    auto page = ask<customers::Changes>(question).map_error(or_not_upgraded);
+    if (!page) return fail(page.error());
+    std::ranges::move(page->changes, std::back_inserter(all));
+    if (!page->next) break;
+    question.before = *page->next;
+  }
+  all.resize(std::min(all.size(), most));
+  return all;
+}
+
 // ---- sellers --------------------------------------------------------------------------------------------------------
 
 namespace {
@@ -224,6 +243,19 @@ ClusterResult<products::ShopItem> ShopCalls::change(const products::ChangePrice&
 }
 ClusterResult<products::ShopItem> ShopCalls::change(const products::ChangeUnits& change) {
   return tell<products::ItemNow>(change, {Remedy::see_own_items}).map(item_in);
+}
+
+ClusterResult<products::ShopItem> ShopCalls::change(const products::EditItem& edit) {
+  return tell<products::ItemNow>(edit, {Remedy::see_own_items}).map_error(or_not_upgraded).map(item_in);
+}
+ClusterResult<products::ShopItem> ShopCalls::list_lot(const products::ListLot& list) {
+  return tell<products::ItemNow>(list, {Remedy::see_own_items}).map_error(or_not_upgraded).map(item_in);
+}
+ClusterResult<void> ShopCalls::set_photos(const products::SetItemPhotos& set) {
+  return tell<products::Done>(set, {Remedy::see_own_items}).map_error(or_not_upgraded).map([](const auto& /*done*/) {});
+}
+ClusterResult<void> ShopCalls::mark_shipped(const products::MarkShipped& mark) {
+  return tell<products::Done>(mark, {}).map_error(or_not_upgraded).map([](const auto& /*done*/) {});
 }
 
 ClusterResult<std::vector<products::ShopItem>> ShopCalls::items_of(const std::string& seller) {
@@ -260,6 +292,47 @@ ClusterResult<ShopCalls::Hits> ShopCalls::search(products::Search search, std::s
     if (!all.more || all.hits.size() == most) return all;
     search.after = page->next;
   }
+}
+
+ClusterResult<ShopCalls::Hits> ShopCalls::find(products::FindItems find, std::size_t most) {
+  Hits all;
+  do {
+    auto page = ask<products::Items>(find).map_error(or_not_upgraded);
+    if (!page) return fail(page.error());
+    for (products::ShopItem& item : page->items) all.hits.push_back({std::move(item)});
+    find.before = page->next.value_or(0);
+  } while (find.before != 0 && all.hits.size() < most);
+  all.more = find.before != 0 || all.hits.size() > most;
+  all.hits.resize(std::min(all.hits.size(), most));
+  return all;
+}
+
+ClusterResult<products::Listing> ShopCalls::listing_of(std::uint64_t item) {
+  if (cluster_.connection().client().level() < products::AskListings::kSince) return products::Listing{item};
+  return ask<products::Listings>(products::AskListings{{item}}).map([item](auto found) {
+    return found.listings.empty() ? products::Listing{item} : std::move(found.listings.front());
+  });
+}
+
+ClusterResult<Photos> ShopCalls::photos_of(std::uint64_t item) {
+  return ask<products::ItemPhotos>(products::AskItemPhotos{{item}}).map_error(or_not_upgraded).map([](auto found) {
+    return found.items.empty() ? Photos() : std::move(found.items.front().photos);
+  });
+}
+
+ClusterResult<std::map<std::uint64_t, products::Delivery>> ShopCalls::deliveries(
+    const shop::Caller& by, const std::vector<shop::Purchase>& purchases) {
+  std::map<std::uint64_t, products::Delivery> all;
+  if (cluster_.connection().client().level() < products::AskDeliveries::kSince) return all;
+  for (std::size_t next = 0; next < purchases.size();) {
+    products::AskDeliveries question{by};
+    while (next < purchases.size() && question.purchases.size() < products::kPage)
+      question.purchases.push_back(purchases[next++].number);
+    const auto page = ask<products::Deliveries>(question);
+    if (!page) return fail(page.error());
+    for (const products::Delivery& delivery : page->deliveries) all[delivery.purchase] = delivery;
+  }
+  return all;
 }
 
 ClusterResult<std::vector<std::string>> ShopCalls::categories() {

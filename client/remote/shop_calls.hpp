@@ -15,6 +15,9 @@
 
 namespace gavel::cli {
 
+inline constexpr const char* kNotUpgraded =
+    "not every node has been upgraded to feature level 3. Finish the upgrade (gavel cluster nodes shows the versions)";
+
 /// What a password may be, said before anybody is asked.
 ClusterResult<void> check_password(const desk::Password& password);
 
@@ -54,11 +57,17 @@ class ShopCalls {
   ClusterResult<std::uint32_t> reset(const desk::ResetPassword& password);
   ClusterResult<customers::Account> set(const customers::SetRights& rights);
   ClusterResult<std::vector<customers::Account>> accounts();
+  /// The latest entries of the staff log. `sale` may be empty.
+  ClusterResult<std::vector<customers::Change>> changes(const std::string& sale, std::size_t most);
 
   // Sellers.
   ClusterResult<products::ShopItem> add(const products::RegisterItem& item);
   ClusterResult<products::ShopItem> change(const products::ChangePrice& change);
   ClusterResult<products::ShopItem> change(const products::ChangeUnits& change);
+  ClusterResult<products::ShopItem> change(const products::EditItem& edit);
+  ClusterResult<products::ShopItem> list_lot(const products::ListLot& list);
+  ClusterResult<void> set_photos(const products::SetItemPhotos& set);
+  ClusterResult<void> mark_shipped(const products::MarkShipped& mark);
   ClusterResult<std::vector<products::ShopItem>> items_of(const std::string& seller);
   ClusterResult<std::vector<shop::Purchase>> sales(const shop::Caller& by);
 
@@ -73,7 +82,15 @@ class ShopCalls {
   };
   /// The best `most`.
   ClusterResult<Hits> search(products::Search search, std::size_t most);
+  /// The newest `most`.
+  ClusterResult<Hits> find(products::FindItems find, std::size_t most);
   ClusterResult<std::vector<std::string>> categories();
+  /// A cluster below level 3 has no descriptions.
+  ClusterResult<products::Listing> listing_of(std::uint64_t item);
+  ClusterResult<Photos> photos_of(std::uint64_t item);
+  /// The addresses and shipments of these purchases, by number. A cluster below level 3 has none.
+  ClusterResult<std::map<std::uint64_t, products::Delivery>> deliveries(const shop::Caller& by,
+                                                                        const std::vector<shop::Purchase>& purchases);
   ClusterResult<products::ShopItem> item(std::uint64_t id);
   /// Those that there are.
   ClusterResult<std::vector<products::ShopItem>> items(std::vector<std::uint64_t> ids);

@@ -78,6 +78,27 @@ Row row(const shop::Purchase& purchase) {
                           {{"total", purchase.total}});
 }
 
+Row row(const products::Delivery& delivery) {
+  Row out{{"deliver_to", nullptr}, {"recipient", nullptr}, {"shipped", nullptr}, {"shipments", Row::array()}};
+  if (const auto& to = delivery.recipient) {
+    const people::Address& address = to->address;
+    std::vector<std::string> parts{to->name,       address.street,  address.postcode, address.city,
+                                   address.region, address.country, to->phone};
+    std::erase(parts, "");
+    std::string line = joined(parts);
+    std::ranges::replace(line, '\n', ' ');
+    out["deliver_to"] = line;
+    out["recipient"] = {{"name", to->name},     {"street", address.street}, {"postcode", address.postcode},
+                        {"city", address.city}, {"region", address.region}, {"country", address.country},
+                        {"phone", to->phone}};
+  }
+  for (const products::Shipment& one : delivery.shipments) {
+    out["shipped"] = iso(one.shipped);
+    out["shipments"].push_back({{"seller", one.seller}, {"time", iso(one.shipped)}, {"tracking", one.tracking}});
+  }
+  return out;
+}
+
 Row row(const customers::Rating& rating) {
   return {{"seller", rating.seller}, {"thumbs_up", rating.thumbs_up}, {"thumbs_down", rating.thumbs_down}};
 }

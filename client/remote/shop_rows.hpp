@@ -12,6 +12,7 @@ namespace gavel::cli {
 
 Row row(const products::ShopItem& item);
 Row row(const shop::Purchase& purchase);
+Row row(const products::Delivery& delivery);
 Row row(const customers::Rating& rating);
 
 /// "item 7: A lamp (used), 25.00 EUR, 3 left, sold by sue".

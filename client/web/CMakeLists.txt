@@ -2,7 +2,8 @@
 find_package(OpenSSL REQUIRED)
 find_package(ZLIB REQUIRED)
 
-file(GLOB_RECURSE embedded CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} pages/* api/*.json ../js/src/*.js)
+file(GLOB_RECURSE embedded CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} pages/* api/*.json ../js/src/*.js
+     ../../tools/docs/sample/*.csv ../../tools/docs/sample/*.jpg)
 list(FILTER embedded EXCLUDE REGEX "\\.d\\.ts$")
 list(TRANSFORM embedded PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/ OUTPUT_VARIABLE paths)
 add_custom_command(OUTPUT embedded.cpp DEPENDS embed.cmake ${paths} WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR} VERBATIM

@@ -19,6 +19,8 @@ std::string_view type_of_asset(std::string_view name) {
   constexpr std::pair<std::string_view, std::string_view> kTypes[]{{".css", "text/css; charset=utf-8"},
                                                                    {".js", "text/javascript; charset=utf-8"},
                                                                    {".json", kJson},
+                                                                   {".csv", "text/csv; charset=utf-8"},
+                                                                   {".jpg", "image/jpeg"},
                                                                    {".svg", "image/svg+xml"}};
   for (const auto& [extension, type] : kTypes)
     if (name.ends_with(extension)) return type;

@@ -167,6 +167,14 @@ constexpr PermissionTable all_permissions() {
   table.allow<operators, filing::AttachFileAsOperator, filing::AskUnfiledAsOperator, filing::AskDocumentAsOperator>(
       "storing or sending documents");
   table.allow<nodes, filing::DocumentMailQueued, filing::AskUnqueuedMail>("an internal message");
+  // The shop's listings and deliveries, and the staff log.
+  table.allow<everybody, products::FindItems, products::AskListings, customers::AskSetup>("reading");
+  table.allow_own<guest, &products::AskDeliveries::by, &products::MarkShipped::by>("using an account");
+  table.allow_own<seller, &products::EditItem::by>("selling");
+  table.allow_own<house, &products::ListLot::by>("listing a lot in the shop");
+  table.allow<managers, customers::AskChanges>("reading the staff log");
+  table.allow<nodes, products::IndexItems, products::AskUnindexed, products::ForgetRecipients, customers::RecordChange>(
+      "an internal message");
   return table;
 }
 

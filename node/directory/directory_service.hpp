@@ -17,7 +17,10 @@ class DirectoryService {
  public:
   DirectoryService() = default;
   /// Of a new cluster with this identity.
-  explicit DirectoryService(ClusterId cluster) { state_.cluster = cluster; }
+  explicit DirectoryService(ClusterId cluster, const Bytes& setup_token = {}) {
+    state_.cluster = cluster;
+    state_.setup_token = setup_token;
+  }
 
   Bytes apply(const Context& context, BytesView command, Events& events);
   Bytes query(BytesView question) const;

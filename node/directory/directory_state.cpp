@@ -35,9 +35,10 @@ struct StateHeader {
   files::Setting file_store = {};
   directory::HouseProfile profile = {};
   std::vector<std::string> drafts = {};
+  Bytes setup_token = {};
   GAVEL_FIELDS(nodes, items, auctions, standing, joined, lots, groups, rises, cluster, seats, rules, sales, placement,
-               last_backup, file_store, profile, drafts);
-  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 7 : level < 3 ? 12 : 17; }
+               last_backup, file_store, profile, drafts, setup_token);
+  static constexpr std::size_t fields_at(Level level) { return level < 2 ? 7 : level < 3 ? 12 : 18; }
 };
 
 template <class Key, class T>
@@ -175,7 +176,7 @@ void DirectoryState::append_to(Bytes& snapshot) const {
   append_record(snapshot,
                 wire::encode(StateHeader{nodes.size(), items.size(), auctions.size(), standing.size(), joined, lots,
                                          groups, rises, cluster, seats, rules, sales.size(), placement, last_backup,
-                                         file_store, profile, std::vector(drafts.begin(), drafts.end())}));
+                                         file_store, profile, std::vector(drafts.begin(), drafts.end()), setup_token}));
   append_all(snapshot, nodes);
   append_all(snapshot, items);
   append_auctions(snapshot, auctions);
@@ -203,6 +204,7 @@ Result<DirectoryState> DirectoryState::read_from(RecordReader& reader) {
   state->file_store = header->file_store;
   state->profile = header->profile;
   state->drafts = {header->drafts.begin(), header->drafts.end()};
+  state->setup_token = header->setup_token;
   auto read = read_all(reader, header->nodes, &directory::NodeRecord::uid, state->nodes);
   if (read) read = read_all(reader, header->items, &directory::Item::id, state->items);
   if (read) read = read_all(reader, header->auctions, &directory::Auction::id, state->auctions);

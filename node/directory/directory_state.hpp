@@ -51,6 +51,7 @@ struct DirectoryState {
   files::Setting file_store;
   directory::HouseProfile profile;
   std::set<std::string> drafts;  ///< The IDs of the sales that only staff see.
+  Bytes setup_token;             ///< The hash of the token for the first admin account. Empty in an upgraded cluster.
 
   // Kept in step with `auctions`, so that nobody scans those that ended long ago: the ids of the running ones, and the
   // id of each group's.

@@ -44,10 +44,9 @@ bool is_question(const wire::Call& call) {
   return call.kind == wire::CallKind::query || call.kind == wire::CallKind::local;
 }
 
-std::vector<std::vector<std::string>> cases_for(const products::Search& search) {
+std::vector<std::vector<std::string>> cases_for(std::string text, const std::vector<std::string>& words) {
   constexpr std::size_t kLongest = 1024;  // The service refuses longer searches.
-  std::string text = search.category;
-  for (const auto& word : search.keywords) text += word;
+  for (const auto& word : words) text += word;
   return unicode::other_cases(std::string_view(text).substr(0, kLongest));
 }
 
@@ -122,11 +121,21 @@ Desk::Seen Desk::look_at_products(Now now, wire::Call& call, Place place, host::
   };
   if (is_question(call)) {
     if (auto question = wire::decode_any<products::Question>(call.body)) {
+      const auto* metadata = replicas_.find(kDirectoryGroup);
+      const bool upgraded = metadata && metadata->replica->level() >= 3;
+      if (auto* find = std::get_if<products::FindItems>(&*question)) {
+        if (!upgraded)
+          return {
+              refused<products::Refused>(call, Refusal::malformed, "text search needs feature level 3 on all nodes")};
+        find->text = unicode::normalized(find->text, unicode::Form::nfc);
+        find->cases = cases_for(find->category, {find->text});
+        call.body = wire::encode_any(*question);
+        return {};
+      }
       auto* search = std::get_if<products::Search>(&*question);
       if (!search) return pass_on(*question);
-      const auto* metadata = replicas_.find(kDirectoryGroup);
       search->cases.clear();
-      if (metadata && metadata->replica->level() >= 3) search->cases = cases_for(*search);
+      if (upgraded) search->cases = cases_for(search->category, search->keywords);
       call.body = wire::encode_any(*question);
       return {};
     }

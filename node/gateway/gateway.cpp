@@ -251,6 +251,10 @@ void Gateway::take(Now now, BytesView routing_id, Client& client, wire::Call& ca
                               placement_.settled(now.at) ? kNoStateYet : not_joined(now), kJoining));
   }
   if (!gathered_.has_room()) return answer(routing_id, busy(call));
+  if (passed_here && StaffLog::is_passed_entry(call)) {
+    staff_log_.take_passed(call);
+    return answer(routing_id, declined(call, wire::AnswerStatus::ok, {}));
+  }
   Desk::Seen seen;
   if (desk_.serves(call.group)) {
     const auto place = passed_here ? Desk::Place::at_the_replica
@@ -379,6 +383,8 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
   }
   ++client.calls;
   const auto id = calls_.begin(now.at, std::move(waiter), call);
+  if (const std::string* staff = guard_.acting_staff(); staff && !node_named(routing_id))
+    if (auto entry = staff_log_.entry_for(*staff, call)) staff_log_.expect(id, *std::move(entry));
   if (request) {
     if (auto refusal = passwords_.begin(now, id, {Bytes(routing_id), guard_.address_of(client), client.owner}, call,
                                         std::move(*request), effects))
@@ -548,6 +554,7 @@ void Gateway::on_answer(Now now, order::Answered answered) {
 
 void Gateway::finish(Now now, order::SubmitId id, wire::Answer&& message) {
   ledger_.finish(id, message);
+  staff_log_.on_response(id, message);
   const auto finished = calls_.finish(id);
   if (!finished) return;
   if (finished->commands && !node_named(finished->waiter.routing_id)) {  // those count where the client is
@@ -651,6 +658,7 @@ void Gateway::run(Now now, host::NodeEffects& effects) {
   end_watches(effects);
   passing_.run(now.at);
   ledger_.tick();
+  staff_log_.run(now, effects);
   guard_.run(now, clients_, effects);
   files_.run(now, effects);
   nodes_.forget_idle(now.at);

@@ -20,6 +20,7 @@
 #include "node/gateway/operations.hpp"
 #include "node/gateway/passing.hpp"
 #include "node/gateway/password_requests.hpp"
+#include "node/gateway/staff_log.hpp"
 #include "node/gateway/watches.hpp"
 #include "node/host/counters.hpp"
 #include "node/host/mesh.hpp"
@@ -170,6 +171,7 @@ class Gateway {
   PasswordRequests passwords_{replicas_, placement_, passing_, gathered_};
   FileRequests files_{setup_, replicas_, placement_, guard_, gathered_};
   LedgerRelay ledger_{replicas_, placement_, passing_, gathered_};
+  StaffLog staff_log_{replicas_, placement_, passing_, gathered_};
   bool hashing_fails_ = false;  ///< The last password failed, and the log says so already.
   bool ends_ = false;           ///< the node does
   TimePoint led_ = kLongAgo;    ///< when it last heard the directory's leader

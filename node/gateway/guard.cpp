@@ -213,6 +213,7 @@ std::optional<wire::Answer> Guard::check(TimePoint at, Client& client, std::uint
 }
 
 std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& call, host::NodeEffects& effects) {
+  acting_staff_.reset();
   if (auto refusal = charge(now.at, client, call)) return refusal;
   if (auto refusal = check_draft(now, client, call, effects)) return refusal;
 
@@ -235,7 +236,9 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
                         (asks_sale && !is_shared_read);
   if (by_rules && !knows_rules(now.at)) return wait(call, "this node has not received the cluster settings yet");
   // The desk asks the table about that account, but by the house rules alone.
-  if (permission.names_caller && (!client.visitor || permission.least == access::Least::guest)) return {};
+  if (permission.names_caller && permission.least != access::Least::house &&
+      (!client.visitor || permission.least == access::Least::guest))
+    return {};
 
   static const DirectoryState kNoDirectory;
   const auto* directory = placement_.directory();
@@ -257,6 +260,10 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
     return refusal;
   if (sender.log_in && sender.log_in->profile.clerk)
     if (auto refusal = forbid(client, call, access::limit_clerk(call.body))) return refusal;
+  if (sender.log_in && (sender.log_in->profile.role == shop::AccountRole::house || sender.log_in->profile.clerk))
+    acting_staff_ = sender.log_in->account;
+  else if (client.is_operator && permission.least >= access::Least::house)
+    acting_staff_.emplace();
   access::hash_link_secrets(call.body);
   client.uploads = kind == files::PutPiece::kKind;
   if (!by_rules && !asks_sale) return {};

@@ -41,6 +41,10 @@ class Guard {
   /// Of a call to a group, which may be rewritten.
   std::optional<wire::Answer> check(Now now, Client& client, wire::Call& call, host::NodeEffects& effects);
 
+  /// Of the call that was checked last: the account of the admin or clerk who sent it, or an empty name for the
+  /// operator key. Null for everyone else.
+  const std::string* acting_staff() const { return acting_staff_ ? &*acting_staff_ : nullptr; }
+
   struct Staff {
     bool yes = false;
     std::string_view doubt = {};  ///< Why this is not known yet; empty if it is.
@@ -86,6 +90,7 @@ class Guard {
   host::Counters& counters_;
   access::Attribution attribution_;
   std::map<Bytes, Allowance> keys_;  ///< and visitors, and their addresses: those of the last round
+  std::optional<std::string> acting_staff_;
   bool knows_rules_ = false;
   TimePoint round_at_ = kLongAgo;
 };

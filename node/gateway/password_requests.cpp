@@ -150,6 +150,13 @@ PasswordRequests::Outcome PasswordRequests::start(const Turn& turn) {
     if (of_cluster >= 3 || !placement_.caught_up(turn.now.at)) return not_yet(LogIns::kNoAccountsYet);
     return refusal({shop::Refusal::conflict, "some nodes run an older version that cannot do this. Upgrade all nodes"});
   }
+  if (const auto* up = std::get_if<desk::SignUp>(&pending.request); up && up->setup_token) {
+    if (!placement_.directory()) return not_yet(LogIns::kNoAccountsYet);
+    if (people::token_hash(up->setup_token->bytes) != placement_.directory()->state().setup_token)
+      return refusal({shop::Refusal::wrong_code,
+                      "that is not this cluster's setup token. Copy it from the output of gavel-node --bootstrap, or "
+                      "run on a node's machine: gavel account add NAME --role house"});
+  }
   if (const auto* reset = std::get_if<desk::FinishReset>(&pending.request)) {
     const people::LinkQuestion question = people::AskResetLink{{people::token_hash(reset->token.bytes)}};
     return ask_people(turn, Step::link, wire::encode_any(question));
@@ -364,8 +371,12 @@ customers::Command PasswordRequests::command_for(const Pending& pending, shop::P
   if (is_one_of<desk::FinishReset>(request))
     return customers::SetPasswordByLink{name, pending.link_issued, hash, proof.place};
   if (const auto* up = std::get_if<desk::SignUp>(&request))
-    return customers::OpenAccount{
-        name, hash, access::likeness_of(name), proof.place, {digest_of_session(up->session), up->remember, up->device}};
+    return customers::OpenAccount{name,
+                                  hash,
+                                  access::likeness_of(name),
+                                  proof.place,
+                                  {digest_of_session(up->session), up->remember, up->device},
+                                  up->setup_token.has_value()};
   if (const auto* in = std::get_if<desk::SignIn>(&request)) {
     proof.code = code_for_log(in->code);
     return customers::BeginLogin{proof, {digest_of_session(in->session), in->remember, in->device}};

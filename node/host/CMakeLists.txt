@@ -8,7 +8,7 @@ set(upkeep_names
     exposition faults file_requests file_seals group_recovery group_restore group_standstills integrity_metrics
     integrity_watch job_forwarding leader_tasks listed_group mesh metrics node_deaths older_clients operations
     outboxes passing password_requests password_rules people_access placement registration rest_watch restart_check
-    row_count services unavailability upgrades)
+    row_count services staff_actions staff_log unavailability upgrades)
 list(JOIN upkeep_names "|" upkeep_names)
 get_target_property(host_sources gavel_host SOURCES)
 set(upkeep_sources ${host_sources})

@@ -91,8 +91,8 @@ void Catalogue::clear_away(const MachineSetup& setup) const {
     if (entry.clear_away) entry.clear_away(setup);
 }
 
-std::unique_ptr<ServiceMachine> directory_machine(ClusterId cluster) {
-  return std::make_unique<MachineOf<DirectoryService>>(ServiceKind::directory, cluster);
+std::unique_ptr<ServiceMachine> directory_machine(ClusterId cluster, const Bytes& setup_token) {
+  return std::make_unique<MachineOf<DirectoryService>>(ServiceKind::directory, cluster, setup_token);
 }
 
 }  // namespace gavel::host

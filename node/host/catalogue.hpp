@@ -63,6 +63,6 @@ class Catalogue {
 };
 
 /// The directory of a new cluster.
-std::unique_ptr<ServiceMachine> directory_machine(ClusterId cluster);
+std::unique_ptr<ServiceMachine> directory_machine(ClusterId cluster, const Bytes& setup_token = {});
 
 }  // namespace gavel::host

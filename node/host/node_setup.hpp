@@ -39,6 +39,8 @@ struct NodeSetup {
   std::uint32_t room = 4096;       ///< clients that it serves at most
   /// Founds the cluster: the directory group with this node as its only voter. An error if the disk holds groups.
   bool bootstrap = false;
+  /// With `bootstrap`: the hash of the token for the first admin account. It needs feature level 3.
+  Bytes setup_token;
   /// With `bootstrap`: founds it from this backup.
   std::optional<wire::Archive> restore;
   /// A founder looks round so long for a cluster of the same name, and refuses to found a second one. 0: not at all.

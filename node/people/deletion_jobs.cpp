@@ -131,6 +131,16 @@ Check check_stock(const std::string& account, std::uint64_t from = 0) {
       }};
 }
 
+/// Erases the account's delivery addresses, unless a seller still needs one.
+Check check_deliveries(const std::string& account) {
+  return {{ServiceKind::products, wire::encode_as<products::Command>(products::ForgetRecipients{account})},
+          [](const outbox::View& /*view*/, BytesView bytes) -> Obstacle {
+            if (response_as<products::Done, products::Reply>(bytes)) return "";
+            const auto refused = response_as<products::Refused, products::Reply>(bytes);
+            return refused && refused->refusal == shop::Refusal::conflict ? Obstacle(refused->message) : std::nullopt;
+          }};
+}
+
 Check check_ledger(const Person& person) {
   const ledger::Command ask = ledger::CheckUnpaid{ids_of(person), person.account};
   return {{ServiceKind::ledger, wire::encode_any(ask)}, [](const outbox::View& /*view*/, BytesView bytes) -> Obstacle {
@@ -151,7 +161,8 @@ Checks checks_for(const Person& person, const DirectoryState& directory) {
     checks.push_back(check_purchases<products::AskSales>(person.account));
   }
   if (directory.standing.contains("house/ledger")) checks.push_back(check_ledger(person));
-  // This comes last, because cancelling the deletion does not bring the stock back.
+  // These come last, because cancelling the deletion brings back neither the addresses nor the stock.
+  if (in_shop) checks.push_back(check_deliveries(person.account));
   if (in_shop) checks.push_back(check_stock(person.account));
   return checks;
 }

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <iostream>
 #include <iterator>
 #include <utility>
 
@@ -10,6 +11,7 @@
 #include "common/base/print.hpp"
 #include "common/base/version.hpp"
 #include "common/bus/interfaces.hpp"
+#include "common/text/link_keys.hpp"
 #include "common/wire/finding_codes.hpp"
 #include "common/wire/key_messages.hpp"
 #include "common/wire/limits.hpp"
@@ -23,6 +25,8 @@
 
 namespace gavel::node {
 namespace {
+
+constexpr std::size_t kSetupTokenDigits = 32;
 
 /// With each key that the payment service may have; without one, if it may have none yet.
 std::vector<std::optional<bus::Pass>> ways_to_payments(const Settings& settings) {
@@ -122,6 +126,10 @@ Result<void> Runtime::start(const Whereabouts& place) {
     log_.info("bootstrapping from a backup of cluster " + backup->cluster + ", " +
               std::to_string(backup->groups.size()) + " groups");
     node_setup.restore = *std::move(backup);
+  } else if (settings_.bootstrap) {
+    for (const char byte : bus::random_bytes(kSetupTokenDigits))
+      setup_token_ += hex(static_cast<unsigned char>(byte) % 16U);
+    node_setup.setup_token = people::token_hash(setup_token_);
   }
   auto node = host::Node::start(std::move(node_setup), directory_.kept, bus::now(), effects_);
   if (!node) return fail((settings_.restore.empty() ? "" : settings_.restore + ": ") + node.error().message);
@@ -231,6 +239,11 @@ void Runtime::begin_to_serve() {
   if (settings_.bootstrap && !something_durable_) return;
   serving_ = true;
   if (auto published = publish_card(); !published) exit_ = host::Exit{1, published.error().message};
+  // The token bypasses the logger, so that no log level hides it.
+  if (!setup_token_.empty())
+    std::cout << "Setup token: " << std::exchange(setup_token_, {})
+              << "\nEnter it at /office on the web server to create the first admin account.\n"
+              << std::flush;
   if (settings_.durable) disk_watch_ = std::make_unique<DiskWatch>(directory_.path, log_);
 }
 

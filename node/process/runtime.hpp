@@ -105,6 +105,7 @@ class Runtime final : private bus::Sink {
   Histogram syncs_;
   std::uint64_t direct_syncs_ = 0;
   std::uint64_t bytes_written_ = 0;
+  std::string setup_token_;  ///< Of a new cluster, until it is printed.
   bool serving_ = false;
   bool something_durable_ = false;
   bool storage_failed_ = false;

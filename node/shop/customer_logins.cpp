@@ -50,10 +50,17 @@ customers::Reply CustomersService::on(const Context& context, const customers::B
   return reply_to(sessions_.begin(context, *account, begin.login, begin.proof.place));
 }
 
+bool CustomersService::needs_setup() const { return counters_.get("setups") == 0 && !profiles_.has_admin(); }
+
 customers::Reply CustomersService::on(const Context& context, const customers::OpenAccount& open) {
   if (const auto wrong = shop::check_login(open.login)) return refusal_for(wrong);
-  auto created = on(context, customers::CreateAccount{open.name, open.password, open.likeness});
+  if (open.first_admin && !needs_setup())
+    return customers::Refused{shop::Refusal::conflict,
+                              "this cluster is already set up, so its setup token is no longer valid. Log in instead"};
+  const auto role = open.first_admin ? shop::AccountRole::house : shop::AccountRole::usual;
+  auto created = on(context, customers::CreateAccount{open.name, open.password, open.likeness, role});
   if (std::holds_alternative<customers::Refused>(created)) return created;
+  if (open.first_admin) counters_.set("setups", 1);
   return reply_to(sessions_.begin(context, *sessions_.account(open.name), open.login, open.place));
 }
 

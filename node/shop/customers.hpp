@@ -12,6 +12,8 @@
 #include "node/services/service.hpp"
 #include "node/shop/account_people.hpp"
 #include "node/shop/carts.hpp"
+#include "node/shop/change_log.hpp"
+#include "node/shop/counters.hpp"
 #include "node/shop/profiles.hpp"
 #include "node/shop/purchase_book.hpp"
 #include "node/shop/ratings.hpp"
@@ -75,6 +77,9 @@ class CustomersService {
   customers::Reply on(const Context& /*context*/, const customers::ListWatchers& list) {
     return watchlists_.watchers(list);
   }
+  customers::Reply on(const Context& context, const customers::RecordChange& record) {
+    return customers::Done{changes_.add(context.time, record)};
+  }
   /// Those with a caller: the session is there.
   customers::Reply on(const shop::SessionRow& session, const customers::LogOut& log_out);
   customers::Reply on(const shop::SessionRow& session, const customers::Stay& stay);
@@ -97,6 +102,8 @@ class CustomersService {
   customers::Answer on(const customers::AskHolder& ask) const;
   customers::Answer on(const customers::AskWatchlist& ask) const;
   customers::Answer on(const customers::AskRegistrationRules& ask) const;
+  customers::Answer on(const customers::AskChanges& ask) const { return changes_.page(ask); }
+  customers::Answer on(const customers::AskSetup& /*ask*/) const { return customers::Setup{needs_setup()}; }
 
   // Remembered logins, the second factor and the policy (customer_logins.cpp).
   customers::Reply on(const Context& context, const customers::BeginLogin& begin);
@@ -111,6 +118,7 @@ class CustomersService {
   customers::Answer on(const customers::AskSignInPolicy& ask) const;
   customers::Answer on(const customers::AskCredentials& ask) const;
   customers::SignInPolicy policy() const;
+  bool needs_setup() const;
   bool needs_totp(const shop::Profile& profile) const;
   customers::LoggedOut end_logins(const std::string& account, const shop::SessionKey& except = {});
   /// Removes all that the group stores about an account, except for its purchases. Its names stay reserved.
@@ -134,6 +142,8 @@ class CustomersService {
   shop::SecondFactors second_factors_;
   shop::Table<shop::PolicyRow> policy_;
   shop::AccountPeople account_people_;
+  shop::ChangeLog changes_;
+  shop::Counters counters_;
 };
 
 }  // namespace gavel

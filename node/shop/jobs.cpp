@@ -9,6 +9,7 @@
 #include "common/wire/shop/customers.hpp"
 #include "common/wire/shop/products.hpp"
 #include "node/outbox/payment_calls.hpp"
+#include "node/outbox/sequence.hpp"
 #include "node/services/mistakes.hpp"
 #include "node/shop/ledger_jobs.hpp"
 
@@ -259,6 +260,23 @@ class SettlementJobs final : public outbox::Source {
   std::set<GroupId> settled_;
 };
 
+/// Adds the items from before feature level 3 to the text index.
+class IndexJobs final : public outbox::Sequence {
+ public:
+  IndexJobs() : Sequence({1s}) {}
+
+ private:
+  void begin(const View& view) override {
+    if (view.level < products::IndexItems::kSince) return;
+    const auto unindexed = ask_products<products::Items>(view, products::AskUnindexed{});
+    if (!unindexed || !unindexed->next) return;
+    send(ServiceKind::products, wire::encode_as<products::Command>(products::IndexItems{}),
+         [this](const View& now, BytesView reply) {
+           if (wire::claimed_kind(reply) == products::Done::kKind) begin(now);
+         });
+  }
+};
+
 }  // namespace
 
 outbox::Sources job_sources(LikenessOf likeness_of) {
@@ -268,6 +286,7 @@ outbox::Sources job_sources(LikenessOf likeness_of) {
   sources.push_back(std::make_unique<SettlementJobs>(likeness_of));
   sources.push_back(ledger_jobs());
   sources.push_back(std::make_unique<ProviderJobs>());
+  sources.push_back(std::make_unique<IndexJobs>());
   return sources;
 }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "common/text/photo_rules.hpp"
+#include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/messages.hpp"
@@ -25,18 +26,28 @@ using shop::Objection;
 Refused refused(const Objection& objection) { return {objection->refusal, objection->message}; }
 Refused unknown_item(std::uint64_t item) { return {Refusal::unknown_item, "there is no item " + std::to_string(item)}; }
 
-Objection check_words(const std::vector<std::string>& keywords) {
-  if (auto wrong = check_number("keywords", keywords.size(), 0, kMaxKeywords)) return wrong;
+Objection check_words(const std::vector<std::string>& keywords, std::size_t most, std::size_t longest) {
+  if (auto wrong = check_number("keywords", keywords.size(), 0, most)) return wrong;
   for (const auto& word : keywords)
-    if (auto wrong = check_word("keyword", word, kMaxKeyword)) return wrong;
+    if (auto wrong = check_word("keyword", word, longest)) return wrong;
   return {};
 }
 
-Objection check_item(const RegisterItem& add) {
-  if (auto wrong = check_account("account", add.by.account)) return wrong;
-  if (auto wrong = check_text("name", add.name, 1, kMaxName)) return wrong;
+Objection check_texts(const RegisterItem& add, Level level) {
+  if (auto wrong = check_text("name", add.name, 1, level < 3 ? kMaxName : kMaxLongNameBytes)) return wrong;
+  if (auto wrong = check_number("bytes of the name", add.name.size(), 1, kMaxLongNameBytes)) return wrong;
   if (auto wrong = check_text("category", add.category, 1, kMaxCategory)) return wrong;
-  if (auto wrong = check_words(add.keywords)) return wrong;
+  if (level < 3) return check_words(add.keywords, kMaxKeywords, kMaxKeyword);
+  if (auto wrong = check_words(add.keywords, kMaxItemKeywords, kMaxLongKeyword)) return wrong;
+  if (is_user_lines(add.description, kMaxDescriptionBytes)) return {};
+  return shop::Reason{Refusal::bad_field, "description: expected text of at most " +
+                                              std::to_string(kMaxDescriptionBytes) +
+                                              " bytes, without control characters or a space at either end"};
+}
+
+Objection check_item(const RegisterItem& add, Level level) {
+  if (auto wrong = check_account("account", add.by.account)) return wrong;
+  if (auto wrong = check_texts(add, level)) return wrong;
   if (auto wrong = check_price(add.price)) return wrong;
   return check_number("units", add.units, 1, shop::kMaxUnits);
 }
@@ -73,13 +84,15 @@ Purchases page_of(std::vector<Purchase> purchases) {
 
 ProductsService::ProductsService(SQLite::Database& database)
     : sum_(database),
-      shelf_(database, sum_),
+      counters_(database, sum_),
+      shelf_(database, sum_, counters_),
       book_(database, sum_),
       declines_(database, sum_),
       checkouts_(database, sum_),
       purchasing_(shelf_, book_, declines_, checkouts_),
       galleries_(database, sum_),
-      unrecorded_(database, sum_) {}
+      unrecorded_(database, sum_),
+      deliveries_(database, sum_, book_, counters_) {}
 
 Bytes ProductsService::apply(const Context& context, BytesView command, Events& events) {
   const WordingScope wording(context.level);
@@ -103,11 +116,51 @@ Reply ProductsService::execute(const Context& context, BytesView bytes, Events& 
   return std::visit([&](const auto& one) { return on(context, one, events); }, *command);
 }
 
-Reply ProductsService::on(const Context& /*context*/, const RegisterItem& add, Events& /*events*/) {
-  if (const auto wrong = check_item(add)) return refused(wrong);
+Reply ProductsService::add_item(const Context& context, const RegisterItem& add, const std::string& lot) {
+  if (const auto wrong = check_item(add, context.level)) return refused(wrong);
   ShopItem item{0, add.by.account, add.name, add.category, add.keywords, add.condition, add.price, add.units, 0, 0};
-  shelf_.add(item);
+  shelf_.add(item, {0, add.description, lot});
+  if (context.level >= 3) shelf_.index_more(1);
   return ItemNow{std::move(item)};
+}
+
+Reply ProductsService::on(const Context& context, const RegisterItem& add, Events& /*events*/) {
+  return add_item(context, add, {});
+}
+
+Reply ProductsService::on(const Context& context, const ListLot& list, Events& /*events*/) {
+  if (!is_item_id(list.sale)) return Refused{Refusal::bad_field, gavel::quoted(list.sale) + " is not a valid sale ID"};
+  if (const auto wrong = check_word("lot", list.lot, kMaxLongKeyword)) return refused(wrong);
+  const std::string lot = list.sale + '/' + list.lot;
+  if (auto known = shelf_.find_lot(lot)) return ItemNow{*std::move(known)};
+  return add_item(context, {list.by, list.name, list.category, {}, Condition::used, list.price, 1, list.description},
+                  lot);
+}
+
+Reply ProductsService::on(const Context& context, const EditItem& edit, Events& /*events*/) {
+  const auto [item, refusal] = owned(shelf_, edit.by, edit.item);
+  if (!item) return refusal;
+  const RegisterItem texts{.by = {},
+                           .name = edit.name.value_or(item->name),
+                           .category = edit.category.value_or(item->category),
+                           .keywords = edit.keywords.value_or(item->keywords),
+                           .price = {},
+                           .description = edit.description.value_or("")};
+  if (const auto wrong = check_texts(texts, context.level)) return refused(wrong);
+  return ItemNow{shelf_.edit(*item, edit)};
+}
+
+Reply ProductsService::on(const Context& /*context*/, const IndexItems& /*index*/, Events& /*events*/) {
+  constexpr std::size_t kAtOnce = 50;  // Bids on this node wait while an entry is applied.
+  return Done{shelf_.index_more(kAtOnce)};
+}
+
+Reply ProductsService::on(const Context& context, const MarkShipped& mark, Events& /*events*/) {
+  return deliveries_.mark_shipped(context.time, mark);
+}
+
+Reply ProductsService::on(const Context& context, const ForgetRecipients& forget, Events& /*events*/) {
+  return deliveries_.forget(context.time, forget.buyer);
 }
 
 Reply ProductsService::on(const Context& /*context*/, const ChangePrice& change, Events& /*events*/) {
@@ -123,6 +176,9 @@ Reply ProductsService::on(const Context& /*context*/, const ChangePrice& change,
 Reply ProductsService::on(const Context& /*context*/, const ChangeUnits& change, Events& /*events*/) {
   const auto [item, refusal] = owned(shelf_, change.by, change.item);
   if (!item) return refusal;
+  if (shelf_.listing_of(item->id).delisted)
+    return Refused{Refusal::conflict, "cannot change the stock of item " + std::to_string(item->id) +
+                                          ": it is delisted. List it again first"};
   constexpr auto kMost = std::int64_t{shop::kMaxUnits};
   const auto units = static_cast<std::int64_t>(item->units);
   if (change.difference < -units || (change.difference > 0 && change.difference > kMost - units))
@@ -152,7 +208,14 @@ Reply ProductsService::on(const Context& context, const SetItemPhotos& set, Even
 }
 
 Reply ProductsService::on(const Context& context, const Buy& buy, Events& events) {
-  return purchasing_.buy(context, buy, events);
+  if (!buy.recipient) return purchasing_.buy(context, buy, events);
+  if (const auto wrong = shop::check_recipient(*buy.recipient)) return refused(wrong);
+  const std::uint64_t number = book_.next_number();
+  Reply reply = purchasing_.buy(context, buy, events);
+  // A retry returns an earlier purchase, which keeps its address.
+  if (const auto* made = std::get_if<PurchaseNow>(&reply); made && made->purchase.number == number)
+    deliveries_.add(made->purchase, *buy.recipient);
+  return reply;
 }
 Reply ProductsService::on(const Context& context, const Pay& pay, Events& events) {
   return purchasing_.pay(context, pay, events);
@@ -229,8 +292,38 @@ Answer ProductsService::on(const AskItemsOf& ask) const {
 
 Answer ProductsService::on(const Search& ask) const {
   if (const auto wrong = check_text("category", ask.category, 1, kMaxCategory)) return refused(wrong);
-  if (const auto wrong = check_words(ask.keywords)) return refused(wrong);
+  if (const auto wrong = check_words(ask.keywords, kMaxKeywords, kMaxLongKeyword)) return refused(wrong);
   return shelf_.search(ask);
+}
+
+Answer ProductsService::on(const FindItems& find) const {
+  if (const auto wrong = check_text("category", find.category, 0, kMaxCategory)) return refused(wrong);
+  if (const auto wrong = check_number("bytes of the search", find.text.size(), 0, kMaxSearchBytes))
+    return refused(wrong);
+  const auto words = shop::words_in(find.text, kMaxSearchBytes);
+  if (const auto wrong = check_number("words of the search", words.size(), 0, kMaxSearchWords)) return refused(wrong);
+  return shelf_.find_text(find, words);
+}
+
+Answer ProductsService::on(const AskUnindexed& /*ask*/) const { return Items{{}, shelf_.first_unindexed()}; }
+
+Answer ProductsService::on(const AskListings& ask) const {
+  if (const auto wrong = check_number("items", ask.items.size(), 0, kPage)) return refused(wrong);
+  Listings found;
+  for (const auto item : ask.items) {
+    if (!shelf_.find(item)) continue;
+    shop::ListingRow row = shelf_.listing_of(item);
+    found.listings.push_back({item, std::move(row.description), !row.delisted});
+  }
+  return found;
+}
+
+Answer ProductsService::on(const AskDeliveries& ask) const {
+  if (const auto wrong = check_number("purchases", ask.purchases.size(), 0, kPage)) return refused(wrong);
+  Deliveries found;
+  for (const auto number : ask.purchases)
+    if (auto delivery = deliveries_.seen_by(ask.by.account, number)) found.deliveries.push_back(*std::move(delivery));
+  return found;
 }
 
 Answer ProductsService::on(const AskCategories& ask) const { return shelf_.categories(ask.after); }
@@ -304,7 +397,7 @@ Digest ProductsService::digest() const { return shop::digest_from(sum_.stored())
 
 Digest ProductsService::count_digest() const {
   return shop::digest_from(unrecorded_.count() + shelf_.count() + book_.count() + declines_.count() +
-                           checkouts_.count() + galleries_.count());
+                           checkouts_.count() + galleries_.count() + deliveries_.count() + counters_.count());
 }
 
 }  // namespace gavel

@@ -11,6 +11,7 @@
 #include "common/wire/shop/products.hpp"
 #include "node/services/service.hpp"
 #include "node/shop/declines.hpp"
+#include "node/shop/deliveries.hpp"
 #include "node/shop/item_photos.hpp"
 #include "node/shop/purchase_book.hpp"
 #include "node/shop/purchasing.hpp"
@@ -40,6 +41,8 @@ class ProductsService {
   Digest digest() const;
   /// The same from the rows themselves.
   Digest count_digest() const;
+  /// After each deletion, the node erases the delivery addresses from its disk (node/host/erasure.hpp).
+  std::uint64_t deletions() const { return deliveries_.erasures(); }
 
   /// Whether the item whose ID is `key` has this file.
   bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const;
@@ -61,6 +64,12 @@ class ProductsService {
   products::Reply on(const Context& context, const products::CancelCheckout& cancel, Events& events);
   products::Reply on(const Context& context, const products::CheckoutOpened& opened, Events& events);
   products::Reply on(const Context& context, const products::SetShopProvider& set, Events& events);
+  products::Reply on(const Context& context, const products::EditItem& edit, Events& events);
+  products::Reply on(const Context& context, const products::ListLot& list, Events& events);
+  products::Reply on(const Context& context, const products::MarkShipped& mark, Events& events);
+  products::Reply on(const Context& context, const products::IndexItems& index, Events& events);
+  products::Reply on(const Context& context, const products::ForgetRecipients& forget, Events& events);
+  products::Reply add_item(const Context& context, const products::RegisterItem& add, const std::string& lot);
 
   products::Answer on(const products::AskItem& ask) const;
   products::Answer on(const products::AskItems& ask) const;
@@ -75,8 +84,13 @@ class ProductsService {
   products::Answer on(const products::AskItemPhotos& ask) const;
   products::Answer on(const products::AskCheckouts& ask) const;
   products::Answer on(const products::AskShopProvider& ask) const;
+  products::Answer on(const products::FindItems& find) const;
+  products::Answer on(const products::AskUnindexed& ask) const;
+  products::Answer on(const products::AskListings& ask) const;
+  products::Answer on(const products::AskDeliveries& ask) const;
 
   shop::RowSum sum_;
+  shop::Counters counters_;
   shop::Shelf shelf_;
   shop::PurchaseBook book_;
   shop::Declines declines_;
@@ -84,6 +98,7 @@ class ProductsService {
   shop::Purchasing purchasing_;
   shop::ItemGalleries galleries_;
   shop::Unrecorded unrecorded_;
+  shop::DeliveryBook deliveries_;
 };
 
 }  // namespace gavel

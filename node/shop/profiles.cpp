@@ -10,11 +10,12 @@
 namespace gavel::shop {
 
 Profiles::Profiles(SQLite::Database& database, RowSum& sum)
-    : profiles_(database, sum),
+    : profiles_(database, sum, "CREATE INDEX IF NOT EXISTS profiles_by_role ON profiles (role);"),
       aliases_(database, sum, "CREATE INDEX IF NOT EXISTS aliases_by_account ON aliases (account);"),
       likenesses_(database, sum),
       clerks_(database, sum),
-      of_account_(database, "WHERE account = ? ORDER BY alias") {}
+      of_account_(database, "WHERE account = ? ORDER BY alias"),
+      with_role_(database, "WHERE role = ? LIMIT 1") {}
 
 Profile Profiles::of(const std::string& account) const {
   auto row = profiles_.find(account);

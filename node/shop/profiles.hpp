@@ -57,6 +57,7 @@ class Profiles {
 
   Profile of(const std::string& account) const;
   void set(const std::string& account, const Profile& profile);
+  bool has_admin() const { return with_role_.first(AccountRole::house).has_value(); }
 
   std::optional<std::string> name_like(const Likeness& likeness) const;
   /// That no name was given out which looks like this one.
@@ -76,6 +77,7 @@ class Profiles {
   Table<LikenessRow> likenesses_;
   Table<ClerkRow> clerks_;
   Selection<AliasRow> of_account_;
+  Selection<ProfileRow> with_role_;
 };
 
 }  // namespace gavel::shop

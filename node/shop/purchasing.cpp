@@ -57,6 +57,8 @@ Objection Purchasing::add_line(Draft& draft, const products::Wanted& wanted) con
   const std::string name = the_item(wanted.item) + " (" + item->name + ")";
   if (item->seller == draft.purchase.buyer)
     return Reason{Refusal::own_item, worded(released::kOwnItem, "cannot buy {0}: it is your own item", {name})};
+  if (item->units == 0 && shelf_.listing_of(item->id).delisted)
+    return Reason{Refusal::not_enough, "cannot buy " + name + ": it is no longer for sale"};
   if (item->price != wanted.price)
     return Reason{Refusal::price_changed, name + " costs " + format(item->price) + " now, not " + format(wanted.price)};
   if (item->units < wanted.units && !broken(Mistake::oversells))

@@ -51,11 +51,21 @@ ShopItem item_of(const ItemRow& row) {
           row.thumbs_down};
 }
 
+/// Each word costs a write, so their number is bounded. No description in a real language has this many.
+std::vector<std::string> searchable_words(const ShopItem& item, const ListingRow& listing) {
+  constexpr std::size_t kMostWords = 1'000;
+  return words_in(item.name + ' ' + item.category + ' ' + joined(item.keywords) + ' ' + listing.description,
+                  kMostWords);
+}
+
 }  // namespace
 
-Shelf::Shelf(SQLite::Database& database, RowSum& sum)
-    : items_(database, sum, "CREATE INDEX IF NOT EXISTS items_by_seller ON items (seller, id);"),
+Shelf::Shelf(SQLite::Database& database, RowSum& sum, Counters& counters)
+    : counters_(counters),
+      items_(database, sum, "CREATE INDEX IF NOT EXISTS items_by_seller ON items (seller, id);"),
       feedback_(database, sum),
+      listings_(database, sum, "CREATE INDEX IF NOT EXISTS listings_by_lot ON item_listings (lot) WHERE lot != ''"),
+      by_lot_(database, "WHERE lot != '' AND lot = ?"),
       words_(database, sum),
       by_seller_(database, "WHERE seller = ? AND id >= ? ORDER BY id LIMIT ?"),
       last_(database, "SELECT max(id) FROM items") {}
@@ -66,18 +76,98 @@ std::optional<ShopItem> Shelf::find(std::uint64_t id) const {
   return item_of(*row);
 }
 
-void Shelf::add(ShopItem& item) {
-  item.id = last_.value_or(std::uint64_t{0}) + 1;
+void Shelf::add(ShopItem& item, ListingRow listing) {
+  listing.item = item.id = last_.value_or(std::uint64_t{0}) + 1;
   items_.insert(item_row(item));
-  if (item.units > 0) words_.add(folded(item.category), folded_words(item.keywords), item.id);
+  save(listing);
+  if (item.units > 0) set_in_stock(item, true);
+}
+
+void Shelf::save(const ListingRow& listing) {
+  if (const auto before = listings_.find(listing.item)) listings_.remove(*before);
+  if (listing.delisted || !listing.description.empty() || !listing.lot.empty()) listings_.insert(listing);
+}
+
+void Shelf::set_in_stock(const ShopItem& item, bool in_stock) {
+  if (in_stock)
+    words_.add(folded(item.category), folded_words(item.keywords), item.id);
+  else
+    words_.remove(folded(item.category), folded_words(item.keywords), item.id);
+  if (item.id <= indexed()) words_.set_text({""}, item.id, in_stock);
+}
+
+std::optional<ShopItem> Shelf::find_lot(const std::string& lot) const {
+  const auto listing = by_lot_.first(lot);
+  return listing ? find(listing->item) : std::nullopt;
 }
 
 void Shelf::update(const ShopItem& before, const ShopItem& now) {
+  const bool restocked = before.units == 0 && now.units > 0;
+  if (auto listing = restocked ? listing_of(now.id) : ListingRow{}; listing.delisted) {
+    listing.withheld += now.units;
+    return save(listing);
+  }
   items_.update(item_row(before), item_row(now));
-  if (before.units == 0 && now.units > 0)
-    words_.add(folded(now.category), folded_words(now.keywords), now.id);
+  if (restocked)
+    set_in_stock(now, true);
   else if (before.units > 0 && now.units == 0 && !broken(Mistake::finds_sold_out))
-    words_.remove(folded(now.category), folded_words(now.keywords), now.id);
+    set_in_stock(now, false);
+}
+
+ShopItem Shelf::edit(const ShopItem& before, const products::EditItem& edit) {
+  ListingRow listing = listing_of(before.id);
+  const auto former_words = searchable_words(before, listing);
+  ShopItem now = before;
+  now.name = edit.name.value_or(now.name);
+  now.category = edit.category.value_or(now.category);
+  now.keywords = edit.keywords.value_or(now.keywords);
+  listing.description = edit.description.value_or(listing.description);
+  if (edit.listed == listing.delisted) {
+    listing.delisted = !listing.delisted;
+    std::swap(now.units, listing.withheld);
+  }
+  if (before.units > 0) set_in_stock(before, false);
+  // An update of the row leaves the texts as they are, which keeps purchases quick.
+  items_.remove(item_row(before));
+  items_.insert(item_row(now));
+  save(listing);
+  if (now.units > 0) set_in_stock(now, true);
+  if (const auto words = searchable_words(now, listing); now.id <= indexed() && words != former_words) {
+    words_.set_text(former_words, now.id, false);
+    words_.set_text(words, now.id, true);
+  }
+  return now;
+}
+
+std::optional<std::uint64_t> Shelf::first_unindexed() const {
+  const std::uint64_t next = indexed() + 1;
+  return next <= last_.value_or(std::uint64_t{0}) ? std::optional(next) : std::nullopt;
+}
+
+bool Shelf::index_more(std::size_t most) {
+  const auto first = first_unindexed();
+  if (!first) return false;
+  std::uint64_t id = *first;
+  for (; id < *first + most; ++id) {
+    const auto item = find(id);
+    if (!item) break;
+    words_.set_text(searchable_words(*item, listing_of(id)), id, true);
+    if (item->units > 0) words_.set_text({""}, id, true);
+  }
+  counters_.set("indexed_items", id - 1);
+  return true;
+}
+
+products::Items Shelf::find_text(const products::FindItems& find, const std::vector<std::string>& words) const {
+  const std::uint64_t last = find.before == 0 ? indexed() : std::min(indexed(), find.before - 1);
+  products::Items page;
+  for (const auto id : words_.find(folded(find.category), words, last, products::kPage + 1, find.cases)) {
+    if (page.items.size() == products::kPage)
+      page.next = page.items.back().id;
+    else if (auto item = this->find(id))
+      page.items.push_back(*std::move(item));
+  }
+  return page;
 }
 
 bool Shelf::count_feedback(const ShopItem& item, const std::string& buyer, bool up) {

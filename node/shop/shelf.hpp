@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "common/wire/shop/products.hpp"
+#include "node/shop/counters.hpp"
 #include "node/shop/table.hpp"
 #include "node/shop/word_index.hpp"
 
@@ -41,27 +42,57 @@ struct FeedbackRow {
   GAVEL_FIELDS(item, buyer, up);
 };
 
+/// What feature level 3 adds to an item. An item without any of it has no row.
+struct ListingRow {
+  static constexpr std::string_view kTable = "item_listings";
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 1;
+  std::uint64_t item = 0;
+  std::string description = {};
+  std::string lot = {};  ///< "SALE/LOT" for an unsold lot.
+  bool delisted = false;
+  std::uint64_t withheld = 0;  ///< The stock of a delisted item. Its row in `items` has none.
+  GAVEL_FIELDS(item, description, lot, delisted, withheld);
+};
+
 class Shelf {
  public:
-  Shelf(SQLite::Database& database, RowSum& sum);
+  Shelf(SQLite::Database& database, RowSum& sum, Counters& counters);
 
   std::optional<products::ShopItem> find(std::uint64_t id) const;
   /// Gives it its id.
-  void add(products::ShopItem& item);
-  /// `before` is what stands there now. Its words, its category and its seller stay.
+  void add(products::ShopItem& item, ListingRow listing = {});
+  ListingRow listing_of(std::uint64_t item) const { return listings_.find(item).value_or(ListingRow{item}); }
+  std::optional<products::ShopItem> find_lot(const std::string& lot) const;
+  /// Applies a command whose fields are valid, and returns the item after it.
+  products::ShopItem edit(const products::ShopItem& before, const products::EditItem& edit);
+  /// `before` is what stands there now. Its words, its category and its seller stay. New stock of a delisted item is
+  /// withheld.
   void update(const products::ShopItem& before, const products::ShopItem& now);
   /// False if it was counted already.
   bool count_feedback(const products::ShopItem& item, const std::string& buyer, bool up);
 
   std::vector<products::ShopItem> of_seller(const std::string& seller, std::uint64_t from, std::size_t limit) const;
   products::Found search(const products::Search& search) const;
+  products::Items find_text(const products::FindItems& find, const std::vector<std::string>& words) const;
+  /// The text index holds the items from the first up to some ID. This is the next one, if it exists.
+  std::optional<std::uint64_t> first_unindexed() const;
+  /// Adds up to `most` further items to the text index. Returns false if it was complete.
+  bool index_more(std::size_t most);
   products::Categories categories(const std::string& after) const;
 
-  std::uint64_t count() const { return items_.count() + words_.count() + feedback_.count(); }
+  std::uint64_t count() const { return items_.count() + words_.count() + feedback_.count() + listings_.count(); }
 
  private:
+  std::uint64_t indexed() const { return counters_.get("indexed_items"); }
+  void set_in_stock(const products::ShopItem& item, bool in_stock);
+  void save(const ListingRow& listing);
+
+  Counters& counters_;
   Table<ItemRow> items_;
   Table<FeedbackRow> feedback_;
+  Table<ListingRow> listings_;
+  Selection<ListingRow> by_lot_;
   WordIndex words_;
   Selection<ItemRow> by_seller_;
   Statement last_;

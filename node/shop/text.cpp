@@ -1,6 +1,8 @@
 #include "node/shop/text.hpp"
 
 #include <algorithm>
+#include <bit>
+#include <set>
 
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
@@ -17,6 +19,26 @@ std::size_t characters(std::string_view text) {
   return static_cast<std::size_t>(
       std::count_if(text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; }));
 }
+
+/// Removes the first character from the text and returns its code point. Invalid UTF-8 gives some value.
+char32_t take_character(std::string_view& text) {
+  const auto first = static_cast<unsigned char>(text.front());
+  const auto ones = static_cast<unsigned>(std::countl_one(first));
+  const std::size_t length = std::min<std::size_t>(std::clamp(ones, 1U, 4U), text.size());
+  char32_t code = first & (0x7fU >> ones);
+  for (const char next : text.substr(1, length - 1)) code = code << 6U | (static_cast<unsigned char>(next) & 0x3fU);
+  text.remove_prefix(length);
+  return code;
+}
+
+bool separates_words(char32_t c) {
+  if (c < 0x80) return !((c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'));
+  const bool is_joiner = c == 0x200c || c == 0x200d;
+  return c <= 0xbf || c == 0xd7 || c == 0x60c || c == 0x61f || (c >= 0x2000 && c <= 0x206f && !is_joiner) ||
+         (c >= 0x3000 && c <= 0x303f) || (c >= 0xff01 && c <= 0xff0f);
+}
+
+bool is_word_by_itself(char32_t c) { return (c >= 0x3040 && c <= 0x30ff) || (c >= 0x3400 && c <= 0x9fff); }
 
 Reason bad(std::string_view field, const std::string& what) {
   return {Refusal::bad_field, std::string(field) + ": " + what};
@@ -81,6 +103,26 @@ std::string folded(std::string_view text) {
     if (ascii || latin) out[i] = static_cast<char>(byte + 0x20);
   }
   return out;
+}
+
+std::vector<std::string> words_in(std::string_view text, std::size_t most) {
+  constexpr std::size_t kLongestWord = 64;
+  std::set<std::string> words;
+  std::string word;
+  const auto end_word = [&] {
+    if (!word.empty() && words.size() < most) words.insert(folded(word));
+    word.clear();
+  };
+  while (!text.empty()) {
+    const std::string_view from = text;
+    const char32_t character = take_character(text);
+    const bool alone = is_word_by_itself(character);
+    if (alone || separates_words(character)) end_word();
+    if (!separates_words(character) && word.size() < kLongestWord) word += from.substr(0, from.size() - text.size());
+    if (alone) end_word();
+  }
+  end_word();
+  return {words.begin(), words.end()};
 }
 
 std::vector<std::string> folded_words(const std::vector<std::string>& words) {

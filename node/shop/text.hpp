@@ -38,6 +38,10 @@ std::string folded(std::string_view text);
 /// Folded, ascending, without repeats.
 std::vector<std::string> folded_words(const std::vector<std::string>& words);
 
+/// Splits a text at spaces and punctuation, and returns the first `most` distinct words, folded. Chinese and Japanese
+/// have no spaces, so each of their characters is a word. This uses no Unicode tables, which could differ by replica.
+std::vector<std::string> words_in(std::string_view text, std::size_t most);
+
 /// Rounded up, such as "30 s".
 std::string seconds_until(WallTime then, WallTime now);
 

@@ -24,6 +24,15 @@ struct Members {
     const std::uint64_t bit = std::uint64_t{1} << place % 64;
     bits[place / 64] = present ? bits[place / 64] | bit : bits[place / 64] & ~bit;
   }
+  void add(const Members& others) {
+    for (std::size_t i = 0; i < kWords; ++i) bits[i] |= others.bits[i];
+  }
+  /// Returns false if no item is left.
+  bool keep_only(const Members& others) {
+    std::uint64_t left = 0;
+    for (std::size_t i = 0; i < kWords; ++i) left |= bits[i] &= others.bits[i];
+    return left != 0;
+  }
 };
 
 Members unpacked(BytesView packed) {
@@ -126,6 +135,7 @@ std::set<std::string> spellings(std::string_view text, const WordIndex::Cases& c
 WordIndex::WordIndex(SQLite::Database& database, RowSum& sum)
     : rows_(database, sum),
       blocks_(database, "SELECT block, items FROM words WHERE category = ? AND word = ? ORDER BY block"),
+      block_(database, "SELECT items FROM words WHERE category = ? AND word = ? AND block = ?"),
       next_category_(database, "SELECT category FROM words WHERE category > ? ORDER BY category LIMIT 1"),
       category_from_(database, "SELECT category FROM words WHERE category >= ? ORDER BY category LIMIT 1"),
       word_from_(database, "SELECT word FROM words WHERE category = ? AND word >= ? ORDER BY word LIMIT 1") {}
@@ -136,6 +146,7 @@ void WordIndex::set(const std::string& category, const std::string& word, std::u
   Members members = before ? unpacked(before->items.bytes) : Members();
   members.set(item % kBlock, present);
   const WordRow now{category, word, block, {packed(members)}};
+  if (!before && !present) return;
   if (!before)
     rows_.insert(now);
   else if (now.items.bytes.empty())
@@ -171,9 +182,7 @@ std::vector<Rank> WordIndex::search(const std::string& category, std::vector<std
         read(row.getColumn(0), block);
         const SQLite::Column items = row.getColumn(1);
         const auto* const bytes = static_cast<const char*>(items.getBlob());
-        const Members members = unpacked(BytesView(bytes, static_cast<std::size_t>(items.getBytes())));
-        auto& bits = blocks[block].bits;
-        for (std::size_t i = 0; i < kWords; ++i) bits[i] |= members.bits[i];
+        blocks[block].add(unpacked(BytesView(bytes, static_cast<std::size_t>(items.getBytes()))));
       };
       for (const auto& word : same) blocks_.each(add, spelled, word);
       for (const auto& [block, members] : blocks) tallies[block].add(members);
@@ -185,6 +194,50 @@ std::vector<Rank> WordIndex::search(const std::string& category, std::vector<std
   const Rank start = after.value_or(Rank{most, 0});
   for (std::uint32_t matches = std::min(most, start.matches); matches > 0 && found.size() < limit; --matches)
     take(tallies, matches, matches == start.matches ? start.item : 0, limit, found);
+  return found;
+}
+
+void WordIndex::set_text(const std::vector<std::string>& words, std::uint64_t item, bool present) {
+  for (const auto& word : words) set({}, word, item, present);
+}
+
+std::vector<std::uint64_t> WordIndex::find(const std::string& category, const std::vector<std::string>& words,
+                                           std::uint64_t last, std::size_t limit, const Cases& cases) const {
+  // An item must be in one row of each term. A row is named by its category and its word.
+  using Term = std::vector<std::pair<std::string, std::string>>;
+  const std::string none;
+  const auto first_category = [this](const std::string& from) { return category_from_.value_or(std::string(), from); };
+  const auto first_word = [&](const std::string& from) { return word_from_.value_or(std::string(), none, from); };
+  std::vector<Term> terms;
+  for (const auto& word : words) {
+    Term& term = terms.emplace_back();
+    const bool is_plural = word.size() > 3 && word.ends_with('s');
+    for (const auto& form : {word, is_plural ? word.substr(0, word.size() - 1) : word + 's'})
+      for (const auto& spelled : spellings(form, cases, first_word))
+        if (first_word(spelled) == spelled) term.emplace_back(none, spelled);
+  }
+  Term& in_stock = terms.emplace_back();
+  for (const auto& spelled : spellings(category, cases, first_category)) in_stock.emplace_back(spelled, none);
+
+  std::vector<std::uint64_t> found;
+  for (std::uint64_t block = last / kBlock + 1; block-- > 0 && found.size() < limit;) {
+    Members all;
+    all.bits.fill(~std::uint64_t{0});
+    for (auto term = terms.begin(); term != terms.end(); ++term) {
+      Members any;
+      for (const auto& [in, word] : *term) any.add(unpacked(block_.value_or(Blob{}, in, word, block).bytes));
+      if (all.keep_only(any)) continue;
+      // This term is likely to rule out the next block too, so it goes first.
+      std::iter_swap(terms.begin(), term);
+      break;
+    }
+    for (std::size_t i = kWords; i-- > 0;) {
+      for (std::uint64_t bits = all.bits[i]; bits != 0 && found.size() < limit; bits ^= std::bit_floor(bits)) {
+        const std::uint64_t item = block * kBlock + i * 64 + 63 - static_cast<std::uint64_t>(std::countl_zero(bits));
+        if (item <= last) found.push_back(item);
+      }
+    }
+  }
   return found;
 }
 

@@ -2,6 +2,9 @@
 // the items that have it stand in blocks of 4096 ids, a bit each (or a list while there are few), and a search adds up
 // the bits: it reads at most one small row for each word and 4096 items, however common its words are. Nothing that was
 // searched for is ever part of a query.
+//
+// The empty category holds the text index of feature level 3: all words of all items, in stock or not. Its empty word
+// marks the items in stock, so an item that sells out changes one row however long its description is.
 #pragma once
 
 #include <array>
@@ -43,6 +46,12 @@ class WordIndex {
   std::vector<products::Rank> search(const std::string& category, std::vector<std::string> words,
                                      const std::optional<products::Rank>& after, std::size_t limit,
                                      const Cases& cases = {}) const;
+  /// Adds an item to some words of the text index, or removes it from them.
+  void set_text(const std::vector<std::string>& words, std::uint64_t item, bool present);
+  /// At most `limit` items in stock, from `last` down, that have all the words in the text index. A word also matches
+  /// with or without a final "s". An empty category means all categories.
+  std::vector<std::uint64_t> find(const std::string& category, const std::vector<std::string>& words,
+                                  std::uint64_t last, std::size_t limit, const Cases& cases) const;
   /// The next category in which there are items; nothing after the last.
   std::optional<std::string> category_after(const std::string& category) const;
 
@@ -53,6 +62,7 @@ class WordIndex {
 
   Table<WordRow> rows_;
   Statement blocks_;
+  Statement block_;
   Statement next_category_;
   Statement category_from_;
   Statement word_from_;

@@ -118,9 +118,14 @@ void add_account(Context& context, Row& data) {
                                  wire::encode_as<customers::Question>(customers::AskWatchlist{by}))));
   for (const customers::WatchedLot& lot : watched.lots)
     data["watchlist"].push_back(SaleRow().text("sale", lot.sale).text("lot", lot.lot).time("added", lot.added).row);
-  if (need(cluster.standing("shop/products")))
-    for (const shop::Purchase& purchase : need(shopping.calls().purchases(by)))
+  if (need(cluster.standing("shop/products"))) {
+    const auto purchases = need(shopping.calls().purchases(by));
+    auto deliveries = need(shopping.calls().deliveries(by, purchases));
+    for (const shop::Purchase& purchase : purchases) {
       data["purchases"].push_back(row(purchase));
+      data["purchases"].back().update(row(deliveries[purchase.number]));
+    }
+  }
   const auto choices = need(
       MailCalls(cluster, need(PeopleCalls(cluster).group())).ask<mail::MailPreferences>(mail::AskMailPreferences{}));
   for (const mail::Kind kind : choices.on) data["notifications"][std::string(words_for(kind))] = true;

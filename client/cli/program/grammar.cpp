@@ -195,6 +195,8 @@ void add_commands(args::Command& app, Context& context) {
   declare_released_commands(spare, context);
   for (const Spelling& spelling : kSpellings) place_under_noun(app, spare, spelling);
   add_cancel_command(*app.find_subcommand("shop"), context);
+  add_listing_commands(app, context);
+  add_staff_log_command(*app.find_subcommand("account"), context);
   add_sync_time_command(*app.find_subcommand("cluster"), context);
   add_recover_command(*app.find_subcommand("cluster"), context);
   add_site_commands(app, context);

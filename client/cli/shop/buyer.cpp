@@ -4,6 +4,7 @@
 #include "client/cli/sale/lots.hpp"
 #include "client/cli/shop/shopping.hpp"
 #include "client/remote/shop_rows.hpp"
+#include "client/sheet/text_file.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -21,10 +22,13 @@ void search(Context& context, const SearchOptions& options) {
     for (const auto& category : need(calls.categories())) section.rows.push_back({{"category", category}});
     return context.output().list(section);
   }
-  const auto found = need(calls.search({options.category, options.keywords, {}}, options.most));
+  auto found = need(calls.search({options.category, options.keywords, {}}, options.most));
+  // The first word may not be a category at all. A cluster that is not upgraded has no text search.
+  if (found.hits.empty())
+    found = calls.find({options.category + ' ' + joined(options.keywords, " ")}, options.most).value_or(found);
   Section section = shop_items_section(
       options.keywords.empty() ? "nothing is for sale in that category; gavel shop search lists the categories"
-                               : "no item in that category has these keywords; item names are not searched");
+                               : "no item has these words; try fewer, with: gavel shop find WORD");
   if (!options.keywords.empty()) section.columns.push_back({"matches", "MATCHES"});
   for (const auto& hit : found.hits) {
     section.rows.push_back(row(hit.item));
@@ -35,11 +39,19 @@ void search(Context& context, const SearchOptions& options) {
 }
 
 void show_item(Context& context, std::uint64_t id) {
-  const auto item = need(ShopCalls(context.cluster()).item(id));
+  ShopCalls calls(context.cluster());
+  const auto item = need(calls.item(id));
+  // During an upgrade, the node that holds the shop may not know listings yet.
+  const auto listing = calls.listing_of(id).value_or(products::Listing{});
   std::string words = describe(item) + "\nin " + harmless(item.category);
   if (!item.keywords.empty()) words += ": " + harmless(joined(item.keywords));
   words += "; feedback: " + std::to_string(item.thumbs_up) + " up, " + std::to_string(item.thumbs_down) + " down";
-  context.output().record(row(item), words);
+  if (!listing.listed) words += "; delisted";
+  for (const std::string& line : sheet::split_at(listing.description, "\n")) words += '\n' + harmless(line);
+  Row all = row(item);
+  all["description"] = listing.description;
+  all["listed"] = listing.listed;
+  context.output().record(all, words);
 }
 
 ClusterResult<std::vector<products::ShopItem>> items_in(Shopping& shopping,
@@ -140,7 +152,8 @@ void add_looking(args::Command& buyer, Context& context) {
                                     "  gavel shop search lamps\n"
                                     "  gavel shop search lamps red brass");
   auto* options = buyer.keep<SearchOptions>();
-  find->add_option("CATEGORY", options->category, "The category, in any letter case");
+  find->add_option("CATEGORY", options->category,
+                   "The category. If it has no match, all words are searched in all items");
   find->add_option("KEYWORD", options->keywords, "Up to 5 keywords. An item must match at least one");
   find->add_option("--most", options->most, "List at most this many items")
       ->check(args::Range(std::size_t{1}, std::size_t{100'000}).description(""))

@@ -6,6 +6,7 @@
 #include "client/cli/shop/shopping.hpp"
 #include "client/remote/auction_ids.hpp"
 #include "client/remote/card_calls.hpp"
+#include "client/remote/people_calls.hpp"
 #include "client/remote/shop_rows.hpp"
 #include "common/bus/clock.hpp"
 
@@ -198,11 +199,22 @@ void tell(Context& context, Shopping& shopping, const Followed& followed) {
                           : " expired because it was not paid in time. Nothing was charged"));
 }
 
-void purchase(Context& context, const std::vector<std::uint64_t>& items) {
+products::Recipient own_address(Context& context) {
+  const people::Details details = need(PeopleCalls(context.cluster()).own()).details;
+  products::Recipient recipient{details.name.empty() ? details.company : details.name,
+                                details.delivery.is_complete() ? details.delivery : details.billing, details.phone};
+  if (recipient.name.empty() || !recipient.address.is_complete())
+    fail_with(Exit::rejected,
+              "cannot deliver: your account has no name and address. Add them with: gavel account details --help");
+  return recipient;
+}
+
+void purchase(Context& context, const std::vector<std::uint64_t>& items, bool deliver) {
   Shopping shopping(context);
   const auto& by = shopping.by();
+  const auto recipient = deliver ? std::optional(own_address(context)) : std::nullopt;
   const auto beginning = begin(shopping, items);
-  auto told = shopping.calls().buy({by, beginning.purchase.key, beginning.purchase.wanted});
+  auto told = shopping.calls().buy({by, beginning.purchase.key, beginning.purchase.wanted, recipient});
   if (!told) {
     const bool is_made = beginning.replaces && shopping.calls().purchase(by, beginning.purchase.key);
     if (is_made || !beginning.is_undone_by(told.error().kind)) fail_open(shopping, std::move(told.error()), kMaybe);
@@ -265,12 +277,19 @@ void list_purchases(Context& context) {
   std::map<std::string, std::string> addresses;
   for (auto& one : shopping.calls().checkouts(shopping.by(), purchases).value_or(std::vector<products::Checkout>()))
     addresses[one.key] = std::move(one.url);
+  auto deliveries =
+      shopping.calls().deliveries(shopping.by(), purchases).value_or(std::map<std::uint64_t, products::Delivery>());
   for (const auto& one : purchases) {
     Row& added = section.rows.emplace_back(row_with_reason(one, reasons));
+    added.update(row(deliveries[one.number]));
     if (addresses.contains(one.key)) added["checkout_url"] = addresses[one.key];
   }
   context.output().list(section);
   if (!context.output().for_people()) return;
+  for (const auto& [number, delivery] : deliveries)
+    for (const products::Shipment& one : delivery.shipments)
+      context.output().text(harmless(one.seller) + " shipped purchase " + std::to_string(number) +
+                            (one.tracking.empty() ? "" : ": " + harmless(one.tracking)));
   for (const auto& one : purchases)
     if (addresses.contains(one.key))
       context.output().text("pay for purchase " + std::to_string(one.number) + " at " + harmless(addresses[one.key]));
@@ -312,7 +331,9 @@ void add_purchase_commands(args::Command& buyer, Context& context) {
                                    "You are charged only once.");
   auto* items = buyer.keep<std::vector<std::uint64_t>>();
   buy->add_option("ITEM", *items, "Buy these items, in the cart's quantity or else one each (default: the whole cart)");
-  buy->callback(context.deferred([&context, items] { purchase(context, *items); }));
+  auto* deliver = buyer.keep<bool>();
+  buy->add_flag("--deliver", *deliver, "Deliver to the address in your account. Without this, you collect the items");
+  buy->callback(context.deferred([&context, items, deliver] { purchase(context, *items, *deliver); }));
 
   auto* settle = buyer.add_subcommand("pay",
                                       "Pay for an auction that you won\n\nExamples:\n  gavel shop pay lot-7\n"

@@ -9,7 +9,7 @@ namespace gavel::cli {
 namespace {
 
 struct RegisterOptions {
-  std::string name, category, price, currency;
+  std::string name, category, price, currency, description;
   std::vector<std::string> keywords;
   std::uint32_t units = 1;
   bool used = false;
@@ -23,8 +23,9 @@ void register_item(Context& context, const RegisterOptions& options) {
   const Money price = read_amount(options.price, options.currency, Currency{});
   Shopping shopping(context);
   const auto condition = options.used ? products::Condition::used : products::Condition::as_new;
-  show_own_item(context, shopping.done(shopping.calls().add({shopping.by(), options.name, options.category,
-                                                             options.keywords, condition, price, options.units})));
+  show_own_item(context,
+                shopping.done(shopping.calls().add({shopping.by(), options.name, options.category, options.keywords,
+                                                    condition, price, options.units, options.description})));
 }
 
 void change_price(Context& context, std::uint64_t item, const std::string& typed) {
@@ -97,12 +98,12 @@ void add_register(args::Command& seller, Context& context) {
                                     "  gavel shop add \"A lamp\" --category Lamps --price 25\n"
                                     "  gavel shop add \"A lamp\" --category Lamps --price 25 --keywords red,brass");
   auto* options = seller.keep<RegisterOptions>();
-  add->add_option("NAME", options->name, "The item's name, up to 32 characters")->required();
+  add->add_option("NAME", options->name, "The item's name, up to 256 bytes")->required();
   add->add_option("--category", options->category, "List the item in this category")->required()->check(given);
   add->add_option("--price", options->price, "Set the unit price, such as 25.00 or \"25.00 USD\"")->required();
   add->add_option("--units", options->units, "Set the number of units in stock")->capture_default_str();
-  add->add_option("--keywords", options->keywords, "Set up to 5 comma-separated keywords of up to 8 characters each")
-      ->delimiter(',');
+  add->add_option("--keywords", options->keywords, "Set up to 20 comma-separated keywords")->delimiter(',');
+  add->add_option("--description", options->description, "Describe the item, in up to 8,000 bytes");
   add->add_flag("--used", options->used, "Mark the item as used");
   add->add_option("--currency", options->currency, "Use this currency if the price has none (default: EUR)");
   add->callback(context.deferred([&context, options] { register_item(context, *options); }));

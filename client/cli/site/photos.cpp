@@ -102,20 +102,8 @@ void import_folder(Context& context, const TypedWords& typed) {
 void change_item_photos(Context& context, const TypedWords& typed) {
   Shopping shopping(context);
   const products::ShopItem item = need(shopping.calls().item(typed.number("ITEM", INT64_MAX)));
-  const GroupId group = need(context.cluster().open_standing("shop/products")).group;
-  Connection& connection = context.cluster().connection();
-  const auto read = [&] {
-    const auto outcome =
-        connection.query(group, wire::encode_as<products::Question>(products::AskItemPhotos{{item.id}}));
-    require_level_3<products::Answer, products::Refused>(outcome);
-    const auto found = need(expect<products::ItemPhotos, products::Answer>(outcome));
-    return found.items.empty() ? Photos() : found.items.front().photos;
-  };
-  const auto send = [&](const products::SetItemPhotos& set) {
-    const auto outcome = connection.command(group, wire::encode_as<products::Command>(set));
-    require_level_3<products::Reply, products::Refused>(outcome);
-    shopping.done(expect<products::Done, products::Reply>(outcome));
-  };
+  const auto read = [&] { return need(shopping.calls().photos_of(item.id)); };
+  const auto send = [&](const products::SetItemPhotos& set) { shopping.done(shopping.calls().set_photos(set)); };
   const Photos before = read();
   if (const Photos after = rearranged(before, typed); after != before) send({shopping.by(), item.id, after});
   PhotoCounts counts;

@@ -2,15 +2,13 @@
 #pragma once
 
 #include "client/cli/sale/command.hpp"
+#include "client/remote/shop_calls.hpp"
 
 namespace gavel::cli {
 
 void add_photo_commands(args::Command& app, Context& context);
 void add_profile_command(args::Command& cluster, Context& context);
 void add_watchlist_command(args::Command& sale, Context& context);
-
-inline constexpr const char* kNotUpgraded =
-    "not every node has been upgraded to feature level 3. Finish the upgrade (gavel cluster nodes shows the versions)";
 
 /// Fails if a node could not decode the request, which is how release 1.0.0 responds to a newer one.
 template <class Family, class Refused>

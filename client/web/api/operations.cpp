@@ -57,6 +57,7 @@ void add_accounts(OperationTable& table) {
   table.add<AskLogins, Logins>(ask, "/logins", "List your logins, and get the state of your second factor");
   table.add<RevokeLogin, LoggedOut>(command, "/logins/revoke", "End one of your logins");
   table.add<AskSignInPolicy, SignInPolicy>(look, "/policy", "Get the rules for passwords and second factors");
+  table.add<AskSetup, Setup>(look, "/setup", "Find out whether sign-up accepts a `setup_token`");
   table.add<desk::ChangePassword, LoggedOut>(command, "/password", "Change your password and end your other logins");
   table.add<desk::FinishReset, AccountNow>(password, "/password/reset",
                                            "Set a new password with the token from a reset link");
@@ -81,12 +82,15 @@ void add_shop(OperationTable& table) {
   table.scope = kShopScope;
   table.add<AskCategories, Categories>(look, "/categories", "List the categories that have items for sale");
   table.add<Search, Found>(look, "/search", "Search a category by keywords");
+  table.add<FindItems, Items>(look, "/find", "Find the items that have all words of `text`, newest first");
+  table.add<AskListings, Listings>(look, "/listings", "Get the descriptions of items, and whether they are listed");
   table.add<AskItems, Items>(look, "/items", "Get items by ID");
   table.add<AskItemPhotos, ItemPhotos>(look, "/photos", "Get the photographs of items");
   table.add<AskItemsOf, Items>(look, "/sellers/{seller}", "List a seller's items");
   table.add<RegisterItem, ItemNow>(command, "/items", "Add an item for sale");
   table.add<ChangePrice, ItemNow>(command, "/items/{item}/price", "Change an item's price");
   table.add<ChangeUnits, ItemNow>(command, "/items/{item}/units", "Change an item's stock");
+  table.add<EditItem, ItemNow>(command, "/items/{item}/edit", "Change an item's texts, or delist or list it");
   table.add<Buy, PurchaseNow>(command, "/purchases", "Buy items; `key` is an idempotency key that you generate");
   table.add<AskPurchases, Purchases>(ask, "/purchases", "List your purchases");
   table.add<AskPurchase, PurchaseNow>(ask, "/purchases/{key}", "Get the status of a purchase");
@@ -96,6 +100,9 @@ void add_shop(OperationTable& table) {
   table.add<AskShopProvider, ShopProvider>(look, "/provider", "Get the shop's payment provider");
   table.add<AskDeclines, Declines>(ask, "/declines", "Get the reasons why your purchases were declined");
   table.add<AskSales, Purchases>(ask, "/sold", "List the purchases of items that you sell");
+  table.add<AskDeliveries, Deliveries>(ask, "/deliveries",
+                                       "Get the addresses and shipments of your purchases or sales");
+  table.add<MarkShipped, Done>(command, "/sold/{purchase}/ship", "Mark your items of a paid purchase as shipped");
 }
 
 void add_people(OperationTable& table) {

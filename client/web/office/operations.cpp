@@ -61,6 +61,7 @@ void add_house_settings(OperationTable& table) {
   table.add<desk::AddAccount, Done>(command, "", "Add an account with a role (admins only)");
   table.add<SetRights, AccountNow>(command, "/rights", "Change an account's role or limit (admins only)");
   table.add<SetRegistrationRules, RegistrationRules>(command, "/rules", "Set what registration needs (admins only)");
+  table.add<AskChanges, Changes>(ask, "/log", "List what staff have changed, latest first (admins only)");
   table.scope = kSettingsScope;
   table.add<directory::AskHouseRules, directory::HouseRulesNow>(ask, "", "Get the cluster settings");
   table.add<directory::SetHouseRules, directory::HouseRulesNow>(command, "",

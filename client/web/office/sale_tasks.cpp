@@ -6,6 +6,7 @@
 #include "client/office/new_sale.hpp"
 #include "client/remote/ledger_calls.hpp"
 #include "client/staff/registrar.hpp"
+#include "client/staff/unsold_lot.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/sale/terms.hpp"
@@ -26,14 +27,11 @@ struct SaleChanged {
   GAVEL_FIELDS(sale);
 };
 
-/// A sale accepts a photograph only with a receipt of the file store, so each file is stored again.
 void copy_photos(TaskCall& call, const cli::SaleCalls& from, const sale::LotEntry& lot, cli::SaleCalls& to) {
   if (lot.photos.empty()) return;
-  sale::SetPhotos set{lot.terms.number, lot.photos};
-  for (const Photo& photo : lot.photos)
-    for (const files::Hash& hash : {photo.small.hash, photo.medium.hash, photo.large.hash})
-      set.receipts.push_back(must(call.files.put(must(call.files.get({from.listed().group}, hash)))));
-  must(to.tell(set));
+  must(to.tell(sale::SetPhotos{.lot = lot.terms.number,
+                               .photos = lot.photos,
+                               .receipts = must(staff::receipts_for(call.files, from.listed().group, lot.photos))}));
 }
 
 void copy_unsold_lots(TaskCall& call, cli::SaleCalls& from, cli::SaleCalls& to) {
@@ -74,6 +72,16 @@ SaleChanged publish_draft(TaskCall& call, const NoFields& /*none*/) {
   must(cli::expect<directory::Done, directory::Reply>(call.cluster.connection().command(
       kDirectoryGroup, wire::encode_as<directory::Command>(directory::PublishSale{id}))));
   return {id};
+}
+
+struct ShopRequest {
+  sale::Amount price = 0;  ///< 0 means the reserve, or else the start price.
+  GAVEL_FIELDS(price);
+};
+
+products::ItemNow move_to_shop(TaskCall& call, const ShopRequest& request) {
+  cli::SaleCalls sale = call.open_sale();
+  return {must(staff::list_in_shop(call.cluster, sale, call.files, call.caller, call.named.at("lot"), request.price))};
 }
 
 struct PaddleRequest {
@@ -200,24 +208,26 @@ NodeCount count_nodes(TaskCall& call, const NoFields& /*none*/) {
 
 void add_sale_tasks(OfficeTasks& tasks) {
   using enum TaskRole;
-  tasks.insert(tasks.end(),
-               {json_task("POST", "/api/sales", admin, "Create a draft sale, or copy a sale", add_draft),
-                json_task("POST", "/api/sales/{sale}/publish", admin, "Make a draft public", publish_draft),
-                json_task("POST", "/api/sales/{sale}/paddles", clerk,
-                          "Register a person, or change their paddle or limit", assign_paddle),
-                json_task("POST", "/api/sales/{sale}/photo-names", admin, "Match the names of picture files to lots",
-                          match_photos),
-                json_task("POST", "/api/sales/{sale}/bill", admin, "Issue the invoices and credit notes that are due",
-                          bill_sale),
-                json_task("POST", "/api/sales/{sale}/settle", admin, "Issue the settlements that are due", settle_sale),
-                json_task("GET", "/api/sales/{sale}/documents", admin,
-                          "List a sale's invoices, credit notes and settlements", documents_of_sale),
-                json_task("GET", "/api/people/{person}/documents", admin, "List a person's invoices and settlements",
-                          documents_of_person),
-                json_task("GET", "/api/ledger/tax-examples/{country}", admin,
-                          "Get the example tax table for de, uk or us", tax_example),
-                json_task("GET", "/api/settings/nodes", clerk, "Count the cluster's nodes, and those that are up",
-                          count_nodes)});
+  tasks.insert(
+      tasks.end(),
+      {json_task("POST", "/api/sales", admin, "Create a draft sale, or copy a sale", add_draft),
+       json_task("POST", "/api/sales/{sale}/publish", admin, "Make a draft public", publish_draft),
+       json_task("POST", "/api/sales/{sale}/lots/{lot}/shop", admin, "List an unsold lot in the shop", move_to_shop),
+       json_task("POST", "/api/sales/{sale}/paddles", clerk, "Register a person, or change their paddle or limit",
+                 assign_paddle),
+       json_task("POST", "/api/sales/{sale}/photo-names", admin, "Match the names of picture files to lots",
+                 match_photos),
+       json_task("POST", "/api/sales/{sale}/bill", admin, "Issue the invoices and credit notes that are due",
+                 bill_sale),
+       json_task("POST", "/api/sales/{sale}/settle", admin, "Issue the settlements that are due", settle_sale),
+       json_task("GET", "/api/sales/{sale}/documents", admin, "List a sale's invoices, credit notes and settlements",
+                 documents_of_sale),
+       json_task("GET", "/api/people/{person}/documents", admin, "List a person's invoices and settlements",
+                 documents_of_person),
+       json_task("GET", "/api/ledger/tax-examples/{country}", admin, "Get the example tax table for de, uk or us",
+                 tax_example),
+       json_task("GET", "/api/settings/nodes", clerk, "Count the cluster's nodes, and those that are up",
+                 count_nodes)});
 }
 
 }  // namespace gavel::web

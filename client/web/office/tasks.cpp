@@ -78,7 +78,11 @@ Response run_task(const PendingTask& pending, const cli::Settings& settings) {
   try {
     thread_local cli::Cluster cluster = must(cli::Cluster::at(settings));
     cluster.connection().act_for(pending.visitor);
-    TaskCall call{cluster, file_client(settings, pending.visitor), pending.named, pending.site};
+    TaskCall call{cluster,
+                  file_client(settings, pending.visitor),
+                  pending.named,
+                  pending.site,
+                  {pending.visitor.credential.account, {pending.visitor.credential.log_in}}};
     must(read_body(pending, call));
     return pending.task.run(call);
   } catch (const TaskFailure& failure) {

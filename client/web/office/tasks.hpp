@@ -11,6 +11,7 @@
 #include "client/web/api/shape.hpp"
 #include "client/web/link.hpp"
 #include "client/web/route.hpp"
+#include "common/wire/shop/account.hpp"
 
 namespace gavel::web {
 
@@ -36,10 +37,11 @@ T must(Result<T> result) {
 struct TaskCall {
   cli::Cluster& cluster;
   cli::FileClient& files;
-  Fields named = {};      ///< The values in the path.
-  std::string site = {};  ///< The site's address, without a slash at the end.
-  Bytes request = {};     ///< The body, encoded as a message. Its field `file` is empty.
-  Bytes file = {};        ///< The decoded field `file`.
+  Fields named = {};         ///< The values in the path.
+  std::string site = {};     ///< The site's address, without a slash at the end.
+  shop::Caller caller = {};  ///< The visitor's login, for the shop's messages.
+  Bytes request = {};        ///< The body, encoded as a message. Its field `file` is empty.
+  Bytes file = {};           ///< The decoded field `file`.
 
   cli::SaleCalls open_sale() const { return must(cli::SaleCalls::open(cluster, named.at("sale"))); }
 };

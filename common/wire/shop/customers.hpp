@@ -14,6 +14,7 @@
 #include "common/wire/shop/logins.hpp"
 #include "common/wire/shop/purchase.hpp"
 #include "common/wire/shop/registration.hpp"
+#include "common/wire/shop/staff_log.hpp"
 #include "common/wire/shop/watchers.hpp"
 
 namespace gavel::customers {
@@ -192,7 +193,7 @@ using Command =
     std::variant<CreateAccount, LogIn, LogOut, Stay, AddToCart, RemoveFromCart, SaveCart, ClearCart, GiveFeedback,
                  RecordPurchase, FeedbackCounted, Sweep, TakeAlias, SetRights, ReplacePassword, WatchLot, UnwatchLot,
                  RevokeLogin, SetSignInPolicy, ResetTotp, BeginLogin, OpenAccount, SetPassword, SetPasswordByLink,
-                 SetTotp, SetPerson, SetRegistrationRules, ListWatchers>;
+                 SetTotp, SetPerson, SetRegistrationRules, ListWatchers, RecordChange>;
 
 // Replies to commands.
 
@@ -315,7 +316,7 @@ struct AskWatchlist {
 };
 using Question =
     std::variant<AskSession, AskCart, AskHistory, AskRating, AskPassword, AskUncounted, AskAccounts, AskHolder,
-                 AskWatchlist, AskLogins, AskSignInPolicy, AskCredentials, AskRegistrationRules>;
+                 AskWatchlist, AskLogins, AskSignInPolicy, AskCredentials, AskRegistrationRules, AskChanges, AskSetup>;
 
 // Answers; a question that was not understood, or asks for what is not there, is answered with Refused.
 
@@ -382,7 +383,7 @@ struct Watchlist {
   GAVEL_FIELDS(lots);
 };
 using Answer = std::variant<Refused, SessionNow, CartNow, History, Rating, Password, Uncounted, Accounts, Holder,
-                            Watchlist, Logins, SignInPolicy, Credentials, RegistrationRules>;
+                            Watchlist, Logins, SignInPolicy, Credentials, RegistrationRules, Changes, Setup>;
 
 }  // namespace gavel::customers
 

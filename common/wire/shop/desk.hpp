@@ -70,7 +70,9 @@ struct SignUp {
   shop::SessionKey session = {};
   bool remember = false;
   std::string device = {};  ///< Shown in the list of logins, such as "Firefox on Android".
-  GAVEL_FIELDS(name, password, session, remember, device);
+  /// The token that the cluster printed at bootstrap. With it, the account becomes the first admin.
+  std::optional<Password> setup_token = {};
+  GAVEL_FIELDS(name, password, session, remember, device, setup_token);
 };
 /// Logs in. The reply is SessionNow.
 struct SignIn {

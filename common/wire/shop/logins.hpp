@@ -140,7 +140,8 @@ struct OpenAccount {
   shop::Likeness likeness = {};
   std::string place = {};
   NewLogin login = {};
-  GAVEL_FIELDS(name, password, likeness, place, login);
+  bool first_admin = false;  ///< The gateway has checked the setup token.
+  GAVEL_FIELDS(name, password, likeness, place, login, first_admin);
 };
 /// Sets the password and ends the account's logins, except for `session`.
 struct SetPassword {

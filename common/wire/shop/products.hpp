@@ -17,6 +17,7 @@
 #include "common/wire/services/money_field.hpp"
 #include "common/wire/services/photo.hpp"
 #include "common/wire/shop/account.hpp"
+#include "common/wire/shop/listings.hpp"
 #include "common/wire/shop/purchase.hpp"
 
 namespace gavel::products {
@@ -25,7 +26,7 @@ using shop::Caller;
 using shop::Purchase;
 using shop::Refusal;
 
-/// In characters.
+/// In characters. From feature level 3 on, names and keywords have the limits in listings.hpp.
 inline constexpr std::size_t kMaxName = 32;
 inline constexpr std::size_t kMaxCategory = 32;
 inline constexpr std::size_t kMaxKeyword = 8;
@@ -71,7 +72,9 @@ struct RegisterItem {
   Condition condition = Condition::as_new;
   Money price;
   std::uint32_t units = 1;
-  GAVEL_FIELDS(by, name, category, keywords, condition, price, units);
+  std::string description = {};
+  GAVEL_FIELDS(by, name, category, keywords, condition, price, units, description);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 7 : 8; }
 };
 struct ChangePrice {
   static constexpr std::uint64_t kKind = 301;
@@ -112,7 +115,9 @@ struct Buy {
   Caller by;
   std::string key;
   std::vector<Wanted> wanted;
-  GAVEL_FIELDS(by, key, wanted);
+  std::optional<Recipient> recipient = {};  ///< Absent if the buyer collects the items.
+  GAVEL_FIELDS(by, key, wanted, recipient);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 4; }
 };
 /// The winner of an auction has its order charged.
 struct Pay {
@@ -197,7 +202,8 @@ struct SetShopProvider {
   GAVEL_FIELDS(provider);
 };
 using Command = std::variant<RegisterItem, ChangePrice, ChangeUnits, Buy, Pay, SettleAuction, Charged, Recorded,
-                             CountFeedback, Expire, SetItemPhotos, CancelCheckout, CheckoutOpened, SetShopProvider>;
+                             CountFeedback, Expire, SetItemPhotos, CancelCheckout, CheckoutOpened, SetShopProvider,
+                             EditItem, ListLot, MarkShipped, IndexItems, ForgetRecipients>;
 
 // Replies to commands.
 
@@ -331,7 +337,8 @@ struct AskShopProvider {
   GAVEL_FIELDS();
 };
 using Question = std::variant<AskItem, AskItems, AskItemsOf, Search, AskCategories, AskPurchase, AskPurchases, AskSales,
-                              AskDue, AskDeclines, AskItemPhotos, AskCheckouts, AskShopProvider>;
+                              AskDue, AskDeclines, AskItemPhotos, AskCheckouts, AskShopProvider, FindItems,
+                              AskUnindexed, AskListings, AskDeliveries>;
 
 // Answers; a question that was not understood, or asks for what is not there, is answered with Refused.
 
@@ -409,7 +416,7 @@ struct ShopProvider {
   GAVEL_FIELDS(provider);
 };
 using Answer = std::variant<Refused, ItemNow, PurchaseNow, Items, Found, Categories, Purchases, Declines, ItemPhotos,
-                            Checkouts, ShopProvider>;
+                            Checkouts, ShopProvider, Listings, Deliveries>;
 
 // Events.
 

@@ -112,6 +112,9 @@ constexpr Listing kListings[]{
     {"directory::PublishSale", "sale"}, {"products::SetItemPhotos", "item append"},
     {"products::AskItemPhotos", "items"}, {"customers::WatchLot", ""}, {"customers::UnwatchLot", ""},
     {"customers::AskWatchlist", ""},
+    {"products::EditItem", "item listed"}, {"products::ListLot", "price"}, {"products::MarkShipped", "purchase"},
+    {"products::ForgetRecipients", ""}, {"products::FindItems", "category"}, {"products::AskListings", "items"},
+    {"products::AskDeliveries", "purchases"}, {"customers::RecordChange", ""}, {"customers::AskChanges", "before"},
     // Nothing about a person is shown.
     {"people::PutPeople", ""}, {"people::LinkAccount", ""}, {"people::MergePeople", ""}, {"people::ApprovePerson", ""},
     {"people::DeletePerson", ""}, {"people::PutOwnDetails", ""}, {"people::DeleteOwnAccount", ""},

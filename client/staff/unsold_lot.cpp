@@ -1,0 +1,58 @@
+#include "client/staff/unsold_lot.hpp"
+
+#include "client/remote/shop_calls.hpp"
+
+namespace gavel::staff {
+namespace {
+
+/// A sale allows longer categories than the shop.
+std::string shop_category(std::string category) {
+  std::size_t characters = 0;
+  for (std::size_t i = 0; i < category.size(); ++i)
+    if ((static_cast<unsigned char>(category[i]) & 0xc0U) != 0x80U && ++characters > products::kMaxCategory)
+      category.resize(i);
+  category.erase(category.find_last_not_of(' ') + 1);
+  return category.empty() ? "Other" : category;
+}
+
+}  // namespace
+
+cli::ClusterResult<std::vector<files::Receipt>> receipts_for(cli::FileClient& files, GroupId owner,
+                                                             const Photos& photos) {
+  std::vector<files::Receipt> receipts;
+  for (const Photo& photo : photos)
+    for (const files::Hash& hash : {photo.small.hash, photo.medium.hash, photo.large.hash}) {
+      const auto receipt = files.get({owner}, hash).and_then([&files](const Bytes& file) { return files.put(file); });
+      if (!receipt) return cli::fail(receipt.error());
+      receipts.push_back(*receipt);
+    }
+  return receipts;
+}
+
+cli::ClusterResult<products::ShopItem> list_in_shop(cli::Cluster& cluster, cli::SaleCalls& sale, cli::FileClient& files,
+                                                    const shop::Caller& seller, const std::string& lot,
+                                                    sale::Amount price) {
+  const auto found = sale.ask<sale::Catalogue>(sale::AskCatalogue{lot, true});
+  if (!found) return cli::fail(found.error());
+  if (found->lots.empty()) return cli::fail(cli::ErrorKind::not_found, "there is no such lot in sale " + sale.id());
+  const sale::LotEntry& entry = found->lots.front();
+  const sale::LotTerms& terms = entry.terms;
+  if (entry.view.state != sale::State::passed || entry.view.offered_to != 0)
+    return cli::fail(cli::ErrorKind::rejected, "cannot list lot " + terms.number +
+                                                   " in the shop: only a lot that has ended unsold, and is not on "
+                                                   "offer to a bidder, can be listed");
+  const Money amount{price != 0 ? price : std::max(terms.reserve, terms.start_price.minor), terms.start_price.currency};
+  cli::ShopCalls shop(cluster);
+  auto item = shop.list_lot(
+      {seller, sale.id(), terms.number, terms.title, terms.description, shop_category(terms.category), amount});
+  if (!item || entry.photos.empty() || item->seller != seller.account) return item;
+  const auto shown = shop.photos_of(item->id);
+  if (!shown) return cli::fail(shown.error());
+  if (!shown->empty()) return item;
+  const auto copied = receipts_for(files, sale.listed().group, entry.photos).and_then([&](const auto& receipts) {
+    return shop.set_photos({seller, item->id, entry.photos, false, receipts});
+  });
+  return copied ? item : cli::fail(copied.error());
+}
+
+}  // namespace gavel::staff

@@ -1,0 +1,22 @@
+// Lists an unsold lot in the shop.
+#pragma once
+
+#include <string>
+
+#include "client/files/file_client.hpp"
+#include "client/remote/sale_calls.hpp"
+#include "common/wire/shop/products.hpp"
+
+namespace gavel::staff {
+
+/// The item belongs to `seller`, who must be an admin. A `price` of 0 means the reserve, or else the start price.
+/// Calling this again returns the same item, and copies the photographs if the item has none.
+cli::ClusterResult<products::ShopItem> list_in_shop(cli::Cluster& cluster, cli::SaleCalls& sale, cli::FileClient& files,
+                                                    const shop::Caller& seller, const std::string& lot,
+                                                    sale::Amount price);
+
+/// Another owner accepts a photograph only with receipts of the file store, so this stores its files again.
+cli::ClusterResult<std::vector<files::Receipt>> receipts_for(cli::FileClient& files, GroupId owner,
+                                                             const Photos& photos);
+
+}  // namespace gavel::staff
