@@ -123,7 +123,7 @@ export class House {
 
   /** Logged in, and registered for the sale. @param {string | string[]} servers @param {string} name @param {string} [sale] */
   async client(servers, name, sale) {
-    const gavel = new Gavel(servers, { WebSocket });
+    const gavel = new Gavel(servers, { WebSocket, ordered: true });
     await gavel.post('/api/account/create', { name, password }).catch(error => error.verdict === 'name_taken' || Promise.reject(error));
     await gavel.logIn(name, password);
     if (sale) await gavel.command(`/api/sales/${sale}/register`, { revision: (await gavel.get(`/api/sales/${sale}`)).sale.revision });

@@ -7,6 +7,7 @@ import http from 'node:http';
 import https from 'node:https';
 import { text } from 'node:stream/consumers';
 import WebSocket from 'ws';
+import { Gavel } from '../../client/js/src/gavel.js';
 import { eur, inHouse, password, root, until } from './house.js';
 
 const winter = '/api/sales/winter';
@@ -59,6 +60,21 @@ await inHouse({}, async (house, claim) => {
       assert.equal((await clients[i % 2].command(`${winter}/lots/2/bids`, { amount: eur(100 + 10 * i) })).ordinal, i + 1);
     }
     await until(() => watch.board.views[2].bids === 30);
+  });
+
+  await claim('a command whose response is lost counts once, and the login stays valid on the next server', async () => {
+    let lost = 0;
+    const lossy = http.createServer(async (request, response) => {
+      const { authorization, 'gavel-request': name } = request.headers;
+      const answer = await send(one.url + request.url, await text(request), { authorization, ...name && { 'gavel-request': name } });
+      if (name && ++lost) response.destroy();
+      else response.writeHead(answer.status).end(JSON.stringify(answer.body));
+    });
+    house.atEnd.push(() => lossy.close().closeAllConnections());
+    await once(lossy.listen(0, '127.0.0.1'), 'listening');
+    const client = new Gavel([`http://127.0.0.1:${lossy.address().port}`, other.url], { token: ann.token, ordered: true });
+    const { verdict, ordinal } = await client.command(`${winter}/lots/10/bids`, { amount: eur(100) });
+    assert.deepEqual([lost, verdict, ordinal], [1, 'accepted', 1]);
   });
 
   await claim('who comes back is told what changed, and not the catalogue', async () => {

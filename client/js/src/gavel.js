@@ -21,22 +21,30 @@ const scopeOf = (/** @type {string} */ path) => path.match(/^\/api\/(sales\/[^/]
 /** Keeps the server's base path. @param {string} server @param {string} path */
 const urlOf = (server, path) => new URL(path.replace(/^\/+/, ''), String(server).replace(/\/*$/, '/'));
 
+/** @param {string[]} servers */
+const shuffled = servers => servers.map(server => ({ server, rank: Math.random() })).sort((a, b) => a.rank - b.rank).map(({ server }) => server);
+
+/** Whether a later attempt, or another server, may succeed. @param {unknown} error */
+const isTemporary = error => error instanceof Refusal && ['unavailable', 'unknown', 'busy'].includes(error.verdict);
+
 export class Gavel {
+  /** The first one is in use. One that fails moves to the end. */
   #servers;
   #options;
   /** @type {Map<string, {opened: Promise<Api['Session']>, last: number}>} */
   #sessions = new Map();
 
   /**
-   * @param {string | string[]} servers such as `https://bid.example` or `https://house.example/bid`; when one fails, the next is tried
+   * @param {string | string[]} servers such as `https://bid.example` or `https://house.example/bid`; of several, the client picks one at random, and fails over to the others
    * @param {object} [options]
    * @param {string} [options.token] of an earlier log-in
    * @param {boolean} [options.cookie] for pages of the server itself: the log-in is a cookie, which no script sees
+   * @param {boolean} [options.ordered] try the servers in the given order; implied by `cookie`, which is valid for one host only
    * @param {any} [options.WebSocket] before Node 22: that of the package `ws`
    * @param {number} [options.patience] for how many milliseconds a call is tried again (15,000)
    */
   constructor(servers, options = {}) {
-    this.#servers = [servers].flat();
+    this.#servers = options.ordered || options.cookie ? [servers].flat() : shuffled([servers].flat());
     this.#options = options;
     this.token = options.token;
   }
@@ -73,7 +81,7 @@ export class Gavel {
 
   /** What needs no log-in; it is sent once. @param {string} path @param {object} fields @returns {Promise<any>} */
   post(path, fields) {
-    return this.#attempt(path, fields);
+    return this.#once(server => this.#attempt(server, path, fields));
   }
 
   /**
@@ -83,11 +91,12 @@ export class Gavel {
    * @returns {Promise<{photo: Api['Photo']}>}
    */
   upload(path, file, name = 'name' in file ? String(file.name) : '') {
-    return this.#send(name ? `${path}${path.includes('?') ? '&' : '?'}${new URLSearchParams({ name })}` : path, {
+    const target = name ? `${path}${path.includes('?') ? '&' : '?'}${new URLSearchParams({ name })}` : path;
+    return this.#once(server => this.#send(server, target, {
       method: 'POST',
       headers: { ...this.#authorization(), 'Content-Type': 'application/octet-stream' },
       body: /** @type {any} */ (file),
-    });
+    }));
   }
 
   /** The full address of a path, such as that of a photograph. @param {string} path */
@@ -115,7 +124,7 @@ export class Gavel {
    * @returns {Promise<Api['LoggedIn']>}
    */
   async signUp(fields) {
-    return this.#adopt(await this.#attempt('/api/account/sign-up', fields, this.#tokenRequest()));
+    return this.#adopt(await this.#once(server => this.#attempt(server, '/api/account/sign-up', fields, this.#tokenRequest())));
   }
 
   async logOut() {
@@ -131,8 +140,11 @@ export class Gavel {
    */
   async watch(path) {
     const Socket = this.#options.WebSocket ?? WebSocket;
+    let server = '';
     return new Watch(/** @type {Board} */ (await this.get(path)), (place, failures) => {
-      const url = urlOf(this.#servers[failures % this.#servers.length], `${path}?from=${place}`);
+      if (failures > 0) this.#demote(server);
+      server = this.#servers[0];
+      const url = urlOf(server, `${path}?from=${place}`);
       return new Socket(url.href.replace(/^http/, 'ws'), [], { headers: this.#authorization() });
     });
   }
@@ -154,32 +166,54 @@ export class Gavel {
     return this.token ? { Authorization: `Bearer ${this.token}` } : {};
   }
 
+  /** @param {string} server */
+  #demote(server) {
+    this.#servers = [...this.#servers.filter(other => other !== server), server];
+  }
+
+  /**
+   * Sends a request that must not be repeated. A browser cannot tell a refused connection from a lost response, so a
+   * client with several servers first finds one that works.
+   * @param {(server: string) => Promise<any>} send
+   */
+  async #once(send) {
+    if (this.#servers.length === 1) return send(this.#servers[0]);
+    return send(await this.#retry(async server => {
+      // Any other refusal proves that the server is running.
+      await this.#send(server, '/api/health', { signal: AbortSignal.timeout(3000) }).catch(error => isTemporary(error) && Promise.reject(error));
+      return server;
+    }));
+  }
+
   /** @param {string} path @param {object} [fields] @param {Record<string, string>} [headers] */
-  async #call(path, fields, headers = {}) {
+  #call(path, fields, headers = {}) {
+    return this.#retry(server => this.#attempt(server, path, fields, headers), 'Gavel-Request' in headers);
+  }
+
+  /** @param {(server: string) => Promise<any>} attempt @param {boolean} [isCommand] */
+  async #retry(attempt, isCommand = false) {
     const deadline = Date.now() + (this.#options.patience ?? 15000);
     let uncertain = false;
     for (let pause = 50; ; pause = Math.min(2 * pause, 1000)) {
-      const server = this.#servers[0];
       try {
-        return await this.#attempt(path, fields, headers);
+        return await attempt(this.#servers[0]);
       } catch (error) {
         if (!(error instanceof Refusal)) throw error;
-        uncertain ||= 'Gavel-Request' in headers && (error.status === 0 || error.verdict === 'unknown');
-        const passes = ['unavailable', 'unknown', 'busy'].includes(error.verdict);
+        uncertain ||= isCommand && (error.status === 0 || error.verdict === 'unknown');
+        const passes = isTemporary(error);
         if (!passes || Date.now() > deadline) {
           // Only the service's own reply says what became of an earlier attempt.
           if (!uncertain || !(passes || [400, 401, 403, 404, 410].includes(error.status))) throw error;
           throw new Refusal(504, { verdict: 'unknown', message: 'the request was sent, but its outcome is unknown; check its result before you retry' });
         }
       }
-      if (this.#servers[0] === server) this.#servers = [...this.#servers.slice(1), server];
       await new Promise(resolve => setTimeout(resolve, pause));
     }
   }
 
-  /** @param {string} path @param {object} [fields] @param {Record<string, string>} [headers] */
-  #attempt(path, fields, headers = {}) {
-    return this.#send(path, {
+  /** @param {string} server @param {string} path @param {object} [fields] @param {Record<string, string>} [headers] */
+  #attempt(server, path, fields, headers = {}) {
+    return this.#send(server, path, {
       method: fields ? 'POST' : 'GET',
       headers: { ...this.#authorization(), ...(fields && { 'Content-Type': 'application/json' }), ...headers },
       body: fields && JSON.stringify(fields),
@@ -187,13 +221,15 @@ export class Gavel {
     });
   }
 
-  /** @param {string} path @param {RequestInit} request */
-  async #send(path, request) {
-    const url = urlOf(this.#servers[0], path);
+  /** @param {string} server @param {string} path @param {RequestInit} request */
+  async #send(server, path, request) {
+    const url = urlOf(server, path);
     const response = await fetch(url, request).catch(() => null);
     const body = await response?.json().catch(() => null);
     if (body && response?.ok) return body;
-    if (body?.verdict && response) throw new Refusal(response.status, body);
-    throw new Refusal(0, { verdict: 'unavailable', message: `no response from ${url.origin}` });
+    const refusal = body?.verdict && response ? new Refusal(response.status, body)
+      : new Refusal(0, { verdict: 'unavailable', message: `no response from ${url.origin}` });
+    if (isTemporary(refusal)) this.#demote(server);
+    throw refusal;
   }
 }

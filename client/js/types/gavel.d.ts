@@ -14,16 +14,18 @@ export class Refusal extends Error {
 }
 export class Gavel {
     /**
-     * @param {string | string[]} servers such as `https://bid.example` or `https://house.example/bid`; when one fails, the next is tried
+     * @param {string | string[]} servers such as `https://bid.example` or `https://house.example/bid`; of several, the client picks one at random, and fails over to the others
      * @param {object} [options]
      * @param {string} [options.token] of an earlier log-in
      * @param {boolean} [options.cookie] for pages of the server itself: the log-in is a cookie, which no script sees
+     * @param {boolean} [options.ordered] try the servers in the given order; implied by `cookie`, which is valid for one host only
      * @param {any} [options.WebSocket] before Node 22: that of the package `ws`
      * @param {number} [options.patience] for how many milliseconds a call is tried again (15,000)
      */
     constructor(servers: string | string[], options?: {
         token?: string | undefined;
         cookie?: boolean | undefined;
+        ordered?: boolean | undefined;
         WebSocket?: any;
         patience?: number | undefined;
     });
