@@ -66,9 +66,9 @@ demo: deps-programs ## run an auction on five nodes, kill two leaders, and check
 up: house ## start a local cluster of N nodes (default 5)
 	@$(cluster) up $(N)
 
-shop: deps-programs ## start a local cluster with a payment service, and print example commands
-	@$(programs) gavel-node gavel gavel-payment
-	@$(cluster) shop $(N)
+shop: deps-programs ## start a local cluster with a payment service, and print example commands (WEB=4 adds four web servers)
+	@$(programs) gavel-node gavel gavel-payment $(if $(WEB),gavel-web)
+	@$(cluster) shop $(N) $(if $(WEB),--web $(WEB))
 
 sale: ## start a local cluster and the web server with the sample sale open
 	@$(install) programs documents
@@ -88,7 +88,7 @@ status: ## show its nodes, groups and leaders
 kill-leader: ## kill the leader of a running auction, or else the metadata leader
 	@$(cluster) kill-leader
 
-kill: ## kill node N or a service (make kill N=3, N=payment, N=web, N=mail)
+kill: ## kill node N or a service (make kill N=3, N=payment, N=web, N=web2, N=supervisor, N=mail)
 	@$(cluster) kill $(N)
 
 partition: ## split the network between two sets of nodes (make partition A=1,2 B=3,4,5)

@@ -2,13 +2,17 @@
 
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
+import urllib.request
 
-from processes import plain_environment
+from processes import Failure, plain_environment, stat_of, wait_until
+from web_group import WebGroup
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
@@ -55,6 +59,54 @@ class Shop(unittest.TestCase):
         self.cluster("shop", "--keep")
         again = next(line for line in commands.splitlines() if "env" in line)
         self.assertIn("A lamp", self.typed(again + "\ngavel buyer purchases --as ann"))
+
+    def web_servers(self) -> dict[str, tuple[int, str]]:
+        """The pid and the address of each one that is up."""
+        found = re.findall(r"^(web\d+) is up, pid (\d+), at ([^\s,]+)", self.cluster("status"), re.M)
+        return {name: (int(pid), address) for name, pid, address in found}
+
+    def test_web_group(self) -> None:
+        """`make shop WEB=2` restarts a web server that crashes, and `make down` stops all of them, even without their supervisor"""
+        said = self.cluster("shop", "1", "--web", "2")
+        before = self.web_servers()
+        self.assertEqual(list(before), ["web1", "web2"])
+        self.cluster("kill", "web2")
+        after = wait_until("web2 is up again", lambda: "web2" in (now := self.web_servers()) and now, 20)
+        self.assertEqual(after["web1"], before["web1"])
+        self.assertNotEqual(after["web2"][0], before["web2"][0])
+        for _, address in before.values():
+            self.assertIn(address, said)
+            with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"{address}/api/openapi.json") as response:
+                self.assertEqual(response.status, 200)
+
+        self.cluster("kill", "supervisor")
+        self.cluster("kill", "web1")
+        self.assertRegex(self.cluster("status"), "the web supervisor is down.*\nweb1 is down")
+        self.cluster("restart", "supervisor")
+        last = self.web_servers()
+        self.assertEqual((last["web1"][1], last["web2"]), (before["web1"][1], after["web2"]))
+
+        self.cluster("kill", "supervisor")
+        self.assertIn("web1, web2", self.cluster("down"))
+        for pid, _ in last.values():
+            self.assertIn((stat_of(pid) or "X")[0], "ZX")
+
+    def test_crash_loop(self) -> None:
+        """a web server that keeps crashing is restarted after longer and longer delays, until its group stops"""
+        group = WebGroup(self.directory)
+        self.addCleanup(group.stop, 5)
+        broken = self.directory / "broken"
+        group.launch(["sh", "-c", f"[ -e {broken} ] && exit 1; echo serves http://127.0.0.1:1; exec sleep 60"], 1)
+        broken.touch()
+        began = time.monotonic()
+        group.servers()[0].process.kill()
+        delays = wait_until("the fourth crash", lambda: (found := re.findall(r"in ([\d.]+) s", group.log.read_text()))[3:] and found, 20)
+        self.assertEqual(delays[:4], ["0.25", "0.5", "1", "2"])
+        self.assertGreater(time.monotonic() - began, 1.75)
+        group.stop(5)
+        self.assertEqual(group.running(), [])
+        with self.assertRaisesRegex(Failure, "web1 did not start"):
+            group.launch(["false"], 1)
 
 
 if __name__ == "__main__":

@@ -3,6 +3,7 @@
     DIRECTORY/cluster.json    which nodes there are, their pids and start times, the cluster's name and beacon port
     DIRECTORY/nN/             the data directory of node N; nN.log beside it is what the node printed
     DIRECTORY/payment/        of the payment service, if the cluster has one
+    DIRECTORY/web-group.json  its supervised web servers, if it has any
 
 Nodes are numbered from 1; node 1 founds the cluster, the others find it by beacon. Every cluster has a name and a beacon
 port of its own, so that several on one machine do not meet. Nodes listen on loopback, on ports they pick themselves.
@@ -23,6 +24,7 @@ from client import DIRECTORY, Client
 from faults import Faults
 from payment_service import PaymentService
 from processes import Failure, Process, wait_until
+from web_group import WebGroup
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
@@ -122,6 +124,7 @@ class LocalCluster:
         self.payment = None  # a PaymentService, of a cluster that is a shop
         self.web = None  # the Process of a web server that stops with the cluster
         self.mail = None  # the same for gavel-mail
+        self.web_group = WebGroup(self.directory)
 
     # -- its state on disk
 
@@ -270,6 +273,7 @@ class LocalCluster:
         if self.payment and self.payment.alive():
             self.payment.process.end(patience)
             self.payment.process = None
+        self.web_group.stop(patience)
         if self.web:
             self.web.end(patience)
             self.web = None
@@ -298,6 +302,7 @@ class LocalCluster:
                 node.process.kill()
         if self.payment and self.payment.process:
             self.payment.process.kill()
+        self.web_group.stop(patience=0)
         if self.web:
             self.web.kill()
         if self.mail:

@@ -1,14 +1,11 @@
 """gavel-web beside a local cluster, with the cluster's picture for everybody on this machine."""
 
 import os
-import re
 from urllib.parse import urlsplit
 
 from local_cluster import LocalCluster
 from processes import Failure, Process, wait_until
-
-USUAL_PORT = 7480
-ADDRESS = re.compile(r"http://\S+")
+from web_group import ADDRESS, USUAL_PORT
 
 
 def command(cluster: LocalCluster, picture: bool = True) -> list[str]:
@@ -16,6 +13,11 @@ def command(cluster: LocalCluster, picture: bool = True) -> list[str]:
     if not os.access(program, os.X_OK):
         raise Failure(f"there is no gavel-web in {cluster.programs}: run `make build` first, or set GAVEL_BIN")
     return [str(program), "--cluster", cluster.name, "--beacon-port", str(cluster.beacon_port), *["--house", "everybody"] * picture]
+
+
+def launch_group(cluster: LocalCluster, count: int) -> list[str]:
+    """Starts supervised servers that run until the cluster stops. Returns their addresses."""
+    return cluster.web_group.launch([*command(cluster), "--allow-faults"], count)
 
 
 def launch(cluster: LocalCluster, picture: bool = True) -> tuple[Process, str]:
