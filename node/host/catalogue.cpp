@@ -92,7 +92,7 @@ void Catalogue::clear_away(const MachineSetup& setup) const {
 }
 
 std::unique_ptr<ServiceMachine> directory_machine(ClusterId cluster, const Bytes& setup_token) {
-  return std::make_unique<MachineOf<DirectoryService>>(ServiceKind::directory, cluster, setup_token);
+  return std::make_unique<MachineOf<DirectoryService>>(ServiceKind::directory, DirectoryService(cluster, setup_token));
 }
 
 }  // namespace gavel::host

@@ -10,7 +10,8 @@ import keys_test
 from examples_test import commands
 from harness import ROOT
 from live_files import contents_under
-from local_cluster import Node
+from local_cluster import LocalCluster, Node
+from payment_test import Service
 from processes import plain_environment, wait_until
 
 PASSWORD = "correct horse battery"
@@ -115,7 +116,7 @@ class Records(PeopleTest):
         self.assertIn("a verified e-mail address", self.gavel("john", "sale register winter --accept", NOT_AUTHORISED))
 
 
-class Erasure(PeopleTest):
+class ErasureTest(PeopleTest):
     def traces(self, node: Node) -> list[str]:
         files = {**contents_under(node.data), node.log: node.log.read_bytes()}
         return [f"{path}: {secret}" for path, content in files.items() for secret in [*SECRETS, DEVICE]
@@ -130,6 +131,47 @@ class Erasure(PeopleTest):
         wait_until(f"the deletion waits for {text}",
                    lambda: text in (self.data("office", f"person show {person}")["waits_for"] or ""), 60, interval=0.3)
 
+
+class Orders(ErasureTest):
+    def make_cluster(self) -> LocalCluster:
+        cluster = super().make_cluster()
+        self.keygen("--from", self.path("house.key"), "--payment", self.path("pay.key"))
+        payment = Service(self.directory)
+        payment.start("--cluster", cluster.name, "--approve", "100", "--key", str(self.path("pay.key")))
+        self.addCleanup(payment.kill)
+        cluster.options += ["--payment", str(payment.address())]
+        return cluster
+
+    def test_delivery(self) -> None:
+        """an unsold lot is found in the shop, delivered and shipped, and its buyer's deletion erases the address"""
+        self.gavel("office", "lot add winter/1 --title 'Латунная лампа из читального зала библиотеки' --start 10 --reserve 30")
+        self.gavel("office", "lot shop winter/1", REJECTED)
+        for line in ("sale start winter --duration 1h", "sale end winter --reason late --yes"):
+            self.gavel("office", line)
+        self.sign_up("zeb")
+        self.gavel("zeb", "lot shop winter/1", NOT_AUTHORISED)
+        self.assertEqual(self.data("office", "lot shop winter/1")["price"], "30.00 EUR")
+        self.gavel("office", "shop edit 1 --description 'With a silk shade'")
+        for line in ("find ЛАМПА silk", "search латунная"):
+            self.assertEqual([row["item"] for row in self.data("zeb", f"shop {line}")], [1])
+        self.gavel("office", "shop delist 1")
+        self.assertIn("no longer for sale", self.gavel("zeb", "shop buy 1", REJECTED))
+        self.gavel("office", "shop relist 1")
+        self.gavel("zeb", "shop buy 1 --deliver", REJECTED)
+        self.gavel("zeb", "account details --country GB " + " ".join(f"--{key} '{value}'" for key, value in PLANTED.items()))
+        self.gavel("zeb", "shop buy 1 --deliver")
+        self.assertEqual(self.data("office", "shop orders --open")[0]["recipient"]["street"], PLANTED["street"])
+        self.gavel("zeb", "account delete --yes")
+        self.waits_for("the shipment of purchase 1", 1)
+        self.gavel("office", "shop ship 1 --tracking 'Post 123'")
+        self.wait_for_erasure(*self.cluster.nodes)
+        self.assertIsNone(self.data("office", "shop orders")[0]["recipient"])
+        self.assertEqual([(row["account"], row["action"], row["subject"]) for row in self.data("office", "account log --sale winter")],
+                         [("office", *entry) for entry in (("list_in_shop", "1"), ("end", ""), ("schedule", ""), ("edit_lot", "1"), ("create_sale", ""))])
+        self.assertEqual(self.data("ops", "account log")[-1]["action"], "add_account")
+
+
+class Erasure(ErasureTest):
     def test_erasure(self) -> None:
         """a deletion waits for bids and invoices, and then no byte of the details is left, also on a node that was down"""
         self.sign_up("zeb")

@@ -59,6 +59,22 @@ export async function logIn(page, name, typed = password) {
   await page.keyboard.press('Enter');
 }
 
+/** Fills the open dialog by its labels, and submits it. */
+export async function submit(page, values = {}) {
+  const dialog = page.locator('dialog[open]').last();
+  for (const [label, value] of Object.entries(values)) {
+    const control = dialog.getByLabel(RegExp(`^${label}`)).first();
+    if (typeof value === 'boolean') await control.setChecked(value);
+    else if (await control.evaluate(element => element.tagName === 'SELECT')) await control.selectOption(value);
+    else await control.fill(value);
+  }
+  const shown = await dialog.elementHandle();
+  await dialog.locator('button.main').click();
+  await shown.waitForElementState('hidden').catch(async () => assert.fail(await dialog.locator('.wrong').last().textContent()));
+}
+export const fillIn = async (page, button, values) => press(page, button).then(() => submit(page, values));
+export const follow = (page, name) => page.getByRole('link', { name, exact: true }).first().click();
+
 /** Opens a lot of the sale that is on the page, as a link of version 1.0.0 does. @param {Page} page @param {string} lot */
 export async function goToLot(page, lot) {
   await page.evaluate(lot => location.hash = `#lot-${lot}`, lot);

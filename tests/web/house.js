@@ -46,8 +46,8 @@ export class House {
   /** @type {(() => unknown)[]} */
   atEnd = [];
 
-  /** Its account `office` has the role house. @param {{nodes?: number, keyed?: boolean, paymentOptions?: string[]}} options */
-  async open({ nodes = 3, keyed = true, paymentOptions = [] } = {}) {
+  /** Its account `office` has the role house. @param {{nodes?: number, keyed?: boolean, paymentOptions?: string[], withAdmin?: boolean}} options */
+  async open({ nodes = 3, keyed = true, paymentOptions = [], withAdmin = true } = {}) {
     if (keyed) await this.gavel('keygen house.key --operator ops.key --web web.key --payment pay.key');
     this.key = (file, option = '--key') => keyed ? [option, file] : [];
     this.payment = this.start('gavel-payment', '--data-dir', 'pay', '--listen', '127.0.0.1', '--approve', '100', ...this.key('pay.key'),
@@ -58,6 +58,7 @@ export class House {
       await this.card(`n${n}/node.json`);
     }
     await this.allVoteIn('directory');
+    if (!withAdmin) return this;
     await this.gavel('account add office --role house');
     await this.allVoteIn('shop/customers');
     return this;

@@ -1,29 +1,13 @@
 // Staff run a house's week in the back office, from a spreadsheet to the settlements.
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { browserFor, logIn, look, press, read, shows } from './browser.js';
+import { browserFor, fillIn, follow, logIn, look, press, read, shows, submit } from './browser.js';
 import { eur, inHouse, root, until } from './house.js';
 
 const sample = `${root}tools/docs/sample`;
 const photos = readdirSync(sample).filter(name => name.endsWith('.jpg')).map(name => readFileSync(`${sample}/${name}`));
 const picture = (name, i) => ({ name, mimeType: 'image/jpeg', buffer: photos[i] });
 const sheet = lines => ({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) });
-
-/** Fills the open dialog by its labels, and submits it. */
-async function submit(page, values = {}) {
-  const dialog = page.locator('dialog[open]').last();
-  for (const [label, value] of Object.entries(values)) {
-    const control = dialog.getByLabel(RegExp(`^${label}`)).first();
-    if (typeof value === 'boolean') await control.setChecked(value);
-    else if (await control.evaluate(element => element.tagName === 'SELECT')) await control.selectOption(value);
-    else await control.fill(value);
-  }
-  const shown = await dialog.elementHandle();
-  await dialog.locator('button.main').click();
-  await shown.waitForElementState('hidden').catch(async () => assert.fail(await dialog.locator('.wrong').last().textContent()));
-}
-const fillIn = async (page, button, values) => press(page, button).then(() => submit(page, values));
-const follow = (page, name) => page.getByRole('link', { name, exact: true }).first().click();
 
 await inHouse({}, async (house, claim) => {
   const { url } = await house.web();
@@ -62,11 +46,11 @@ await inHouse({}, async (house, claim) => {
     await follow(page, 'Lots');
     await follow(page, 'Import a spreadsheet');
     await page.getByLabel('Drop a spreadsheet').setInputFiles(sheet(['Lot;Title;Start;Estimate;Reserve;Seller;Category;Shelf;Picture',
-      '1;Brass <b>lamp</b>;100;200-300;;sue;Lighting;Oak;front.jpg', '2;Clock;about forty;100-150;;sue;Clocks;Teak;', '3;Vase;100;400-500;400;tom;Glass;;', '4;Rug;100;;;tom;;;', ';Total;;;;;;;']));
-    await shows(page, '.commit', '3 ready, 2 to fix');
+      '1;Brass <b>lamp</b>;100;200-300;;sue;Lighting;Oak;front.jpg', '2;Clock;about forty;100-150;;sue;Clocks;Teak;', '3;Vase;100;400-500;400;tom;Glass;;', '4;Rug;100;;;tom;;;', '5;Spare;10;;;;;;', ';Total;;;;;;;']));
+    await shows(page, '.commit', '4 ready, 1 to fix');
     await look(page, 'office-import');
     await page.getByLabel('Field for column Shelf').selectOption('maker');
-    await page.locator('tr', { hasText: 'Total' }).getByRole('button', { name: 'Skip' }).click();
+    await page.locator('tr', { hasText: 'Spare' }).getByRole('button', { name: 'Skip' }).click();
     await shows(page, '.commit', '1 to fix, 1 skipped');
     await fillIn(page, 'Fix', { Start: '40' });
     await page.getByLabel('Drop photographs').setInputFiles([picture('FRONT.jpg', 0), picture('1-2.jpg', 1), picture('3.jpg', 2)]);
@@ -195,6 +179,24 @@ await inHouse({}, async (house, claim) => {
     await submit(page, { 'Name, if': 'Fay Gold' });
     const { view } = await termsOf('3', '/api/sales/spring');
     assert.deepEqual([view.state, view.price, view.leader], ['sold', eur(80), 1]);
+  });
+
+  await claim('an unsold lot moves to the shop once, with its photograph', async () => {
+    await page.goto(`${url}/office#/sales/winter/lots`);
+    await fillIn(page, 'List in shop: Lot 3');
+    const { item } = await admin.post(`${winter}/lots/3/shop`, { price: 1 });
+    assert.deepEqual([item.id, item.name, item.price, item.units], [1, 'Vase', eur(400), 1]);
+    await until(async () => (await admin.get('/api/shop/photos', { items: [1] })).items[0].photos.length === 1);
+    await assert.rejects(admin.post(`${winter}/lots/1/shop`, {}), { message: /ended unsold/ });
+  });
+
+  await claim('the log says who changed what, and omits what was refused', async () => {
+    await follow(page, 'Staff log');
+    await page.getByLabel('Sale', { exact: true }).selectOption('winter');
+    await shows(page, 'tr', /officeVoided a bidwinter4/);
+    await look(page, 'office-log');
+    const { changes } = await admin.get('/api/accounts/log', { sale: 'winter' });
+    assert.deepEqual(changes.filter(change => change.action === 'edit_lot').map(change => change.subject), ['4', '2', '2']);
   });
 
   await claim('the pages are in German too', async () => {

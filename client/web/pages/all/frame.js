@@ -57,7 +57,8 @@ function drawLoginState() {
 function drawMe() {
   if (!account.me) return void fill($('me'), button('button.link', t('Log in'), () => logIn()));
   const own = el('a', el('span', t('Account')), paddle > 0 && el('span.paddle', el('span.sr', `${t('Paddle')} `), paddle));
-  fill($('me'), set(own, { href: url('/account'), 'aria-current': location.pathname.startsWith(url('/account')) && 'page' }));
+  const office = (isStaff() || account.me.profile.clerk) && link('a.wide', t('Back office'), url('/office'));
+  fill($('me'), office, set(own, { href: url('/account'), 'aria-current': location.pathname.startsWith(url('/account')) && 'page' }));
 }
 
 /** Shows the visitor's paddle in this sale next to the link to the account. @param {number} number */

@@ -18,7 +18,7 @@ const fieldNames = () => ({
 });
 
 /** @param {File} file @returns {Promise<string>} */
-const base64Of = file => new Promise((resolve, reject) => {
+export const base64Of = file => new Promise((resolve, reject) => {
   const reader = new FileReader();
   reader.onload = () => resolve(String(reader.result).split(',')[1] ?? '');
   reader.onerror = () => reject(reader.error);

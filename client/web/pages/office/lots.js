@@ -1,7 +1,7 @@
 // A sale's lots as a table that staff edit in place.
 import { picturesOf } from '../all/photos.js';
 import { putLot } from '../all/put_lot.js';
-import { notice } from '../all/site.js';
+import { gavel, notice } from '../all/site.js';
 import { t } from '../all/words.js';
 import { corrections, stateOf } from './corrections.js';
 import { listPeople, nameOf, personFinder, sum } from './data.js';
@@ -88,6 +88,14 @@ function pictures(sale, lot) {
     rowAction(first ? String(lot.photos.length || 1) : t('Add'), t('Photographs of lot {0}', lot.terms.number), () => arrangePhotos(sale, lot)));
 }
 
+/** @param {Sale} sale @param {Api['LotEntry']} lot */
+const listInShop = (sale, { terms }) => edit(t('List lot {0} in the shop', terms.number), {
+  price: amount(t('Price'), Math.max(terms.reserve, terms.start_price.minor), sale.currency),
+}, async ({ price }) => {
+  const { item } = await gavel.post(`${sale.lotApi(terms.number)}/shop`, { price });
+  notice('lead', t('Listed in the shop'), `${item.name}, ${sale.money(item.price.minor)}`);
+}, { action: t('List in shop'), about: t('The lot becomes an item of your account. A shop sale does not appear on the consignor’s settlement.') });
+
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function lotsTab(sale) {
   const people = await listPeople();
@@ -114,6 +122,7 @@ export async function lotsTab(sale) {
       [t('Title'), lot => cell(sale, lot, t('Title'), lot.terms.title, title => ({ title: title.trim() }), 'input.serif')],
       [t('Consignor'), sellerOf, 'small'],
       amountColumn(t('Start price'), 'start_price'), amountColumn(t('Low estimate'), 'estimate_low'), amountColumn(t('High estimate'), 'estimate_high'), amountColumn(t('Reserve'), 'reserve'),
-      ['', lot => h('div.line', null, lot.view.state !== 'planned' && stateOf(lot.view), rowAction(t('Edit'), t('Lot {0}', lot.terms.number), () => editLot(sale, people, lot)), corrections(sale, lot))],
+      ['', lot => h('div.line', null, lot.view.state !== 'planned' && stateOf(lot.view), rowAction(t('Edit'), t('Lot {0}', lot.terms.number), () => editLot(sale, people, lot)), corrections(sale, lot),
+        lot.view.state === 'passed' && rowAction(t('List in shop'), t('Lot {0}', lot.terms.number), () => listInShop(sale, lot)))],
     ], { name: 'table.data.lot-table', props: lot => ({ key: lot.terms.number, ...dropTarget(files => upload(sale, [[lot.terms.number, files]])) }) })));
 }

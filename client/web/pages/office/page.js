@@ -6,10 +6,12 @@ import { logIn, logOut } from '../all/login.js';
 import { account, explain, isStaff, recognise } from '../all/site.js';
 import { t, translatePage } from '../all/words.js';
 import { peopleImport } from './import.js';
+import { logScreen } from './log.js';
 import { peopleScreen, personScreen } from './people.js';
 import { render } from './preact.js';
 import { saleScreen, salesScreen } from './sales.js';
 import { settingsScreen } from './settings.js';
+import { needsFirstAdmin, setupScreen, welcomeScreen } from './setup.js';
 import { action, h, heading, screen } from './view.js';
 
 /** @import { Draw } from './view.js' */
@@ -22,9 +24,11 @@ function loginScreen() {
   return () => [heading(t('Back office'), null), h('p', null, why), h('p', null, action(t('Log in'), () => logIn(), 'button.main'))];
 }
 
-/** @param {string[]} path @returns {Draw | Promise<Draw>} */
-function load([area, id, tab]) {
-  if (!isStaff() && !account.me?.profile.clerk) return loginScreen();
+/** @param {string[]} path @returns {Promise<Draw>} */
+async function load([area, id, tab]) {
+  if (!isStaff() && !account.me?.profile.clerk) return await needsFirstAdmin() ? welcomeScreen() : loginScreen();
+  if (isStaff() && (!area || area === 'setup')) return await setupScreen(Boolean(area)) || salesScreen();
+  if (area === 'log') return logScreen(id);
   if (area === 'settings') return settingsScreen();
   if (area === 'people') return id === 'import' ? peopleImport(tab) : id ? personScreen(Number(id)) : peopleScreen();
   return id ? saleScreen(id, tab) : salesScreen();
@@ -32,7 +36,7 @@ function load([area, id, tab]) {
 
 function rail() {
   const current = location.hash.split('/')[1] || 'sales';
-  const areas = [['sales', t('Sales')], ['people', t('People')], ...isStaff() ? [['settings', t('Settings')]] : []];
+  const areas = [['sales', t('Sales')], ['people', t('People')], ...isStaff() ? [['settings', t('Settings')], ['log', t('Staff log')]] : []];
   return h('div', null, h('a.brand', { href: '#/sales' }, h('span', null, houseName, h('small', null, t('Back office')))),
     h('nav', { 'aria-label': t('Back office') }, areas.map(([area, label]) => h('a', { href: `#/${area}`, 'aria-current': area === current ? 'page' : undefined }, label))),
     h('p.user', null, account.me && h('b', null, account.me.account), h('a', { href: url('/') }, t('View site')), account.me && action(t('Log out'), logOut, 'button.link')));

@@ -17,7 +17,7 @@ export const treatmentOptions = (tax, none, current = '') =>
   [...new Set(['', ...tax.treatments.map(one => one.name), current])].map(name => [name, name || none]);
 
 /** @template {'issuer' | 'tax'} Part @param {Api['Settings']} seen @param {Part} part @param {Partial<Api['Settings'][Part]>} change */
-async function save(seen, part, change) {
+export async function saveLedgerSettings(seen, part, change) {
   const now = await readLedgerSettings();
   await gavel.command('/api/ledger/settings', { settings: { ...now, [part]: merged(seen[part], change, now[part]) } });
 }
@@ -37,13 +37,19 @@ function editIssuer(settings) {
     due_days: count(t('Days until an invoice is due'), issuer.due_days),
     letter_paper: tick(t('Use US Letter paper'), issuer.letter_paper),
     charity: tick(t('We are a charity'), issuer.charity),
-  }, ({ company, address, email, vat_id, language, ...rest }) => save(settings, 'issuer', { ...rest, party: { ...party, company, address, email, vat_id, language } }));
+  }, ({ company, address, email, vat_id, language, ...rest }) => saveLedgerSettings(settings, 'issuer', { ...rest, party: { ...party, company, address, email, vat_id, language } }));
 }
+
+/** @returns {[string, string][]} */
+export const exampleCountries = () => [['de', t('Germany')], ['uk', t('United Kingdom')], ['us', t('United States')]];
+
+/** @param {Api['Settings']} settings @param {string} country */
+export const loadExample = async (settings, country) => saveLedgerSettings(settings, 'tax', await gavel.get(`/api/ledger/tax-examples/${country}`));
 
 /** @param {Api['Settings']} settings */
 const useExample = settings => edit(t('Start from an example'), {
-  country: choice(t('Country'), [['de', t('Germany')], ['uk', t('United Kingdom')], ['us', t('United States')]]),
-}, async ({ country }) => save(settings, 'tax', await gavel.get(`/api/ledger/tax-examples/${country}`)),
+  country: choice(t('Country'), exampleCountries()),
+}, ({ country }) => loadExample(settings, country),
 { about: t('This replaces your tax table. The examples are not tax advice, so ask your accountant to check them.') });
 
 /** @param {Api['Settings']} settings @param {Api['Treatment']} [old] */
@@ -54,7 +60,7 @@ const editTreatment = (settings, old) => edit(t('Tax treatment'), {
   commission_rate: percentage(t('Tax on the commission'), old?.commission_rate ?? 0),
   included: tick(t('Do not show the tax (margin scheme)'), old?.included),
   wording: text(t('Wording on invoices'), old?.wording),
-}, values => save(settings, 'tax', {
+}, values => saveLedgerSettings(settings, 'tax', {
   treatments: old ? settings.tax.treatments.map(one => one === old ? { ...old, ...values } : one)
     : [...settings.tax.treatments, { ...values, gross_premium: false, payout_rate: 0, translations: [] }],
 }));
@@ -67,7 +73,7 @@ export const issuerSection = settings => section(t('Invoice details'), action(t(
 /** @param {Api['Settings']} settings */
 export const taxSection = settings => section(t('Tax'),
   [action(t('Start from an example'), () => useExample(settings)), action(t('Add a treatment'), () => editTreatment(settings))],
-  settings.tax.example && h('p.line', null, status('watch', t('This table is an example.')), action(t('My accountant has checked it'), () => save(settings, 'tax', { example: false }))),
+  settings.tax.example && h('p.line', null, status('watch', t('This table is an example.')), action(t('My accountant has checked it'), () => saveLedgerSettings(settings, 'tax', { example: false }))),
   table(t('Tax'), settings.tax.treatments, [
     [t('Tax treatment'), one => [one.name, h('span.cap', null, one.wording)]], [t('Tax on the hammer price'), one => rate(one.hammer_rate), 'num fig'],
     [t('Tax on the premium'), one => rate(one.premium_rate), 'num fig'], [t('Tax on the commission'), one => rate(one.commission_rate), 'num fig'],

@@ -1,6 +1,7 @@
 // The form with the visitor's name, contact details and addresses.
+import { addressFields, addressIn, addressParts, optional, select } from '../all/address.js';
 import { config } from '../all/config.js';
-import { checkbox, el, field, fill, labelled, set } from '../all/dom.js';
+import { checkbox, el, fill, labelled, set } from '../all/dom.js';
 import { commandWithRecentLogin } from '../all/login.js';
 import { resendButton, sendLink } from '../all/person.js';
 import { explain, markField } from '../all/site.js';
@@ -8,46 +9,12 @@ import { language, t } from '../all/words.js';
 
 /** @import { Api } from '../all/words.js' */
 
-const addressParts = /** @type {const} */ (['street', 'postcode', 'city', 'region', 'country']);
-/** The browser also names these regions, which are groups of countries, obsolete or reserved. */
-const notCountries = 'AC AN BU CP CQ CS DD DG DY EA EU EZ FX HV IC NH QO RH SU TA TP UK UN VD XA XB YD YU ZR ZZ';
-
-/** Returns the code and the name of each country, in the order of the page's language. */
-function countries() {
-  const names = new Intl.DisplayNames(language, { type: 'region', fallback: 'none' });
-  const letters = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ'];
-  return letters.flatMap(first => letters.map(second => first + second)).filter(code => names.of(code) && !notCountries.includes(code))
-    .map(code => [code, names.of(code) ?? code]).sort((a, b) => a[1].localeCompare(b[1], language));
-}
-
-/** A value that is not among the options is kept, because staff may have entered it. @param {string[][]} options @param {string} chosen */
-function select(options, chosen) {
-  const all = options.some(([value]) => value === chosen) ? options : [[chosen, chosen], ...options];
-  return el('select', ...all.map(([value, label]) => set(el('option', label), { value, selected: value === chosen && '' })));
-}
-
-/** @param {string} label @param {string} name @param {string | undefined} value @param {Record<string, unknown>} attributes */
-const optional = (label, name, value, attributes) => field(label, { name, value, required: false, ...attributes });
-
-/** @param {'billing' | 'delivery'} kind @param {string} legend @param {Api['Address'] | undefined} address */
-function addressFields(kind, legend, address) {
-  const about = (/** @type {string} */ part, /** @type {string} */ token) => ({ name: `${kind}_${part}`, autocomplete: `${kind === 'billing' ? kind : 'shipping'} ${token}` });
-  const line = (/** @type {string} */ label, /** @type {typeof addressParts[number]} */ part, /** @type {string} */ token) =>
-    optional(label, '', address?.[part], about(part, token));
-  return el('fieldset.stack', el('legend', legend),
-    labelled(t('Street and number'), set(el('textarea', address?.street), { rows: 2, ...about('street', 'street-address') })),
-    el('div.pair', line(t('Postcode'), 'postcode', 'postal-code'), line(t('City'), 'city', 'address-level2')),
-    el('div.pair', labelled(t('Country'), set(select(countries(), address?.country ?? ''), about('country', 'country'))),
-      line(t('State (optional)'), 'region', 'address-level1')));
-}
-
 /** @param {HTMLFormElement} form */
 function detailsIn(form) {
   const data = new FormData(form);
   const text = (/** @type {string} */ name) => String(data.get(name) ?? '').replaceAll('\r', '').trim();
-  const address = (/** @type {string} */ kind) => Object.fromEntries(addressParts.map(part => [part, text(`${kind}_${part}`)]));
   return { ...Object.fromEntries(['name', 'company', 'phone', 'vat_number', 'language'].map(name => [name, text(name)])), email: text('email'),
-    billing: address('billing'), delivery: data.has('delivers_elsewhere') ? address('delivery') : {} };
+    billing: addressIn('billing', text), delivery: data.has('delivers_elsewhere') ? addressIn('delivery', text) : {} };
 }
 
 /** @param {Api['Person'] | undefined} person */

@@ -37,13 +37,26 @@ export async function photosOf(items) {
   return new Map(found.items?.map(({ item, photos }) => [item, photos]));
 }
 
-/** @param {Api['ShopItem']} item @param {{hash: string}[] | undefined} photos @param {HTMLElement} action */
-export function cardOf(item, photos, action) {
+/** By item. A cluster that is not upgraded has none. @param {Api['ShopItem'][]} items */
+export async function listingsOf(items) {
+  /** @type {Map<number, Api['Listing']>} */
+  const all = new Map();
+  for (let first = 0; first < items.length; first += 50) {
+    /** @type {Partial<Api['Listings']>} */
+    const { listings = [] } = await gavel.get('/api/shop/listings', { items: items.slice(first, first + 50).map(item => item.id) }).catch(() => ({}));
+    for (const listing of listings) all.set(listing.item, listing);
+  }
+  return all;
+}
+
+/** @param {Api['ShopItem']} item @param {{hash: string}[] | undefined} photos @param {string | undefined} description @param {HTMLElement} action */
+export function cardOf(item, photos, description, action) {
   const pictures = photosAt(`/api/shop/items/${item.id}`, photos);
   const image = show(set(el('img'), { alt: '', loading: 'lazy' }), pictures[0], '(min-width: 900px) 300px, 45vw');
   const stage = pictures.length ? set(el('button.stage', image), {
     type: 'button', 'aria-label': t('Pictures of {0}', item.name), 'aria-haspopup': 'dialog', onclick: () => zoom(item.name, pictures, 0),
   }) : image;
-  return set(el('li.card.item', stage, el('h3', item.name), el('p.cap', factsOf(item)), el('div.state', el('span.price.fig', money(item.price)), action)),
+  return set(el('li.card.item', stage, el('h3', item.name), el('div.cap', factsOf(item), description && el('details', el('summary', t('Description')), el('p.lines', description))),
+    el('div.state', el('span.price.fig', money(item.price)), action)),
     { 'data-item': item.id });
 }

@@ -5,7 +5,8 @@ import { loggedIn } from '../all/login.js';
 import { goToCheckout, showProvider, testNotice } from '../all/payment.js';
 import { account, complain, confirmed, gavel, notice } from '../all/site.js';
 import { date, money, t } from '../all/words.js';
-import { cardOf, listed, photosOf, rowOf } from './items.js';
+import { deliveriesOf, deliveryLines, recipientForm } from './delivery.js';
+import { cardOf, listed, listingsOf, photosOf, rowOf } from './items.js';
 import { drawOwnItems } from './selling.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -24,23 +25,34 @@ let searches = 0;
 
 const attempt = (/** @type {() => Promise<unknown>} */ deed) => () => deed().catch(complain);
 
-/** @param {Api['Rank'] | null} [after] @param {HTMLElement[]} [before] the cards of earlier pages */
-async function search(after = null, before = []) {
-  const [category, searching] = [input('category').value, ++searches];
-  /** @type {Api['Found']} */
-  const found = category ? await gavel.get('/api/shop/search', { category, keywords: input('q').value.split(/[\s,]+/), after }) : { items: [] };
-  const photos = await photosOf(found.items);
+/** A cluster that is not upgraded searches only the keywords within one category, and takes no addresses. */
+let isUpgraded = true;
+
+/** @param {unknown} next from the previous page @returns {Promise<{items: Api['ShopItem'][], next?: unknown}>} */
+async function findItems(next) {
+  const [category, text] = [input('category').value, input('q').value];
+  if (!input('category').childElementCount) return { items: [] };
+  return isUpgraded ? gavel.get('/api/shop/find', { category, text, before: next }) : gavel.get('/api/shop/search', { category, keywords: text.split(/[\s,]+/), after: next });
+}
+
+/** @param {unknown} [next] @param {HTMLElement[]} [before] the cards of earlier pages */
+async function search(next = null, before = []) {
+  const searching = ++searches;
+  const found = await findItems(next);
+  const [photos, listings] = await Promise.all([photosOf(found.items), listingsOf(found.items)]);
   if (searching !== searches) return;
-  const items = [...before, ...found.items.map(item => cardOf(item, photos.get(item.id), button('button', t('Add to cart'), attempt(() => changeCart('add', item)))))];
+  const items = [...before, ...found.items.map(item =>
+    cardOf(item, photos.get(item.id), listings.get(item.id)?.description, button('button', t('Add to cart'), attempt(() => changeCart('add', item)))))];
   $('items').replaceChildren(...items);
-  const none = category ? t('No items found. Try other keywords or another category.') : t('Nothing is for sale at the moment.');
+  const none = !$('find').hidden ? t('No items found. Try other keywords or another category.') : t('Nothing is for sale at the moment.');
   $('further').replaceChildren(found.next ? button('button', t('Show more'), attempt(() => search(found.next, items))) : items.length ? '' : none);
 }
 
 async function drawShelves() {
   const chosen = input('category').value;
   const categories = await listed('/api/shop/categories', 'categories', 'after');
-  fill($('category'), ...categories.map(name => set(el('option', name), { selected: name === chosen && '' })));
+  isUpgraded = !categories.length || await gavel.get('/api/shop/find').then(() => true, () => false);
+  fill($('category'), isUpgraded && categories.length > 0 && set(el('option', t('All categories')), { value: '' }), ...categories.map(name => set(el('option', name), { selected: name === chosen && '' })));
   $('find').hidden = !categories.length;
   await search();
 }
@@ -66,16 +78,17 @@ async function drawCart({ lines }) {
   fill($('cart'), ...items.map((item, i) =>
     rowOf({ ...item, name: `${wanted[i].units} × ${item.name}` }, button('button', t('Remove one'), attempt(() => changeCart('remove', item))))));
   fill($('total'), totals.join(' + '));
-  $('buy').onclick = attempt(async () => await confirmOrder(items, wanted, totals.join(' + ')) && buy(wanted));
+  $('buy').onclick = attempt(() => checkOut(items, wanted, totals.join(' + ')));
 }
 
 /** The purchase names these prices, so the shop refuses it if one has changed. @param {Api['ShopItem'][]} items @param {Api['Wanted'][]} wanted @param {string} total */
-async function confirmOrder(items, wanted, total) {
-  const provider = await showProvider('/api/shop/provider');
+async function checkOut(items, wanted, total) {
+  const [provider, address] = await Promise.all([showProvider('/api/shop/provider'), isUpgraded && recipientForm()]);
   const rows = wanted.map(({ units, price }, i) =>
     el('tr', el('td.serif', `${units} × ${items[i].name}`), el('td.fig.num', money({ ...price, minor: units * price.minor }, true))));
-  return confirmed(t('Confirm your order'), [testNotice(provider),
-    el('table.data', el('tbody', ...rows), el('tfoot', el('tr', el('td', t('Total')), el('td.fig.num', total))))], t('Buy and pay'));
+  const isConfirmed = await confirmed(t('Confirm your order'), [testNotice(provider),
+    el('table.data', el('tbody', ...rows), el('tfoot', el('tr', el('td', t('Total')), el('td.fig.num', total)))), address && address.element], t('Buy and pay'));
+  if (isConfirmed) await buy(wanted, address ? address.read() : null);
 }
 
 /** Puts the items of an unpaid purchase back, once. @param {Api['Purchase']} purchase */
@@ -86,13 +99,13 @@ async function returnToCart({ key, lines }) {
   await gavel.command('/api/account/cart/save');
 }
 
-/** Its key is kept until the cart is empty: so it is bought once, also after a reload. @param {Api['Wanted'][]} wanted */
-async function buy(wanted) {
+/** Its key is kept until the cart is empty: so it is bought once, also after a reload. @param {Api['Wanted'][]} wanted @param {object | null} recipient */
+async function buy(wanted, recipient) {
   const cart = `cart ${account.me?.account} ${JSON.stringify(wanted)}`;
   const key = localStorage[cart] ??= [...crypto.getRandomValues(new Uint32Array(4))].map(part => part.toString(36)).join('-');
   input('buy').disabled = true;
   try {
-    const made = await gavel.command('/api/shop/purchases', { key, wanted });
+    const made = await gavel.command('/api/shop/purchases', { key, wanted, recipient });
     await gavel.command('/api/account/cart/clear');
     await gavel.command('/api/account/cart/save');
     localStorage.removeItem(cart);
@@ -158,8 +171,8 @@ async function declinesOf(purchases) {
   return new Map(declines.map(({ key, reason }) => [key, reason]));
 }
 
-/** @param {Api['Purchase']} purchase @param {string} [reason] why its payment was declined @param {string} [checkout] where the buyer can pay */
-function purchaseOf(purchase, reason, checkout) {
+/** @param {Api['Purchase']} purchase @param {string} [reason] why its payment was declined @param {string} [checkout] where the buyer can pay @param {Api['Delivery']} [delivery] */
+function purchaseOf(purchase, reason, checkout, delivery) {
   const [shape, word] = stateOf(purchase);
   const path = `/api/shop/purchases/${encodeURIComponent(purchase.key)}`;
   const pay = () => {
@@ -176,6 +189,7 @@ function purchaseOf(purchase, reason, checkout) {
     ...purchase.lines.flatMap(({ item, units, name }) => [el('span.serif', `${units} × ${name}`), el('span.line',
       purchase.state === 'due' && button('button', t('Pay {0}', money(purchase.total)), attempt(pay)),
       ...shape === 'lead' && item ? [rating(item, true), rating(item, false)] : [])]),
+    ...shape === 'lead' ? deliveryLines(delivery) : [],
     checkout && el('span.line', button('button', t('Continue to payment'), () => goToCheckout(checkout)),
       button('button', t('Cancel payment'), attempt(cancel))),
     reason && el('span.wrong.small', `${t('Payment declined')}. ${t('Reason: {0}', reason)}`));
@@ -184,9 +198,9 @@ function purchaseOf(purchase, reason, checkout) {
 async function drawOwn() {
   await drawCart(account.me ? await gavel.get('/api/account/cart') : { lines: [] });
   const purchases = account.me ? await listed('/api/shop/purchases', 'purchases', 'before') : [];
-  const [reasons, checkouts] = await Promise.all([declinesOf(purchases), checkoutsOf(purchases)]);
+  const [reasons, checkouts, deliveries] = await Promise.all([declinesOf(purchases), checkoutsOf(purchases), deliveriesOf(purchases)]);
   $('bought').hidden = !purchases.length;
-  fill($('purchases'), ...purchases.map(purchase => purchaseOf(purchase, reasons.get(purchase.key), checkouts.get(purchase.key))));
+  fill($('purchases'), ...purchases.map(purchase => purchaseOf(purchase, reasons.get(purchase.key), checkouts.get(purchase.key), deliveries.get(purchase.number))));
   for (const purchase of purchases.filter(one => stateOf(one)[0] === 'watch' && !followed.has(one.key))) {
     followed.add(purchase.key);
     settle({ purchase }).catch(complain);

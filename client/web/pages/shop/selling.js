@@ -1,8 +1,11 @@
-// A seller's own items.
-import { $, button, el, field, fill, set } from '../all/dom.js';
+// A seller's own items, and the orders for them.
+import { $, button, checkbox, el, field, fill, labelled, set } from '../all/dom.js';
 import { account, ask, explain, gavel, notice } from '../all/site.js';
-import { money, priceIn, t } from '../all/words.js';
-import { listed, rowOf } from './items.js';
+import { date, money, priceIn, t } from '../all/words.js';
+import { deliveriesOf, deliveryLines } from './delivery.js';
+import { listed, listingsOf, rowOf } from './items.js';
+
+/** @import { Api } from '../all/words.js' */
 
 const picturesField = () => field(t('Add pictures'), { name: 'pictures', type: 'file', accept: 'image/*,.heic', multiple: '', required: false });
 
@@ -18,44 +21,75 @@ async function upload(item, chooser) {
   if (failures.length) notice('out', t('Picture not added'), failures.join(' '));
 }
 
+/** @param {Api['ShopItem']} [item] @param {string} [description] */
+const textFields = (item, description) => [
+  field(t('Name'), { name: 'name', value: item?.name, maxlength: 256 }),
+  labelled(t('Description'), set(el('textarea', description), { name: 'description', rows: 4, maxlength: 8000 })),
+  el('div.pair', field(t('Category'), { name: 'category', value: item?.category, maxlength: 32 }),
+    field(t('Keywords'), { name: 'keywords', value: item?.keywords.join(' '), required: false }))];
+
+/** @param {Record<string, string>} values */
+const textsIn = ({ name, description, category, keywords }) =>
+  ({ name: name.trim(), description: description.replaceAll('\r', '').trim(), category: category.trim(), keywords: keywords.split(/[\s,]+/).filter(Boolean) });
+
 function offer() {
   const chooser = picturesField();
   return ask(t('List an item'), [
-    field(t('Name'), { name: 'name', maxlength: 32 }),
-    el('div.pair', field(t('Category'), { name: 'category', maxlength: 32 }), field(t('Keywords'), { name: 'keywords', required: false })),
+    ...textFields(),
     el('div.pair', field(t('Price'), { name: 'price', inputmode: 'decimal' }), field(t('Currency'), { name: 'currency', value: 'EUR', pattern: '[A-Z]{3}' })),
     el('div.pair', field(t('Quantity'), { name: 'units', type: 'number', min: 1, value: 1 }), el('label', el('span.small', t('Condition')),
       set(el('select', set(el('option', t('new')), { value: 'as_new' }), set(el('option', t('used')), { value: 'used' })), { name: 'condition' }))),
     chooser,
-  ], t('Save'), async ({ name, category, condition, price, currency, units, keywords }) => {
-    const { item } = await gavel.command('/api/shop/items',
-      { name, category, condition, price: priceIn(price, currency), units: Number(units), keywords: keywords.split(/[\s,]+/).filter(Boolean) });
+  ], t('Save'), async ({ condition, price, currency, units, ...texts }) => {
+    const { item } = await gavel.command('/api/shop/items', { ...textsIn(texts), condition, price: priceIn(price, currency), units: Number(units) });
     await upload(item.id, chooser);
   });
 }
 
-/** @param {import('../all/words.js').Api['ShopItem']} item */
-function change(item) {
+/** @param {Api['ShopItem']} item @param {Api['Listing']} [listing] absent in a cluster that is not upgraded */
+function change(item, listing) {
   const chooser = picturesField();
   return ask(item.name, [
+    ...listing ? [...textFields(item, listing.description), checkbox(t('Show this item in the shop'), { name: 'listed', checked: listing.listed && '' })] : [],
     field(t('Price'), { name: 'price', inputmode: 'decimal', required: false, placeholder: money(item.price) }),
     field(t('Stock change (for example, 5 or -2)'), { name: 'more', type: 'number', required: false }),
     chooser,
-  ], t('Save'), async ({ price, more }) => {
+  ], t('Save'), async ({ price, more, listed, ...texts }) => {
+    if (listing) await gavel.command(`/api/shop/items/${item.id}/edit`, { ...textsIn(texts), listed: Boolean(listed) });
     if (price) await gavel.command(`/api/shop/items/${item.id}/price`, { price: priceIn(price, item.price.currency) });
     if (Number(more)) await gavel.command(`/api/shop/items/${item.id}/units`, { difference: Number(more) });
     await upload(item.id, chooser);
   });
 }
 
+/** @param {Api['Purchase']} order */
+const ship = order => ask(t('Order {0}', order.number), [field(t('Carrier and tracking number (optional)'), { name: 'tracking', maxlength: 200, required: false })],
+  t('Mark as shipped'), ({ tracking }) => gavel.command(`/api/shop/sold/${order.number}/ship`, { tracking: tracking.trim() }));
+
+/** The orders that are not shipped come first. */
+async function drawOrders() {
+  /** @type {Api['Purchase'][]} */
+  const orders = (await listed('/api/shop/sold', 'purchases', 'before')).filter(({ state }) => state === 'paid' || state === 'done');
+  const deliveries = await deliveriesOf(orders);
+  const isOpen = (/** @type {Api['Purchase']} */ order) => deliveries.get(order.number)?.shipments.length === 0;
+  $('ordered').hidden = !orders.length;
+  fill($('orders'), ...[...orders.filter(isOpen), ...orders.filter(order => !isOpen(order))].map(order => el('li.row',
+    el('span.small', `${t('Order {0}', order.number)}, ${order.buyer}, ${date(order.made)}`), el('span.fig', money(order.total, true)),
+    ...order.lines.map(({ units, name }) => el('span.line.serif', `${units} × ${name}`)), ...deliveryLines(deliveries.get(order.number)),
+    isOpen(order) && el('span.line', button('button', t('Mark as shipped'), () => ship(order).then(drawOrders))))));
+}
+
 /** @param {() => Promise<unknown>} onchange */
 export async function drawOwnItems(onchange) {
   const seller = account.me && ['seller', 'house'].includes(account.me.profile.role) && account.me.account;
   $('selling').hidden = !seller;
-  if (!seller) return;
+  if (!seller) return void ($('ordered').hidden = true);
   // What everybody sees is up to a quarter of a second old.
   const again = () => setTimeout(() => Promise.all([drawOwnItems(onchange), onchange()]), 300);
   $('offer').onclick = () => offer().then(again);
   const items = await listed(`/api/shop/sellers/${encodeURIComponent(seller)}`, 'items', 'from');
-  fill($('own'), ...items.map(item => rowOf(item, button('button', t('Edit'), () => change(item).then(again)))));
+  const listings = await listingsOf(items);
+  fill($('own'), ...items.map(item => rowOf(listings.get(item.id)?.listed === false ? { ...item, name: t('{0} (delisted)', item.name) } : item,
+    button('button', t('Edit'), () => change(item, listings.get(item.id)).then(again)))));
+  await drawOrders();
 }

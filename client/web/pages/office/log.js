@@ -1,0 +1,51 @@
+// The log of changes by staff.
+import { gavel } from '../all/site.js';
+import { date, t } from '../all/words.js';
+import { listPeople, listSales, nameOf, personFinder } from './data.js';
+import { action, h, heading, screen, table } from './view.js';
+
+/** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+
+/** @returns {Record<string, string>} */
+const actionNames = () => ({
+  create_sale: t('Created the sale'), publish_sale: t('Published the sale'), change_terms: t('Changed the terms'), archive_sale: t('Archived the sale'),
+  change_replicas: t('Changed the number of replicas'), change_settings: t('Changed the rules'), change_profile: t('Changed the branding'),
+  edit_lot: t('Saved a lot'), import_lots: t('Imported lots'), change_photos: t('Changed photographs'), schedule: t('Scheduled the lots'),
+  register_bidder: t('Registered a bidder or set a limit'), enter_bid: t('Entered a bid'), void_bid: t('Voided a bid'), answer_offer: t('Answered an offer'),
+  pause: t('Paused bidding'), resume: t('Resumed bidding'), end: t('Ended bidding'), withdraw: t('Withdrew a lot'), reopen: t('Reopened a lot'),
+  offer_lot: t('Offered a lot to the next bidder'), hammer: t('Sold a lot at the desk'), pass_lot: t('Passed a lot at the desk'), undo_call: t('Undid a call at the desk'),
+  issue_invoices: t('Issued invoices'), issue_settlements: t('Issued settlements'), issue_credit_note: t('Issued a credit note'),
+  record_payment: t('Recorded a payment'), record_refund: t('Recorded a refund'), refund_card: t('Refunded a card payment'), clear_card_flag: t('Reviewed a card payment'),
+  change_invoice_settings: t('Changed the invoice or tax settings'), add_line: t('Added an extra line'), remove_line: t('Removed an extra line'),
+  change_agreement: t('Changed a tax status or commission'), mark_lots: t('Marked lots as collected or shipped'),
+  send_documents: t('Sent documents'), send_reminders: t('Sent reminders'), save_people: t('Saved personal details'),
+  approve_person: t('Approved a person'), withdraw_approval: t('Withdrew an approval'), link_account: t('Linked an account'), merge_people: t('Merged two people'),
+  delete_person: t('Requested a deletion'), cancel_deletion: t('Cancelled a deletion'), add_account: t('Added an account'), reset_password: t('Reset a password'),
+  change_rights: t('Changed a role or limit'), reset_second_factor: t('Reset two-step login'), list_in_shop: t('Listed a lot in the shop'),
+});
+
+/** @param {string} [sale] shows only the changes to this sale @returns {Promise<Draw>} */
+export async function logScreen(sale = '') {
+  /** @type {[Api['Changes'], Api['Person'][], Api['SaleList']['sales']]} */
+  const [log, people, sales] = await Promise.all([gavel.get('/api/accounts/log', { sale }), listPeople(), listSales()]);
+  const [names, findPerson] = [actionNames(), personFinder(people)];
+  const subjectOf = (/** @type {Api['Change']} */ { subject }) => {
+    const person = subject.startsWith('person:') && findPerson(subject);
+    return person ? h('a', { href: `#/people/${person.id}` }, nameOf(person)) : subject;
+  };
+  const readMore = async () => {
+    const page = await gavel.get('/api/accounts/log', { sale, before: log.next });
+    Object.assign(log, { changes: [...log.changes, ...page.changes], next: page.next });
+    screen.draw();
+    return false;
+  };
+  return () => [
+    heading(t('Staff log'), null, h('select', { value: sale, 'aria-label': t('Sale'),
+      onChange: (/** @type {{currentTarget: HTMLSelectElement}} */ event) => location.hash = `#/log/${event.currentTarget.value}` },
+    h('option', { value: '' }, t('All changes')), sales.map(one => h('option', { value: one.sale }, one.title)))),
+    table(t('Staff log'), log.changes, [
+      [t('Time'), change => date(change.time)], [t('Staff member'), change => change.account || t('Operator key')],
+      [t('Change'), change => names[change.action] ?? change.action], [t('Sale'), change => change.sale], [t('Lot, document or person'), subjectOf]]),
+    log.next !== null && h('p', null, action(t('Show more'), readMore)),
+  ];
+}
