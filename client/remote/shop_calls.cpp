@@ -44,9 +44,10 @@ Help help_for(shop::Refusal refusal) {
 }
 
 /// A node of release 1.0.0, and a group below feature level 3, refuse a newer request as malformed.
-ClusterError or_not_upgraded(ClusterError error) {
-  if (error.kind != ErrorKind::internal) return error;
-  return {ErrorKind::rejected, std::string("the cluster cannot do this yet: ") + kNotUpgraded, {}};
+template <class T>
+ClusterResult<T> or_not_upgraded(ClusterResult<T> result) {
+  if (result || result.error().kind != ErrorKind::internal) return result;
+  return fail(ErrorKind::rejected, std::string("the cluster cannot do this yet: ") + kNotUpgraded);
 }
 
 }  // namespace
@@ -214,7 +215,7 @@ ClusterResult<std::vector<customers::Account>> ShopCalls::accounts() {
 ClusterResult<std::vector<customers::Change>> ShopCalls::changes(const std::string& sale, std::size_t most) {
   std::vector<customers::Change> all;
   for (customers::AskChanges question{sale}; all.size() < most;) {
-    auto page = ask<customers::Changes>(question).map_error(or_not_upgraded);
+    auto page = or_not_upgraded(ask<customers::Changes>(question));
     if (!page) return fail(page.error());
     std::ranges::move(page->changes, std::back_inserter(all));
     if (!page->next) break;
@@ -246,16 +247,16 @@ ClusterResult<products::ShopItem> ShopCalls::change(const products::ChangeUnits&
 }
 
 ClusterResult<products::ShopItem> ShopCalls::change(const products::EditItem& edit) {
-  return tell<products::ItemNow>(edit, {Remedy::see_own_items}).map_error(or_not_upgraded).map(item_in);
+  return or_not_upgraded(tell<products::ItemNow>(edit, {Remedy::see_own_items})).map(item_in);
 }
 ClusterResult<products::ShopItem> ShopCalls::list_lot(const products::ListLot& list) {
-  return tell<products::ItemNow>(list, {Remedy::see_own_items}).map_error(or_not_upgraded).map(item_in);
+  return or_not_upgraded(tell<products::ItemNow>(list, {Remedy::see_own_items})).map(item_in);
 }
 ClusterResult<void> ShopCalls::set_photos(const products::SetItemPhotos& set) {
-  return tell<products::Done>(set, {Remedy::see_own_items}).map_error(or_not_upgraded).map([](const auto& /*done*/) {});
+  return or_not_upgraded(tell<products::Done>(set, {Remedy::see_own_items})).map([](const auto& /*done*/) {});
 }
 ClusterResult<void> ShopCalls::mark_shipped(const products::MarkShipped& mark) {
-  return tell<products::Done>(mark, {}).map_error(or_not_upgraded).map([](const auto& /*done*/) {});
+  return or_not_upgraded(tell<products::Done>(mark, {})).map([](const auto& /*done*/) {});
 }
 
 ClusterResult<std::vector<products::ShopItem>> ShopCalls::items_of(const std::string& seller) {
@@ -297,7 +298,7 @@ ClusterResult<ShopCalls::Hits> ShopCalls::search(products::Search search, std::s
 ClusterResult<ShopCalls::Hits> ShopCalls::find(products::FindItems find, std::size_t most) {
   Hits all;
   do {
-    auto page = ask<products::Items>(find).map_error(or_not_upgraded);
+    auto page = or_not_upgraded(ask<products::Items>(find));
     if (!page) return fail(page.error());
     for (products::ShopItem& item : page->items) all.hits.push_back({std::move(item)});
     find.before = page->next.value_or(0);
@@ -315,7 +316,7 @@ ClusterResult<products::Listing> ShopCalls::listing_of(std::uint64_t item) {
 }
 
 ClusterResult<Photos> ShopCalls::photos_of(std::uint64_t item) {
-  return ask<products::ItemPhotos>(products::AskItemPhotos{{item}}).map_error(or_not_upgraded).map([](auto found) {
+  return or_not_upgraded(ask<products::ItemPhotos>(products::AskItemPhotos{{item}})).map([](auto found) {
     return found.items.empty() ? Photos() : std::move(found.items.front().photos);
   });
 }

@@ -22,7 +22,9 @@ cli::ClusterResult<std::vector<files::Receipt>> receipts_for(cli::FileClient& fi
   std::vector<files::Receipt> receipts;
   for (const Photo& photo : photos)
     for (const files::Hash& hash : {photo.small.hash, photo.medium.hash, photo.large.hash}) {
-      const auto receipt = files.get({owner}, hash).and_then([&files](const Bytes& file) { return files.put(file); });
+      const auto file = files.get({owner}, hash);
+      if (!file) return cli::fail(file.error());
+      const auto receipt = files.put(*file);
       if (!receipt) return cli::fail(receipt.error());
       receipts.push_back(*receipt);
     }
@@ -49,10 +51,11 @@ cli::ClusterResult<products::ShopItem> list_in_shop(cli::Cluster& cluster, cli::
   const auto shown = shop.photos_of(item->id);
   if (!shown) return cli::fail(shown.error());
   if (!shown->empty()) return item;
-  const auto copied = receipts_for(files, sale.listed().group, entry.photos).and_then([&](const auto& receipts) {
-    return shop.set_photos({seller, item->id, entry.photos, false, receipts});
-  });
-  return copied ? item : cli::fail(copied.error());
+  const auto receipts = receipts_for(files, sale.listed().group, entry.photos);
+  if (!receipts) return cli::fail(receipts.error());
+  const auto copied = shop.set_photos({seller, item->id, entry.photos, false, *receipts});
+  if (!copied) return cli::fail(copied.error());
+  return item;
 }
 
 }  // namespace gavel::staff

@@ -14,8 +14,10 @@ constexpr std::uint64_t kFront = 8;
 /// Seven nodes that serve the marketplace, an eighth that does not, and Ann, who has an account and is there.
 struct Front {
   Front() {
-    market.world.start(kFront, false,
-                       [this](host::NodeSetup& setup) { setup.client_address = [this] { return market.address; }; });
+    market.world.start(kFront, false, [this](host::NodeSetup& setup) {
+      setup.client_address = [this] { return market.address; };
+      setup.client_is_local = [this] { return is_local; };
+    });
     REQUIRE(market.world.run_until([&] {
       const auto* directory = market.world.node(kFront).directory();
       return directory && directory->nodes().size() == kFront;
@@ -43,6 +45,7 @@ struct Front {
     return to;
   }
 
+  bool is_local = false;
   Market market{7};
   const shop::Caller by{"ann", id_of('s')};
 };
@@ -74,6 +77,29 @@ TEST_CASE("a node without the marketplace serves its clients all of it, copies n
              Contains("own nodes"));
   CHECK(leaks == 0);
   for (const GroupId group : {market.wares, market.people}) CHECK_FALSE(market.world.node(kFront).replica(group));
+}
+
+TEST_CASE("a node without the accounts logs an admin's change once, even if it is retried, and no refused one") {
+  Front front;
+  auto& market = front.market;
+  const auto make_admin = [](const char* name) { return said(customers::SetRights{name, shop::AccountRole::house}); };
+  front.is_local = true;
+  market.tell_customers(kFront, "ann", make_admin("ann"));
+  front.is_local = false;
+  market.enter(kFront, "ann", 's');
+  market.world.client_sends(kFront, "ann",
+                            wire::Credential{Bytes(wire::kLeastSecret, 'a'), "ann", front.by.session.bytes});
+  market.world.run(500ms);
+  CHECK(refusal_in<customers::Refused>(market.tell_customers(kFront, "ann", make_admin("nobody"))) ==
+        shop::Refusal::unknown_account);
+  const wire::Call change = market.order("ann", market.people, make_admin("ann"));
+  for (int twice = 0; twice < 2; ++twice) market.world.call(kFront, "ann", change);
+  market.world.run(1s);
+  const auto log = std::get<customers::Changes>(
+      market.ask<customers::Answer>(kFront, "ann", market.people, asked(customers::AskChanges{})));
+  REQUIRE(log.changes.size() == 1);
+  CHECK(log.changes.front().account == "ann");
+  CHECK(log.changes.front().action == "change_rights");
 }
 
 TEST_CASE("a session that another client opened is not taken by way of a node without the marketplace either") {
