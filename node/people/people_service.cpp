@@ -159,7 +159,9 @@ Reply PeopleService::on(const Context& context, const MergePeople& merge) {
 }
 
 Reply PeopleService::on(const Context& context, const ApprovePerson& approve) {
-  const auto person = existing(approve.person);
+  auto person = existing(approve.person);
+  // An account that has entered no details has no record yet.
+  if (!person && approve.person.id == 0 && approve.approved) person = for_account(approve.person.name);
   if (!person) return no_such_person(approve.person);
   Person after = *person;
   after.approved = approve.approved;

@@ -73,7 +73,13 @@ export async function submit(page, values = {}) {
   await shown.waitForElementState('hidden').catch(async () => assert.fail(await dialog.locator('.wrong').last().textContent()));
 }
 export const fillIn = async (page, button, values) => press(page, button).then(() => submit(page, values));
-export const follow = (page, name) => page.getByRole('link', { name, exact: true }).first().click();
+
+/** Follows a link in the back office, and waits for its screen. @param {Page} page @param {string} name */
+export async function follow(page, name) {
+  await page.getByRole('link', { name, exact: true }).first().click();
+  await page.evaluate(() => new Promise(resolve => setTimeout(resolve)));
+  await page.locator('#screen:not([inert])').waitFor();
+}
 
 /** Opens a lot of the sale that is on the page, as a link of version 1.0.0 does. @param {Page} page @param {string} lot */
 export async function goToLot(page, lot) {

@@ -147,7 +147,7 @@ await inHouse({}, async (house, claim) => {
     for (const href of await page.locator('a[href*=exports]').evaluateAll(links => links.map(link => link.href))) {
       const response = await page.request.get(href);
       const body = await response.body();
-      assert.match(body.toString('latin1'), { pdf: /^%PDF/, xlsx: /^PK/, csv: /^\xef\xbb\xbf\w+,/ }[href.split('.').pop()], href);
+      assert.match(body.toString('latin1'), { pdf: /^%PDF/, xlsx: /^PK/, csv: /^\xef\xbb\xbf"?\w/ }[href.split('.').pop()], href);
       if (process.env.PICTURES) writeFileSync(`${process.env.PICTURES}/${href.split('/').pop()}`, body);
       if (href.endsWith('auctioneer.csv')) assert.match(String(body), /250\.00 \(paddle 7\)/);
       if (!/liveauctioneers|the-saleroom/.test(href)) continue;

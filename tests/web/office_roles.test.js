@@ -15,13 +15,13 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   await house.sale('winter', 2);
   await house.gavel('account add cleo --role clerk');
   await house.gavel('person add --name Zed');
-  const { url } = await house.web('--house', 'staff');
+  const { url } = await house.web('--house', 'staff', '--allow-faults');
   const [bidder, clerk, admin] = [await house.client(url, 'ann'), await house.client(url, 'cleo'), await house.client(url, 'office')];
   await admin.post('/api/ledger/sessions', {});
   const { paths } = await admin.get('/api/openapi.json');
 
   await claim('each route that needs a login refuses the public, and each staff route refuses lower roles', async () => {
-    const [found, expected] = [{}, {}];
+    const wrong = [];
     for (const [path, methods] of Object.entries(paths))
       for (const [method, { security }] of Object.entries(methods)) {
         if (security?.length === 0) continue;
@@ -31,17 +31,18 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
           body: method === 'post' ? JSON.stringify(route === 'POST /api/sales/{sale}/bidders' ? { bidder: 'bo' } : {}) : undefined,
         })).status;
         const users = ofBidders.test(route) ? [] : [bidder, clerk, admin];
-        found[route] = [await statusFor(null)];
-        for (const who of users) found[route].push([401, 403].includes(await statusFor(who)) ? 'refused' : 'allowed');
-        expected[route] = [401, ...users.length ? ['refused', ofClerks.includes(route) ? 'allowed' : 'refused', 'allowed'] : []];
+        const found = [await statusFor(null)];
+        for (const who of users) found.push([401, 403].includes(await statusFor(who)) ? 'refused' : 'allowed');
+        const expected = [401, ...users.length ? ['refused', ofClerks.includes(route) ? 'allowed' : 'refused', 'allowed'] : []];
+        if (String(found) !== String(expected)) wrong.push(`${route}: ${found}`);
       }
-    assert.deepEqual(found, expected);
+    assert.deepEqual(wrong, []);
   });
 
   await claim('the routes without a login are the known ones', () => {
     const posts = Object.keys(paths).filter(path => paths[path].post?.security?.length === 0);
     assert.deepEqual(posts.sort(), ['account/create', 'account/login', 'account/password/reset', 'account/sign-in', 'account/sign-up', 'person/reset', 'person/unsubscribe']
-      .map(path => `/api/${path}`));
+      .map(path => `/api/${path}`).concat('/unsubscribe'));
   });
 
   await claim('bad files and fields get a clear error, and import nothing', async () => {
@@ -51,7 +52,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
       [{ file: base64('lot,title,start\n9,Lamp,10'), commit: true, edition: 999 }, /catalogue/], [{ colour: 'red' }, /only these keys/]])
       await assert.rejects(admin.post('/api/sales/winter/import', fields), { message });
     assert.equal((await admin.get('/api/sales/winter/catalogue')).lots.length, 2);
-    await assert.rejects(admin.post('/api/sales', { sale: 'No Such Name!', title: 'x' }), { status: 400 });
+    await assert.rejects(admin.post('/api/sales', { sale: 'No Such Name!', title: 'x' }), { status: 409, message: /not a valid sale ID/ });
     for (const [file, status] of [['results.doc', 400], ['secrets.csv', 404], ['the-saleroom.pdf', 400]])
       await assert.rejects(admin.get(`/api/sales/winter/exports/${file}`), { status });
   });

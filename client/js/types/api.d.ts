@@ -681,6 +681,9 @@ export interface components {
             minimum_length: number;
             staff_totp: boolean;
         };
+        Setup: {
+            needed: boolean;
+        };
         Account: {
             name: string;
             made: components["schemas"]["Time"];
@@ -733,6 +736,14 @@ export interface components {
             items: components["schemas"]["ShopItem"][];
             next: number | null;
         };
+        Listing: {
+            item: number;
+            description: string;
+            listed: boolean;
+        };
+        Listings: {
+            listings: components["schemas"]["Listing"][];
+        };
         ItemGallery: {
             item: number;
             photos: components["schemas"]["Photo"][];
@@ -771,6 +782,18 @@ export interface components {
             units: number;
             price: components["schemas"]["Money"];
         };
+        Address: {
+            street: string;
+            postcode: string;
+            city: string;
+            region: string;
+            country: string;
+        };
+        Recipient: {
+            name: string;
+            address: components["schemas"]["Address"];
+            phone: string;
+        };
         Purchases: {
             purchases: components["schemas"]["Purchase"][];
             next: number | null;
@@ -798,12 +821,21 @@ export interface components {
         Declines: {
             declines: components["schemas"]["Decline"][];
         };
-        Address: {
-            street: string;
-            postcode: string;
-            city: string;
-            region: string;
-            country: string;
+        Shipment: {
+            seller: string;
+            shipped: components["schemas"]["Time"];
+            tracking: string;
+        };
+        Delivery: {
+            purchase: number;
+            recipient: components["schemas"]["Recipient"] | null;
+            shipments: components["schemas"]["Shipment"][];
+        };
+        Deliveries: {
+            deliveries: components["schemas"]["Delivery"][];
+        };
+        ShopDone: {
+            changed: boolean;
         };
         Details: {
             name: string;
@@ -988,6 +1020,245 @@ export interface components {
             bands: components["schemas"]["Band"][];
             threshold: number;
             cap: number;
+        };
+        Catalogue: {
+            lots: components["schemas"]["LotEntry"][];
+        };
+        Put: {
+            id: number;
+            revision: number;
+            details: components["schemas"]["Details"];
+            staff: components["schemas"]["StaffNotes"];
+        };
+        PersonRef: {
+            id: number;
+            name: string;
+        };
+        MailStatus: {
+            waiting: number;
+            failed: number;
+            sent: number;
+            obsolete: number;
+            oldest: components["schemas"]["Time"];
+            next_due: components["schemas"]["Time"];
+            last_taken: components["schemas"]["Time"];
+        };
+        TaxRule: {
+            buyer: string;
+            lot: string;
+            treatment: string;
+        };
+        TaxTable: {
+            title: string;
+            example: boolean;
+            treatments: components["schemas"]["Treatment"][];
+            rules: components["schemas"]["TaxRule"][];
+            services: string;
+            shop: string;
+            royalty: components["schemas"]["RoyaltyScale"];
+        };
+        Settings: {
+            issuer: components["schemas"]["Issuer"];
+            tax: components["schemas"]["TaxTable"];
+            revision: number;
+        };
+        SettingsNow: {
+            settings: components["schemas"]["Settings"];
+        };
+        OfficeDone: {
+            extra: number;
+            document: string;
+            lots: string[];
+        };
+        LedgerDone: Record<string, never>;
+        Extra: {
+            id: number;
+            sale: string;
+            paddle: number;
+            party: components["schemas"]["Party"];
+            /** @enum {string} */
+            kind: "lot" | "shipping" | "fee" | "discount" | "donation" | "royalty" | "goods" | "allowance" | "unsold";
+            description: string;
+            amount: number;
+            treatment: string;
+        };
+        DocumentsSent: {
+            queued: string[];
+            without_address: string[];
+            skipped: string[];
+        };
+        CardNow: {
+            payment: components["schemas"]["CardPayment"];
+            refund: string;
+        };
+        Accounts: {
+            accounts: components["schemas"]["Account"][];
+            next: string | null;
+        };
+        AccountsDone: {
+            changed: boolean;
+        };
+        AccountsRegistrationRules: {
+            email_required: boolean;
+            address_required: boolean;
+        };
+        Change: {
+            number: number;
+            time: components["schemas"]["Time"];
+            account: string;
+            action: string;
+            sale: string;
+            subject: string;
+        };
+        Changes: {
+            changes: components["schemas"]["Change"][];
+            next: number | null;
+        };
+        HouseRules: {
+            accounts_required: boolean;
+            bidders_approved: boolean;
+            limit: components["schemas"]["Money"];
+            zone: string;
+        };
+        HouseRulesNow: {
+            rules: components["schemas"]["HouseRules"];
+        };
+        SettingsHouseProfile: {
+            name: string;
+            tagline: string;
+            colour: string;
+            address: string;
+            email: string;
+            phone: string;
+            legal: string;
+            privacy: string;
+            logo: components["schemas"]["Photo"] | null;
+        };
+        HouseProfileNow: {
+            profile: components["schemas"]["SettingsHouseProfile"];
+        };
+        SettingsDone: {
+            changed: boolean;
+        };
+        SaleChanged: {
+            sale: string;
+        };
+        LotPhotoNames: {
+            lot: string;
+            names: string[];
+        };
+        MatchedPhotos: {
+            lots: components["schemas"]["LotPhotoNames"][];
+            unmatched: string[];
+        };
+        DocumentsIssued: {
+            issued: boolean;
+        };
+        SalesPayment: {
+            id: number;
+            document: number;
+            time: components["schemas"]["Time"];
+            amount: number;
+            /** @enum {string} */
+            method: "bank" | "cash" | "service" | "offset" | "terminal" | "cheque" | "netting";
+            /** @enum {string} */
+            state: "made" | "pending" | "declined" | "cancelling" | "cancelled";
+            reference: string;
+            reason: string;
+        };
+        DocumentSummary: {
+            number: string;
+            /** @enum {string} */
+            kind: "invoice" | "credit_note" | "settlement" | "settlement_correction";
+            sale: string;
+            recipient: string;
+            paddle: number;
+            issued: components["schemas"]["Time"];
+            due: components["schemas"]["Time"];
+            total: components["schemas"]["Money"];
+            balance: components["schemas"]["Money"];
+            payments: components["schemas"]["SalesPayment"][];
+        };
+        DocumentSummaries: {
+            documents: components["schemas"]["DocumentSummary"][];
+        };
+        PeoplePayment: {
+            id: number;
+            document: number;
+            time: components["schemas"]["Time"];
+            amount: number;
+            /** @enum {string} */
+            method: "bank" | "cash" | "service" | "offset" | "terminal" | "cheque" | "netting";
+            /** @enum {string} */
+            state: "made" | "pending" | "declined" | "cancelling" | "cancelled";
+            reference: string;
+            reason: string;
+        };
+        PeopleDocumentSummary: {
+            number: string;
+            /** @enum {string} */
+            kind: "invoice" | "credit_note" | "settlement" | "settlement_correction";
+            sale: string;
+            recipient: string;
+            paddle: number;
+            issued: components["schemas"]["Time"];
+            due: components["schemas"]["Time"];
+            total: components["schemas"]["Money"];
+            balance: components["schemas"]["Money"];
+            payments: components["schemas"]["PeoplePayment"][];
+        };
+        PeopleDocumentSummaries: {
+            documents: components["schemas"]["PeopleDocumentSummary"][];
+        };
+        NodeCount: {
+            nodes: number;
+            up: number;
+        };
+        PlannedColumn: {
+            header: string;
+            field: string;
+            samples: string[];
+        };
+        PlanQuestion: {
+            problem: string;
+            column: number | null;
+            blocks: boolean;
+        };
+        PlannedRow: {
+            row: number;
+            finding: string;
+            lot: string;
+            title: string;
+            remark: string;
+            cells: string[];
+            photos: string[];
+        };
+        ImportPlan: {
+            known_fields: string[];
+            columns: components["schemas"]["PlannedColumn"][];
+            questions: components["schemas"]["PlanQuestion"][];
+            rows: components["schemas"]["PlannedRow"][];
+            remarks: string[];
+            edition: number;
+            ready: boolean;
+        };
+        ColumnMapping: {
+            column: number;
+            field: string;
+        };
+        CellFix: {
+            row: number;
+            column: number;
+            text: string;
+        };
+        LotLabel: {
+            lot: string;
+            title: string;
+            url: string;
+            qr: string[];
+        };
+        LotLabels: {
+            labels: components["schemas"]["LotLabel"][];
         };
     };
     responses: {

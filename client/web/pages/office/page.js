@@ -56,6 +56,8 @@ screen.reload = async () => {
   const [own, address] = [++loads, location.hash];
   /** @type {Draw} */
   let next;
+  // The old screen stays visible while the next one loads, but must not take a click that is meant for that one.
+  $('screen').inert = address !== shownAddress;
   for (const leave of screen.onLeave.splice(0)) leave();
   try {
     next = await load(pathNow());
@@ -65,6 +67,7 @@ screen.reload = async () => {
   if (own !== loads) return;
   const isNew = address !== shownAddress;
   [draw, shownAddress] = [next, address];
+  $('screen').inert = false;
   if (isNew) render(null, $('screen'));
   screen.draw();
   const title = document.querySelector('h1');
