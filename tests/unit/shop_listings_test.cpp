@@ -7,6 +7,7 @@
 #include <set>
 
 #include "common/base/random.hpp"
+#include "common/wire/family.hpp"
 #include "tests/unit/shop_driver.hpp"
 
 namespace gavel::shop::listings_test {

@@ -36,7 +36,8 @@ const brand = () => set(el('a.brand', house.logo && logo(), el('span', houseName
 function drawMasthead(current) {
   const entry = (/** @type {string} */ label, /** @type {string} */ path) => set(link('a.wide', label, url(path)), { 'aria-current': path === current && 'page' });
   const navigation = el('nav', entry(t('Sales'), '/'), entry(t('Results'), '/#past'), set(entry(t('Shop'), '/shop'), { id: 'to-shop' }),
-    (house.address || house.email || house.phone) && link('a.wide', t('Contact'), '#contact'), set(el('span'), { id: 'me' }));
+    (house.address || house.email || house.phone) && link('a.wide', t('Contact'), '#contact'),
+    set(entry(t('Back office'), '/office'), { id: 'to-office', hidden: '' }), set(el('span'), { id: 'me' }));
   fill($('mast'), link('a.skip', t('Skip to content'), '#main'), el('div.wrap', brand(), set(navigation, { 'aria-label': t('Main') })));
 }
 
@@ -55,10 +56,10 @@ function drawLoginState() {
 }
 
 function drawMe() {
+  $('to-office').hidden = !isStaff() && !account.me?.profile.clerk;
   if (!account.me) return void fill($('me'), button('button.link', t('Log in'), () => logIn()));
   const own = el('a', el('span', t('Account')), paddle > 0 && el('span.paddle', el('span.sr', `${t('Paddle')} `), paddle));
-  const office = (isStaff() || account.me.profile.clerk) && link('a.wide', t('Back office'), url('/office'));
-  fill($('me'), office, set(own, { href: url('/account'), 'aria-current': location.pathname.startsWith(url('/account')) && 'page' }));
+  fill($('me'), set(own, { href: url('/account'), 'aria-current': location.pathname.startsWith(url('/account')) && 'page' }));
 }
 
 /** Shows the visitor's paddle in this sale next to the link to the account. @param {number} number */

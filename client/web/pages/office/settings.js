@@ -30,12 +30,12 @@ const editRules = (rules, registration) => edit(t('Rules'), {
   currency: text(t('Currency'), rules.limit.currency, { required: '', maxlength: 3, readonly: rules.limit.minor > 0 && '' }),
   accounts_required: tick(t('Every bidder needs an account'), rules.accounts_required),
   bidders_approved: tick(t('Staff approve each bidder'), rules.bidders_approved),
-  email_required: tick(t('Bidders need a verified e-mail address'), registration.email_required),
-  address_required: tick(t('Bidders need a postal address'), registration.address_required),
+  email_required: tick(t('Bidders need a verified e-mail address'), registration.email),
+  address_required: tick(t('Bidders need a postal address'), registration.address),
 }, async ({ email_required, address_required, currency, ...values }) => {
   const limit = currency.toUpperCase() === rules.limit.currency ? null : { minor: 0, currency: currency.toUpperCase() };
   await gavel.command('/api/settings', { ...onlyChanged(rules, values), limit });
-  await gavel.command('/api/accounts/rules', onlyChanged(registration, { email_required, address_required }));
+  await gavel.command('/api/accounts/rules', onlyChanged({ email_required: registration.email, address_required: registration.address }, { email_required, address_required }));
 });
 
 /** @returns {[string, string][]} */
