@@ -1,6 +1,9 @@
 #include "client/staff/sale_records.hpp"
 
+#include <map>
 #include <utility>
+
+#include "client/remote/people_calls.hpp"
 
 namespace gavel::staff {
 
@@ -42,6 +45,25 @@ cli::ClusterResult<void> fetch_pictures(cli::SaleCalls& sale, cli::FileClient* f
     if (progress) progress(++done, records.lots.size());
   }
   return {};
+}
+
+void name_people(cli::Cluster& cluster, office::Book& book) {
+  if (book.name == "catalogue" || book.name == "settlements" || !book.headers.empty()) return;
+  std::map<people::PersonId, std::vector<cli::Row*>> cells;
+  for (cli::Row& row : book.rows)
+    for (const char* key : {"bidder", "buyer", "seller"})
+      if (const people::PersonId id = row.contains(key) ? people::id_in(cli::cell(row[key])) : 0)
+        cells[id].push_back(&row[key]);
+  std::vector<people::PersonRef> refs;
+  refs.reserve(cells.size());
+  for (const auto& [id, of_person] : cells) refs.push_back({id});
+  if (refs.empty()) return;
+  const auto found = cli::PeopleCalls(cluster).listed(refs);
+  for (std::size_t i = 0; found && i < refs.size(); ++i) {
+    const people::Details& details = found->at(i).details;
+    if (details.name.empty() && details.company.empty()) continue;
+    for (cli::Row* cell : cells[refs[i].id]) *cell = details.name.empty() ? details.company : details.name;
+  }
 }
 
 }  // namespace gavel::staff

@@ -15,4 +15,8 @@ cli::ClusterResult<void> fetch_records(cli::SaleCalls& sale, unsigned needs, off
 cli::ClusterResult<void> fetch_pictures(cli::SaleCalls& sale, cli::FileClient* files, office::SaleRecords& records,
                                         const cli::SaleCalls::Progress& progress = {});
 
+/// A sale knows a person without an account as "person:17". This puts their real names into a book's rows, except into
+/// a catalogue, which must import again unchanged. The IDs stay if the caller may not read people's records.
+void name_people(cli::Cluster& cluster, office::Book& book);
+
 }  // namespace gavel::staff

@@ -4,6 +4,7 @@
 #include <variant>
 
 #include "common/base/digest.hpp"
+#include "common/wire/family.hpp"
 #include "common/wire/ledger/cards.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
@@ -22,6 +23,15 @@ using AnyRefusal =
 
 /// Above the IDs of calls, and apart from those of LogIns.
 constexpr std::uint64_t kEntryIds = std::uint64_t{3} << 61U;
+
+bool is_success(const wire::Answer& response) {
+  if (response.status != wire::AnswerStatus::ok || wire::claims_to_be<AnyRefusal>(response.body)) return false;
+  if (!wire::claims_to_be<sale::Reply>(response.body)) return true;
+  const wire::Decoded<sale::Reply> reply(response.body);
+  if (const auto* bid = reply.get_if<sale::BidReply>()) return bid->ordinal != 0;
+  const auto* done = reply.get_if<sale::Done>();
+  return done != nullptr && done->verdict == sale::Verdict::accepted;
+}
 
 }  // namespace
 
@@ -46,10 +56,9 @@ std::optional<customers::RecordChange> StaffLog::entry_for(const std::string& ac
 }
 
 void StaffLog::settle(order::SubmitId id, const wire::Answer& response) {
-  const bool succeeded = response.status == wire::AnswerStatus::ok && !wire::claims_to_be<AnyRefusal>(response.body);
-  if (const auto entry = expected_.extract(id); entry && succeeded)
+  if (const auto entry = expected_.extract(id); entry && is_success(response))
     add(wire::encode_as<customers::Command>(entry.mapped()));
-  else if (succeeded)
+  else if (unconfirmed_.contains(id) && is_success(response))
     unconfirmed_.erase(id);
 }
 

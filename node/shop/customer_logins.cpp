@@ -50,7 +50,13 @@ customers::Reply CustomersService::on(const Context& context, const customers::B
   return reply_to(sessions_.begin(context, *account, begin.login, begin.proof.place));
 }
 
-bool CustomersService::needs_setup() const { return counters_.get("setups") == 0 && !profiles_.has_admin(); }
+bool CustomersService::needs_setup() const { return counters_.get("had_staff") == 0 && !profiles_.has_admin(); }
+
+/// The first staff account ends the setup token for good, however that account was made.
+void CustomersService::set_profile(const Context& context, const std::string& account, const shop::Profile& profile) {
+  profiles_.set(account, profile);
+  if (context.level >= 3 && (profile.role == shop::AccountRole::house || profile.clerk)) counters_.set("had_staff", 1);
+}
 
 customers::Reply CustomersService::on(const Context& context, const customers::OpenAccount& open) {
   if (const auto wrong = shop::check_login(open.login)) return refusal_for(wrong);
@@ -60,7 +66,6 @@ customers::Reply CustomersService::on(const Context& context, const customers::O
   const auto role = open.first_admin ? shop::AccountRole::house : shop::AccountRole::usual;
   auto created = on(context, customers::CreateAccount{open.name, open.password, open.likeness, role});
   if (std::holds_alternative<customers::Refused>(created)) return created;
-  if (open.first_admin) counters_.set("setups", 1);
   return reply_to(sessions_.begin(context, *sessions_.account(open.name), open.login, open.place));
 }
 

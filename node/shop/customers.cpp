@@ -90,11 +90,11 @@ Reply CustomersService::on(const Context& context, const CreateAccount& create) 
     if (const auto wrong = profiles_.check_free(create.name, create.likeness)) return refused(wrong);
   if (const auto wrong = sessions_.create(context, create)) return refused(wrong);
   profiles_.reserve(create.name, create.likeness);
-  profiles_.set(create.name, {create.clerk ? shop::AccountRole::bidder : create.role, {}, {}, create.clerk});
+  set_profile(context, create.name, {create.clerk ? shop::AccountRole::bidder : create.role, {}, {}, create.clerk});
   return Done{true};
 }
 
-Reply CustomersService::on(const Context& /*context*/, const SetRights& set) {
+Reply CustomersService::on(const Context& context, const SetRights& set) {
   const auto account = sessions_.account(set.name);
   if (!account) return no_account(set.name);
   if (set.limit && (set.limit->minor < 0 || set.limit->minor > shop::kMaxAmount))
@@ -107,7 +107,7 @@ Reply CustomersService::on(const Context& /*context*/, const SetRights& set) {
     profile.clerk = set.clerk;
   }
   profile.limit = set.limit.value_or(profile.limit);
-  profiles_.set(account->name, profile);
+  set_profile(context, account->name, profile);
   return AccountNow{told(*account)};
 }
 

@@ -119,6 +119,7 @@ class CustomersService {
   customers::Answer on(const customers::AskCredentials& ask) const;
   customers::SignInPolicy policy() const;
   bool needs_setup() const;
+  void set_profile(const Context& context, const std::string& account, const shop::Profile& profile);
   bool needs_totp(const shop::Profile& profile) const;
   customers::LoggedOut end_logins(const std::string& account, const shop::SessionKey& except = {});
   /// Removes all that the group stores about an account, except for its purchases. Its names stay reserved.

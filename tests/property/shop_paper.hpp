@@ -28,6 +28,8 @@ class PaperProducts {
           else if constexpr (std::same_as<T, products::CancelCheckout> || std::same_as<T, products::CheckoutOpened> ||
                              std::same_as<T, products::SetShopProvider>)
             return products::Refused{Refusal::malformed, {}};  // cards_model.cpp covers these.
+          else if constexpr (T::kKind >= products::EditItem::kKind)
+            return products::Refused{Refusal::malformed, {}};  // shop_listings_test.cpp covers these.
           else
             return on(now, one);
         },

@@ -127,7 +127,12 @@ await inHouse({}, async (house, claim) => {
     await until(async () => (await admin.get(`${winter}/documents`)).documents.every(one => one.balance.minor === 0));
     await page.reload();
     await fillIn(page, `Credit: ${anns}`, { 'Only this amount': '10', Reason: 'a scratch' });
+    const colleague = await open('/office#/sales/winter/invoices');
+    await press(colleague, `Refund: ${anns}`);
     await fillIn(page, `Refund: ${anns}`);
+    await colleague.click('dialog[open] button.main');
+    await shows(colleague, 'dialog .wrong', 'not overpaid');
+    await colleague.close();
     await until(async () => (await admin.get(`${winter}/documents`)).documents.find(one => one.number === anns).balance.minor === 0);
     await follow(page, 'Settlements');
     await fillIn(page, 'Issue settlements');
@@ -150,6 +155,7 @@ await inHouse({}, async (house, claim) => {
       assert.match(body.toString('latin1'), { pdf: /^%PDF/, xlsx: /^PK/, csv: /^\xef\xbb\xbf"?\w/ }[href.split('.').pop()], href);
       if (process.env.PICTURES) writeFileSync(`${process.env.PICTURES}/${href.split('/').pop()}`, body);
       if (href.endsWith('auctioneer.csv')) assert.match(String(body), /250\.00 \(paddle 7\)/);
+      if (href.endsWith('bidders.csv')) assert.match(String(body), /7,"Bo Berg"/);
       if (!/liveauctioneers|the-saleroom/.test(href)) continue;
       const plan = await admin.post(`${winter}/import`, { file: body.toString('base64') });
       assert.deepEqual([plan.ready, plan.rows.map(row => row.finding)], [true, Array(4).fill('same')], JSON.stringify(plan));
@@ -162,6 +168,7 @@ await inHouse({}, async (house, claim) => {
   await claim('a copy has the unsold lots, and the desk jumps, opens low, and sells below the reserve to a walk-in', async () => {
     await follow(page, 'Sales');
     await fillIn(page, 'New sale', { Title: 'Spring sale', 'Short name': 'spring', 'Copy the terms': 'winter', 'Also copy': true });
+    await admin.post('/api/sales', { sale: 'spring', title: 'Spring sale', copy_of: 'winter', with_unsold: true });
     await fillIn(page, 'Schedule', { 'Kind of sale': 'live' });
     assert.equal((await termsOf('3', '/api/sales/spring')).photos.length, 1);
     await fillIn(page, 'Publish');
@@ -191,12 +198,14 @@ await inHouse({}, async (house, claim) => {
   });
 
   await claim('the log says who changed what, and omits what was refused', async () => {
+    await assert.rejects(admin.command(`${winter}/lots/2/void`, { ordinal: 9, reason: 'no such bid' }));
     await follow(page, 'Staff log');
     await page.getByLabel('Sale', { exact: true }).selectOption('winter');
     await shows(page, 'tr', /officeVoided a bidwinter4/);
     await look(page, 'office-log');
     const { changes } = await admin.get('/api/accounts/log', { sale: 'winter' });
-    assert.deepEqual(changes.filter(change => change.action === 'edit_lot').map(change => change.subject), ['4', '2', '2']);
+    const subjectsOf = action => changes.filter(change => change.action === action).map(change => change.subject);
+    assert.deepEqual([subjectsOf('edit_lot'), subjectsOf('void_bid')], [['4', '2', '2'], ['4']]);
   });
 
   await claim('the pages are in German too', async () => {

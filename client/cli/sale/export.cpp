@@ -82,7 +82,8 @@ void export_sale_book(Context& context, OpenedSale& opened, const TypedWords& ty
   if ((type.needs & office::kNeedsLedger) != 0) records.ledger = ledger_books_of(context, opened, is_live);
   if (is_live) records.cluster_zone = need(context.cluster().house_rules()).zone;
   if (!file.is_printed()) name_photos(records);
-  const office::Book book = type.make(records);
+  office::Book book = type.make(records);
+  if (is_live) staff::name_people(context.cluster(), book);
   if (file.is_printed() && !book.headers.empty())
     fail_with(Exit::usage, book.name + " is an upload format. End the file name with .csv or .xlsx");
   if (book.rows.empty() && !records.seller.empty())

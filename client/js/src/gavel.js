@@ -79,9 +79,12 @@ export class Gavel {
     }
   }
 
-  /** What needs no log-in; it is sent once. @param {string} path @param {object} fields @returns {Promise<any>} */
-  post(path, fields) {
-    return this.#once(server => this.#attempt(server, path, fields));
+  /**
+   * Sends a request once, without a session.
+   * @param {string} path @param {object} fields @param {number} [timeout] in milliseconds (12,000) @returns {Promise<any>}
+   */
+  post(path, fields, timeout) {
+    return this.#once(server => this.#attempt(server, path, fields, {}, timeout));
   }
 
   /**
@@ -212,12 +215,12 @@ export class Gavel {
   }
 
   /** @param {string} server @param {string} path @param {object} [fields] @param {Record<string, string>} [headers] */
-  #attempt(server, path, fields, headers = {}) {
+  #attempt(server, path, fields, headers = {}, timeout = 12000) {
     return this.#send(server, path, {
       method: fields ? 'POST' : 'GET',
       headers: { ...this.#authorization(), ...(fields && { 'Content-Type': 'application/json' }), ...headers },
       body: fields && JSON.stringify(fields),
-      signal: AbortSignal.timeout(12000),
+      signal: AbortSignal.timeout(timeout),
     });
   }
 

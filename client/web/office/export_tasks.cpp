@@ -50,6 +50,7 @@ Export sale_export(TaskCall& call, cli::SaleCalls& sale, office::SaleRecords rec
     records.ledger = must(cli::LedgerCalls(call.cluster).books_of(sale));
   if (!printed_at) office::name_photos(records);
   Export made{type->make(records)};
+  staff::name_people(call.cluster, made.book);
   if (printed_at && name == "catalogue") must(staff::fetch_pictures(sale, &call.files, records));
   if (printed_at) made.printed = office::documents_of(made.book, records, *printed_at);
   return made;

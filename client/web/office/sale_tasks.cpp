@@ -34,20 +34,35 @@ void copy_photos(TaskCall& call, const cli::SaleCalls& from, const sale::LotEntr
                                .receipts = must(staff::receipts_for(call.files, from.listed().group, lot.photos))}));
 }
 
+/// Adds only what `to` lacks, so that repeating an interrupted copy completes it.
 void copy_unsold_lots(TaskCall& call, cli::SaleCalls& from, cli::SaleCalls& to) {
   std::vector<sale::LotEntry> lots = must(from.catalogue());
-  std::erase_if(lots, [](const sale::LotEntry& lot) { return lot.view.state == sale::State::sold; });
-  if (lots.empty()) return;
+  std::erase_if(lots, [](const sale::LotEntry& lot) {
+    return lot.view.state != sale::State::passed && lot.view.state != sale::State::planned;
+  });
+  std::map<std::string, bool> has_photos;
+  for (const sale::LotEntry& lot : must(to.catalogue())) has_photos[lot.terms.number] = !lot.photos.empty();
   sale::Import whole;
   whole.edition = must(to.view()).edition;
   std::map<Bytes, Bytes> pictures;
   for (const sale::LotEntry& lot : lots) {
+    if (has_photos.contains(lot.terms.number)) continue;
     whole.lots.push_back(lot.terms);
     if (const Bytes& hash = lot.terms.picture_hash; !hash.empty())
       pictures[hash] = must(from.ask<sale::Picture>(sale::AskPicture{hash})).bytes;
   }
-  must(to.import(whole, pictures));
-  for (const sale::LotEntry& lot : lots) copy_photos(call, from, lot, to);
+  if (!whole.lots.empty()) must(to.import(whole, pictures));
+  for (const sale::LotEntry& lot : lots)
+    if (!has_photos[lot.terms.number]) copy_photos(call, from, lot, to);
+}
+
+/// An earlier attempt may have created the sale already.
+cli::SaleCalls add_or_resume(TaskCall& call, const sale::Terms& terms, bool may_resume) {
+  auto earlier = cli::SaleCalls::open(call.cluster, terms.sale);
+  if (may_resume && earlier && must(earlier->view()).terms.title == terms.title &&
+      std::ranges::all_of(must(earlier->lots()), [](const auto& lot) { return lot.view.start == WallTime{}; }))
+    return *std::move(earlier);
+  return must(cli::SaleCalls::add(call.cluster, terms, true));
 }
 
 SaleChanged add_draft(TaskCall& call, const NewSale& wanted) {
@@ -62,8 +77,9 @@ SaleChanged add_draft(TaskCall& call, const NewSale& wanted) {
   terms.secret.resize(sale::kHashBytes);
   if (terms.zone.empty()) terms.zone = must(call.cluster.house_rules()).zone;
   must(sale::check_terms(terms));
-  cli::SaleCalls added = must(cli::SaleCalls::add(call.cluster, terms, true));
-  if (original && wanted.with_unsold) copy_unsold_lots(call, *original, added);
+  const bool copies_lots = original && wanted.with_unsold;
+  cli::SaleCalls added = add_or_resume(call, terms, copies_lots);
+  if (copies_lots) copy_unsold_lots(call, *original, added);
   return {added.id()};
 }
 

@@ -966,7 +966,7 @@ export default {
   'List lot {0} in the shop': 'Los {0} in den Shop stellen',
   'Listed in the shop': 'In den Shop gestellt',
   'List in shop': 'In den Shop',
-  'The lot becomes an item of your account. A shop sale does not appear on the consignor’s settlement.': 'Das Los wird ein Artikel Ihres Kontos. Ein Verkauf im Shop erscheint nicht auf der Abrechnung des Einlieferers.',
+  'The lot becomes an item of your account. Delist it before you reopen, offer or copy the lot. A shop sale does not appear on the consignor’s settlement.': 'Das Los wird ein Artikel Ihres Kontos. Nehmen Sie ihn aus dem Shop, bevor Sie das Los wieder öffnen, anbieten oder kopieren. Ein Verkauf im Shop erscheint nicht auf der Abrechnung des Einlieferers.',
   'Without a delivery address, you collect the items from the seller.': 'Ohne Lieferadresse holen Sie die Artikel beim Verkäufer ab.',
   'Deliver to me': 'An mich liefern',
   'Deliver to {0}': 'Lieferung an {0}',

@@ -2,7 +2,7 @@
 import { gavel, isStaff, notice } from '../all/site.js';
 import { t } from '../all/words.js';
 import { listPeople, nameOf, personFinder } from './data.js';
-import { amount, choice, count, edit, required } from './forms.js';
+import { amount, choice, count, edit, onlyChanged, required } from './forms.js';
 import { approvals, editPerson, personLink, waitingAccounts } from './people.js';
 import { ListState, action, h, rowAction, section, table } from './view.js';
 
@@ -28,7 +28,8 @@ const registerKnown = (sale, people) => edit(t('Register a returning bidder'), {
 const editPaddle = (sale, bidder, person) => edit(t('Paddle {0}', bidder.paddle), {
   paddle: count(t('Paddle'), bidder.paddle),
   limit: amount(t('Bidding limit'), bidder.limit, sale.currency),
-}, values => person ? register(sale, { person: person.id, ...values }) : gavel.command(`${sale.api}/bidders`, { bidder: bidder.name, ...values }));
+}, values => person ? register(sale, { person: person.id, ...onlyChanged(bidder, values) })
+  : gavel.command(`${sale.api}/bidders`, { bidder: bidder.name, ...onlyChanged(bidder, values) }));
 
 /** @param {Sale} sale @param {Api['BidderEntry']} bidder */
 const absenteeBid = (sale, bidder) => edit(t('Absentee bid for paddle {0}', bidder.paddle), {

@@ -1,6 +1,6 @@
 // Dialogs that edit a record. Each field shows a value and reads it back in the same type.
 import { button, checkbox, el, labelled, set } from '../all/dom.js';
-import { ask } from '../all/site.js';
+import { ask, explain, notice, verdictOf } from '../all/site.js';
 import { bareAmount, readAmount, t } from '../all/words.js';
 
 /** @template T @typedef {{element: HTMLElement, read: () => T}} Field */
@@ -91,7 +91,15 @@ export function tiers(label, key, rows, currency) {
  */
 export const edit = (title, fields, save, { action = t('Save'), about } = {}) =>
   ask(title, [about && el('div.small', about), ...Object.values(fields).map(field => field.element)], action,
-    () => save(/** @type {any} */ (Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, field.read()])))));
+    async () => {
+      try {
+        await save(/** @type {any} */ (Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, field.read()]))));
+      } catch (error) {
+        // The change may have been made. The dialog closes and the screen reloads, so that nobody repeats it blindly.
+        if (verdictOf(error) !== 'unknown') throw error;
+        notice('out', t('Error'), explain(error));
+      }
+    });
 
 /**
  * Applies one user's edit to the current record. It fails if somebody else has changed one of the same fields meanwhile.
@@ -108,3 +116,6 @@ export function merged(seen, edited, current) {
   }
   return result;
 }
+
+/** For a command that keeps the fields that it does not name, so that another admin's change stays. @param {Record<string, unknown>} seen @param {Record<string, unknown>} values */
+export const onlyChanged = (seen, values) => Object.fromEntries(Object.entries(values).filter(([key, value]) => value !== seen[key]));

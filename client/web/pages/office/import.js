@@ -1,12 +1,12 @@
 // Imports lots or people from a spreadsheet. The server plans the import again after each change to a column or a row.
 import { el } from '../all/dom.js';
-import { gavel, notice } from '../all/site.js';
+import { notice } from '../all/site.js';
 import { t } from '../all/words.js';
 import { amount, choice, count, edit, text } from './forms.js';
 import { dropTarget, pickFiles, uploadByName } from './photos.js';
-import { ListState, action, h, heading, report, screen, section, status, table } from './view.js';
+import { ListState, action, h, heading, report, runTask, screen, section, status, table } from './view.js';
 
-/** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+/** @import { Sale } from './data.js' @import { Draw, runTask } from './view.js' @import { Api } from '../all/words.js' */
 
 /** @returns {Record<string, string>} */
 const fieldNames = () => ({
@@ -56,7 +56,7 @@ class Import {
     Object.assign(this.request, change);
     this.isBusy = true;
     screen.draw();
-    const plan = await gavel.post(this.path, { ...this.request, ...this.fixed }).catch(report);
+    const plan = await runTask(this.path, { ...this.request, ...this.fixed }).catch(report);
     if (own === this.#plans) Object.assign(this, { plan, isBusy: false });
     screen.draw();
     return false;
@@ -99,7 +99,7 @@ class Import {
     screen.draw();
     try {
       /** @type {Api['ImportPlan']} */
-      const { rows } = await gavel.post(this.path, { ...this.request, ...this.fixed, edition: plan.edition, commit: true });
+      const { rows } = await runTask(this.path, { ...this.request, ...this.fixed, edition: plan.edition, commit: true });
       if (this.sale && this.photos.length) await uploadByName(this.sale, this.photos, rows);
       addEventListener('hashchange', () => notice('lead', t('Done'), t('Rows imported: {0}', rows.length)), { once: true });
       location.hash = this.back;

@@ -1,16 +1,16 @@
 // A sale's lots as a table that staff edit in place.
 import { picturesOf } from '../all/photos.js';
 import { putLot } from '../all/put_lot.js';
-import { gavel, notice } from '../all/site.js';
+import { notice } from '../all/site.js';
 import { t } from '../all/words.js';
 import { corrections, stateOf } from './corrections.js';
 import { listPeople, nameOf, personFinder, sum } from './data.js';
 import { amount, amountText, choice, count, edit, lines, merged, minorIn, reason, required, text } from './forms.js';
 import { arrangePhotos, dropTarget, pickFiles, upload, uploadByName } from './photos.js';
 import { readLedgerSettings, treatmentOptions } from './tax.js';
-import { ListState, action, h, report, rowAction, screen, section, table } from './view.js';
+import { ListState, action, h, report, rowAction, runTask, screen, section, table } from './view.js';
 
-/** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+/** @import { Sale } from './data.js' @import { Draw, runTask } from './view.js' @import { Api } from '../all/words.js' */
 
 const list = new ListState();
 const needsReason = (/** @type {Api['LotEntry']} */ lot) => lot.has_bids || lot.view.state !== 'planned';
@@ -92,9 +92,9 @@ function pictures(sale, lot) {
 const listInShop = (sale, { terms }) => edit(t('List lot {0} in the shop', terms.number), {
   price: amount(t('Price'), Math.max(terms.reserve, terms.start_price.minor), sale.currency),
 }, async ({ price }) => {
-  const { item } = await gavel.post(`${sale.lotApi(terms.number)}/shop`, { price });
+  const { item } = await runTask(`${sale.lotApi(terms.number)}/shop`, { price });
   notice('lead', t('Listed in the shop'), `${item.name}, ${sale.money(item.price.minor)}`);
-}, { action: t('List in shop'), about: t('The lot becomes an item of your account. A shop sale does not appear on the consignor’s settlement.') });
+}, { action: t('List in shop'), about: t('The lot becomes an item of your account. Delist it before you reopen, offer or copy the lot. A shop sale does not appear on the consignor’s settlement.') });
 
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function lotsTab(sale) {

@@ -5,9 +5,9 @@ import { confirmed, gavel, notice } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { sum } from './data.js';
 import { amount, choice, count, edit, required, text, tick } from './forms.js';
-import { ListState, action, figures, h, rowAction, section, status, table } from './view.js';
+import { ListState, action, figures, h, rowAction, runTask, section, status, table } from './view.js';
 
-/** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+/** @import { Sale } from './data.js' @import { Draw, runTask } from './view.js' @import { Api } from '../all/words.js' */
 /** @typedef {Api['DocumentSummary']} Issued */
 
 const [invoiceList, settlementList] = [new ListState(), new ListState()];
@@ -35,8 +35,9 @@ function recordPayment(one, title, refund) {
     method: choice(t('Method'), methods),
     reference: text(t('Reference')),
   }, ({ amount, method, reference }) => {
-    // To the API, 0 means the whole balance.
     if (!amount) throw new Error(t('Enter an amount above zero.'));
+    // To the ledger, 0 means what is owed. It refuses that if a colleague has just refunded it.
+    if (refund && amount === -one.balance.minor) amount = 0;
     return method === 'service' ? gavel.command('/api/ledger/refunds', { payment: one.number, amount })
       : gavel.command('/api/ledger/payments', { document: one.number, amount, method, reference, refund });
   });
@@ -69,8 +70,8 @@ function actionsFor(one) {
   const [payment, refund] = [isSettlement(one) ? t('Record payout') : t('Record payment'), isSettlement(one) ? t('Record repayment') : t('Refund')];
   return h('div.line', null,
     !isCorrection(one) && one.balance.minor > 0 && rowAction(payment, one.number, () => recordPayment(one, payment, false)),
-    !isCorrection(one) && one.balance.minor < 0 && rowAction(refund, one.number, () => recordPayment(one, refund, true)),
-    one.kind === 'invoice' && rowAction(t('Credit'), one.number, () => credit(one)),
+    !isCorrection(one) && (one.balance.minor < 0 || !one.sale) && rowAction(refund, one.number, () => recordPayment(one, refund, true)),
+    one.kind === 'invoice' && one.sale && rowAction(t('Credit'), one.number, () => credit(one)),
     rowAction(t('Send'), one.number, () => send([one], false)));
 }
 
@@ -147,7 +148,7 @@ export async function invoicesTab(sale) {
   const invoices = (await sale.documents()).filter(one => !isSettlement(one));
   const unpaid = invoices.filter(one => one.kind === 'invoice' && one.balance.minor > 0);
   const bill = async () => await confirmed(t('Issue invoices'), [el('p', t('Each buyer gets an invoice for the lots that have none. A corrected lot gets a credit note.'))], t('Issue'))
-    && issue(gavel.post(`${sale.api}/bill`, {}));
+    && issue(runTask(`${sale.api}/bill`));
   return () => [results(sale, invoices), section(t('Invoices'), [action(t('Add a charge'), () => addExtra(sale)),
     invoices.length > 0 && action(t('Hand over lots'), () => handOver(sale)), unpaid.length > 0 && action(t('Send reminders'), () => send(unpaid, true)),
     action(t('Issue invoices'), bill, 'button.main')], filteredTable(invoiceList, t('Invoices'), invoices))];
@@ -159,6 +160,6 @@ export async function settlementsTab(sale) {
   const settle = () => edit(t('Issue settlements'), {
     paid_only: tick(t('Only lots that their buyers have paid for'), true),
     net: tick(t('Deduct the consignors’ own unpaid invoices')),
-  }, values => issue(gavel.post(`${sale.api}/settle`, values)), { action: t('Issue') });
+  }, values => issue(runTask(`${sale.api}/settle`, values)), { action: t('Issue') });
   return () => section(t('Settlements'), action(t('Issue settlements'), settle, 'button.main'), filteredTable(settlementList, t('Settlements'), settlements));
 }

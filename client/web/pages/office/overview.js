@@ -3,7 +3,7 @@ import { el } from '../all/dom.js';
 import { hasEnded } from '../all/lots.js';
 import { confirmed, gavel } from '../all/site.js';
 import { date, duration, rate, t } from '../all/words.js';
-import { amount, choice, count, edit, lines, merged, moment, percentage, required, text, tick, tiers } from './forms.js';
+import { amount, choice, count, edit, lines, merged, moment, onlyChanged, percentage, required, text, tick, tiers } from './forms.js';
 import { pickFiles } from './photos.js';
 import { readLedgerSettings, treatmentOptions } from './tax.js';
 import { action, facts, h, section, status } from './view.js';
@@ -39,7 +39,7 @@ function editTerms(sale, tax) {
 const editPresentation = ({ api, view: { presentation } }) => edit(t('Summary and video'), {
   description: text(t('Summary for the home page'), presentation.description),
   video: text(t('Address of a video stream'), presentation.video, { type: 'url' }),
-}, values => gavel.command(`${api}/presentation`, values));
+}, values => gavel.command(`${api}/presentation`, onlyChanged(presentation, values)));
 
 /** @param {Sale} sale */
 const schedule = sale => edit(t('Schedule the sale'), {

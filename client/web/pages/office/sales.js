@@ -11,9 +11,9 @@ import { lotsTab } from './lots.js';
 import { invoicesTab, settlementsTab } from './money.js';
 import { overviewTab } from './overview.js';
 import { labelsTab, printTab } from './print.js';
-import { action, h, heading, status, table } from './view.js';
+import { action, h, heading, runTask, status, table } from './view.js';
 
-/** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+/** @import { Draw, runTask } from './view.js' @import { Api } from '../all/words.js' */
 
 /** A new sale's currency defaults to that of the house's default limit. @param {Api['SaleList']['sales']} sales */
 async function addSale(sales) {
@@ -25,7 +25,7 @@ async function addSale(sales) {
     copy_of: choice(t('Copy the terms and the currency of'), [['', t('No other sale')], ...sales.map(one => /** @type {[string, string]} */ ([one.sale, one.title]))]),
     with_unsold: tick(t('Also copy its unsold lots')),
   }, async values => {
-    const { sale } = await gavel.post('/api/sales', { ...values, sale: values.sale.toLowerCase(), currency: values.currency.toUpperCase() });
+    const { sale } = await runTask('/api/sales', { ...values, sale: values.sale.toLowerCase(), currency: values.currency.toUpperCase() });
     location.hash = `#/sales/${sale}`;
   }, { action: t('Create draft') });
   return false;

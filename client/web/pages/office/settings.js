@@ -2,15 +2,12 @@
 import { account, gavel } from '../all/site.js';
 import { date, t } from '../all/words.js';
 import { listAccounts } from './data.js';
-import { choice, edit, lines, required, text, tick } from './forms.js';
+import { choice, edit, lines, onlyChanged, required, text, tick } from './forms.js';
 import { pickFiles } from './photos.js';
 import { issuerSection, readLedgerSettings, taxSection } from './tax.js';
 import { action, facts, h, heading, orEmpty, rowAction, section, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
-
-/** These commands leave out what they do not name, so another admin's change stays. @param {Record<string, unknown>} seen @param {Record<string, unknown>} values */
-const onlyChanged = (seen, values) => Object.fromEntries(Object.entries(values).filter(([key, value]) => value !== seen[key]));
 
 /** @param {Api['SettingsHouseProfile']} profile */
 const editProfile = profile => edit(t('Branding'), {

@@ -9,9 +9,9 @@ import { choice, edit, required, text, tick } from './forms.js';
 import { base64Of } from './import.js';
 import { uploadByName } from './photos.js';
 import { exampleCountries, loadExample, readLedgerSettings, saveLedgerSettings } from './tax.js';
-import { action, h, heading, orEmpty } from './view.js';
+import { action, h, heading, orEmpty, runTask } from './view.js';
 
-/** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
+/** @import { Draw, runTask } from './view.js' @import { Api } from '../all/words.js' */
 
 /** A cluster that is not upgraded has no setup token. @returns {Promise<boolean>} */
 export const needsFirstAdmin = () => orEmpty(gavel.get('/api/account/setup'), { needed: true }).then(({ needed }) => needed, () => false);
@@ -42,10 +42,10 @@ async function sampleFile(name) {
 
 /** Running this again completes a sample sale that was interrupted. @param {string} currency */
 async function addSampleSale(currency) {
-  const sale = await Sale.load('sample').catch(() => gavel.post('/api/sales', { sale: 'sample', title: t('Sample sale'), currency }).then(() => Sale.load('sample')));
+  const sale = await Sale.load('sample').catch(() => runTask('/api/sales', { sale: 'sample', title: t('Sample sale'), currency }).then(() => Sale.load('sample')));
   const request = { file: await base64Of(await sampleFile('lots.csv')), edition: sale.view.edition, commit: true };
   /** @type {Api['ImportPlan']} */
-  const { rows } = await gavel.post(`${sale.api}/import`, request);
+  const { rows } = await runTask(`${sale.api}/import`, request);
   await uploadByName(sale, await Promise.all(rows.flatMap(row => row.photos).map(sampleFile)), rows);
 }
 

@@ -1,5 +1,5 @@
 // The parts that every screen of the back office is built from.
-import { explain, notice, verdictOf } from '../all/site.js';
+import { explain, gavel, notice, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
 import { h as create } from './preact.js';
 
@@ -20,6 +20,9 @@ export function h(name, props, ...children) {
   const [tag, ...classes] = name.split('.');
   return create(tag, { class: classes.join(' ') || undefined, ...props }, ...children);
 }
+
+/** Runs a task of several requests, such as an import, which can take minutes. @param {string} path @param {object} [fields] */
+export const runTask = (path, fields = {}) => gavel.post(path, fields, 30 * 60000);
 
 export const report = (/** @type {unknown} */ error) => notice('out', t('Error'), explain(error));
 

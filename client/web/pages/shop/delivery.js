@@ -9,7 +9,7 @@ import { date, t } from '../all/words.js';
 
 /** The checkout's address form. It starts with the address in the visitor's account. */
 export async function recipientForm() {
-  const details = (await readPerson())?.details;
+  const details = (await readPerson().catch(() => undefined))?.details;
   const address = details?.delivery.street ? details.delivery : details?.billing;
   const fields = /** @type {HTMLFieldSetElement} */ (addressFields('delivery', t('Delivery address'), address));
   fields.firstElementChild?.after(field(t('Full name'), { name: 'name', value: details?.name, autocomplete: 'shipping name' }));

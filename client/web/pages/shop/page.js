@@ -22,6 +22,8 @@ const returned = new Set();
 /** The key of the purchase whose checkout the page opens as soon as it exists. */
 let awaited = '';
 let searches = 0;
+/** It is kept until the login changes, so that a refused order does not lose what was typed. @type {ReturnType<typeof recipientForm> | undefined} */
+let addressForm;
 
 const attempt = (/** @type {() => Promise<unknown>} */ deed) => () => deed().catch(complain);
 
@@ -83,7 +85,7 @@ async function drawCart({ lines }) {
 
 /** The purchase names these prices, so the shop refuses it if one has changed. @param {Api['ShopItem'][]} items @param {Api['Wanted'][]} wanted @param {string} total */
 async function checkOut(items, wanted, total) {
-  const [provider, address] = await Promise.all([showProvider('/api/shop/provider'), isUpgraded && recipientForm()]);
+  const [provider, address] = await Promise.all([showProvider('/api/shop/provider'), isUpgraded && (addressForm ??= recipientForm())]);
   const rows = wanted.map(({ units, price }, i) =>
     el('tr', el('td.serif', `${units} × ${items[i].name}`), el('td.fig.num', money({ ...price, minor: units * price.minor }, true))));
   const isConfirmed = await confirmed(t('Confirm your order'), [testNotice(provider),
@@ -214,6 +216,9 @@ $('find').onsubmit = event => {
   event.preventDefault();
   search().catch(complain);
 };
-startPage(attempt(drawOwn), '/shop');
+startPage(attempt(() => {
+  addressForm = undefined;
+  return drawOwn();
+}), '/shop');
 drawShelves().catch(complain);
 void showProvider('/api/shop/provider');
