@@ -37,8 +37,11 @@ export class Gavel {
      * @param {string} path @param {object} [fields] @returns {Promise<any>}
      */
     command(path: string, fields?: object): Promise<any>;
-    /** What needs no log-in; it is sent once. @param {string} path @param {object} fields @returns {Promise<any>} */
-    post(path: string, fields: object): Promise<any>;
+    /**
+     * Sends a request once, without a session.
+     * @param {string} path @param {object} fields @param {number} [timeout] in milliseconds (12,000) @returns {Promise<any>}
+     */
+    post(path: string, fields: object, timeout?: number): Promise<any>;
     /**
      * Uploads a photograph, once. Sending the same file again does not add it twice.
      * @param {string} path such as `/api/sales/winter/lots/12A/photos`

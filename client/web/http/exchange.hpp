@@ -82,6 +82,8 @@ class Exchange {
   /// with `too_large`. Both functions are destroyed when the body ends or the connection breaks.
   virtual void receive(std::uint64_t limit, Response too_large, std::function<void(std::string_view)> piece,
                        std::function<void()> complete) = 0;
+  /// Keeps the connection open this long for the response, instead of the usual time.
+  virtual void allow(Duration time) = 0;
 
   Request request;
   Fields headers;  ///< of the response, whichever it will be

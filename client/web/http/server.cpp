@@ -52,6 +52,8 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
     read_on();
   }
 
+  void allow(Duration time) override { end_in(time); }
+
   void answer(Response response) override {
     reads_body_ = false;
     goes_on_ = goes_on_ && parser_->is_done();

@@ -14,6 +14,7 @@ namespace {
 constexpr std::size_t kTaskThreads = 2;
 /// This bounds the bodies in memory, and the queue of the workers.
 constexpr long kMostTasks = 16;
+constexpr Duration kLongestTask = std::chrono::minutes(30);
 constexpr std::size_t kWeightOfTask = 10;
 /// Base64 makes a spreadsheet a third larger.
 constexpr std::size_t kMaxSpreadsheetBody = std::size_t{32} << 20U;
@@ -119,6 +120,7 @@ class TaskRunner {
     const auto pending = std::make_shared<PendingTask>(
         PendingTask{task, seats_, named, request.origin() + request.base, visitor_of(request)});
     const auto run = [this, pending, visit] {
+      visit->allow(kLongestTask);
       workers_.run([this, pending] { pending->response = run_task(*pending, settings_); },
                    [pending, visit] { visit->answer(pending->response); });
     };
