@@ -3,7 +3,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <iostream>
 #include <iterator>
 #include <utility>
 
@@ -239,11 +238,9 @@ void Runtime::begin_to_serve() {
   if (settings_.bootstrap && !something_durable_) return;
   serving_ = true;
   if (auto published = publish_card(); !published) exit_ = host::Exit{1, published.error().message};
-  // The token bypasses the logger, so that no log level hides it.
   if (!setup_token_.empty())
-    std::cout << "Setup token: " << std::exchange(setup_token_, {})
-              << "\nEnter it at /office on the web server to create the first admin account.\n"
-              << std::flush;
+    log_.info("to create the first admin account, open /office on the web server and enter the setup token " +
+              std::exchange(setup_token_, {}));
   if (settings_.durable) disk_watch_ = std::make_unique<DiskWatch>(directory_.path, log_);
 }
 

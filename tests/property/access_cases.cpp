@@ -129,7 +129,7 @@ TEST_CASE("a web server's visitors have their own rates, and none of its rights"
   CHECK(look(web, 'a') == wire::AnswerStatus::busy);
   CHECK(look(web, 'b') == wire::AnswerStatus::ok);
   CHECK_THAT(forbidden(ask(web, 'b', house.people, customers::Question(customers::AskAccounts{}))),
-             Contains("an admin account"));
+             Contains("an admin or clerk account"));
   CHECK(ask(web, 'b', house.lot, auction::Command(auction::Bid{})).status == wire::AnswerStatus::needs_log_in);
 }
 

@@ -192,6 +192,7 @@ class PaperCustomers {
     std::string account;
     WallTime until;
     std::map<std::uint64_t, std::uint32_t> cart;
+    WallTime began;
   };
   struct Wrong {
     std::uint32_t in_a_row = 0;
@@ -264,10 +265,10 @@ class PaperCustomers {
       return no(Refusal::wrong_password);
     }
     wrong.erase({log_in.name, log_in.place});
-    auto [at, is_new] = sessions.try_emplace(log_in.session, Session{log_in.name, now + customers::kIdle, {}});
+    auto [at, is_new] = sessions.try_emplace(log_in.session, Session{log_in.name, now + customers::kIdle, {}, now});
     if (!is_new && (at->second.account != log_in.name || at->second.until <= now)) return no(Refusal::conflict);
     if (is_new) at->second.cart = saved_[log_in.name];
-    return customers::SessionNow{at->second.account, at->second.until};
+    return customers::SessionNow{.account = at->second.account, .until = at->second.until, .began = at->second.began};
   }
   customers::Reply on(WallTime /*now*/, const customers::RecordPurchase& record) {
     if (!purchases.emplace(record.purchase.key, record.purchase).second) return customers::Done{false};
@@ -291,7 +292,7 @@ class PaperCustomers {
     return customers::LoggedOut{static_cast<std::uint32_t>(ended)};
   }
   customers::Reply on(const Session& session, const customers::Stay& /*stay*/) {
-    return customers::SessionNow{session.account, session.until};
+    return customers::SessionNow{.account = session.account, .until = session.until, .began = session.began};
   }
   customers::Reply on(Session& session, const customers::AddToCart& add) {
     session.cart[add.line.item] += add.line.units;

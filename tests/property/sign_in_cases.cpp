@@ -70,6 +70,7 @@ TEST_CASE("an old remembered login cannot change the e-mail address or delete th
   CHECK(SignInSite::reply<people::Saved>(tell(people::PutOwnDetails{{}, {.name = "Ann", .email = "ann@example.org"}}))
             .changed);
 
+  site.guest = site.visit(site.guest.node, 'g');  // The gateway has dropped the idle connection.
   REQUIRE(site.sign_in("ann@example.org") == "ok");
   login.session = site.last_session;
   CHECK(SignInSite::reply<people::Saved>(tell(new_address)).changed);

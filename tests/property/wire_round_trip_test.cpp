@@ -13,9 +13,9 @@ constexpr std::uint64_t kMutatedSeeds = 6;
 
 /// Calls check(message, specimen) for random specimens of every message.
 template <class Check>
-void for_random_specimens(std::uint64_t seeds, Check&& check) {
+void for_random_specimens(std::uint64_t seeds, Check&& check, std::uint64_t first_seed = 1) {
   for (const auto& message : all_messages()) {
-    for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    for (std::uint64_t seed = first_seed; seed < first_seed + seeds; ++seed) {
       INFO(message.family << " " << message.name << ", seed " << seed);
       RandomSource source(seed);
       check(message, message.make(source));
@@ -48,10 +48,12 @@ TEST_CASE("a message with a byte more is refused") {
   });
 }
 
-TEST_CASE("a message with one byte changed is refused in words, or is another that is read back as well, either way") {
+// Each part takes a third of the seeds, so that it stays within the time limit of a test.
+TEMPLATE_TEST_CASE_SIG("a message with one byte changed is refused in words, or is another that is read back as well",
+                       "", ((std::uint64_t Part), Part), 0, 1, 2) {
   std::uint64_t accepted = 0;
   std::uint64_t refused = 0;
-  for_random_specimens(kMutatedSeeds, [&](const Message& message, const Specimen& specimen) {
+  const auto change_bytes = [&](const Message& message, const Specimen& specimen) {
     Bytes bytes = specimen.bytes;
     const std::size_t step = bytes.size() / 256 + 1;
     for (std::size_t at = 0; at < bytes.size(); at += step) {
@@ -72,7 +74,8 @@ TEST_CASE("a message with one byte changed is refused in words, or is another th
       }
       bytes[at] = original;
     }
-  });
+  };
+  for_random_specimens(kMutatedSeeds / 3, change_bytes, 1 + Part * kMutatedSeeds / 3);
   CHECK(accepted > 1000);
   CHECK(refused > 1000);
 }

@@ -174,7 +174,7 @@ TEST_CASE("market: what is refused has its exit code, and says what would be rig
   refused({"buyer", "item", "9"}, Exit::not_found, "no item 9");
   refused({"buyer", "cart", "add", "1", "4"}, Exit::rejected, "3 units left");
   refused({"buyer", "purchase"}, Exit::not_found, "cart is empty");
-  refused({"buyer", "search", "lamps", "verylongword"}, Exit::usage, "8");
+  refused({"buyer", "search", "lamps", std::string(33, 'w')}, Exit::usage, "1 to 32");
   refused({"buyer", "feedback", "1", "down"}, Exit::rejected, "did not buy item 1");
   refused({"seller", "price", "1", "20"}, Exit::not_authorised, "1");
   refused({"seller", "price", "1", "1,234"}, Exit::usage, "1,234");

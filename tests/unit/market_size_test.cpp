@@ -234,7 +234,8 @@ TEST_CASE("things that are loaded are the same rows as things that are registere
   Things things;
   for (std::uint64_t i = 1; i <= kItems; ++i) {
     Events events;
-    service.apply({{i}, {}, {}, {}, kLevel}, wire::encode_any(Command{things.next()}), events);
+    // The loader writes no text index, which a leader adds to the items of level 2 afterwards.
+    service.apply({{i}, {}, {}, {}, 2}, wire::encode_any(Command{things.next()}), events);
   }
   Things again;
   Loader loader(loaded);

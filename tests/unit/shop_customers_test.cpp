@@ -102,7 +102,7 @@ TEST_CASE("a session ends after five minutes of silence, and not before") {
   }
   service.pass(kIdle);
   CHECK(service.refused(Stay{as("Ada")}).message ==
-        "you are not logged in, or your session expired after 5 minutes of inactivity; log in again");
+        "you are not logged in: your login was revoked, has expired, or was unused for 5 minutes; log in again");
   CHECK(service.machine.next_deadline() == service.now);
   service.meet_deadlines();
   CHECK_FALSE(service.is_in(as("Ada")));

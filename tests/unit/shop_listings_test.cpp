@@ -56,7 +56,7 @@ TEST_CASE("a search finds the items that have all its words, in any field and ca
   CHECK(shop.find("瓷瓶") == Ids{3});
   CHECK(shop.find("") == Ids{3, 2, 1});
   CHECK(shop.find("lamp", "LIGHTING") == Ids{2, 1});
-  for (const char* text : {"brass deco", "lam", "' OR 1=1 --", "\xff\xe2"}) CHECK(shop.find(text).empty());
+  for (const char* text : {"brass deco", "lam", "' OR 1=1 --", "x\xe2"}) CHECK(shop.find(text).empty());
   CHECK(shop.find("lamp", "Light").empty());
   CHECK(shop.ask<products::Refused>(products::FindItems{std::string(201, 'a')}).refusal == Refusal::bad_field);
 }
@@ -102,6 +102,11 @@ TEST_CASE("below level 3 the released limits hold, and older items enter the tex
   ListingShop shop;
   shop.level = 2;
   CHECK(shop.refused(item_named(std::string(33, 'n'))).refusal == Refusal::bad_field);
+  for (const auto& keywords : {std::vector<std::string>(6, "k"), std::vector<std::string>{"ninechars"}}) {
+    products::RegisterItem item = item_named("A lamp");
+    item.keywords = keywords;
+    CHECK(shop.refused(item).refusal == Refusal::bad_field);
+  }
   for (int i = 0; i < 70; ++i) shop.add("A lamp");
   CHECK(shop.database.execAndGet("SELECT count(*) FROM words WHERE category = ''").getInt() == 0);
   shop.level = 3;

@@ -74,15 +74,14 @@ TEST_CASE("each field of an item has a limit, and the refusal names field, limit
     CHECK(refused.refusal == Refusal::bad_field);
     return refused.message;
   };
-  CHECK(wrong([](auto& i) { i.name = std::string(33, 'x'); }) ==
-        "name: '" + std::string(33, 'x') + "' has 33 characters, 1 to 32 are allowed");
-  CHECK(wrong([](auto& i) { i.name = ""; }) == "name: '' has 0 characters, 1 to 32 are allowed");
+  CHECK(wrong([](auto& i) { i.name = std::string(257, 'x'); }).ends_with("' has 257 characters, 1 to 256 are allowed"));
+  CHECK(wrong([](auto& i) { i.name = ""; }) == "name: '' has 0 characters, 1 to 256 are allowed");
   CHECK(wrong([](auto& i) { i.name = "a\nb"; }) ==
         "name: 'a?b' is not plain text; use UTF-8 without control characters or a space at either end");
   CHECK(wrong([](auto& i) { i.category = std::string(33, 'x'); }).starts_with("category: "));
-  CHECK(wrong([](auto& i) { i.keywords = {"1", "2", "3", "4", "5", "6"}; }) == "keywords: 6 is not within 0 to 5");
-  CHECK(wrong([](auto& i) { i.keywords = {"ninechars"}; }) ==
-        "keyword: 'ninechars' has 9 characters, 1 to 8 are allowed");
+  CHECK(wrong([](auto& i) { i.keywords.assign(21, "k"); }) == "keywords: 21 is not within 0 to 20");
+  CHECK(wrong([](auto& i) { i.keywords = {std::string(33, 'k')}; }) ==
+        "keyword: '" + std::string(33, 'k') + "' has 33 characters, 1 to 32 are allowed");
   CHECK(wrong([](auto& i) { i.keywords = {"two big"}; }) == "keyword: 'two big' is more than one word");
   CHECK(wrong([](auto& i) { i.price = eur(0); }) == "price: 0.00 EUR is not within 0.01 EUR to 10000000000000.00 EUR");
   CHECK(wrong([](auto& i) { i.price = eur(kMaxAmount + 1); }).starts_with("price: "));

@@ -39,7 +39,7 @@ TEST_CASE("accounts are refused in the words of the group's level") {
                "account 'ada' already exists; choose another name, or log in");
   shop.refuses(SaveCart{{"ada", {}}},
                "you are not logged in: a session ends with the log-out or after 5 minutes of silence",
-               "you are not logged in, or your session expired after 5 minutes of inactivity; log in again");
+               "you are not logged in: your login was revoked, has expired, or was unused for 5 minutes; log in again");
 }
 
 }  // namespace gavel::shop

@@ -115,7 +115,7 @@ TEST_CASE("a purchase shows what is bought, but neither its buyer nor its keys")
   CHECK(words_for(batch, {}) == "Buy wanted=[{item=3 units=2 price=25.00 EUR}] (session 12 #3)");
   CHECK(body_as_json(batch, {})["decoded"].dump() ==
         R"json([{"service":"products","type":"Buy","fields":{"by":"(private)","key":"(private)",)json"
-        R"json("wanted":[{"item":3,"units":2,"price":"25.00 EUR"}]}}])json");
+        R"json("wanted":[{"item":3,"units":2,"price":"25.00 EUR"}],"recipient":"(private)"}}])json");
 }
 
 TEST_CASE("a forwarded request is decoded like one in a batch") {

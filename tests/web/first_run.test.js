@@ -8,7 +8,7 @@ await inHouse({ nodes: 1, withAdmin: false }, async (house, claim) => {
   const { url } = await house.web();
   const visit = await browserFor(house);
   const page = await visit(`${url}/office`);
-  const token = await until(() => house.nodes.n1.said.match(/^Setup token: (\w+)$/m)?.[1]);
+  const token = await until(() => house.nodes.n1.said.match(/setup token (\w+)$/m)?.[1]);
   const signUp = (name, setup_token) => fetch(`${url}/api/account/sign-up`,
     { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify({ name, password, setup_token }) });
 

@@ -144,7 +144,7 @@ void add_mail_commands(args::Command& app, Context& context) {
                                   "The program gavel-mail sends the messages.");
   noun->require_subcommand(1);
   noun->add_subcommand("status",
-                       "Count the waiting, failed and sent messages (staff only)\n\nExample:\n  gavel mail status")
+                       "Count the waiting, failed and sent messages (staff only)\n\nExamples:\n  gavel mail status")
       ->callback(context.deferred([&context] { show_mail_status(context); }));
 
   auto* list = noun->add_subcommand("list",
