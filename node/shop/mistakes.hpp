@@ -16,8 +16,6 @@ namespace gavel::shop {
   X(never_silent, "a session goes on however long nobody was heard")                             \
   X(rates_twice, "who bought an item can give feedback for it as often as they like")            \
   X(locks_everybody, "wrong passwords from one place keep the owner out of the account as well") \
-  X(accepts_used_code, "a TOTP code works again")                                                \
-  X(accepts_used_link, "a reset link works again")                                               \
   X(forgets_saved_cart, "a session begins with an empty cart although one was saved")
 
 // Of card payments: tests/property/cards_model.cpp looks for them.
@@ -26,9 +24,14 @@ namespace gavel::shop {
   X(loses_late_payment, "money that arrives after a cancellation is not booked") \
   X(revives_failed_refund, "a delayed response makes a failed refund count again")
 
+// Of signing in: tests/property/sign_in_cases.cpp looks for them.
+#define GAVEL_SIGN_IN_MISTAKES(X)                 \
+  X(accepts_used_code, "a TOTP code works again") \
+  X(accepts_used_link, "a reset link works again")
+
 enum class Mistake {
 #define X(name, text) name,
-  GAVEL_SHOP_MISTAKES(X) GAVEL_CARD_MISTAKES(X)
+  GAVEL_SHOP_MISTAKES(X) GAVEL_CARD_MISTAKES(X) GAVEL_SIGN_IN_MISTAKES(X)
 #undef X
       none
 };

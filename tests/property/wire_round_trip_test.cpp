@@ -48,9 +48,9 @@ TEST_CASE("a message with a byte more is refused") {
   });
 }
 
-// Each part takes a third of the seeds, so that it stays within the time limit of a test.
+// Each part takes one of the seeds, so that it stays within the time limit of a test.
 TEMPLATE_TEST_CASE_SIG("a message with one byte changed is refused in words, or is another that is read back as well",
-                       "", ((std::uint64_t Part), Part), 0, 1, 2) {
+                       "", ((std::uint64_t Part), Part), 1, 2, 3, 4, 5, 6) {
   std::uint64_t accepted = 0;
   std::uint64_t refused = 0;
   const auto change_bytes = [&](const Message& message, const Specimen& specimen) {
@@ -75,7 +75,7 @@ TEMPLATE_TEST_CASE_SIG("a message with one byte changed is refused in words, or 
       bytes[at] = original;
     }
   };
-  for_random_specimens(kMutatedSeeds / 3, change_bytes, 1 + Part * kMutatedSeeds / 3);
+  for_random_specimens(1, change_bytes, Part);
   CHECK(accepted > 1000);
   CHECK(refused > 1000);
 }
