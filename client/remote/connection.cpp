@@ -122,6 +122,7 @@ client::Outcome Connection::query(GroupId group, Bytes body) {
   return wait(client_.query(bus::steady_now(), group, std::move(body), settings_.timeout));
 }
 client::Outcome Connection::local(GroupId group, Bytes body) {
+  if (visitor_) return wait_for_visitor(*visitor_, {0, group, wire::CallKind::local, {}, {}, std::move(body)});
   auto outcome = wait(client_.local(bus::steady_now(), group, std::move(body), settings_.timeout));
   const bool doubts = outcome.kind == client::OutcomeKind::ok && !outcome.message.empty();
   if (doubts && !doubted_)

@@ -35,7 +35,7 @@ class Connection final : private bus::ClientSink {
   /// In the place of the one that the settings had.
   void set_log_in(const std::string& account, const Bytes& id);
 
-  /// For a web server: command() and query() are from now on sent with this visitor's login.
+  /// For a web server: command(), query() and local() are from now on sent with this visitor's login.
   void act_for(wire::Visitor visitor);
 
   /// Each waits for its outcome; on Ctrl-C it is `cancelled`.

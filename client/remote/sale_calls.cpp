@@ -78,6 +78,7 @@ ClusterResult<void> SaleCalls::call(const std::function<client::Outcome(GroupId)
 }
 
 ClusterResult<sale::Done> SaleCalls::tell(wire::MessageRef<sale::Command> command, Remedy shows_in) {
+  bulk_floor_.reset();
   const Bytes encoded = wire::encode_as(command);
   const auto made = call([&](GroupId group) { return cluster_->connection().command(group, encoded); });
   if (!made) return fail(made.error());
@@ -137,11 +138,22 @@ ClusterResult<void> SaleCalls::import(const sale::Import& whole, const std::map<
 
 // ---- questions ------------------------------------------------------------------------------------------------------
 
+client::Outcome SaleCalls::read(GroupId group, const Bytes& question) {
+  Connection& connection = cluster_->connection();
+  if (!bulk_floor_) return connection.query(group, question);
+  client::Outcome outcome = *bulk_floor_ ? connection.local(group, question) : client::Outcome{};
+  // After a failover, the new gateway's replica may be behind.
+  if (!*bulk_floor_ || outcome.kind != client::OutcomeKind::ok || outcome.slot < *bulk_floor_)
+    outcome = connection.query(group, question);
+  bulk_floor_ = outcome.kind == client::OutcomeKind::ok ? outcome.slot : Slot{};
+  return outcome;
+}
+
 ClusterResult<void> SaleCalls::query(const Bytes& question) {
   if (answer_) {
     outcome_.kind = client::OutcomeKind::ok;
     outcome_.body = answer_(question);
-  } else if (auto made = call([&](GroupId group) { return cluster_->connection().query(group, question); }); !made) {
+  } else if (auto made = call([&](GroupId group) { return read(group, question); }); !made) {
     return made;
   }
   if (wire::claimed_kind(outcome_.body) != sale::Refused::kKind) return {};

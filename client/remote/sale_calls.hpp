@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -41,6 +42,10 @@ class SaleCalls {
                              const Progress& progress = {});
   ClusterResult<void> put_picture(const Bytes& hash, const Bytes& picture);
 
+  /// For reading a whole sale. Only the next query goes through the log. Later ones read a replica that has applied at
+  /// least as much, so they reflect every command that was acknowledged before this call.
+  void read_in_bulk() { bulk_floor_ = Slot{}; }
+
   template <class Wanted>
   ClusterResult<Wanted> ask(wire::MessageRef<sale::Question> question) {
     if (const auto asked = query(wire::encode_as(question)); !asked) return fail(asked.error());
@@ -62,11 +67,13 @@ class SaleCalls {
   /// Leaves the answer in outcome(). A refusal is an error.
   ClusterResult<void> query(const Bytes& question);
   ClusterResult<void> call(const std::function<client::Outcome(GroupId)>& make);
+  client::Outcome read(GroupId group, const Bytes& question);
 
   Cluster* cluster_ = nullptr;
   Answerer answer_;
   directory::Sale listed_;
   client::Outcome outcome_;
+  std::optional<Slot> bulk_floor_;  ///< The log index of the last response. 0 before the first one.
 };
 
 }  // namespace gavel::cli

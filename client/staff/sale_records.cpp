@@ -15,6 +15,7 @@ cli::ClusterResult<void> fetch_records(cli::SaleCalls& sale, unsigned needs, off
     records.lots = *std::move(lots);
   }
   if ((needs & office::kNeedsBids) != 0) {
+    sale.read_in_bulk();
     const auto lots = sale.lots();
     if (!lots) return cli::fail(lots.error());
     for (const sale::LotEntry& lot : *lots) {

@@ -235,7 +235,7 @@ class Erasure(ErasureTest):
         self.gavel("zeb", f"account details --name '{PLANTED['name']}'")
         drained = self.cluster.nodes[0]
         wait_until("the node has the details", lambda: self.traces(drained), 30)
-        self.cluster.wait_serving([self.cluster.add_node(), self.cluster.add_node()])
+        self.cluster.wait_serving([self.cluster.add_node() for _ in range(3)])  # One of five would keep its vote.
         self.cluster.wait_joined()
         self.gavel("ops", f"cluster drain {drained.name}")
         wait_until("the node no longer votes", lambda: not any(

@@ -280,4 +280,7 @@ class Large(SaleTest):
         self.assertGreater(len(sold), 150)
         self.assertEqual(sum(Decimal(row["hammer"]) for row in billed), Decimal(self.data("sale show winter")["hammer_minor"]) / 100)
         self.assertCountEqual(*([(row["lot"], row["buyer"], row["hammer"]) for row in rows] for rows in (sold, billed)))
+        before = self.data("verify winter")
         self.assertEqual(self.data("audit winter")["proven"], 300)
+        self.assertEqual(len(recorded), len(self.exported("bids")))
+        self.assertLess(self.data("verify winter")[0]["slot"] - before[0]["slot"], 50, "reading a lot adds no log entry")

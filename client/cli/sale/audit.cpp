@@ -100,6 +100,7 @@ void tell_audit(Context& context, const OpenedSale& opened, Row all, const Secti
 
 void audit_whole_sale(Context& context, OpenedSale& opened, const std::string& export_to) {
   Section section = sale_section("lots", "lot state price leader bids proof");
+  opened.calls.read_in_bulk();
   const auto lots = need(opened.calls.lots());
   Bytes seal = opened.view.signer;
   std::size_t proven = 0;

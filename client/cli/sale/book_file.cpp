@@ -38,6 +38,12 @@ void save_pdf(const std::string& file, const std::string& title, Documents all, 
   save_file(file, *pdf);
 }
 
+void report_written(Context& context, const std::string& file, std::size_t rows, const std::string& if_empty) {
+  if (rows == 0) context.output().text(if_empty);
+  context.output().record(SaleRow().text("file", file).count("rows", rows).row,
+                          plural(rows, "row") + " written to " + file);
+}
+
 }  // namespace
 
 BookFile::BookFile(std::string name, const std::string& decimal_mark)
@@ -50,6 +56,10 @@ BookFile::BookFile(std::string name, const std::string& decimal_mark)
 
 void BookFile::write(Context& context, office::Book book, Currency currency, const std::string& title,
                      const std::function<Documents()>& lay_out) const {
+  if (is_delimited()) {
+    std::optional<office::Book> whole = std::move(book);
+    return write_in_parts(context, currency, [&whole] { return std::exchange(whole, std::nullopt); });
+  }
   const std::size_t rows = book.rows.size();
   if (!name_.empty() || !context.output().for_people()) amounts_as_numbers(book, currency);
   if (name_.empty()) return list_book(context.output(), std::move(book));
@@ -59,17 +69,28 @@ void BookFile::write(Context& context, office::Book book, Currency currency, con
     save_file(name_, office::html_page(title, lay_out()));
   } else if (format_ == "pdf") {
     save_pdf(name_, title, lay_out(), book.if_empty);
-  } else if (format_ == "json") {
+  } else {
     std::ostringstream text;
     list_book(Output(text, Format::json), book);
     save_file(name_, text.str());
-  } else {
-    const char separator = format_ == "tsv" ? '\t' : has_decimal_comma_ ? ';' : ',';
-    save_file(name_, sheet::write_csv(as_table(book, currency), separator, has_decimal_comma_ ? ',' : '.'));
   }
-  if (rows == 0) context.output().text(book.if_empty);
-  context.output().record(SaleRow().text("file", name_).count("rows", rows).row,
-                          plural(rows, "row") + " written to " + name_);
+  report_written(context, name_, rows, book.if_empty);
+}
+
+void BookFile::write_in_parts(Context& context, Currency currency,
+                              const std::function<std::optional<office::Book>()>& next_part) const {
+  const char separator = format_ == "tsv" ? '\t' : has_decimal_comma_ ? ';' : ',';
+  Bytes text;
+  std::size_t rows = 0;
+  std::string if_empty;
+  while (const auto part = next_part()) {
+    const Bytes lines = sheet::write_csv(as_table(*part, currency), separator, has_decimal_comma_ ? ',' : '.');
+    text.append(lines, text.empty() ? 0 : lines.find('\n') + 1);  // Each part starts with the header.
+    rows += part->rows.size();
+    if_empty = part->if_empty;
+  }
+  save_file(name_, text);
+  report_written(context, name_, rows, if_empty);
 }
 
 void list_book(Output output, office::Book book) {
