@@ -173,10 +173,12 @@ void append_auctions(Bytes& snapshot, const std::map<std::string, directory::Auc
 }  // namespace
 
 void DirectoryState::append_to(Bytes& snapshot) const {
+  // A backup for a client of release 1.0.0 does without the token, because that client could not read it.
+  const Bytes token = RecordLevelScope::level() < 3 ? Bytes() : setup_token;
   append_record(snapshot,
                 wire::encode(StateHeader{nodes.size(), items.size(), auctions.size(), standing.size(), joined, lots,
                                          groups, rises, cluster, seats, rules, sales.size(), placement, last_backup,
-                                         file_store, profile, std::vector(drafts.begin(), drafts.end()), setup_token}));
+                                         file_store, profile, std::vector(drafts.begin(), drafts.end()), token}));
   append_all(snapshot, nodes);
   append_all(snapshot, items);
   append_auctions(snapshot, auctions);

@@ -80,8 +80,10 @@ wire::Operated Operations::on(Now /*now*/, BytesView /*asker*/, const wire::SetF
 
 wire::BackupPiece Operations::backup(Now now, BytesView asker, Level level, const wire::BackupQuery& query) {
   const auto* hosted = query.offset == 0 ? replicas_.find(query.group) : nullptr;
-  if (!hosted || !hosted->serves() || is_readable_at(level, *hosted, setup_.services))
+  if (!hosted || !hosted->serves() || is_readable_at(level, *hosted, setup_.services)) {
+    const RecordLevelScope scope(level);
     return backup_export_.piece(now, asker, query);
+  }
   wire::BackupPiece refusal;
   refusal.id = query.id;
   refusal.group = query.group;

@@ -48,7 +48,7 @@ Logged logged(const directory::SetHouseProfile& /*set*/) { return did("change_pr
 
 Logged logged(const sale::SetTerms& /*set*/) { return did("change_terms"); }
 Logged logged(const sale::SetPresentation& /*set*/) { return did("change_terms"); }
-Logged logged(const sale::PutLot& put) { return did("edit_lot", put.lot.number); }
+Logged logged(const sale::PutLot& put) { return did(put.reason.empty() ? "edit_lot" : "correct_lot", put.lot.number); }
 Logged logged(const sale::Import& import) { return import.last ? did("import_lots") : std::nullopt; }
 Logged logged(const sale::SetPhotos& set) { return did("change_photos", set.lot); }
 Logged logged(const sale::Schedule& /*schedule*/) { return did("schedule"); }

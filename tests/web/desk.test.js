@@ -40,9 +40,9 @@ await inHouse({ nodes: 1, keyed: false }, async (house, claim) => {
     await desk.keyboard.press(' ');
     await shows(desk, '#have', '€155');
     await desk.keyboard.press('h');
-    await desk.locator('dialog input').pressSequentially('9\n');
+    await desk.locator('dialog [name=paddle]').pressSequentially('9\n');
     await shows(desk, 'dialog .wrong', 'Paddle 9 is not registered');
-    await desk.fill('dialog input', '1');
+    await desk.fill('dialog [name=paddle]', '1');
     await desk.keyboard.press('Enter');
     await shows(hall, '.state', 'SoldPaddle 1');
     await shows(desk, 'body:not(:has(dialog)) #sold', '€155');

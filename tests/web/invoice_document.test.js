@@ -1,4 +1,4 @@
-// A bid’s total matches its invoice, documents go only to their recipients and to staff, and buyers pay on the provider’s page.
+// The total of a bid matches its invoice, documents go only to their recipients and to staff, and buyers pay at the provider.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -60,6 +60,10 @@ await inHouse({}, async (house, claim) => {
     const { terms } = await termsOf('2');
     assert.deepEqual([terms.start_price, terms.maker], [eur(40), 'Teak']);
     await look(page, 'office-lots');
+    await fillIn(page, 'Add consignors to People');
+    await shows(page, '#notice', /^Done ?$/);
+    assert.deepEqual([(await termsOf('2')).terms.seller, (await termsOf('3')).terms.seller], ['person:1', 'person:2']);
+    await page.locator('p', { hasText: 'Consignors without a record' }).waitFor({ state: 'hidden' });
   });
 
   await claim('two editors keep each other’s changes, and cannot both change one cell', async () => {
@@ -113,9 +117,23 @@ await inHouse({}, async (house, claim) => {
     await shows(page, 'tr', /Brass <b>lamp<\/b>Sold/);
   });
 
+  await claim('a reopened lot of a timed sale gets a closing time, and staff answer an offer for a bidder', async () => {
+    await fillIn(page, 'Correct: Lot 4', { Correction: 'reopen', Reason: 'by mistake' });
+    assert.ok((await termsOf('4')).view.end > Date.now());
+    await fillIn(page, 'End all lots', { Reason: 'closing time' });
+    await fillIn(page, 'Correct: Lot 3', { Correction: 'offer_next', Reason: 'the seller agrees' });
+    await shows(page, 'tr', /VaseOffered to paddle/);
+    await fillIn(page, 'Correct: Lot 3', { Correction: 'decline', Reason: 'by telephone' });
+    await shows(page, 'tr', /VaseUnsold/);
+  });
+
   await claim('staff issue invoices, record a payment, refund a card, and settle', async () => {
     await follow(page, 'Invoices');
+    await fillIn(page, 'Add a charge', { Paddle: '7', Description: 'Courier', Amount: '20' });
+    await shows(page, 'tr', /7Courier€20/);
+    await assert.rejects(admin.command('/api/ledger/extras', { extra: { sale: 'winter', paddle: 7, kind: 'fee', description: 'x', amount: 1 } }), { message: /needs its party/ });
     await fillIn(page, 'Issue invoices');
+    await shows(page, 'tr', /Bo BergUnpaid€231\.40/);
     const rowOf = name => page.locator('tr', { hasText: name }).first();
     const numberOf = name => rowOf(name).locator('a').textContent();
     const [bos, anns] = [await numberOf('Bo Berg'), await numberOf('ann')];
@@ -205,7 +223,7 @@ await inHouse({}, async (house, claim) => {
     await look(page, 'office-log');
     const { changes } = await admin.get('/api/accounts/log', { sale: 'winter' });
     const subjectsOf = action => changes.filter(change => change.action === action).map(change => change.subject);
-    assert.deepEqual([subjectsOf('edit_lot'), subjectsOf('void_bid')], [['4', '2', '2'], ['4']]);
+    assert.deepEqual([subjectsOf('edit_lot').slice(0, 4), subjectsOf('void_bid')], [['4', '2', '2', '4'], ['4']]);
   });
 
   await claim('the pages are in German too', async () => {

@@ -84,6 +84,8 @@ Document printed_catalogue(const SaleRecords& records, const std::vector<cli::Ro
       title.picture = records.pictures.at(hash);
       title.picture_url.clear();
     }
+    if (cell("kind").text == words_for(sale::Kind::english)) cell("kind").text.clear();
+    if (records.lots[i].view.state == sale::State::withdrawn) title.text += " (withdrawn)";
     if (!cell("condition").text.empty()) cell("condition").text.insert(0, "Condition: ");
     for (const char* key : {"maker", "description", "condition"})
       if (const std::string text = std::exchange(cell(key).text, {}); !text.empty())

@@ -47,6 +47,8 @@ void add_bookkeeping(OperationTable& table) {
   table.add<RecordPayment, Done>(command, "/payments", "Record a payment, a refund or a payout (admins only)");
   table.add<CorrectDocument, OfficeDone>(command, "/corrections", "Issue a credit note (admins only)");
   table.add<AddExtra, OfficeDone>(command, "/extras", "Add a line to the next invoice or settlement (admins only)");
+  table.add<RemoveExtra, OfficeDone>(command, "/extras/remove", "Remove an extra line (admins only)");
+  table.add<AskSaleEntries, SaleEntries>(ask, "/entries", "List a sale's extra lines and handovers (admins only)");
   table.add<MarkLots, OfficeDone>(command, "/deliveries", "Mark lots as collected or shipped (admins only)");
   table.add<filing::SendDocuments, filing::DocumentsSent>(command, "/send",
                                                           "E-mail documents or reminders (admins only)");

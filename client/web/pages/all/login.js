@@ -1,7 +1,7 @@
 // The dialogs for logging in, creating an account and requesting a password reset.
 import { Refusal } from '../../../../client/js/src/gavel.js';
 import { button, checkbox, el, field, set } from './dom.js';
-import { sendLink } from './person.js';
+import { tellLinkSent } from './person.js';
 import { account, ask, become, complain, gavel, inform, verdictOf } from './site.js';
 import { language, t } from './words.js';
 
@@ -100,7 +100,7 @@ function askForAccount(goTo) {
     if (!isCreated) await become(await orOlder(gavel.signUp({ name, password, remember: Boolean(values.remember), device: device() }), older));
     isCreated = true;
     if (!email) return;
-    if (await orOlder(gavel.command('/api/person', { details: { email, language } }), async () => false)) await sendLink(email);
+    if (await orOlder(gavel.command('/api/person', { details: { email, language } }), async () => false)) tellLinkSent(email);
     await account.onchange();
   });
 }

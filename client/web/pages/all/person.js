@@ -15,9 +15,10 @@ export async function readPerson(query = {}) {
   return person?.id ? person : undefined;
 }
 
-/** Sends the link that verifies the visitor's address. @param {string} email */
-export const sendLink = email => gavel.command('/api/person/verify/send').then(
-  () => notice('watch', t('Check your e-mail'), t('We sent a link to {0}. Open it to verify your address.', email)),
+/** The cluster sends the link by itself when an account saves a new address. @param {string} email */
+export const tellLinkSent = email => notice('watch', t('Check your e-mail'), t('We sent a link to {0}. Open it to verify your address.', email));
+
+const sendLink = (/** @type {string} */ email) => gavel.command('/api/person/verify/send').then(() => tellLinkSent(email),
   error => verdictOf(error) === 'already_verified' || complain(error));
 
 export const resendButton = (/** @type {string} */ email) => button('button.link', t('Send the link again'), () => sendLink(email));

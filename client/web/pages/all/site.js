@@ -161,11 +161,12 @@ export function inform(title, content) {
 /**
  * Reads a list page by page, and returns the first response with the entries of all pages.
  * @param {string} path @param {string} list the field that continues on the next page @param {string} [cursor] the parameter for that page
+ * @param {Record<string, unknown>} [query]
  */
-export async function whole(path, list, cursor = 'from') {
-  const all = await gavel.get(path);
+export async function whole(path, list, cursor = 'from', query = {}) {
+  const all = await gavel.get(path, query);
   for (let page = all; page.next;) {
-    page = await gavel.get(path, { [cursor]: page.next });
+    page = await gavel.get(path, { ...query, [cursor]: page.next });
     all[list].push(...page[list]);
   }
   return all;

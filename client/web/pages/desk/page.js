@@ -76,6 +76,7 @@ function askAnother(view) {
   return ask(t('Set the asking price'), [field(currency, { name: 'typed', inputmode: 'decimal', autocomplete: 'off' }),
     mayLower && reasonField(t('Reason, if this is below the start price'), false)], t('Confirm'), async ({ typed, reason }) => {
     const price = priceIn(typed, currency);
+    if (!isStaff() && !view.bids && price.minor < board.lots[view.number].start_price.minor) throw new Error(t('Only an admin can open a lot below its start price.'));
     if (mayLower && price.minor < board.lots[view.number].start_price.minor) {
       if (!reason.trim()) throw new Error(t('Give a reason for opening below the start price.'));
       await putLot(api, view.number, lot => ({ ...lot, start_price: price }), reason);

@@ -47,7 +47,7 @@ export const count = (label, value, unit = 1) => converted(
   text(label, value ? String(value / unit) : '', { type: 'number', min: 0, step: unit === 1 ? 1 : 'any' }), typed => Math.round(Number(typed) * unit));
 
 /** Milliseconds, typed in the browser's time zone. An empty field is 0. @param {string} label */
-export const moment = label => converted(text(label, '', { type: 'datetime-local', step: 1 }), typed => typed ? new Date(typed).getTime() : 0);
+export const moment = (label, value = 0) => converted(text(label, value ? new Date(value).toLocaleString('sv').replace(' ', 'T') : '', { type: 'datetime-local', step: 1 }), typed => typed ? new Date(typed).getTime() : 0);
 
 /** @param {string} label @param {boolean} value @returns {Field<boolean>} */
 export function tick(label, value = false) {

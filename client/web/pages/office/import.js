@@ -158,9 +158,9 @@ class Import {
       this.name && section(t('Columns'), action(t('Import options'), () => this.editOptions()), plan && [
         plan.questions.filter(question => question.column === null).map(question => h('p.wrong', null, question.problem, '. ', t('Map a column, or use the import options.'))),
         this.columns(plan), plan.remarks.map(remark => h('p.cap', null, remark))]),
-      plan && section(t('Rows'), request.skipped.length > 0 && action(t('Include the skipped rows again'), () => this.update({ skipped: [] })), this.rows(plan)),
       plan && this.sale && h('div.drop', dropTarget(keepPhotos), pickFiles(t('Drop photographs here, or choose files'), keepPhotos, { multiple: true }),
         h('p.cap', null, t('Photographs to upload with the lots: {0}', this.photos.length))),
+      plan && section(t('Rows'), request.skipped.length > 0 && action(t('Include the skipped rows again'), () => this.update({ skipped: [] })), this.rows(plan)),
       plan && h('div.commit.spread', null, h('p', { role: 'status' }, t('{0} ready, {1} to fix, {2} skipped', plan.rows.length - bad, bad, request.skipped.length)),
         h('div.line', null, h('a.button', { href: this.back }, t('Cancel')),
           h('button.main', { type: 'button', disabled: !plan.ready || this.isBusy, onClick: () => this.commit(plan) }, t('Import')))),

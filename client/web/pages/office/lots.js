@@ -3,6 +3,7 @@ import { picturesOf } from '../all/photos.js';
 import { putLot } from '../all/put_lot.js';
 import { notice } from '../all/site.js';
 import { t } from '../all/words.js';
+import { linkConsignors, unknownConsignors } from './consignors.js';
 import { corrections, stateOf } from './corrections.js';
 import { listPeople, nameOf, personFinder, sum } from './data.js';
 import { amount, amountText, choice, count, edit, lines, merged, minorIn, reason, required, text } from './forms.js';
@@ -98,7 +99,7 @@ const listInShop = (sale, { terms }) => edit(t('List lot {0} in the shop', terms
 
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function lotsTab(sale) {
-  const people = await listPeople();
+  const [people, unknown] = await Promise.all([listPeople(), unknownConsignors(sale)]);
   const findPerson = personFinder(people);
   const sellerOf = (/** @type {Api['LotEntry']} */ { terms }) => {
     const person = findPerson(terms.seller);
@@ -112,6 +113,7 @@ export async function lotsTab(sale) {
   const addFiles = (/** @type {File[]} */ files) => uploadByName(sale, files);
   return () => section(t('Lots: {0}', sale.lots.length),
     [list.search(t('Search lots')), action(t('Add a lot'), () => editLot(sale, people)), h('a.button.main', { href: `#/sales/${sale.id}/import` }, t('Import a spreadsheet'))],
+    unknown.length > 0 && h('p.line', null, t('Consignors without a record or an address: {0}', unknown.length), action(t('Add consignors to People'), () => linkConsignors(sale, unknown))),
     sale.lots.length > 0 && [
       h('p.quiet', null, t('Total estimate: {0} to {1}. Select a cell to edit it.', sale.money(sum(sale.lots, lot => lot.terms.estimate_low)), sale.money(sum(sale.lots, lot => lot.terms.estimate_high)))),
       h('div.drop', dropTarget(addFiles), pickFiles(t('Drop photographs here, or choose files'), addFiles, { multiple: true }),

@@ -1,11 +1,11 @@
 // A sale's results, invoices and settlements.
 import { url } from '../all/config.js';
 import { el, percent } from '../all/dom.js';
-import { confirmed, gavel, notice } from '../all/site.js';
+import { confirmed, gavel, notice, whole } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
-import { sum } from './data.js';
+import { listPeople, personFinder, sum } from './data.js';
 import { amount, choice, count, edit, required, text, tick } from './forms.js';
-import { ListState, action, figures, h, rowAction, runTask, section, status, table } from './view.js';
+import { ListState, action, figures, h, orEmpty, rowAction, runTask, section, status, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Draw, runTask } from './view.js' @import { Api } from '../all/words.js' */
 /** @typedef {Api['DocumentSummary']} Issued */
@@ -53,8 +53,6 @@ const credit = one => edit(`${t('Credit note')}: ${one.number}`, {
 
 /** @param {Issued[]} documents @param {boolean} reminders */
 async function send(documents, reminders) {
-  const title = reminders ? t('Send reminders') : t('Send by e-mail');
-  if (!await confirmed(title, [el('p', t('Documents: {0}', documents.length))], t('Send'))) return false;
   let [queued, withoutAddress] = [0, 0];
   for (let i = 0; i < documents.length; i += 500) {
     /** @type {Api['DocumentsSent']} */
@@ -66,13 +64,23 @@ async function send(documents, reminders) {
 }
 
 /** @param {Issued} one */
+const sendAgain = async one => await confirmed(t('Send by e-mail'), [el('p', `${one.number}, ${one.recipient}`)], t('Send')) && send([one], false);
+
+/** @param {Issued[]} unpaid */
+function remind(unpaid) {
+  const overdue = unpaid.filter(isOverdue);
+  return edit(t('Send reminders'), { all: tick(t('Also remind those whose invoice is not due yet: {0}', unpaid.length - overdue.length)) },
+    ({ all }) => send(all ? unpaid : overdue, true), { action: t('Send'), about: t('Overdue invoices: {0}', overdue.length) });
+}
+
+/** @param {Issued} one */
 function actionsFor(one) {
   const [payment, refund] = [isSettlement(one) ? t('Record payout') : t('Record payment'), isSettlement(one) ? t('Record repayment') : t('Refund')];
   return h('div.line', null,
     !isCorrection(one) && one.balance.minor > 0 && rowAction(payment, one.number, () => recordPayment(one, payment, false)),
     !isCorrection(one) && (one.balance.minor < 0 || !one.sale) && rowAction(refund, one.number, () => recordPayment(one, refund, true)),
     one.kind === 'invoice' && one.sale && rowAction(t('Credit'), one.number, () => credit(one)),
-    rowAction(t('Send'), one.number, () => send([one], false)));
+    rowAction(t('Send'), one.number, () => sendAgain(one)));
 }
 
 /** @param {string} label @param {Issued[]} documents */
@@ -125,7 +133,32 @@ const addExtra = sale => edit(t('Add a charge'), {
   kind: choice(t('Kind'), [['shipping', t('Shipping')], ['fee', t('Fee')], ['discount', t('Discount')], ['donation', t('Donation')]]),
   description: required(t('Description')),
   amount: amount(t('Amount before tax'), 0, sale.currency),
-}, extra => gavel.command('/api/ledger/extras', { extra: { ...extra, sale: sale.id } }), { about: t('The buyer’s next invoice includes this line.') });
+}, async extra => {
+  const bidder = (await sale.bidders()).find(one => one.paddle === extra.paddle);
+  if (!bidder) throw new Error(t('Paddle {0} is not registered for this sale.', extra.paddle));
+  await gavel.command('/api/ledger/extras', { extra: { ...extra, sale: sale.id, party: { person: bidder.person, account: bidder.name } } });
+}, { about: t('The buyer’s next invoice includes this line.') });
+
+/** @param {Sale} sale @param {Api['Extra'][]} extras */
+function extrasSection(sale, extras) {
+  const remove = async (/** @type {Api['Extra']} */ { id, description }) =>
+    await confirmed(description, [el('p', t('If this charge is on an invoice, issue invoices again to credit it.'))], t('Remove'))
+    && gavel.command('/api/ledger/extras/remove', { sale: sale.id, id });
+  return extras.length > 0 && section(t('Charges'), null, table(t('Charges'), extras, [
+    [t('Paddle'), one => one.paddle > 0 && one.paddle, 'fig'], [t('Description'), one => one.description],
+    [t('Amount before tax'), one => sale.money(one.kind === 'discount' ? -one.amount : one.amount), 'num fig'],
+    ['', one => rowAction(t('Remove'), one.description, () => remove(one)), 'num']]));
+}
+
+/** An issued invoice cannot be changed, so this names the buyers whose address is missing. @param {Sale} sale */
+async function bill(sale) {
+  const [bidders, findPerson] = [await sale.bidders(), personFinder(await listPeople())];
+  const buyers = new Set(sale.lots.filter(lot => lot.view.state === 'sold').map(lot => lot.view.leader));
+  const lacking = bidders.filter(one => buyers.has(one.paddle) && !findPerson(one.person ? `person:${one.person}` : one.name)?.details.billing.street);
+  return await confirmed(t('Issue invoices'), [el('p', t('Each buyer gets an invoice for the lots that have none. A corrected lot gets a credit note.')),
+    lacking.length > 0 && el('p.wrong', t('These paddles have no address, which an invoice may need: {0}', lacking.map(one => one.paddle).join(', ')))], t('Issue'))
+    && issue(runTask(`${sale.api}/bill`));
+}
 
 /** @param {Sale} sale */
 const handOver = sale => edit(t('Hand over lots'), {
@@ -147,11 +180,10 @@ function filteredTable(list, label, documents) {
 export async function invoicesTab(sale) {
   const invoices = (await sale.documents()).filter(one => !isSettlement(one));
   const unpaid = invoices.filter(one => one.kind === 'invoice' && one.balance.minor > 0);
-  const bill = async () => await confirmed(t('Issue invoices'), [el('p', t('Each buyer gets an invoice for the lots that have none. A corrected lot gets a credit note.'))], t('Issue'))
-    && issue(runTask(`${sale.api}/bill`));
+  const { extras } = await orEmpty(whole('/api/ledger/entries', 'extras', 'from', { sale: sale.id }), { extras: [] });
   return () => [results(sale, invoices), section(t('Invoices'), [action(t('Add a charge'), () => addExtra(sale)),
-    invoices.length > 0 && action(t('Hand over lots'), () => handOver(sale)), unpaid.length > 0 && action(t('Send reminders'), () => send(unpaid, true)),
-    action(t('Issue invoices'), bill, 'button.main')], filteredTable(invoiceList, t('Invoices'), invoices))];
+    invoices.length > 0 && action(t('Hand over lots'), () => handOver(sale)), unpaid.length > 0 && action(t('Send reminders'), () => remind(unpaid)),
+    action(t('Issue invoices'), () => bill(sale), 'button.main')], filteredTable(invoiceList, t('Invoices'), invoices)), extrasSection(sale, extras)];
 }
 
 /** @param {Sale} sale @returns {Promise<Draw>} */

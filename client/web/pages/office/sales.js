@@ -47,7 +47,7 @@ export async function salesScreen() {
       [t('Lots'), sale => sale.lots, 'num fig'],
       [t('Sold'), sale => sale.sold, 'num fig'],
       [t('Hammer total'), sale => money(sale.hammer), 'num fig'],
-    ], { empty: t('There are no sales yet. Enter your details under Settings, then create a sale.') }),
+    ], { empty: isStaff() ? t('There are no sales yet. Enter your details under Settings, then create a sale.') : t('No sale is published yet.') }),
   ];
 }
 

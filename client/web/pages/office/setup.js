@@ -56,11 +56,13 @@ function setUpHouse() {
     zone: choice(t('Time zone'), [...new Set([zone, ...Intl.supportedValuesOf('timeZone')])].map(one => [one, one]), zone),
     currency: text(t('Currency'), 'EUR', { required: '', pattern: '[A-Za-z]{3}' }),
     tax: choice(t('Example tax table'), [['', t('None for now')], ...exampleCountries()]),
+    address_required: tick(t('Bidders need a postal address'), true),
     sample: tick(t('Add a sample sale, as a draft'), true),
-  }, async ({ name, zone, tax, sample, ...values }) => {
+  }, async ({ name, zone, tax, sample, address_required, ...values }) => {
     const currency = values.currency.toUpperCase();
     const { rules } = await gavel.get('/api/settings');
     await gavel.command('/api/settings', { accounts_required: true, zone, limit: rules.limit.minor ? null : { minor: 0, currency } });
+    await gavel.command('/api/accounts/rules', { address_required });
     const settings = await readLedgerSettings();
     await saveLedgerSettings(settings, 'issuer', { party: { ...settings.issuer.party, company: name } });
     if (tax) await loadExample(await readLedgerSettings(), tax);

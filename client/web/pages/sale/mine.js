@@ -60,7 +60,7 @@ export function standingAt(view) {
   return fate && standingOf(fate, mine.lots.get(view.number)?.highest);
 }
 
-export const softClose = () => board.sale.terms.window > 0 && t('A bid in the last {0} extends the lot’s closing time.', duration(board.sale.terms.window));
+export const softClose = () => board.sale.terms.window > 0 && (board.sale.last_end > 0 || !board.sale.start) && t('A bid in the last {0} extends the lot’s closing time.', duration(board.sale.terms.window));
 
 export const bandsText = (/** @type {Api['Band'][]} */ bands) =>
   bands.map(band => band.from ? t('{0} on the portion above {1}', rate(band.rate), amount(band.from)) : rate(band.rate)).join(', ');

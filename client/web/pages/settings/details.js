@@ -3,7 +3,7 @@ import { addressFields, addressIn, addressParts, optional, select } from '../all
 import { config } from '../all/config.js';
 import { checkbox, el, fill, labelled, set } from '../all/dom.js';
 import { commandWithRecentLogin } from '../all/login.js';
-import { resendButton, sendLink } from '../all/person.js';
+import { resendButton, tellLinkSent } from '../all/person.js';
 import { explain, markField } from '../all/site.js';
 import { language, t } from '../all/words.js';
 
@@ -49,7 +49,7 @@ export function detailsForm(person, onsaved) {
     try {
       const typed = detailsIn(form);
       if (!await commandWithRecentLogin('/api/person', { details: typed })) return void fill(outcome, el('span.error', t('Not saved')));
-      if (typed.email && typed.email !== savedEmail) await sendLink(typed.email);
+      if (typed.email && typed.email !== savedEmail) tellLinkSent(typed.email);
       savedEmail = typed.email;
       await onsaved();
       fill(outcome, el('span.st.lead', t('Saved')));
