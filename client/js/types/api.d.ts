@@ -1082,6 +1082,27 @@ export interface components {
             amount: number;
             treatment: string;
         };
+        Agreement: {
+            sale: string;
+            paddle: number;
+            party: components["schemas"]["Party"];
+            tax_status: string;
+            commission: components["schemas"]["Band"][] | null;
+        };
+        LedgerDelivery: {
+            lot: string;
+            paddle: number;
+            /** @enum {string} */
+            state: "waiting" | "collected" | "shipped";
+            time: components["schemas"]["Time"];
+            note: string;
+        };
+        SaleEntries: {
+            extras: components["schemas"]["Extra"][];
+            agreements: components["schemas"]["Agreement"][];
+            deliveries: components["schemas"]["LedgerDelivery"][];
+            next: number;
+        };
         DocumentsSent: {
             queued: string[];
             without_address: string[];

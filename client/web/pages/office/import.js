@@ -6,7 +6,7 @@ import { amount, choice, count, edit, text } from './forms.js';
 import { dropTarget, pickFiles, uploadByName } from './photos.js';
 import { ListState, action, h, heading, report, runTask, screen, section, status, table } from './view.js';
 
-/** @import { Sale } from './data.js' @import { Draw, runTask } from './view.js' @import { Api } from '../all/words.js' */
+/** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
 /** @returns {Record<string, string>} */
 const fieldNames = () => ({

@@ -11,7 +11,7 @@ import { arrangePhotos, dropTarget, pickFiles, upload, uploadByName } from './ph
 import { readLedgerSettings, treatmentOptions } from './tax.js';
 import { ListState, action, h, report, rowAction, runTask, screen, section, table } from './view.js';
 
-/** @import { Sale } from './data.js' @import { Draw, runTask } from './view.js' @import { Api } from '../all/words.js' */
+/** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
 const list = new ListState();
 const needsReason = (/** @type {Api['LotEntry']} */ lot) => lot.has_bids || lot.view.state !== 'planned';

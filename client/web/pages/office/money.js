@@ -7,7 +7,7 @@ import { listPeople, personFinder, sum } from './data.js';
 import { amount, choice, count, edit, required, text, tick } from './forms.js';
 import { ListState, action, figures, h, orEmpty, rowAction, runTask, section, status, table } from './view.js';
 
-/** @import { Sale } from './data.js' @import { Draw, runTask } from './view.js' @import { Api } from '../all/words.js' */
+/** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 /** @typedef {Api['DocumentSummary']} Issued */
 
 const [invoiceList, settlementList] = [new ListState(), new ListState()];

@@ -13,7 +13,7 @@ import { overviewTab } from './overview.js';
 import { labelsTab, printTab } from './print.js';
 import { action, h, heading, runTask, status, table } from './view.js';
 
-/** @import { Draw, runTask } from './view.js' @import { Api } from '../all/words.js' */
+/** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
 /** A new sale's currency defaults to that of the house's default limit. @param {Api['SaleList']['sales']} sales */
 async function addSale(sales) {

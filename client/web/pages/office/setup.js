@@ -11,7 +11,7 @@ import { uploadByName } from './photos.js';
 import { exampleCountries, loadExample, readLedgerSettings, saveLedgerSettings } from './tax.js';
 import { action, h, heading, orEmpty, runTask } from './view.js';
 
-/** @import { Draw, runTask } from './view.js' @import { Api } from '../all/words.js' */
+/** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
 /** A cluster that is not upgraded has no setup token. @returns {Promise<boolean>} */
 export const needsFirstAdmin = () => orEmpty(gavel.get('/api/account/setup'), { needed: true }).then(({ needed }) => needed, () => false);
