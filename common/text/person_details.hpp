@@ -20,6 +20,7 @@ struct DetailField {
   const std::string& of(const Details& details) const { return in(const_cast<Details&>(details)); }
 };
 
+// NOLINTNEXTLINE(bugprone-macro-parentheses): the argument is the name of a member.
 #define GAVEL_DETAIL(member) [](Details& details) -> std::string& { return details.member; }
 inline constexpr std::array kDetailFields{DetailField{"name", 200, GAVEL_DETAIL(name)},
                                           DetailField{"company", 200, GAVEL_DETAIL(company)},

@@ -89,7 +89,8 @@ class InvoiceRecords(SaleTest):
 
         self.typed("verify house/ledger")
         self.kill(*self.cluster.nodes[1:])
-        wait_until("the cluster is recovered", lambda: self.try_line("cluster recover --yes") and self.try_line("ledger list --timeout 1"), 60)
+        wait_until("the cluster is recovered",
+                   lambda: self.try_line("cluster recover --yes") and self.try_line("ledger list --timeout 1"), 60)
         recovered = self.sell("7.1", 300, "bob")
         self.assertRegex(recovered, SERIES)
 

@@ -167,7 +167,8 @@ class Orders(ErasureTest):
         self.wait_for_erasure(*self.cluster.nodes)
         self.assertIsNone(self.data("office", "shop orders")[0]["recipient"])
         self.assertEqual([(row["account"], row["action"], row["subject"]) for row in self.data("office", "account log --sale winter")],
-                         [("office", *entry) for entry in (("list_in_shop", "1"), ("end", ""), ("schedule", ""), ("edit_lot", "1"), ("create_sale", ""))])
+                         [("office", "list_in_shop", "1"), ("office", "end", ""), ("office", "schedule", ""),
+                          ("office", "edit_lot", "1"), ("office", "create_sale", "")])
         self.assertEqual(self.data("ops", "account log")[-1]["action"], "add_account")
 
 

@@ -124,7 +124,8 @@ class SignIn(keys_test.KeyedClusterTest):
         self.typed("office", "lot end winter/1 --reason sold")
         self.typed("office", "sale bill winter")
         self.assertNotIn("10.00", self.typed("carl", "sale export winter invoices"))
-        for line in ("sale export winter settlements", "sale invoices winter --for Łukasz", "sale bill winter", "lot withdraw winter/1 --reason x",
+        for line in ("sale export winter settlements", "sale invoices winter --for Łukasz", "sale bill winter",
+                     "lot withdraw winter/1 --reason x",
                      "account set carl --role house"):
             self.typed("carl", line, code=NOT_AUTHORISED)
 

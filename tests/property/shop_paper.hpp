@@ -23,13 +23,9 @@ class PaperProducts {
   products::Reply apply(WallTime now, const products::Command& command) {
     return std::visit(
         [&]<class T>(const T& one) -> products::Reply {
-          if constexpr (std::same_as<T, products::SetItemPhotos>)
-            return products::Refused{Refusal::malformed, {}};  // The model draws none. unit_catalogue tests them.
-          else if constexpr (std::same_as<T, products::CancelCheckout> || std::same_as<T, products::CheckoutOpened> ||
-                             std::same_as<T, products::SetShopProvider>)
-            return products::Refused{Refusal::malformed, {}};  // cards_model.cpp covers these.
-          else if constexpr (T::kKind >= products::EditItem::kKind)
-            return products::Refused{Refusal::malformed, {}};  // shop_listings_test.cpp covers these.
+          // The model draws none of these. unit_catalogue, cards_model.cpp and shop_listings_test.cpp cover them.
+          if constexpr (T::kKind >= products::SetItemPhotos::kKind)
+            return products::Refused{Refusal::malformed, {}};
           else
             return on(now, one);
         },

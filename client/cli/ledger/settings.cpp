@@ -167,7 +167,7 @@ void set_tax(Context& context, const TypedWords& typed) {
 }
 
 void add_tax_commands(args::Command& tax, Context& context) {
-  SaleCommand(tax, context, show_tax, "show", "Show the tax table", "ledger tax show");
+  const SaleCommand show(tax, context, show_tax, "show", "Show the tax table", "ledger tax show");
   SaleCommand(tax, context, use_example, "use", "Start from an example table, which your accountant must check",
               "ledger tax use de")
       .needs("COUNTRY", "The example for Germany, the United Kingdom or the United States")

@@ -216,8 +216,8 @@ void add_person_commands(args::Command& app, Context& context) {
       .flag("--unapproved", "List only people who have not been approved")
       .flag("--deleting", "List only people whose deletion is waiting, with the reason");
   add_person_import(person, context);
-  SaleCommand(person, context, list_duplicates, "duplicates", "List records that are probably the same person (staff)",
-              "person duplicates");
+  const SaleCommand duplicates(person, context, list_duplicates, "duplicates",
+                               "List records that are probably the same person (staff)", "person duplicates");
   SaleCommand(person, context, merge_people, "merge", "Merge a duplicate into another record (admin)",
               "person merge 23 17")
       .needs("DUPLICATE", "The record to remove. Its ID then refers to the other one")
