@@ -31,7 +31,7 @@ namespace gavel::sale {
   X(repeats_requests, "the ledger runs a sale's request again when it arrives twice")        \
   X(misses_corrections, "the ledger keeps a result that the sale has corrected")             \
   X(loses_credit, "a credit note does not reduce the balance of its invoice")                \
-  X(reuses_numbers, "the ledger does not record the number that it has just given")          \
+  X(skips_numbers, "the ledger leaves a gap after each document number")                     \
   X(needs_no_receipt, "a lot refers to a file without a valid receipt of the file store")
 
 enum class Mistake {

@@ -51,7 +51,7 @@ std::string Numbering::next(const Document& document, const std::string& sale_se
                              (series.empty() ? "" : series + "-") + (is_for_consignor(document.kind) ? "S" : "");
   const auto before = counters_.find(prefix);
   const CounterRow row{prefix, before ? before->serial + 1 : 1};
-  if (!sale::broken(sale::Mistake::reuses_numbers)) put_row(counters_, before, row);
+  put_row(counters_, before, {prefix, row.serial + (sale::broken(sale::Mistake::skips_numbers) ? 1 : 0)});
   const std::string digits = std::to_string(row.serial);
   return prefix + std::string(4 - std::min<std::size_t>(digits.size(), 4), '0') + digits;
 }

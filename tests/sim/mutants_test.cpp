@@ -83,7 +83,7 @@ X(charges_twice)
 X(repeats_requests)
 X(misses_corrections)
 X(loses_credit)
-X(reuses_numbers)
+X(skips_numbers)
 X(needs_no_receipt)
 #undef X
 

@@ -58,6 +58,7 @@ ClusterSale::ClusterSale(ClusterWorld& world, ClusterCalls& calls)
 void ClusterSale::tick() {
   if (closes_ && steps_.empty()) return;
   world_.timeline.after(random_.between(Duration(2ms), Duration(30ms)), [this] { tick(); });
+  for (auto* database : ledgers()) check_pending_charges(*database);
   if (!steps_.empty()) {
     if (under_way_ == 0) group_ ? take_next_step() : add();
   } else if (left_ > 0 && under_way_ < 8) {
@@ -129,10 +130,10 @@ void ClusterSale::do_office_work(ClusterClient& client) {
 
 sale::Command ClusterSale::office_work() {
   const std::string lot = std::to_string(random_.between(1, kLotsOfSale));
-  if (random_.chance(0.6))
+  if (random_.chance(0.45))
     return sale::Pay{static_cast<std::uint32_t>(random_.between(1, 3)),
                      sale_bidder(random_.between(1, kBiddersOfSale))};
-  if (random_.chance(0.3))
+  if (random_.chance(0.55))
     return sale::EnterPayment{
         static_cast<std::uint32_t>(random_.between(1, 3)), 100, random_.chance(0.2), sale::Method::cash, {}};
   if (random_.chance(0.45)) return sale::IssueInvoices{};

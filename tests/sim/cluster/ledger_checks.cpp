@@ -74,6 +74,12 @@ void check_balance(const Statements& statements) {
 
 }  // namespace
 
+void check_pending_charges(const SQLite::Database& ledger) {
+  const shop::Statement most(
+      ledger, "SELECT count(*) FROM payments WHERE state = ? AND amount > 0 GROUP BY document ORDER BY 1 DESC LIMIT 1");
+  require_in_books(most.value_or(0, sale::PaymentState::pending) <= 1, "an invoice has two pending charges");
+}
+
 void check_ledger(const ledger::LedgerService& service, const sale::SaleBook& book,
                   const PaymentHouse::Journal& journal, std::optional<sale::Amount> cash) {
   const auto books = service.store().books_of(book.terms().sale);

@@ -14,4 +14,7 @@ inline constexpr const char* kLaterLetterhead = "A new owner";
 void check_ledger(const ledger::LedgerService& service, const sale::SaleBook& book,
                   const PaymentHouse::Journal& journal, std::optional<sale::Amount> cash);
 
+/// Throws a Violation if an invoice is being charged twice. This holds at every moment of a run.
+void check_pending_charges(const SQLite::Database& ledger);
+
 }  // namespace gavel::sim
