@@ -237,7 +237,9 @@ Told<shop::Purchase> purchase_in(Told<products::PurchaseNow> told) {
 }  // namespace
 
 ClusterResult<products::ShopItem> ShopCalls::add(const products::RegisterItem& item) {
-  return tell<products::ItemNow>(item, {Remedy::see_own_items}).map(item_in);
+  auto told = tell<products::ItemNow>(item, {Remedy::see_own_items});
+  if (!item.description.empty()) told = or_not_upgraded(std::move(told));
+  return std::move(told).map(item_in);
 }
 ClusterResult<products::ShopItem> ShopCalls::change(const products::ChangePrice& change) {
   return tell<products::ItemNow>(change, {Remedy::see_own_items}).map(item_in);

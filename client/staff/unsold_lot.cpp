@@ -43,7 +43,11 @@ cli::ClusterResult<products::ShopItem> list_in_shop(cli::Cluster& cluster, cli::
     return cli::fail(cli::ErrorKind::rejected, "cannot list lot " + terms.number +
                                                    " in the shop: only a lot that has ended unsold, and is not on "
                                                    "offer to a bidder, can be listed");
-  const Money amount{price != 0 ? price : std::max(terms.reserve, terms.start_price.minor), terms.start_price.currency};
+  // The reserve is private, and the start price is below it, so neither can be the default.
+  if (price == 0 && terms.reserve != 0)
+    return cli::fail(cli::ErrorKind::misused, "cannot list lot " + terms.number +
+                                                  " without a price, because it has a reserve. Specify the price");
+  const Money amount{price != 0 ? price : terms.start_price.minor, terms.start_price.currency};
   cli::ShopCalls shop(cluster);
   auto item = shop.list_lot(
       {seller, sale.id(), terms.number, terms.title, terms.description, shop_category(terms.category), amount});

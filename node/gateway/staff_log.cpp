@@ -84,7 +84,7 @@ void StaffLog::run(Now now, host::NodeEffects& effects) {
       ++entry;
       continue;
     }
-    // Each attempt has its own ID, because the one before it may still be under way.
+    // Each attempt has its own ID, because the previous attempt may still be in flight.
     const order::SubmitId id{kEntryIds | ++last_id_};
     const Bytes& command = entry->second.command;
     if (passes)

@@ -135,7 +135,7 @@ OfficeReply Office::on(const Context& /*context*/, const AddExtra& add) {
   for (const auto& valid : {check_sale(extra.sale), check_extra(extra, settings().tax)})
     if (!valid) return refusal(valid.error());
   if (extra.party.person == 0 && extra.party.account.empty())
-    return OfficeRefused{"an extra line needs its party: the name or the person that the sale has for this paddle"};
+    return OfficeRefused{"an extra line needs its party: set party.account to the name of the buyer or consignor"};
   if (tables_->count("extra", extra.sale) >= kMaxExtras)
     return OfficeRefused{"the sale has reached its limit of " + std::to_string(kMaxExtras) + " extra lines"};
   extra.party = without_details(extra.party);

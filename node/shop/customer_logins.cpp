@@ -52,7 +52,7 @@ customers::Reply CustomersService::on(const Context& context, const customers::B
 
 bool CustomersService::needs_setup() const { return counters_.get("had_staff") == 0 && !profiles_.has_admin(); }
 
-/// The first staff account ends the setup token for good, however that account was made.
+/// Creating the first admin or clerk, by any command, permanently invalidates the setup token.
 void CustomersService::set_profile(const Context& context, const std::string& account, const shop::Profile& profile) {
   profiles_.set(account, profile);
   if (context.level >= 3 && (profile.role == shop::AccountRole::house || profile.clerk)) counters_.set("had_staff", 1);

@@ -15,7 +15,7 @@ from payment_test import Service
 from processes import plain_environment, wait_until
 
 PASSWORD = "correct horse battery"
-REJECTED, NOT_AUTHORISED = 3, 7
+USAGE, REJECTED, NOT_AUTHORISED = 2, 3, 7
 PAGE = "tools/docs/how-to/manage-people.md"
 # No other bytes of a node look like these.
 PLANTED = {"name": "Zebedee Quillfeather", "email": "zq-planted@example.org", "phone": "+44 7700 900731",
@@ -150,7 +150,8 @@ class Orders(ErasureTest):
             self.gavel("office", line)
         self.sign_up("zeb")
         self.gavel("zeb", "lot shop winter/1", NOT_AUTHORISED)
-        self.assertEqual(self.data("office", "lot shop winter/1")["price"], "30.00 EUR")
+        self.assertIn("has a reserve", self.gavel("office", "lot shop winter/1", USAGE))
+        self.assertEqual(self.data("office", "lot shop winter/1 --price 35")["price"], "35.00 EUR")
         self.gavel("office", "shop edit 1 --description 'With a silk shade'")
         for line in ("find ЛАМПА silk", "search латунная"):
             self.assertEqual([row["item"] for row in self.data("zeb", f"shop {line}")], [1])

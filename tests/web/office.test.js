@@ -77,7 +77,7 @@ await inHouse({}, async (house, claim) => {
     await type(other, 'Title, Lot 4', 'Wool rug');
     await until(async () => (await termsOf('4')).terms.title === 'Wool rug');
     await type(page, 'Title, Lot 4', 'Silk rug');
-    await shows(page, '#notice', 'Somebody else');
+    await shows(page, '#notice', 'A colleague');
     const [{ terms }, rug] = [await termsOf('2'), await termsOf('4')];
     assert.deepEqual([terms.title, terms.reserve, rug.terms.title], ['Bracket clock', 9000, 'Wool rug']);
     await other.close();
@@ -208,9 +208,9 @@ await inHouse({}, async (house, claim) => {
 
   await claim('an unsold lot moves to the shop once, with its photograph', async () => {
     await page.goto(`${url}/office#/sales/winter/lots`);
-    await fillIn(page, 'List in shop: Lot 3');
+    await fillIn(page, 'List in shop: Lot 3', { Price: '450' });
     const { item } = await admin.post(`${winter}/lots/3/shop`, { price: 1 });
-    assert.deepEqual([item.id, item.name, item.price, item.units], [1, 'Vase', eur(400), 1]);
+    assert.deepEqual([item.id, item.name, item.price, item.units], [1, 'Vase', eur(450), 1]);
     await until(async () => (await admin.get('/api/shop/photos', { items: [1] })).items[0].photos.length === 1);
     await assert.rejects(admin.post(`${winter}/lots/1/shop`, {}), { message: /ended unsold/ });
   });

@@ -114,7 +114,7 @@ void add_listing_commands(args::Command& app, Context& context) {
   SaleCommand(*app.find_subcommand("lot"), context, list_unsold_lot, "shop",
               "List an unsold lot in the shop, with its photographs (admin)", "lot shop winter/12A --price 400")
       .of_lot()
-      .takes("--price AMOUNT", "Set the price (default: the reserve, or else the start price)");
+      .takes("--price AMOUNT", "Set the price (default: the start price; required if the lot has a reserve)");
 }
 
 }  // namespace gavel::cli

@@ -146,7 +146,9 @@ class TaskRunner {
 const OfficeTasks& office_tasks() {
   static const OfficeTasks kAll = [] {
     OfficeTasks tasks;
-    for (const auto add : {add_sale_tasks, add_import_tasks, add_export_tasks}) add(tasks);
+    for (const auto add :
+         {add_draft_tasks, add_sale_tasks, add_ledger_tasks, add_cluster_tasks, add_import_tasks, add_export_tasks})
+      add(tasks);
     return tasks;
   }();
   return kAll;

@@ -193,4 +193,16 @@ struct Credentials {
   GAVEL_FIELDS(account, hash, wait, policy);
 };
 
+struct AskSetup {
+  static constexpr std::uint64_t kKind = 4103;
+  static constexpr Level kSince = 3;
+  GAVEL_FIELDS();
+};
+struct Setup {
+  static constexpr std::uint64_t kKind = 4104;
+  static constexpr Level kSince = 3;
+  bool needed = false;  ///< The cluster has never had an admin or a clerk.
+  GAVEL_FIELDS(needed);
+};
+
 }  // namespace gavel::customers

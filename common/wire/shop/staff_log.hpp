@@ -1,4 +1,4 @@
-// The log of changes by staff, and the first admin account. These messages belong to the accounts' group.
+// The log of changes by staff. These messages belong to the accounts' group.
 #pragma once
 
 #include <cstdint>
@@ -47,18 +47,6 @@ struct Changes {
   std::vector<Change> changes = {};
   std::optional<std::uint64_t> next = {};
   GAVEL_FIELDS(changes, next);
-};
-
-struct AskSetup {
-  static constexpr std::uint64_t kKind = 4103;
-  static constexpr Level kSince = 3;
-  GAVEL_FIELDS();
-};
-struct Setup {
-  static constexpr std::uint64_t kKind = 4104;
-  static constexpr Level kSince = 3;
-  bool needed = false;  ///< There is no admin account, and the setup token has not been used.
-  GAVEL_FIELDS(needed);
 };
 
 }  // namespace gavel::customers

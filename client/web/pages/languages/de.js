@@ -631,7 +631,7 @@ export default {
   'Sold so far': 'Bisher verkauft',
   'Sold to the floor for {0}': 'Im Saal verkauft für {0}',
   'Some files were not added': 'Einige Dateien wurden nicht hinzugefügt',
-  'Somebody else has just changed this, so your change was not saved. Reload the page, then try again.':
+  'A colleague has just changed this, so your change was not saved. Reload the page, then try again.':
     'Jemand anderes hat dies gerade geändert. Ihre Änderung wurde nicht gespeichert. Laden Sie die Seite neu und versuchen Sie es noch einmal.',
   'Sort by': 'Sortieren nach',
   'Space': 'Leertaste',

@@ -95,14 +95,14 @@ export const edit = (title, fields, save, { action = t('Save'), about } = {}) =>
       try {
         await save(/** @type {any} */ (Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, field.read()]))));
       } catch (error) {
-        // The change may have been made. The dialog closes and the screen reloads, so that nobody repeats it blindly.
+        // The change may have been made. The dialog closes and the screen reloads, so that the user sees the result before retrying.
         if (verdictOf(error) !== 'unknown') throw error;
         notice('out', t('Error'), explain(error));
       }
     });
 
 /**
- * Applies one user's edit to the current record. It fails if somebody else has changed one of the same fields meanwhile.
+ * Applies one user's edit to the current record. It fails if another user has changed one of the same fields meanwhile.
  * @template {object} T @param {T} seen @param {Partial<T>} edited @param {T} current @returns {T}
  */
 export function merged(seen, edited, current) {
@@ -111,7 +111,7 @@ export function merged(seen, edited, current) {
   for (const key of /** @type {(keyof T)[]} */ (Object.keys(edited))) {
     if (same(edited[key], seen[key])) continue;
     if (!same(current[key], seen[key]) && !same(current[key], edited[key]))
-      throw new Error(t('Somebody else has just changed this, so your change was not saved. Reload the page, then try again.'));
+      throw new Error(t('A colleague has just changed this, so your change was not saved. Reload the page, then try again.'));
     Object.assign(result, { [key]: edited[key] });
   }
   return result;

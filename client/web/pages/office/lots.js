@@ -91,7 +91,7 @@ function pictures(sale, lot) {
 
 /** @param {Sale} sale @param {Api['LotEntry']} lot */
 const listInShop = (sale, { terms }) => edit(t('List lot {0} in the shop', terms.number), {
-  price: amount(t('Price'), Math.max(terms.reserve, terms.start_price.minor), sale.currency),
+  price: amount(t('Price'), terms.reserve ? 0 : terms.start_price.minor, sale.currency),
 }, async ({ price }) => {
   const { item } = await runTask(`${sale.lotApi(terms.number)}/shop`, { price });
   notice('lead', t('Listed in the shop'), `${item.name}, ${sale.money(item.price.minor)}`);

@@ -1,0 +1,94 @@
+// Issues and lists invoices and settlements, and offers the example tax tables.
+#include "client/office/books/tax_tables.hpp"
+#include "client/remote/ledger_calls.hpp"
+#include "client/web/office/tasks.hpp"
+#include "common/ledger/totals.hpp"
+
+namespace gavel::web {
+namespace {
+
+struct DocumentsIssued {
+  bool issued = false;  ///< False if nothing was due.
+  GAVEL_FIELDS(issued);
+};
+struct SettlementRequest {
+  std::string consignor = {};
+  bool paid_only = false;
+  bool net = false;
+  GAVEL_FIELDS(consignor, paid_only, net);
+};
+
+DocumentsIssued bill_sale(TaskCall& call, const NoFields& /*none*/) {
+  cli::SaleCalls sale = call.open_sale();
+  return {must(cli::issue_invoices(sale, {})) != 0};
+}
+
+DocumentsIssued settle_sale(TaskCall& call, const SettlementRequest& request) {
+  cli::SaleCalls sale = call.open_sale();
+  return {must(cli::issue_settlements(sale, {request.consignor, request.paid_only, request.net})) != 0};
+}
+
+/// A document without its lines.
+struct DocumentSummary {
+  std::string number = {};
+  ledger::DocumentKind kind = ledger::DocumentKind::invoice;
+  std::string sale = {};
+  std::string recipient = {};
+  sale::Paddle paddle = 0;
+  WallTime issued = {};
+  WallTime due = {};
+  Money total = {};
+  Money balance = {};
+  std::vector<ledger::Payment> payments = {};
+  GAVEL_FIELDS(number, kind, sale, recipient, paddle, issued, due, total, balance, payments);
+};
+struct DocumentSummaries {
+  std::vector<DocumentSummary> documents = {};
+  GAVEL_FIELDS(documents);
+};
+
+DocumentSummaries summaries_of(TaskCall& call, const ledger::AskDocuments& filter) {
+  DocumentSummaries all;
+  for (const ledger::Statement& one : must(cli::LedgerCalls(call.cluster).statements(filter))) {
+    const ledger::Document& document = one.document;
+    all.documents.push_back({document.number, document.kind, document.sale, ledger::display_name(document.party),
+                             document.paddle, document.issued, document.due,
+                             Money{ledger::total_of(document), document.currency},
+                             Money{ledger::balance_of(one), document.currency}, one.payments});
+  }
+  return all;
+}
+
+DocumentSummaries documents_of_sale(TaskCall& call, const NoFields& /*none*/) {
+  return summaries_of(call, {.sale = call.open_sale().id()});
+}
+
+DocumentSummaries documents_of_person(TaskCall& call, const NoFields& /*none*/) {
+  const std::uint64_t person = number_in(call.named.at("person")).value_or(0);
+  if (person == 0) throw TaskFailure(cli::ErrorKind::misused, "invalid person: expected a person's ID");
+  return summaries_of(call, {.person = person});
+}
+
+ledger::TaxTable tax_example(TaskCall& call, const NoFields& /*none*/) {
+  auto table = office::example_tax_table(call.named.at("country"));
+  if (!table) throw TaskFailure(cli::ErrorKind::not_found, "there is no such example; use de, uk or us");
+  return *std::move(table);
+}
+
+}  // namespace
+
+void add_ledger_tasks(OfficeTasks& tasks) {
+  using enum TaskRole;
+  tasks.insert(tasks.end(),
+               {json_task("POST", "/api/sales/{sale}/bill", admin, "Issue the invoices and credit notes that are due",
+                          bill_sale),
+                json_task("POST", "/api/sales/{sale}/settle", admin, "Issue the settlements that are due", settle_sale),
+                json_task("GET", "/api/sales/{sale}/documents", admin,
+                          "List a sale's invoices, credit notes and settlements", documents_of_sale),
+                json_task("GET", "/api/people/{person}/documents", admin, "List a person's invoices and settlements",
+                          documents_of_person),
+                json_task("GET", "/api/ledger/tax-examples/{country}", admin,
+                          "Get the example tax table for de, uk or us", tax_example)});
+}
+
+}  // namespace gavel::web
