@@ -7,8 +7,8 @@ MINUTES ?= 10
 RUNS    ?= 2
 PREFIX  ?= /usr/local
 
-# The CPU time of a first `make demo` on a 2.6 GHz Xeon. The demo derives its estimate from it.
-DEMO_CPU_SECONDS = 520
+# The CPU time of a first `make demo` on a 2 GHz Xeon. The demo derives its estimate from it.
+DEMO_CPU_SECONDS = 1080
 
 sources  = $(shell find common node client tools tests -name node_modules -prune -o -name '*.[ch]pp' -print)
 slow     = ^(sim|cluster|fuzz)$$
@@ -59,7 +59,7 @@ all: deps modules ## build the programs and all tests
 demo: export NINJA_STATUS = [%f/%t steps, %es]$(subst ,, )
 demo: deps-programs ## run an auction on five nodes, kill two leaders, and check that no bid is lost
 	@[ -x build/bin/gavel-web ] || { cores=$$(nproc); cores=$$(($(JOBS) < cores ? $(JOBS) : cores)); \
-	  echo "Building Gavel on $$cores core(s). The first build takes about $$(($(DEMO_CPU_SECONDS) / cores / 60 + 1)) min at 2.6 GHz."; }
+	  echo "Building Gavel on $$cores core(s). The first build takes about $$(($(DEMO_CPU_SECONDS) / cores / 60 + 1)) min at 2 GHz."; }
 	@$(programs) gavel-node gavel gavel-web
 	@$(cluster) demo
 

@@ -181,7 +181,7 @@ TEST_CASE("the staff log records a retried command once, and pages by sale") {
   CHECK(accounts.machine.digest() == accounts.machine.count_digest());
 }
 
-// ctest does not run this. Run it with: build/tests/unit_shop "[search-benchmark]"
+// ctest does not run this. The benchmark page has its command.
 TEST_CASE("text search in a million items", "[.search-benchmark]") {
   ListingShop shop;
   Random random(1);
