@@ -53,7 +53,7 @@ class Keys(ManualTest):
         self.assert_printed(passage(CLI, "identifies each bid by", "\n"), self.lines_of("bidders", auction, count=3))
         said = subprocess.run(self.client.command("-o", "jsonl", "--as", "ann", "chat", "lobby"), input="hello\n", capture_output=True,
                               text=True, timeout=30, check=True, env=plain_environment()).stdout
-        self.assert_printed(passage("tools/docs/reference/chat.md", "a message has the keys", "\n"),
+        self.assert_printed(passage(CLI, "a message has the keys", "\n"),
                             [json.loads(line) for line in said.splitlines()])
 
         monitoring = "tools/docs/reference/monitoring.md"
