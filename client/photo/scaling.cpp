@@ -52,6 +52,20 @@ struct Dimensions {
   std::uint32_t height = 0;
 };
 
+/// Reads the header of a PNG or JPEG file that vips has written. The width is 0 for any other file.
+Dimensions dimensions_of_copy(BytesView file) {
+  const auto number_at = [file](std::size_t at) {
+    if (at + 2 > file.size()) return 0U;
+    return static_cast<unsigned char>(file[at]) * 256U + static_cast<unsigned char>(file[at + 1]);
+  };
+  if (file.starts_with("\x89PNG")) return {number_at(18), number_at(22)};
+  constexpr unsigned kBaselineFrame = 0xffc0;
+  constexpr unsigned kProgressiveFrame = 0xffc2;
+  for (std::size_t at = 2; number_at(at) >= kBaselineFrame; at += 2 + number_at(at + 2))
+    if (number_at(at) <= kProgressiveFrame) return {number_at(at + 7), number_at(at + 5)};
+  return {};
+}
+
 /// Runs libvips on one original, in a temporary directory that it removes afterwards.
 class Scaler {
  public:
@@ -65,9 +79,12 @@ class Scaler {
 
   Result<Scaled> scale(const fs::path& file) {
     if (auto prepared = prepare(file); !prepared) return tl::unexpected(prepared.error());
-    const auto original = measure({kOriginal});
+    std::string head(8, '\0');
+    std::ifstream(file, std::ios::binary).read(head.data(), std::ssize(head));
+    needs_modules_ = head.ends_with("ftyp");
+    const auto original = measure_original();
     if (!original) return tl::unexpected(original.error());
-    const auto [width, height] = original->front();
+    const auto [width, height] = *original;
     if (std::uint64_t{width} * height > kMaxPixels)
       return problem(ErrorCode::too_large, "the picture has " + std::to_string(width) + " x " + std::to_string(height) +
                                                " pixels, but the limit is 100 megapixels; scale it down");
@@ -82,6 +99,7 @@ class Scaler {
       const std::string source = copies.empty() ? kOriginal : copies.front();
       copies.push_back(std::to_string(edge) + (options_.keep_transparency ? ".png" : ".jpg"));
       if (auto made = shrink(source, copies.back(), edge); !made) return tl::unexpected(made.error());
+      needs_modules_ = false;
     }
     return read_copies(copies);
   }
@@ -109,8 +127,11 @@ class Scaler {
     if (!path) return problem(ErrorCode::unspecified, "cannot scale the picture: " + std::string(kNeedsVips));
     std::vector<std::string> environment{"VIPS_BLOCK_UNTRUSTED=1", "VIPS_CONCURRENCY=1", "LC_ALL=C",
                                          "TMPDIR=" + directory_.string()};
-    for (const std::string inherited : {"PATH", "LD_LIBRARY_PATH", "VIPSHOME"})
+    for (const std::string inherited : {"PATH", "LD_LIBRARY_PATH"})
       if (const char* value = std::getenv(inherited.c_str())) environment.push_back(inherited + "=" += value);
+    // Loading its modules takes libvips longer than scaling a small picture. It finds none in the temporary directory.
+    if (const char* home = needs_modules_ ? std::getenv("VIPSHOME") : directory_.c_str())
+      environment.push_back(std::string("VIPSHOME=") + home);
     auto result = run_limited(
         *path, std::move(arguments), std::move(environment), directory_,
         {options_.cpu_time, 5 * options_.cpu_time, options_.memory_bytes, kMostFileBytes, options_.cancelled});
@@ -129,21 +150,19 @@ class Scaler {
                    "the picture is corrupt or incomplete" + reason_in(result->output) + "; export or copy it again");
   }
 
-  /// vipsheader prints a line such as "original: 6000x4000 uchar, 3 bands, srgb, jpegload" for each file.
-  Result<std::vector<Dimensions>> measure(const std::vector<std::string>& files) const {
-    const auto output = run("vipsheader", files);
+  /// vipsheader prints a line such as "original: 6000x4000 uchar, 3 bands, srgb, jpegload".
+  Result<Dimensions> measure_original() const {
+    const auto output = run("vipsheader", {kOriginal});
     if (!output) return tl::unexpected(output.error());
     const std::string lines = "\n" + *output;
-    std::vector<Dimensions> all;
-    for (const std::string& file : files) {
-      const auto at = lines.find("\n" + file + ": ");
-      std::istringstream line(at == std::string::npos ? "" : lines.substr(at + file.size() + 3));
-      Dimensions& size = all.emplace_back();
-      char times = 0;
-      if (!(line >> size.width >> times >> size.height) || size.width == 0 || size.height == 0)
-        return problem(ErrorCode::corrupt, "cannot read the picture's size; export it again");
-    }
-    return all;
+    const std::string label = std::string("\n") + kOriginal + ": ";
+    const auto at = lines.find(label);
+    std::istringstream line(at == std::string::npos ? "" : lines.substr(at + label.size()));
+    Dimensions size;
+    char times = 0;
+    if (!(line >> size.width >> times >> size.height) || size.width == 0 || size.height == 0)
+      return problem(ErrorCode::corrupt, "cannot read the picture's size; export it again");
+    return size;
   }
 
   Result<std::string> shrink(const std::string& from, const std::string& to, std::uint32_t edge) const {
@@ -155,15 +174,15 @@ class Scaler {
 
   /// `files`: the large, the medium and the small copy.
   Result<Scaled> read_copies(const std::vector<std::string>& files) const {
-    const auto sizes = measure(files);
-    if (!sizes) return tl::unexpected(sizes.error());
     Scaled scaled{.type = options_.keep_transparency ? "image/png" : "image/jpeg"};
     const std::array copies{&scaled.large, &scaled.medium, &scaled.small};
     for (std::size_t i = 0; i < copies.size(); ++i) {
       std::ostringstream bytes;
-      if (!(bytes << std::ifstream(directory_ / files[i], std::ios::binary).rdbuf()))
+      bytes << std::ifstream(directory_ / files[i], std::ios::binary).rdbuf();
+      const Dimensions size = dimensions_of_copy(bytes.view());
+      if (!bytes || size.width == 0)
         return problem(ErrorCode::io, "cannot read the scaled picture in " + directory_.string());
-      *copies.at(i) = {std::move(bytes).str(), (*sizes)[i].width, (*sizes)[i].height};
+      *copies.at(i) = {std::move(bytes).str(), size.width, size.height};
     }
     return scaled;
   }
@@ -171,6 +190,7 @@ class Scaler {
   std::string name_;
   ScaleOptions options_;
   fs::path directory_;
+  bool needs_modules_ = false;  ///< Of the accepted formats, only HEIC has its decoder in a module.
 };
 
 }  // namespace

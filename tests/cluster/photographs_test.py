@@ -40,6 +40,16 @@ class PhotographTest(SaleTest):
 
 
 class Photographs(PhotographTest):
+    def test_shared(self) -> None:
+        """lots that share photographs each get the right one, under the name of their own file"""
+        for name, width in (("0.jpg", 20), ("1.jpg", 21)):
+            self.picture(name, width)
+        (self.directory / "2.jpg").write_bytes((self.directory / "0.jpg").read_bytes())
+        (self.directory / "lots.csv").write_text("Lot,Title,Start,Picture\n" + "".join(f"A{n},Vase,10,{n % 3}.jpg\n" for n in range(12)))
+        self.typed("sale add winter Winter")
+        self.typed("sale import winter lots.csv")
+        self.assertEqual([self.photos(f"winter/A{n}") for n in range(12)], [[("0.jpg", 20)], [("1.jpg", 21)], [("2.jpg", 20)]] * 4)
+
     def test_import(self) -> None:
         """photographs come from columns and file names, a broken file is named while the rest continue, and an import resumes"""
         for width, name in enumerate(("front.jpg", "back.png", "12A.jpg", "12A-2.webp", "12a_3.tif", "IMG_7.jpg"), 21):

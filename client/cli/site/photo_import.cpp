@@ -74,9 +74,13 @@ class PhotoWorkers {
  private:
   /// Receipts expire, so the workers must not get far ahead of the commands that use them.
   static constexpr std::size_t kMostAhead = 256;
+  /// Many lots may name the same file, such as a sponsor's logo. Each worker keeps its latest scaled copies, by hash.
+  using RecentCopies = std::map<Bytes, photo::Scaled>;
+  static constexpr std::size_t kMaxRecentCopies = 8;
 
   void work(const Settings& settings) {
     FileClient files(settings);
+    RecentCopies recent;
     std::unique_lock lock(mutex_);
     for (;;) {
       changed_.wait(lock, [this] { return stopped_ || begun_ < taken_ + kMostAhead; });
@@ -85,7 +89,7 @@ class PhotoWorkers {
       lock.unlock();
       FileResult result;
       try {
-        result = process(tasks_[index], files);
+        result = process(tasks_[index], files, recent);
       } catch (const std::exception& error) {
         result.error.message = error.what();
       }
@@ -95,7 +99,7 @@ class PhotoWorkers {
     }
   }
 
-  FileResult process(const FileTask& task, FileClient& files) const {
+  FileResult process(const FileTask& task, FileClient& files, RecentCopies& recent) const {
     using Kind = FileResult::Kind;
     const std::string name = task.file.string();
     const auto unreadable = [](const Error& error) {
@@ -106,10 +110,14 @@ class PhotoWorkers {
     if (*hash == task.lot->terms.picture_hash) return {Kind::in_terms};
     if (const auto known = std::ranges::find(task.lot->photos, *hash, &Photo::hash); known != task.lot->photos.end())
       return {Kind::known, *known};
-    const auto scaled = photo::scale(task.file, name, {.cancelled = &stopped_});
-    if (!scaled) return unreadable(scaled.error());
+    if (!recent.contains(*hash)) {
+      auto scaled = photo::scale(task.file, name, {.cancelled = &stopped_});
+      if (!scaled) return unreadable(scaled.error());
+      if (recent.size() == kMaxRecentCopies) recent.clear();
+      recent.emplace(*hash, *std::move(scaled));
+    }
     FileResult result{Kind::stored};
-    auto stored = photo::store(files, *scaled, name, result.receipts);
+    auto stored = photo::store(files, recent.at(*hash), name, result.receipts);
     if (!stored) return {.error = stored.error()};
     result.photo = *std::move(stored);
     return result;
