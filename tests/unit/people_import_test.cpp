@@ -58,6 +58,19 @@ TEST_CASE("a row changes only the fields that it fills, and a shared address doe
   CHECK(plan.lines.at(1).words == "may duplicate person 1: same e-mail address");
 }
 
+TEST_CASE("a total or a separator does not become a person, but a company named Total does") {
+  const auto plan = plan_for("Name,Paddle\n李明,\n```,\nTotal,101\n");
+  CHECK(plan.lines.size() == 1);
+  CHECK(plan.remarks.back() == "line 4 is a total or a separator, and is skipped");
+  CHECK(plan_for("Company,City\nTotal,\nTotal,Paris\n").count(Finding::added) == 2);
+}
+
+TEST_CASE("decomposed accents and floating-point numbers change no person, and lost digits are refused") {
+  const People stored = stored_from(plan_for("Name,Ref,Zip\nZoé,1001,75001\n"));
+  CHECK(plan_for("Name,Ref,Zip\nZoe\u0301,1001.0,75001.0\n", stored).count(Finding::same) == 1);
+  CHECK_THAT(plan_for("Name,Phone\nAnn,4.94511E+10\n").lines.at(0).words, Catch::Contains("lost digits"));
+}
+
 TEST_CASE("each invalid row of people says what is wrong") {
   const std::vector<sale::BidderEntry> bidders{{1, "dora", 0, {}}};
   const auto [row, problem] = GENERATE(table<std::string, std::string>({{"Bob,not an address,,,", "invalid email"},

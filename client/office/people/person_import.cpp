@@ -10,6 +10,7 @@
 #include "client/office/people/person_search.hpp"
 #include "common/text/person_details.hpp"
 #include "common/text/text.hpp"
+#include "common/unicode/unicode.hpp"
 
 namespace gavel::office {
 namespace {
@@ -24,6 +25,15 @@ void append_value(Values& values, const char* to, const char* separator, const c
   whole.append(whole.empty() ? "" : separator).append(part.mapped());
 }
 
+/// Some programs write a column of digits as floating-point numbers: "101.0", or "4.94511E+10" with digits lost.
+Result<void> restore_digits(std::string& text) {
+  if (text.empty() || text.find_first_not_of("0123456789.,Ee+") != std::string::npos) return {};
+  if (text.find("E+") != std::string::npos || text.find("e+") != std::string::npos)
+    return fail(gavel::quoted(text) + " may have lost digits; format the column as text, and export the file again");
+  if (text.ends_with(".0") && text.find_first_not_of("0123456789") == text.size() - 2) text.resize(text.size() - 2);
+  return {};
+}
+
 Result<Values> values_in(const Line& line, const ColumnPlan& plan) {
   if (!line.fault.empty()) return fail(line.fault);
   Values values;
@@ -33,8 +43,11 @@ Result<Values> values_in(const Line& line, const ColumnPlan& plan) {
     if (!cell.fault.empty()) return fail(column.label() + ": " + cell.fault);
     const std::string_view key = column.field->key;
     const bool multiline = key == "notes" || key.ends_with("_street");
-    const std::string text = tidied(cell.shown.empty() ? cell.text : cell.shown, multiline ? '\n' : ' ');
-    if (!text.empty()) values.emplace(key, normalized_detail(key, text));
+    std::string text = tidied(cell.shown.empty() ? cell.text : cell.shown, multiline ? '\n' : ' ');
+    if (key == "paddle" || key == "reference" || key == "phone" || key.ends_with("_postcode"))
+      if (const auto restored = restore_digits(text); !restored)
+        return fail(column.label() + ": " + restored.error().message);
+    if (!text.empty()) values.emplace(key, normalized_detail(key, unicode::normalized(text, unicode::Form::nfc)));
   }
   // Beside a column of first names, "Name" holds the last name.
   if (plan.column_for("first_name") != nullptr && plan.column_for("last_name") == nullptr)
@@ -169,6 +182,17 @@ bool repeats_header(const PersonLine& line, const ColumnPlan& plan) {
   return std::ranges::equal(line.cells, plan.columns, {}, {}, &ImportColumn::header);
 }
 
+/// A row of punctuation, or a last row with only a word such as "Total" and numbers.
+bool is_rule_or_total(const PersonLine& line, bool is_last) {
+  std::string all;
+  for (const std::string& cell : line.cells) all += cell;
+  if (!unicode::is_ascii(all)) return false;
+  std::string word = bare_word(all);
+  if (word.empty()) return true;
+  std::erase_if(word, [](char c) { return c >= '0' && c <= '9'; });
+  return is_last && !word.empty() && is_among(word, "total totals grandtotal summe gesamt");
+}
+
 }  // namespace
 
 std::size_t PeoplePlan::count(Finding finding) const {
@@ -215,6 +239,10 @@ Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<p
     line.cells.resize(plan.columns.size());
     if (repeats_header(line, plan)) continue;
     const auto values = values_in(row, plan);
+    if (values && is_rule_or_total(line, &row == &table->lines.back())) {
+      plan.remarks.push_back("line " + std::to_string(row.number) + " is a total or a separator, and is skipped");
+      continue;
+    }
     const auto planned = values ? planner.plan(*values, line) : tl::unexpected(values.error());
     if (!planned) line.words = planned.error().message;
     plan.lines.push_back(std::move(line));
