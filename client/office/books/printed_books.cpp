@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <cctype>
+#include <set>
 #include <utility>
 
 #include "client/office/invoice.hpp"
+#include "client/print/zones.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/ledger/totals.hpp"
 
@@ -67,6 +69,26 @@ Document printed(const SaleRecords& records, Book book, WallTime now, bool with_
   return document;
 }
 
+/// A line for each time that is fixed, such as "Starts: 20 Dec 2026, 18:00 CET".
+std::string sale_dates(const SaleRecords& records) {
+  const sale::SaleView& view = records.view;
+  const std::string& zone = view.terms.zone.empty() ? records.cluster_zone : view.terms.zone;
+  const auto line = [&](const std::string& label, WallTime time) {
+    if (time == WallTime{}) return std::string();
+    const std::string moment = cli::moment_at(time, zone);
+    return '\n' + label + ": " + Language().date(time, zone) + ',' + moment.substr(moment.find(' '), 6) +
+           moment.substr(moment.rfind(' '));
+  };
+  std::string start = line("Starts", view.start);
+  std::set<WallTime> ends;
+  for (const sale::LotEntry& lot : records.lots)
+    if (lot.view.state != sale::State::withdrawn) ends.insert(lot.view.end);
+  ends.erase(WallTime{});
+  if (ends.empty()) return start;
+  if (ends.size() == 1) return start + line("Closes", *ends.begin());
+  return start + line("First lot closes", *ends.begin()) + line("Last lot closes", *ends.rbegin());
+}
+
 /// The picture and the description share the title's column.
 Document printed_catalogue(const SaleRecords& records, const std::vector<cli::Row>& rows, WallTime now) {
   constexpr const char* kOrder =
@@ -74,6 +96,7 @@ Document printed_catalogue(const SaleRecords& records, const std::vector<cli::Ro
   const Book book{"Catalogue", field_keys(kPrinted, kOrder), {}, rows};
   const std::vector<std::string> keys = sheet::split_at(book.columns, " ");
   Document document = printed(records, book, now);
+  document.above += sale_dates(records);
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const auto cell = [&](const char* key) -> TableCell& {
       return document.table.rows[i].cells.at(static_cast<std::size_t>(std::ranges::find(keys, key) - keys.begin()));
