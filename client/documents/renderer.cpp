@@ -68,12 +68,27 @@ void Renderer::stop() {
 }
 
 Result<Bytes> Renderer::render(std::string title, std::vector<office::Document> documents) {
-  const Bytes request = wire::encode(pdf::Request{std::move(title), std::move(documents)});
+  return render_parts(std::move(title), office::parts_of(std::move(documents)));
+}
+
+Result<Bytes> Renderer::render_parts(std::string title, const office::Parts<office::Document>& documents) {
+  const Bytes request = wire::encode(pdf::Request{std::move(title), documents.count});
+  const auto send = [&] {
+    try {
+      bool is_sent = pdf::send_message(socket_, request);
+      for (std::size_t index = 0; is_sent && index < documents.count; ++index)
+        is_sent = pdf::send_message(socket_, wire::encode(documents.make(index)));
+      return is_sent;
+    } catch (...) {
+      stop();  // The child would take the next request for a document of this one.
+      throw;
+    }
+  };
   // A child that was started earlier may have died, or may not know a font that was installed since.
   for (bool is_new = child_ < 0;; is_new = true) {
     if (const auto started = is_new ? start() : Result<void>(); !started) return tl::unexpected(started.error());
-    const auto message = pdf::send_message(socket_, request) ? pdf::receive_message(socket_) : std::nullopt;
-    auto response = wire::decode<pdf::Response>(message.value_or(Bytes()));
+    const auto message = send() ? pdf::receive_message(socket_) : std::nullopt;
+    auto response = wire::decode<pdf::Response>(message ? BytesView(*message) : BytesView());
     if (response && response->error.empty()) return std::move(response->file);
     stop();
     if (!is_new) continue;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "client/office/document.hpp"
+#include "client/office/parts.hpp"
 #include "common/base/result.hpp"
 
 namespace gavel::documents {
@@ -23,6 +24,7 @@ class Renderer {
   /// Blocks, and returns one PDF file with all the documents. The error's code is `not_found` if gavel-pdf is not
   /// installed, `io` if it failed, and `unspecified` if only these documents cannot be printed.
   Result<Bytes> render(std::string title, std::vector<office::Document> documents);
+  Result<Bytes> render_parts(std::string title, const office::Parts<office::Document>& documents);
 
  private:
   Result<void> start();

@@ -63,6 +63,8 @@ std::string element(const std::string& tag, const std::string& html) {
   return html.empty() ? "" : '<' + tag + '>' + html + "</" + tag.substr(0, tag.find(' ')) + '>';
 }
 
+std::string language_attribute(const std::string& code) { return " lang=\"" + as_html(code) + "\">\n"; }
+
 std::string image(const std::string& url) { return "<img alt=\"\" src=\"" + as_html(url) + "\">"; }
 
 /// Browsers detect the format from the bytes.
@@ -149,15 +151,17 @@ void PrintedTable::drop_empty_columns() {
 }
 
 std::string html_page(std::string_view title, std::span<const Document> documents) {
-  const auto language = [](const std::string& code) { return " lang=\"" + as_html(code) + "\">\n"; };
   const std::string first = documents.empty() ? "en" : documents.front().language;
-  std::string html = "<!doctype html>\n<html" + language(first) +
+  std::string html = "<!doctype html>\n<html" + language_attribute(first) +
                      "<meta charset=utf-8>\n<meta name=viewport content=\"width=device-width\">\n<title>" +
                      as_html(title) + "</title>\n<style>" + kPrintStyle + "</style>\n";
-  for (const Document& one : documents)
-    html += "<section>\n<div" + language(one.language) + head_html(one) + '\n' +
-            table_html("table class=lines", one.table) + '\n' + closing_html(one) + "</div>\n</section>\n";
+  for (const Document& one : documents) html += html_section(one);
   return html;
+}
+
+std::string html_section(const Document& document) {
+  return "<section>\n<div" + language_attribute(document.language) + head_html(document) + '\n' +
+         table_html("table class=lines", document.table) + '\n' + closing_html(document) + "</div>\n</section>\n";
 }
 
 std::string_view html_page_style() { return kPrintStyle; }

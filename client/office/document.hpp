@@ -120,6 +120,8 @@ struct Document {
 
 /// Returns one self-contained page without scripts. Each document starts a new sheet of paper.
 std::string html_page(std::string_view title, std::span<const Document> documents);
+/// Returns one more document, to be appended to such a page.
+std::string html_section(const Document& document);
 /// The contents of the page's only style element. A Content-Security-Policy allows it by its hash.
 std::string_view html_page_style();
 

@@ -125,10 +125,16 @@ void Block::draw(cairo_t* cairo) const {
   }
 }
 
-void Typesetter::set_language(const std::string& code) { language_ = code; }
+void Typesetter::begin_document(const std::string& language) {
+  language_ = language;
+  layouts_.clear();
+}
 
-std::shared_ptr<PangoLayout> Typesetter::layout_of(const std::string& text, TextStyle style) {
-  std::shared_ptr<PangoLayout> layout(pango_layout_new(shared_context()), g_object_unref);
+std::shared_ptr<PangoLayout> Typesetter::layout_of(const std::string& text, TextStyle style, int width) {
+  std::shared_ptr<PangoLayout>& layout = layouts_[{text, style.face, style.size, width}];
+  if (layout) return layout;
+  layout.reset(pango_layout_new(shared_context()), g_object_unref);
+  pango_layout_set_width(layout.get(), width);
   PangoFontDescription* font = pango_font_description_from_string(kFonts.at(static_cast<std::size_t>(style.face)));
   pango_font_description_set_absolute_size(font, style.size * PANGO_SCALE);
   pango_layout_set_font_description(layout.get(), font);
@@ -158,8 +164,7 @@ void Typesetter::note_missing_character(PangoLayout* layout) {
 Block Typesetter::text(const std::string& text, TextStyle style, double width, Align align) {
   Block block;
   if (text.empty()) return block;
-  const auto layout = layout_of(text, style);
-  pango_layout_set_width(layout.get(), pango_units_from_double(width));
+  const auto layout = layout_of(text, style, measure(text, style) <= width ? -1 : pango_units_from_double(width));
   note_missing_character(layout.get());
   for (const GSList* each = pango_layout_get_lines_readonly(layout.get()); each; each = each->next) {
     auto* line = static_cast<PangoLayoutLine*>(each->data);

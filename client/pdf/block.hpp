@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "common/base/bytes.hpp"
@@ -60,8 +61,8 @@ struct Block {
 /// Makes blocks from text and pictures, for one PDF file.
 class Typesetter {
  public:
-  /// Chooses between the regional forms of characters, and the rules for line breaks.
-  void set_language(const std::string& code);
+  /// The language chooses between the regional forms of characters, and the rules for line breaks.
+  void begin_document(const std::string& language);
 
   /// Wraps the text to `width`. Each paragraph has the direction of its own script.
   Block text(const std::string& text, TextStyle style, double width, Align align = Align::left);
@@ -74,10 +75,13 @@ class Typesetter {
   gunichar missing_character() const { return missing_; }
 
  private:
-  std::shared_ptr<PangoLayout> layout_of(const std::string& text, TextStyle style);
+  /// `width` is in Pango's units. With -1, the text does not wrap.
+  std::shared_ptr<PangoLayout> layout_of(const std::string& text, TextStyle style, int width = -1);
   void note_missing_character(PangoLayout* layout);
 
   std::string language_ = "en";
+  /// By text, face, size and width. Most cells of a long table repeat, and shaping them is the main cost.
+  std::map<std::tuple<std::string, Face, double, int>, std::shared_ptr<PangoLayout>> layouts_;
   std::map<Bytes, std::shared_ptr<cairo_surface_t>>
       pictures_;  ///< Cairo embeds a surface once, however often it is used.
   gunichar missing_ = 0;

@@ -22,6 +22,7 @@ constexpr const char* kHelp =
     "  --version                   Print the version and exit\n\n"
     "gavel, gavel-web and gavel-mail start this program when they need it.\n"
     "To write a PDF, run: gavel sale export winter invoices invoices.pdf\n";
+constexpr const char* kUnreadable = "gavel-pdf cannot read the request. Install the same version of all Gavel programs";
 
 std::string font_package_for(gunichar character) {
   constexpr gunichar kFirstEmoji = 0x1f000;
@@ -49,8 +50,8 @@ std::string missing_font_error(const office::Document& document, gunichar charac
 }
 
 /// With a fixed date, the same documents and fonts give the same bytes.
-void set_metadata(cairo_surface_t* surface, const Request& request) {
-  const std::time_t seconds = request.documents.front().created.micros / 1'000'000;
+void set_metadata(cairo_surface_t* surface, const Request& request, WallTime created) {
+  const std::time_t seconds = created.micros / 1'000'000;
   std::tm parts{};
   ::gmtime_r(&seconds, &parts);
   std::array<char, 32> date{};
@@ -62,7 +63,7 @@ void set_metadata(cairo_surface_t* surface, const Request& request) {
 }
 
 Response render(const Request& request) {
-  if (request.documents.empty()) return {{}, "cannot write a PDF file without pages"};
+  if (request.documents == 0) return {{}, "cannot write a PDF file without pages"};
   Response response;
   const auto write = [](void* file, const unsigned char* data, unsigned size) {
     static_cast<Bytes*>(file)->append(reinterpret_cast<const char*>(data), size);
@@ -70,13 +71,18 @@ Response render(const Request& request) {
   };
   Typesetter typesetter;
   cairo_surface_t* surface = cairo_pdf_surface_create_for_stream(write, &response.file, 1, 1);
-  set_metadata(surface, request);
   cairo_status_t status = CAIRO_STATUS_SUCCESS;
-  for (const office::Document& document : request.documents) {
-    const Pages pages = set_pages(typesetter, document);
+  for (std::uint64_t index = 0; index < request.documents; ++index) {
+    const auto message = receive_message(STDIN_FILENO);
+    const auto document = wire::decode<office::Document>(message.value_or(Bytes()));
+    if (!document) response.error = kUnreadable;
+    if (!message) break;
+    if (!response.error.empty()) continue;  // The parent reads the response only after it has sent everything.
+    if (index == 0) set_metadata(surface, request, document->created);
+    const Pages pages = set_pages(typesetter, *document);
     if (typesetter.missing_character() != 0) {
-      response.error = missing_font_error(document, typesetter.missing_character());
-      break;
+      response.error = missing_font_error(*document, typesetter.missing_character());
+      continue;
     }
     cairo_pdf_surface_set_size(surface, pages.width, pages.height);
     cairo_t* cairo = cairo_create(surface);
@@ -99,9 +105,7 @@ Response render(const Request& request) {
 void serve() {
   while (const auto message = receive_message(STDIN_FILENO)) {
     const auto request = wire::decode<Request>(*message);
-    const Response response =
-        request ? render(*request)
-                : Response{{}, "gavel-pdf cannot read the request. Install the same version of all Gavel programs"};
+    const Response response = request ? render(*request) : Response{{}, kUnreadable};
     if (!send_message(STDOUT_FILENO, wire::encode(response))) return;
   }
 }

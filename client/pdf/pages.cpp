@@ -206,7 +206,7 @@ class PageSetter {
 }  // namespace
 
 Pages set_pages(Typesetter& typesetter, const office::Document& document) {
-  typesetter.set_language(document.language);
+  typesetter.begin_document(document.language);
   return PageSetter(typesetter, document).set();
 }
 

@@ -9,7 +9,6 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "client/office/document.hpp"
 
@@ -19,10 +18,11 @@ namespace gavel::pdf {
 inline constexpr const char* kServeFlag = "--serve";
 inline constexpr std::uint64_t kMaxMessageBytes = 1U << 30U;
 
-/// Asks for one PDF file, in which each document starts a new page and counts its own pages.
+/// Asks for one PDF file, in which each document starts a new page and counts its own pages. The documents follow,
+/// each in a message of its own, so that neither side holds all of them.
 struct Request {
   std::string title = {};
-  std::vector<office::Document> documents = {};
+  std::uint64_t documents = 0;
   GAVEL_FIELDS(title, documents);
 };
 

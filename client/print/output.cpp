@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "client/print/failure.hpp"
+#include "client/print/list_writer.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -87,34 +88,56 @@ std::string all_digits_in(const Row& value) {
   return digits;
 }
 
-void Output::table(const Section& section) {
-  if (section.rows.empty()) {
-    if (!section.if_empty.empty()) out_ << section.if_empty << '\n';
+ListWriter::ListWriter(std::ostream& out, const Section& section, Format format, bool coloured)
+    : out_(out), section_(section), format_(format), coloured_(coloured), columns_(section.columns.size()) {
+  for (std::size_t i = 0; i < columns_.size(); ++i) columns_[i].add(section.columns[i].heading, Ink::faint);
+}
+
+void ListWriter::Cells::add(const std::string& shown, Ink ink) {
+  offsets.push_back(text.append(shown).size());
+  inks.push_back(ink);
+  width = std::max(width, width_of(shown));
+}
+
+void ListWriter::add(const std::vector<Row>& rows) {
+  if (format_ == Format::table) {
+    for (const Row& row : rows) add_to_table(row);
+  } else if (format_ != Format::json) {
+    for (const Row& row : rows) out_ << on_one_line(row) << '\n';
+  } else if (!rows.empty()) {
+    const std::string array = indented(Row(rows));
+    out_ << (rows_ == 0 ? '[' : ',') << std::string_view(array).substr(1, array.rfind('\n') - 1);
+  }
+  rows_ += rows.size();
+}
+
+void ListWriter::finish() {
+  if (format_ == Format::json) out_ << (rows_ == 0 ? "[]\n" : "\n]\n");
+  if (format_ == Format::table) print_table();
+  out_.flush();
+}
+
+void ListWriter::add_to_table(const Row& row) {
+  for (std::size_t i = 0; i < columns_.size(); ++i) {
+    const Column& column = section_.columns[i];
+    const Row value = row.value(column.key, Row());
+    columns_[i].is_number = columns_[i].is_number && (value.is_number() || value.is_null());
+    columns_[i].add(column.shown ? column.shown(value) : cell(value),
+                    section_.ink ? section_.ink(row, column.key) : Ink::plain);
+  }
+}
+
+void ListWriter::print_table() {
+  if (rows_ == 0) {
+    if (!section_.if_empty.empty()) out_ << section_.if_empty << '\n';
     return;
   }
-  struct Shown {
-    std::vector<std::string> cells;
-    std::size_t width = 0;
-    bool is_number = true;
-    std::vector<Ink> inks;
-  };
-  std::vector<Shown> columns;
-  for (const Column& column : section.columns) {
-    Shown shown{{column.heading}, width_of(column.heading), true, {Ink::faint}};
-    for (const Row& row : section.rows) {
-      const Row value = row.value(column.key, Row());
-      shown.is_number = shown.is_number && (value.is_number() || value.is_null());
-      shown.cells.push_back(column.shown ? column.shown(value) : cell(value));
-      shown.width = std::max(shown.width, width_of(shown.cells.back()));
-      shown.inks.push_back(section.ink ? section.ink(row, column.key) : Ink::plain);
-    }
-    columns.push_back(std::move(shown));
-  }
-  for (std::size_t line = 0; line <= section.rows.size(); ++line) {
+  for (std::size_t line = 0; line <= rows_; ++line) {
     std::string text;
     std::size_t owed = 0;  // blanks, which are written only if something follows
-    for (const Shown& column : columns) {
-      const std::string& shown = column.cells[line];
+    for (const Cells& column : columns_) {
+      const std::string shown =
+          column.text.substr(column.offsets[line], column.offsets[line + 1] - column.offsets[line]);
       const std::size_t padding = column.width - width_of(shown);
       if (column.is_number) owed += padding;
       if (!shown.empty())
@@ -126,13 +149,9 @@ void Output::table(const Section& section) {
 }
 
 void Output::list(const Section& section) {
-  if (format_ == Format::table)
-    table(section);
-  else if (format_ == Format::json)
-    out_ << indented(Row(section.rows)) << '\n';
-  else
-    for (const Row& row : section.rows) out_ << on_one_line(row) << '\n';
-  out_.flush();
+  ListWriter writer(out_, section, format_, coloured_);
+  writer.add(section.rows);
+  writer.finish();
 }
 
 void Output::lists(const std::vector<Section>& sections) {
@@ -140,7 +159,7 @@ void Output::lists(const std::vector<Section>& sections) {
   for (const Section& section : sections) {
     if (format_ == Format::table) {
       out_ << (&section == &sections.front() ? "" : "\n") << section.name << '\n';
-      table(section);
+      list(section);
     } else if (format_ == Format::json) {
       all[section.name] = section.rows;
     } else {

@@ -56,8 +56,6 @@ class Output {
   void text(const std::string& text);
 
  private:
-  void table(const Section& section);
-
   std::ostream& out_;
   Format format_;
   bool coloured_;

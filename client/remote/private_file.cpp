@@ -51,13 +51,28 @@ ClusterResult<std::optional<Bytes>> read_private(const std::string& file, const 
 }
 
 ClusterResult<void> write_private(const std::string& file, BytesView bytes) {
+  return write_private(file, 1, [bytes](std::size_t /*index*/) { return bytes; });
+}
+
+ClusterResult<void> write_private(const std::string& file, std::size_t pieces,
+                                  const std::function<BytesView(std::size_t)>& piece) {
   const std::string temporary = file + ".new-" + std::to_string(::getpid());
   ::unlink(temporary.c_str());
   const int fd = ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, kOwnerOnly);
   if (fd < 0) return failed(file, "cannot create ");
-  // A short write sets no errno. Writing the rest reveals the cause, such as a full disk.
-  for (ssize_t count = 0; !bytes.empty() && (count = ::write(fd, bytes.data(), bytes.size())) > 0;)
-    bytes.remove_prefix(static_cast<std::size_t>(count));
+  BytesView bytes;
+  for (std::size_t index = 0; index < pieces && bytes.empty(); ++index) {
+    try {
+      bytes = piece(index);
+    } catch (...) {
+      ::close(fd);
+      ::unlink(temporary.c_str());
+      throw;
+    }
+    // A short write sets no errno. Writing the rest reveals the cause, such as a full disk.
+    for (ssize_t count = 0; !bytes.empty() && (count = ::write(fd, bytes.data(), bytes.size())) > 0;)
+      bytes.remove_prefix(static_cast<std::size_t>(count));
+  }
   const bool whole = bytes.empty() && ::fsync(fd) == 0;
   ::close(fd);
   if (whole && std::rename(temporary.c_str(), file.c_str()) == 0) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -50,5 +51,7 @@ Bytes write_csv(const Table& table, char separator, char decimal_mark);
 Result<std::vector<Table>> read_xlsx(BytesView file);
 /// The first line is the header.
 Result<void> write_xlsx(const Table& table, const std::string& file);
+/// Writes one sheet from at least one part. Each part starts with the header, and only one is in memory at a time.
+Result<void> write_xlsx(std::size_t parts, const std::function<Table(std::size_t)>& make_part, const std::string& file);
 
 }  // namespace gavel::sheet

@@ -226,9 +226,21 @@ class Workbook {
 Result<std::vector<Table>> read_xlsx(BytesView file) { return Workbook(file).tables(); }
 
 Result<void> write_xlsx(const Table& table, const std::string& file) {
-  if (table.lines.size() > LXW_ROW_MAX) return fail("there are too many rows for a workbook; export to CSV instead");
-  lxw_workbook* book = workbook_new(file.c_str());
+  return write_xlsx(
+      1, [&table](std::size_t /*index*/) { return table; }, file);
+}
+
+Result<void> write_xlsx(std::size_t parts, const std::function<Table(std::size_t)>& make_part,
+                        const std::string& file) {
+  Table table = make_part(0);
+  lxw_workbook_options options{};
+  options.constant_memory = parts > 1 ? LXW_TRUE : LXW_FALSE;
+  lxw_workbook* book = workbook_new_opt(file.c_str(), &options);
   lxw_worksheet* sheet = workbook_add_worksheet(book, table.name.c_str());
+  if (sheet == nullptr) {
+    lxw_workbook_free(book);
+    return fail("cannot create a temporary file; check the temporary directory, or export to CSV instead");
+  }
   const auto format_of = [book](const char* code) {
     lxw_format* format = workbook_add_format(book);
     format_set_num_format(format, code);
@@ -242,7 +254,7 @@ Result<void> write_xlsx(const Table& table, const std::string& file) {
   worksheet_freeze_panes(sheet, 1, 0);
   std::map<lxw_col_t, std::size_t> widths;
   lxw_row_t row = 0;
-  for (const Line& line : table.lines) {
+  const auto write_line = [&](const Line& line) {
     lxw_col_t column = 0;
     for (const Cell& cell : line.cells) {
       const auto point = cell.text.find('.');
@@ -255,10 +267,16 @@ Result<void> write_xlsx(const Table& table, const std::string& file) {
       ++column;
     }
     ++row;
+  };
+  std::ranges::for_each(table.lines, write_line);
+  for (std::size_t index = 1; index < parts && row <= LXW_ROW_MAX; ++index) {
+    table = make_part(index);
+    std::for_each(table.lines.begin() + 1, table.lines.end(), write_line);
   }
   for (const auto& [column, width] : widths)
     worksheet_set_column(sheet, column, column, static_cast<double>(width), nullptr);
   if (const lxw_error error = workbook_close(book); error != LXW_NO_ERROR) return fail(lxw_strerror(error));
+  if (row > LXW_ROW_MAX) return fail("there are too many rows for a workbook; export to CSV instead");
   return {};
 }
 

@@ -67,4 +67,11 @@ void name_people(cli::Cluster& cluster, office::Book& book) {
   }
 }
 
+void name_bidders(cli::Cluster& cluster, std::vector<sale::BidderEntry>& bidders) {
+  office::Book names{"bidders", "bidder"};
+  for (const sale::BidderEntry& bidder : bidders) names.rows.emplace_back()["bidder"] = bidder.name;
+  name_people(cluster, names);
+  for (std::size_t i = 0; i < bidders.size(); ++i) bidders[i].name = names.rows[i]["bidder"].get<std::string>();
+}
+
 }  // namespace gavel::staff

@@ -262,7 +262,7 @@ TEST_CASE("a character without a font is an error that says what to install") {
   ledger::Statement invoice = invoice_with({margin_line()});
   invoice.document.party.name =
       "\U0001e7e0\U00016a70\U00012f90";  // Scripts of Unicode 14, which Debian has no font for.
-  const auto pdf = rendered({ledger_document(invoice)});
+  const auto pdf = rendered({Document(), ledger_document(invoice), Document{.above = std::string(1U << 20U, 'x')}});
   REQUIRE_FALSE(pdf);
   CHECK_THAT(pdf.error().message, Contains("winter-0004") && Contains("(U+1") && Contains("apt install fonts-"));
 }

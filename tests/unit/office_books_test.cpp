@@ -1,9 +1,14 @@
 // The table of lot fields, a sale's books and its documents, all without a cluster.
 #include <catch2/catch.hpp>
+#include <filesystem>
+#include <sstream>
 
+#include "client/office/books/book_parts.hpp"
 #include "client/office/books/printed_books.hpp"
 #include "client/office/import/catalogue.hpp"
 #include "client/office/invoice.hpp"
+#include "client/print/list_writer.hpp"
+#include "client/sheet/text_file.hpp"
 
 namespace gavel::office {
 namespace {
@@ -102,6 +107,57 @@ TEST_CASE("the printed catalogue embeds pictures, and shows no reserve and no se
   records.lots[1].terms.picture_hash = "hash";
   records.pictures["hash"] = "GIF89a";
   CHECK_THAT(as_page(records, "catalogue"), Contains("base64,R0lGODlh") && !Contains("777") && !Contains("Sue"));
+}
+
+TEST_CASE("the printed catalogue has the dates that are fixed, in the sale's time zone") {
+  SaleRecords records = small_sale();
+  CHECK_THAT(as_page(records, "catalogue"), !Contains("Starts") && !Contains("Closes"));
+  records.cluster_zone = "Asia/Tokyo";
+  records.view.start = kEveningInLondon;
+  records.lots[0].view.end = kEveningInLondon + 2h;
+  CHECK_THAT(as_page(records, "catalogue"), Contains("Starts: 2 Jan 2026, 05:00 JST\nCloses: 2 Jan 2026, 07:00 JST"));
+  records.view.terms.zone = "Europe/Berlin";
+  records.lots[2].view.end = kEveningInLondon + 4h;
+  CHECK_THAT(as_page(records, "catalogue"),
+             Contains("First lot closes: 1 Jan 2026, 23:00 CET\nLast lot closes: 2 Jan 2026, 01:00 CET"));
+}
+
+TEST_CASE("bids that are exported in parts equal the whole book in each format") {
+  const std::size_t of_each_lot = GENERATE(as<std::size_t>(), 0, kRowsInPart / 2, kRowsInPart + 1);
+  SaleRecords records = small_sale();
+  records.bidders[0].name = " <ann> & _x0041_";
+  records.bids = {{"1", {}}, {"2", {}}};
+  for (LotBids& lot : records.bids)
+    for (std::uint64_t ordinal = 1; ordinal <= of_each_lot; ++ordinal)
+      lot.bids.bids.push_back({ordinal, {}, kEveningInLondon, 1, static_cast<sale::Amount>(ordinal), false, {}, {}});
+  const Book whole = book_type("bids").make(records);
+  const Parts<Book> parts = bids_in_parts(records);
+  const Parts<Document> printed = printed_bids(records, {});
+  CHECK(printed.make(0).heading == (of_each_lot > kRowsInPart ? "Bids, part 1 of 3" : "Bids"));
+
+  Bytes csv;
+  std::ostringstream json;
+  const cli::Section section;
+  cli::ListWriter writer(json, section, cli::Format::json);
+  std::size_t printed_rows = 0;
+  for (std::size_t index = 0; index < parts.count; ++index) {
+    csv += csv_part(parts, index, {}, ',', '.');
+    writer.add(parts.make(index).rows);
+    printed_rows += printed.make(index).table.rows.size();
+  }
+  writer.finish();
+  CHECK((csv == exported(records, "bids")));
+  CHECK((json.str() == cli::Row(whole.rows).dump(2) + '\n'));
+  CHECK(printed_rows == 2 * of_each_lot);
+
+  const auto read_back = [](const Parts<Book>& book) {
+    const auto file = std::filesystem::temp_directory_path() / ("gavel-bids-" + std::to_string(::getpid()));
+    REQUIRE(write_workbook(book, {}, file));
+    const Bytes bytes = sheet::read_file(file, 1U << 24U).value();
+    std::filesystem::remove(file);
+    return write_csv(sheet::read_xlsx(bytes).value().at(0), ',', '.');
+  };
+  CHECK((read_back(parts) == read_back(in_one_part(whole))));
 }
 
 TEST_CASE("results name the buyer and the charges of sold lots only") {

@@ -4,6 +4,7 @@
 
 #include <cstring>
 #include <filesystem>
+#include <iostream>
 #include <sstream>
 #include <utility>
 
@@ -12,36 +13,54 @@
 #include "client/cli/sale/rows.hpp"
 #include "client/cli/terminal/question.hpp"
 #include "client/documents/renderer.hpp"
+#include "client/print/list_writer.hpp"
+#include "client/remote/private_file.hpp"
 #include "client/sheet/text_file.hpp"
 
 namespace gavel::cli {
 namespace {
 
 /// The library writes to a file by its name, so that file is created first, for its owner only.
-void save_workbook(const std::string& named, const sheet::Table& table) {
+void save_workbook(const std::string& named, const office::Parts<office::Book>& book, Currency currency) {
   const std::string file = place_for_archive(named);
   const std::string temporary = file + ".new-" + std::to_string(::getpid());
   save_file(temporary, {});
-  const auto written = sheet::write_xlsx(table, temporary);
+  const auto written = office::write_workbook(book, currency, temporary);
   if (written && std::rename(temporary.c_str(), file.c_str()) == 0) return;
   const std::string why = written ? std::strerror(errno) : written.error().message;
   ::unlink(temporary.c_str());
   fail_with(Exit::internal, "cannot write " + named + ": " + why);
 }
 
-void save_pdf(const std::string& file, const std::string& title, Documents all, const std::string& if_empty) {
-  if (all.empty())
+void save_pdf(const std::string& file, const std::string& title, const office::Parts<office::Document>& all,
+              const std::string& if_empty) {
+  if (all.count == 0)
     fail_with(Exit::not_found,
               "cannot write " + file + ": " + (if_empty.empty() ? "there is nothing to print" : if_empty));
-  const auto pdf = documents::Renderer().render(title, std::move(all));
+  const auto pdf = documents::Renderer().render_parts(title, all);
   if (!pdf) fail_with(interrupted() ? Exit::interrupted : Exit::internal, harmless(pdf.error().message));
   save_file(file, *pdf);
 }
 
-void report_written(Context& context, const std::string& file, std::size_t rows, const std::string& if_empty) {
-  if (rows == 0) context.output().text(if_empty);
-  context.output().record(SaleRow().text("file", file).count("rows", rows).row,
-                          plural(rows, "row") + " written to " + file);
+void save_pieces(const std::string& file, std::size_t count, const std::function<Bytes(std::size_t)>& make) {
+  Bytes piece;
+  need(write_private(std::filesystem::absolute(place_for_archive(file)), count,
+                     [&](std::size_t index) { return BytesView(piece = make(index)); }));
+}
+
+void save_html(const std::string& file, const std::string& title, const office::Parts<office::Document>& all) {
+  if (all.count == 0) return save_file(file, office::html_page(title, {}));
+  save_pieces(file, all.count, [&](std::size_t index) {
+    const office::Document document = all.make(index);
+    return index == 0 ? office::html_page(title, {&document, 1}) : office::html_section(document);
+  });
+}
+
+Section empty_section_for(const office::Book& book) {
+  std::string columns;
+  for (const std::string& key : sheet::split_at(book.columns, " "))
+    if (key != "currency" && !is_paragraphs(key)) columns += key + ' ';
+  return sale_section(book.name.c_str(), columns, book.if_empty);
 }
 
 }  // namespace
@@ -56,48 +75,54 @@ BookFile::BookFile(std::string name, const std::string& decimal_mark)
 
 void BookFile::write(Context& context, office::Book book, Currency currency, const std::string& title,
                      const std::function<Documents()>& lay_out) const {
-  if (is_delimited()) {
-    std::optional<office::Book> whole = std::move(book);
-    return write_in_parts(context, currency, [&whole] { return std::exchange(whole, std::nullopt); });
-  }
-  const std::size_t rows = book.rows.size();
-  if (!name_.empty() || !context.output().for_people()) amounts_as_numbers(book, currency);
-  if (name_.empty()) return list_book(context.output(), std::move(book));
-  if (format_ == "xlsx") {
-    save_workbook(name_, as_table(book, currency));
-  } else if (format_ == "html") {
-    save_file(name_, office::html_page(title, lay_out()));
-  } else if (format_ == "pdf") {
-    save_pdf(name_, title, lay_out(), book.if_empty);
-  } else {
-    std::ostringstream text;
-    list_book(Output(text, Format::json), book);
-    save_file(name_, text.str());
-  }
-  report_written(context, name_, rows, book.if_empty);
+  write_parts(context, office::in_one_part(std::move(book)), currency, title,
+              [&] { return office::parts_of(lay_out()); });
 }
 
-void BookFile::write_in_parts(Context& context, Currency currency,
-                              const std::function<std::optional<office::Book>()>& next_part) const {
-  const char separator = format_ == "tsv" ? '\t' : has_decimal_comma_ ? ';' : ',';
-  Bytes text;
-  std::size_t rows = 0;
-  std::string if_empty;
-  while (const auto part = next_part()) {
-    const Bytes lines = sheet::write_csv(as_table(*part, currency), separator, has_decimal_comma_ ? ',' : '.');
-    text.append(lines, text.empty() ? 0 : lines.find('\n') + 1);  // Each part starts with the header.
-    rows += part->rows.size();
-    if_empty = part->if_empty;
+void BookFile::write_parts(Context& context, const office::Parts<office::Book>& book, Currency currency,
+                           const std::string& title,
+                           const std::function<office::Parts<office::Document>()>& lay_out) const {
+  office::Book last = book.make(book.count - 1);
+  const std::size_t rows = (book.count - 1) * office::kRowsInPart + std::exchange(last.rows, {}).size();
+  const Section section = empty_section_for(last);
+  Output output = context.output();
+  const auto list_part = [&](ListWriter& writer, std::size_t index) {
+    office::Book part = book.make(index);
+    if (!name_.empty() || !output.for_people()) amounts_as_numbers(part, currency);
+    writer.add(part.rows);
+    if (index + 1 == book.count) writer.finish();
+  };
+  if (name_.empty()) {
+    ListWriter writer(std::cout, section, output.format(), output.coloured());
+    for (std::size_t index = 0; index < book.count; ++index) list_part(writer, index);
+    return;
   }
-  save_file(name_, text);
-  report_written(context, name_, rows, if_empty);
+  if (format_ == "xlsx") {
+    save_workbook(name_, book, currency);
+  } else if (format_ == "html") {
+    save_html(name_, title, lay_out());
+  } else if (format_ == "pdf") {
+    save_pdf(name_, title, lay_out(), section.if_empty);
+  } else if (format_ == "json") {
+    std::ostringstream text;
+    ListWriter writer(text, section, Format::json);
+    save_pieces(name_, book.count, [&](std::size_t index) {
+      text.str("");
+      list_part(writer, index);
+      return text.str();
+    });
+  } else {
+    const char separator = format_ == "tsv" ? '\t' : has_decimal_comma_ ? ';' : ',';
+    save_pieces(name_, book.count, [&](std::size_t index) {
+      return office::csv_part(book, index, currency, separator, has_decimal_comma_ ? ',' : '.');
+    });
+  }
+  if (rows == 0) output.text(section.if_empty);
+  output.record(SaleRow().text("file", name_).count("rows", rows).row, plural(rows, "row") + " written to " + name_);
 }
 
 void list_book(Output output, office::Book book) {
-  std::string columns;
-  for (const std::string& key : sheet::split_at(book.columns, " "))
-    if (key != "currency" && !is_paragraphs(key)) columns += key + ' ';
-  Section section = sale_section(book.name.c_str(), columns, book.if_empty);
+  Section section = empty_section_for(book);
   section.rows = std::move(book.rows);
   output.list(section);
 }

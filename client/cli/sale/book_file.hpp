@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "client/cli/commands.hpp"
-#include "client/office/books/books.hpp"
+#include "client/office/books/book_parts.hpp"
 #include "client/office/document.hpp"
 
 namespace gavel::cli {
@@ -20,14 +20,12 @@ class BookFile {
 
   bool is_pdf() const { return format_ == "pdf"; }
   bool is_printed() const { return is_pdf() || format_ == "html"; }
-  bool is_delimited() const { return format_ == "csv" || format_ == "tsv"; }
-  /// Writes a delimited file from the parts of a long book, so that only one part is in memory as rows. `next_part`
-  /// returns nothing after the last one.
-  void write_in_parts(Context& context, Currency currency,
-                      const std::function<std::optional<office::Book>()>& next_part) const;
   /// Calls `lay_out` only for a printed format.
   void write(Context& context, office::Book book, Currency currency, const std::string& title,
              const std::function<Documents()>& lay_out) const;
+  /// The same for a long book.
+  void write_parts(Context& context, const office::Parts<office::Book>& book, Currency currency,
+                   const std::string& title, const std::function<office::Parts<office::Document>()>& lay_out) const;
 
  private:
   std::string name_;

@@ -75,20 +75,12 @@ Documents printed_documents(Context& context, OpenedSale& opened, office::Book b
   return documents;
 }
 
-/// A row takes a few kilobytes, so the rows are made for some lots at a time.
-void export_bids(Context& context, office::SaleRecords records, const BookFile& file, bool is_live) {
-  constexpr std::size_t kBidsInPart = 2'000;
-  std::vector<office::LotBids> lots = std::exchange(records.bids, {});
-  std::size_t next = 0;
-  bool is_first = true;
-  file.write_in_parts(context, records.currency(), [&]() -> std::optional<office::Book> {
-    if (!std::exchange(is_first, false) && next == lots.size()) return {};
-    records.bids.clear();
-    for (std::size_t bids = 0; next < lots.size() && bids < kBidsInPart;)
-      bids += records.bids.emplace_back(std::move(lots[next++])).bids.bids.size();
-    office::Book part = office::book_type("bids").make(records);
-    if (is_live) staff::name_people(context.cluster(), part);
-    return part;
+void export_bids(Context& context, OpenedSale& opened, office::SaleRecords& records, const BookFile& file,
+                 bool is_live) {
+  if (is_live) staff::name_bidders(context.cluster(), records.bidders);
+  file.write_parts(context, office::bids_in_parts(records), opened.currency(), opened.view.terms.title + ": bids", [&] {
+    LedgerDocuments source(context, is_live ? nullptr : &opened.calls);
+    return office::on_house_paper(office::printed_bids(records, bus::wall_now()), source.brand(), source.issuer());
   });
 }
 
@@ -96,7 +88,7 @@ void export_sale_book(Context& context, OpenedSale& opened, const TypedWords& ty
   const bool is_live = !typed.has("--file");
   const office::BookType& type = office::book_type(typed["WHAT"]);
   office::SaleRecords records = fetch_records(context, opened, type, typed["--for"]);
-  if (type.name == "bids" && file.is_delimited()) return export_bids(context, std::move(records), file, is_live);
+  if (type.name == "bids") return export_bids(context, opened, records, file, is_live);
   if ((type.needs & office::kNeedsLedger) != 0) records.ledger = ledger_books_of(context, opened, is_live);
   if (is_live) records.cluster_zone = need(context.cluster().house_rules()).zone;
   if (!file.is_printed()) name_photos(records);

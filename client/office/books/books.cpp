@@ -116,14 +116,7 @@ Book results_book(const SaleRecords& records) {
   return book;
 }
 
-Book bids_book(const SaleRecords& records) {
-  Book book{"bids", "lot ordinal time paddle bidder amount currency maximum via voided", "there are no bids yet"};
-  for (const auto& [lot, all] : records.bids)
-    for (const auto& bid : all.bids)
-      book.rows.push_back(
-          bid_row(bid, all, records.currency()).text("lot", lot).text("bidder", bidder_name(records, bid.paddle)).row);
-  return book;
-}
+Book bids_book(const SaleRecords& records) { return some_bids(records, 0, SIZE_MAX); }
 
 Book bidders_book(const SaleRecords& records) {
   Book book{"bidders", "paddle bidder limit currency accepted", "no bidders are registered yet"};
@@ -261,6 +254,18 @@ const BookType& book_type(std::string_view name) {
   for (const BookType& type : kBookTypes)
     if (type.name == name) return type;
   throw std::out_of_range("unknown book");
+}
+
+Book some_bids(const SaleRecords& records, std::size_t skip, std::size_t limit) {
+  Book book{"bids", "lot ordinal time paddle bidder amount currency maximum via voided", "there are no bids yet"};
+  for (const auto& [lot, all] : records.bids) {
+    for (std::size_t i = skip; i < all.bids.size() && book.rows.size() < limit; ++i) {
+      SaleRow one = bid_row(all.bids[i], all, records.currency());
+      book.rows.push_back(std::move(one.text("lot", lot).text("bidder", bidder_name(records, all.bids[i].paddle)).row));
+    }
+    skip -= std::min(skip, all.bids.size());
+  }
+  return book;
 }
 
 void name_photos(SaleRecords& records) {

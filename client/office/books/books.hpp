@@ -58,6 +58,8 @@ struct BookType {
 std::span<const BookType> book_types();
 /// Throws std::out_of_range for a name that book_types() does not list.
 const BookType& book_type(std::string_view name);
+/// Up to `limit` rows of the book of bids, after the first `skip`.
+Book some_bids(const SaleRecords& records, std::size_t skip, std::size_t limit);
 
 /// Puts the names of each lot's photographs into the column `picture`, as an import reads them.
 void name_photos(SaleRecords& records);

@@ -3,6 +3,7 @@
 
 #include "client/documents/artwork.hpp"
 #include "client/documents/renderer.hpp"
+#include "client/office/books/book_parts.hpp"
 #include "client/office/books/ledger_books.hpp"
 #include "client/office/books/printed_books.hpp"
 #include "client/remote/ledger_calls.hpp"
@@ -20,23 +21,28 @@ namespace {
 constexpr std::string_view kXlsx = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
 struct Export {
-  office::Book book;
-  std::vector<office::Document> printed = {};  ///< Only if a PDF is requested.
+  office::Parts<office::Book> book;
+  office::Parts<office::Document> printed;  ///< May be empty unless a PDF is requested.
 };
+
+Export short_export(office::Book book, std::vector<office::Document> printed) {
+  return {office::in_one_part(std::move(book)), office::parts_of(std::move(printed))};
+}
 
 Export ledger_export(TaskCall& call, const office::SaleRecords& records, const std::string& name, WallTime now) {
   cli::LedgerCalls ledger(call.cluster);
   const office::Statements statements = must(ledger.statements({.sale = records.view.terms.sale}));
   if (name == "journal") {
     const office::Book book = office::journal_book(statements);
-    return {book, {office::printed_journal(book, now)}};
+    return short_export(book, {office::printed_journal(book, now)});
   }
   const auto rows = ledger::pickup_list(statements, must(ledger.entries(records.view.terms.sale)).deliveries);
-  return {office::pickup_book(rows, records.currency()),
-          {office::printed_pickup_list(rows, records, must(ledger.settings()).issuer, now)}};
+  return short_export(office::pickup_book(rows, records.currency()),
+                      {office::printed_pickup_list(rows, records, must(ledger.settings()).issuer, now)});
 }
 
-Export sale_export(TaskCall& call, cli::SaleCalls& sale, office::SaleRecords records, const std::string& name,
+/// Fills in `records`, which must outlive the result.
+Export sale_export(TaskCall& call, cli::SaleCalls& sale, office::SaleRecords& records, const std::string& name,
                    std::optional<WallTime> printed_at) {
   const auto types = office::book_types();
   const auto type = std::ranges::find(types, name, &office::BookType::name);
@@ -46,31 +52,34 @@ Export sale_export(TaskCall& call, cli::SaleCalls& sale, office::SaleRecords rec
     throw TaskFailure(cli::ErrorKind::misused, "get each issued PDF from /api/ledger/documents/{number}/pdf");
   if ((type->needs & office::kNeedsInvoices) != 0) records.invoices = must(sale.invoices({}));
   must(staff::fetch_records(sale, type->needs, records));
+  if (name == "bids") {
+    staff::name_bidders(call.cluster, records.bidders);
+    return {office::bids_in_parts(records), office::printed_bids(records, printed_at.value_or(WallTime()))};
+  }
   if ((type->needs & office::kNeedsLedger) != 0 && must(call.cluster.standing(std::string(ledger::kGroupName))))
     records.ledger = must(cli::LedgerCalls(call.cluster).books_of(sale));
   if (!printed_at) office::name_photos(records);
-  Export made{type->make(records)};
-  staff::name_people(call.cluster, made.book);
+  office::Book book = type->make(records);
+  staff::name_people(call.cluster, book);
   if (printed_at && name == "catalogue") must(staff::fetch_pictures(sale, &call.files, records));
-  if (printed_at) made.printed = office::documents_of(made.book, records, *printed_at);
-  return made;
+  auto printed = printed_at ? office::documents_of(book, records, *printed_at) : std::vector<office::Document>();
+  return short_export(std::move(book), std::move(printed));
 }
 
-Bytes as_pdf(TaskCall& call, const std::string& title, std::vector<office::Document> printed) {
-  if (printed.empty()) throw TaskFailure(cli::ErrorKind::misused, "this export has no PDF form; use .csv or .xlsx");
+Bytes as_pdf(TaskCall& call, const std::string& title, const office::Parts<office::Document>& printed) {
+  if (printed.count == 0) throw TaskFailure(cli::ErrorKind::misused, "this export has no PDF form; use .csv or .xlsx");
   const office::Brand house = must(documents::Artwork(call.cluster, call.files).brand());
   const ledger::Issuer issuer = must(cli::LedgerCalls(call.cluster).settings()).issuer;
-  for (office::Document& list : printed) office::put_on_house_paper(list, house, issuer);
   thread_local documents::Renderer renderer;
-  auto pdf = renderer.render(title, std::move(printed));
+  auto pdf = renderer.render_parts(title, office::on_house_paper(printed, house, issuer));
   if (!pdf) throw TaskFailure(cli::ErrorKind::internal, pdf.error().message);
   return *std::move(pdf);
 }
 
 /// The library writes workbooks only to files.
-Bytes as_workbook(const sheet::Table& table) {
+Bytes as_workbook(const office::Parts<office::Book>& book, Currency currency) {
   const TemporaryFile file;
-  auto bytes = sheet::write_xlsx(table, file.path()).and_then([&] {
+  auto bytes = office::write_workbook(book, currency, file.path()).and_then([&] {
     return sheet::read_file(file.path(), std::size_t{256} << 20U);
   });
   if (!bytes) throw TaskFailure(cli::ErrorKind::internal, "cannot write the workbook: " + bytes.error().message);
@@ -87,17 +96,20 @@ Response export_file(TaskCall& call) {
   office::SaleRecords records{must(sale.view())};
   records.cluster_zone = must(call.cluster.house_rules()).zone;
   const WallTime now = must(call.cluster.now());
-  Export made = sheet::is_among(name, "journal pickup")
-                    ? ledger_export(call, records, name, now)
-                    : sale_export(call, sale, records, name, format == ".pdf" ? std::optional(now) : std::nullopt);
+  const Export made =
+      sheet::is_among(name, "journal pickup")
+          ? ledger_export(call, records, name, now)
+          : sale_export(call, sale, records, name, format == ".pdf" ? std::optional(now) : std::nullopt);
   const Fields headers{{"Content-Disposition", "attachment; filename=\"" + url_segment(sale.id()) + '-' + file + '"'}};
   if (format == ".pdf") {
     const std::string title = records.view.terms.title + ": " + name;
-    return {200, {"application/pdf", share(as_pdf(call, title, std::move(made.printed)))}, headers};
+    return {200, {"application/pdf", share(as_pdf(call, title, made.printed))}, headers};
   }
-  const sheet::Table table = office::as_table(made.book, records.currency());
-  if (format == ".xlsx") return {200, {kXlsx, share(as_workbook(table))}, headers};
-  return {200, {"text/csv; charset=utf-8", share(sheet::write_csv(table, ',', '.'))}, headers};
+  if (format == ".xlsx") return {200, {kXlsx, share(as_workbook(made.book, records.currency()))}, headers};
+  Bytes csv;
+  for (std::size_t index = 0; index < made.book.count; ++index)
+    csv += office::csv_part(made.book, index, records.currency(), ',', '.');
+  return {200, {"text/csv; charset=utf-8", share(std::move(csv))}, headers};
 }
 
 struct LotLabel {
