@@ -53,7 +53,38 @@ void Transport::read(asio::mutable_buffer into, Done done) {
           std::move(done));
 }
 
+void Transport::push(std::string_view bytes, const std::weak_ptr<void>& owner) {
+  if (!socket_.is_open()) return;
+  ssize_t sent = 0;
+  if (ssl_)
+    sent = SSL_write(ssl_.get(), bytes.data(), static_cast<int>(bytes.size()));
+  else
+    sent = ::send(socket_.native_handle(), bytes.data(), bytes.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
+  if (sent == std::ssize(bytes)) return;
+  // If the connection has failed, the next attempt reports it.
+  unsent_ = bytes.substr(static_cast<std::size_t>(std::max<ssize_t>(sent, 0)));
+  push_rest(owner.lock());
+}
+
+void Transport::push_rest(const std::shared_ptr<void>& owner) {
+  write({asio::buffer(unsent_)}, [this, owner](ErrorCode error, std::size_t size) {
+    if (error) close();
+    if (!error && !unsent_.erase(0, size).empty()) return push_rest(owner);
+    std::string().swap(unsent_);
+    if (after_push_) std::exchange(after_push_, {})();
+  });
+}
+
 void Transport::write(const std::vector<asio::const_buffer>& from, Done done) {
+  if (is_writing_ && !unsent_.empty()) {
+    after_push_ = [this, from, done = std::move(done)] { write(from, done); };
+    return;
+  }
+  is_writing_ = true;
+  done = [this, then = std::move(done)](ErrorCode error, std::size_t size) {
+    is_writing_ = false;
+    then(error, size);
+  };
   if (!ssl_ || asio::buffer_size(from) == 0) return socket_.async_write_some(from, std::move(done));
   std::string record(std::min<std::size_t>(asio::buffer_size(from), SSL3_RT_MAX_PLAIN_LENGTH), '\0');
   asio::buffer_copy(asio::buffer(record), from);

@@ -28,6 +28,13 @@ class Transport {
   void shut_down();
   void close();
 
+  /// The most bytes that push() accepts, which is one TLS record.
+  static constexpr std::size_t kMaxPush = SSL3_RT_MAX_PLAIN_LENGTH;
+  bool is_writing() const { return is_writing_; }
+  /// Writes all the bytes, usually with one system call and no handler. Requires that no write is in progress. If the
+  /// socket is full, the rest is copied and precedes the next write, and `owner` is kept alive until it has left.
+  void push(std::string_view bytes, const std::weak_ptr<void>& owner);
+
   template <class Buffers, class Handler>
   void async_read_some(const Buffers& buffers, Handler&& handler) {
     asio::mutable_buffer first;
@@ -52,11 +59,15 @@ class Transport {
   }
   void read(asio::mutable_buffer into, Done done);
   void write(const std::vector<asio::const_buffer>& from, Done done);
+  void push_rest(const std::shared_ptr<void>& owner);
   /// A read or a write of OpenSSL, again whenever the socket is ready for it.
   void attempt(std::function<int(std::size_t*)> operation, Done done);
 
   Socket socket_;
   std::unique_ptr<SSL, void (*)(SSL*)> ssl_{nullptr, SSL_free};
+  bool is_writing_ = false;
+  std::string unsent_;                ///< The rest of a push.
+  std::function<void()> after_push_;  ///< A write that waits for it. Beast starts only one at a time.
 };
 
 // How Beast ends a WebSocket over it.

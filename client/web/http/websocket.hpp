@@ -22,8 +22,9 @@ class WebSocket final : public Channel, public std::enable_shared_from_this<WebS
     });
   }
 
-  bool is_ready() const override { return !leaving_; }
+  bool is_ready() const override { return !leaving_ && !stream_.next_layer().is_writing(); }
   void send(SharedBytes text) override {
+    if (text->size() + kMaxShortHeader <= Transport::kMaxPush && stream_.is_open() && is_ready()) return push(*text);
     leaving_ = std::move(text);
     stream_.async_write(asio::buffer(*leaving_), [self = shared_from_this()](ErrorCode error, std::size_t /*size*/) {
       error ? self->close() : self->leaving_.reset();
@@ -32,6 +33,17 @@ class WebSocket final : public Channel, public std::enable_shared_from_this<WebS
   void close() override { stream_.next_layer().close(); }
 
  private:
+  static constexpr std::size_t kMaxShortHeader = 4;
+
+  /// Frames a short text (RFC 6455, section 5.2). Beast would allocate and queue several handlers for each visitor.
+  void push(const std::string& text) {
+    constexpr std::size_t kTwoByteLength = 126;
+    thread_local std::string frame;
+    frame = {'\x81', static_cast<char>(std::min(text.size(), kTwoByteLength))};
+    if (text.size() >= kTwoByteLength) frame += {static_cast<char>(text.size() >> 8U), static_cast<char>(text.size())};
+    stream_.next_layer().push(frame += text, weak_from_this());
+  }
+
   /// For pongs and for the end. Who says anything else has misread the interface.
   void listen() {
     stream_.async_read_some(
