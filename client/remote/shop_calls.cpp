@@ -69,9 +69,13 @@ bool is_under_way(shop::PurchaseState state) {
          state == shop::PurchaseState::paid;
 }
 
+// The key starts with the time, so that new keys share a few pages in the indexes of both groups and of the payment
+// service. With fully random keys, each purchase rewrites one page of each index. The random bytes keep it secret.
 std::string draw_purchase_key() {
   constexpr std::size_t kBytes = 16;
-  std::string key;
+  constexpr std::uint64_t kEightDigits = std::uint64_t{1} << 32U;
+  const auto milliseconds = static_cast<std::uint64_t>(bus::wall_now().micros / 1000);
+  std::string key = hex(kEightDigits + milliseconds % kEightDigits).substr(1);
   for (const char byte : bus::random_bytes(kBytes)) {
     const std::uint64_t value = static_cast<unsigned char>(byte);
     key += hex(value >> 4U) + hex(value & 0xFU);
