@@ -291,6 +291,14 @@ void add_shop_command(args::Command& app, Context& context) {
       ->capture_default_str()
       ->type_name("DURATION");
   command->add_flag("--only-buy", typed->run.only_buy, "Send only purchases, and leave sellers idle");
+  command->add_flag("--until-paid", typed->run.load.until_paid,
+                    "Wait until each purchase is paid, not until it is recorded");
+  command
+      ->add_option("--connections", typed->run.load.connections, "Share N connections (default: one for each client)")
+      ->check(args::Range(1, 10'000).description(""))
+      ->type_name("N");
+  command->add_flag("--through-leader", typed->run.through_leader,
+                    "Connect to the leader of shop/products in a temporary cluster");
   command->add_option("--plot", typed->plot, "Write an SVG chart of response time against throughput")
       ->type_name("FILE");
   add_cluster_options(*command, context, 5);

@@ -206,7 +206,7 @@ Judged Errands::end_purchase(std::optional<shop::PurchaseState> state) {
     ++ledger_.uncertain;
     return Judged::failed;
   }
-  if (*state != shop::PurchaseState::done) return Judged::refused;
+  if (*state != shop::PurchaseState::done && *state != shop::PurchaseState::paid) return Judged::refused;
   ++ledger_.bought;
   return Judged::accepted;
 }

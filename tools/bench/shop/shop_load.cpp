@@ -15,6 +15,13 @@ constexpr Duration kLookUp = 20ms;
 constexpr Duration kAskAgain = 1s;
 constexpr Duration kPurchasePatience = 30s;
 
+CrowdOptions pooled(CrowdOptions crowd, std::size_t connections) {
+  if (connections == 0 || connections >= crowd.clients) return crowd;
+  crowd.window = (crowd.clients + connections - 1) / connections;
+  crowd.clients = connections;
+  return crowd;
+}
+
 }  // namespace
 
 Latencies ShopFigures::all() const {
@@ -29,10 +36,12 @@ ShopLoad::ShopLoad(const CrowdOptions& crowd, const ShopLoadOptions& options, co
       groups_(groups),
       errands_(errands),
       clients_(crowd.clients),
-      crowd_(crowd, [this](std::size_t client, client::CallId call, const client::Outcome& outcome) {
-        on_done(client, call, outcome);
-      }) {
-  crowd_.on_event = [this](std::size_t client, const client::Event& event) { on_event(client, event); };
+      crowd_(pooled(crowd, options.connections),
+             [this](std::size_t connection, client::CallId call, const client::Outcome& outcome) {
+               for (std::size_t client = connection; client < clients_.size(); client += crowd_.size())
+                 on_done(client, call, outcome);
+             }) {
+  crowd_.on_event = [this](std::size_t connection, const client::Event& event) { on_event(connection, event); };
 }
 
 ShopFigures ShopLoad::run() {
@@ -76,8 +85,8 @@ void ShopLoad::begin(std::size_t client, TimePoint now) {
   Errands::Request request = errands_.next(client);
   one.errand = request.errand;
   one.begun = now;
-  one.call = request.command ? crowd_.command(now, client, request.group, std::move(request.body))
-                             : crowd_.query(now, client, request.group, std::move(request.body));
+  one.call = request.command ? crowd_.command(now, connection_of(client), request.group, std::move(request.body))
+                             : crowd_.query(now, connection_of(client), request.group, std::move(request.body));
 }
 
 void ShopLoad::on_done(std::size_t client, client::CallId call, const client::Outcome& outcome) {
@@ -107,6 +116,10 @@ void ShopLoad::finish(std::size_t client, Judged judged) {
 
 // ---- purchases ------------------------------------------------------------------------------------------------------
 
+bool ShopLoad::ends_wait(shop::PurchaseState state) const {
+  return !cli::is_under_way(state) || (options_.until_paid && state == shop::PurchaseState::paid);
+}
+
 void ShopLoad::follow_purchase(std::size_t client, Slot since) {
   const shop::Purchase& purchase = errands_.purchase(client);
   const TimePoint now = bus::steady_now();
@@ -115,17 +128,19 @@ void ShopLoad::follow_purchase(std::size_t client, Slot since) {
   one.call = {};
   one.ask_at = now + kAskAgain;
   one.give_up = now + kPurchasePatience;
-  crowd_.watch(now, client, groups_.products, since, products::topic_of(purchase.key));
-  if (!cli::is_under_way(purchase.state)) end_purchase(client, purchase.state);
+  crowd_.watch(now, connection_of(client), groups_.products, since, products::topic_of(purchase.key));
+  if (ends_wait(purchase.state)) end_purchase(client, purchase.state);
 }
 
-void ShopLoad::on_event(std::size_t client, const client::Event& event) {
-  if (!clients_[client].buys) return;
+void ShopLoad::on_event(std::size_t connection, const client::Event& event) {
   const auto decoded = wire::decode_any<products::Event>(event.body);
   const auto* changed = decoded ? std::get_if<products::PurchaseChanged>(&*decoded) : nullptr;
-  if (changed == nullptr || changed->key != errands_.purchase(client).key) return;
+  if (changed == nullptr) return;
+  std::size_t client = connection;
+  while (client < clients_.size() && changed->key != errands_.purchase(client).key) client += crowd_.size();
+  if (client >= clients_.size() || !clients_[client].buys) return;
   if (changed->state == shop::PurchaseState::paid) figures_.paid.record(bus::steady_now() - clients_[client].begun);
-  if (!cli::is_under_way(changed->state)) end_purchase(client, changed->state);
+  if (ends_wait(changed->state)) end_purchase(client, changed->state);
 }
 
 void ShopLoad::look_at_purchases(TimePoint now) {
@@ -137,7 +152,8 @@ void ShopLoad::look_at_purchases(TimePoint now) {
       continue;
     }
     one.ask_at = now + kAskAgain;
-    one.call = crowd_.query(now, i, groups_.products, wire::encode_any(products::Question(errands_.ask_purchase(i))));
+    one.call = crowd_.query(now, connection_of(i), groups_.products,
+                            wire::encode_any(products::Question(errands_.ask_purchase(i))));
   }
 }
 
@@ -145,14 +161,14 @@ void ShopLoad::on_purchase(std::size_t client, const client::Outcome& outcome) {
   if (outcome.kind != client::OutcomeKind::ok) return;
   const auto answer = wire::decode_any<products::Answer>(outcome.body);
   const auto* now = answer ? std::get_if<products::PurchaseNow>(&*answer) : nullptr;
-  if (now != nullptr && !cli::is_under_way(now->purchase.state)) end_purchase(client, now->purchase.state);
+  if (now != nullptr && ends_wait(now->purchase.state)) end_purchase(client, now->purchase.state);
 }
 
 void ShopLoad::end_purchase(std::size_t client, std::optional<shop::PurchaseState> state) {
   Client& one = clients_[client];
   one.buys = false;
   one.call = {};
-  crowd_.unwatch(client, groups_.products, products::topic_of(errands_.purchase(client).key));
+  crowd_.unwatch(connection_of(client), groups_.products, products::topic_of(errands_.purchase(client).key));
   finish(client, errands_.end_purchase(state));
 }
 

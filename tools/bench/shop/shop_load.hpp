@@ -14,8 +14,10 @@
 namespace gavel::bench {
 
 struct ShopLoadOptions {
-  std::size_t calls = 1000;  ///< of each client
-  Duration most = 60s;       ///< after which nobody begins another one
+  std::size_t calls = 1000;     ///< of each client
+  Duration most = 60s;          ///< after which nobody begins another one
+  std::size_t connections = 0;  ///< The clients share this many connections. With 0, each has its own.
+  bool until_paid = false;      ///< A buyer does not wait until the purchase is also recorded with the customers.
 };
 
 struct ShopFigures {
@@ -59,9 +61,11 @@ class ShopLoad {
     TimePoint ask_at = kNever;  ///< how it stands: its event may have been lost with a gateway
     TimePoint give_up = kNever;
   };
+  std::size_t connection_of(std::size_t client) const { return client % crowd_.size(); }
+  bool ends_wait(shop::PurchaseState state) const;
   void begin(std::size_t client, TimePoint now);
   void on_done(std::size_t client, client::CallId call, const client::Outcome& outcome);
-  void on_event(std::size_t client, const client::Event& event);
+  void on_event(std::size_t connection, const client::Event& event);
   void follow_purchase(std::size_t client, Slot since);
   void on_purchase(std::size_t client, const client::Outcome& outcome);
   void end_purchase(std::size_t client, std::optional<shop::PurchaseState> state);

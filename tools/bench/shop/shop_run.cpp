@@ -53,6 +53,7 @@ ShopRun::Parts ShopRun::parts(const ShopGroups& groups) {
   const std::size_t fronts = std::clamp<std::size_t>(others.size() - 1, 1, 2);
   parts.fronts.assign(others.begin(), others.begin() + static_cast<std::ptrdiff_t>(fronts));
   parts.replica = others[std::min(fronts, others.size() - 1)];
+  if (options_.through_leader) parts.fronts = {parts.leader};
   return parts;
 }
 

@@ -31,6 +31,8 @@ struct ShopRunOptions {
   ShopLoadOptions load;
   /// Buyers do nothing but buy, and sellers nothing at all.
   bool only_buy = false;
+  /// The clients connect to the leader of shop/products, instead of to nodes that lead no group.
+  bool through_leader = false;
 };
 
 /// What a cluster needs to be like for this.
