@@ -2,7 +2,8 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
+#include <span>
+#include <vector>
 
 #include "common/base/digest.hpp"
 #include "common/base/level.hpp"
@@ -33,10 +34,11 @@ struct Outcome {
 /// Reads a log index and a digest from two adjacent columns.
 Place place_of(const SQLite::Statement& row, int column);
 
-/// The value of the column `events` for command `number` of a log entry. From level 3 on, it ends with a checksum of
-/// the whole row.
-Bytes events_column(Slot slot, std::uint64_t number, const Outcome& outcome, Level level);
-/// Reads the columns slot, digest, number, reply and events. Returns nothing if the row is corrupt.
-std::optional<Outcome> outcome_of(const SQLite::Statement& row);
+/// The value of the column `events` for command `number` of a log entry. From level 3 on, it has a checksum of the
+/// whole row, and may include the outcomes of the commands just before it, which are moved out of `earlier`.
+Bytes events_column(Slot slot, std::uint64_t number, const Outcome& outcome, std::span<Outcome> earlier, Level level);
+/// Reads the columns slot, digest, number, reply and events. The last outcome is that of command `number`. Returns
+/// nothing if the row is corrupt.
+std::vector<Outcome> outcomes_of(const SQLite::Statement& row);
 
 }  // namespace gavel::database

@@ -23,6 +23,9 @@ constexpr int kMostPages = 262'144;           // 1 GiB: then it is better to wai
 constexpr auto kQuick = std::chrono::milliseconds(10);
 constexpr auto kSoon = std::chrono::milliseconds(100);  // until the next transaction ends; little is written
 constexpr auto kIdle = std::chrono::seconds(1);
+constexpr std::uint64_t kBusyCommands = 64;
+constexpr auto kBusyTransaction = std::chrono::milliseconds(400);
+constexpr std::size_t kAnswersInRow = 32;
 constexpr std::uint64_t kLogHeader = 32;
 constexpr std::uint64_t kFrameHeader = 24;
 constexpr std::uint64_t kUsualLogBytes = std::uint64_t{40} << 20U;
@@ -206,8 +209,9 @@ Result<void> StateDatabase::open(const Place& place) {
   if (!database_) create(newest() + 1);
   fs::remove(backup_path(directory_, name_), ignored);
   for (auto number = newest(); number > number_; --number) remove(number);
-  find_ = std::make_unique<SQLite::Statement>(
-      *database_, "SELECT slot, digest, number, reply, events FROM gavel_answers WHERE slot = ? AND number = ?");
+  find_ = std::make_unique<SQLite::Statement>(*database_,
+                                              "SELECT slot, digest, number, reply, events FROM gavel_answers "
+                                              "WHERE slot = ? AND number >= ? ORDER BY number LIMIT 1");
   insert_ = std::make_unique<SQLite::Statement>(*database_, "INSERT INTO gavel_answers VALUES (?, ?, ?, ?, ?)");
   reach_ = std::make_unique<SQLite::Statement>(*database_, "UPDATE gavel_place SET slot = ?, digest = ? WHERE id = 1");
   place_ = place;
@@ -313,6 +317,8 @@ void StateDatabase::close() {
   database_.reset();
   checksums_.reset();
   writing_ = false;
+  unwritten_ = {};
+  repeated_ = {};
   forget_.reset();
   forgotten_.reset();
   rebuilt_.reset();
@@ -325,32 +331,61 @@ std::optional<Outcome> StateDatabase::repeat(Slot slot) {
   in_slot_ = slot == place_.slot ? in_slot_ + 1 : 1;
   place_.slot = slot;
   if (slot > held_) return std::nullopt;
-  find_->reset();
-  find_->bind(1, number_of(slot));
-  find_->bind(2, static_cast<std::int64_t>(in_slot_));
-  auto known = find_->executeStep() ? outcome_of(*find_) : std::nullopt;
-  if (!known)
+  if (repeated_.slot != slot || repeated_.last < in_slot_) {
+    repeated_ = {};
+    find_->reset();
+    find_->bind(1, number_of(slot));
+    find_->bind(2, static_cast<std::int64_t>(in_slot_));
+    if (find_->executeStep()) repeated_ = {slot, find_->getColumn(2).getUInt(), outcomes_of(*find_)};
+    find_->reset();  // An open read would keep the write-ahead log from being reset.
+  }
+  const std::size_t later = repeated_.last - in_slot_;
+  if (later >= repeated_.outcomes.size())
     throw SQLite::Exception(path(number_) + " has no stored response for log index " + std::to_string(slot.value));
-  place_.digest = known->digest;
-  find_->reset();  // or it reads on, and keeps the write-ahead log from beginning anew
+  const Outcome& known = repeated_.outcomes[repeated_.outcomes.size() - 1 - later];
+  place_.digest = known.digest;
   return known;
 }
 
 void StateDatabase::begin() {
-  if (!std::exchange(writing_, true)) database_->exec("BEGIN IMMEDIATE");
+  if (std::exchange(writing_, true)) return;
+  database_->exec("BEGIN IMMEDIATE");
+  begun_ = std::chrono::steady_clock::now();
+  commands_ = 0;
 }
 
-void StateDatabase::note(Slot slot, const Outcome& outcome, Level level) {
+void StateDatabase::note(Slot slot, Outcome outcome, Level level) {
   GAVEL_CHECK(writing_ && slot == place_.slot, "a command's result is recorded in the transaction that applied it");
   place_.digest = outcome.digest;
+  ++commands_;
+  if (unwritten_.slot != slot) write_answers();
+  unwritten_.slot = slot;
+  unwritten_.last = in_slot_;
+  unwritten_.level = level;
+  unwritten_.outcomes.push_back(std::move(outcome));
+  // Older nodes expect one row for each command.
+  if (level < 3 || unwritten_.outcomes.size() == kAnswersInRow) write_answers();
+}
+
+void StateDatabase::write_answers() {
+  auto& [slot, number, outcomes, level] = unwritten_;
+  if (outcomes.empty()) return;
+  const Outcome& last = outcomes.back();
   insert_->reset();
   insert_->bind(1, number_of(slot));
-  insert_->bind(2, static_cast<std::int64_t>(in_slot_));
-  insert_->bind(3, number_of(outcome.digest));
-  insert_->bindNoCopy(4, outcome.reply.data(), static_cast<int>(outcome.reply.size()));
-  const auto events = events_column(slot, in_slot_, outcome, level);
+  insert_->bind(2, static_cast<std::int64_t>(number));
+  insert_->bind(3, number_of(last.digest));
+  insert_->bindNoCopy(4, last.reply.data(), static_cast<int>(last.reply.size()));
+  const auto events = events_column(slot, number, last, std::span(outcomes).first(outcomes.size() - 1), level);
   insert_->bindNoCopy(5, events.data(), static_cast<int>(events.size()));
   insert_->exec();
+  outcomes.clear();
+}
+
+void StateDatabase::settle_if_due() {
+  // A long write-ahead log needs frequent commits, because cut_log() must run soon after a checkpoint.
+  const bool busy = writing_ && commands_ >= kBusyCommands && pages_ < kPagesBeforeCheckpoint;
+  if (!busy || std::chrono::steady_clock::now() - begun_ >= kBusyTransaction) settle();
 }
 
 void StateDatabase::settle() {
@@ -365,6 +400,8 @@ void StateDatabase::settle() {
 }
 
 void StateDatabase::commit() {
+  if (options_.before_commit) options_.before_commit();
+  write_answers();
   reach_->reset();
   reach_->bind(1, number_of(place_.slot));
   reach_->bind(2, number_of(place_.digest));

@@ -9,10 +9,12 @@
 #include <atomic>
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 #include <thread>
+#include <vector>
 
 #include "common/base/time.hpp"
 #include "common/database/answers.hpp"
@@ -30,6 +32,8 @@ struct DatabaseOptions {
   Duration scrub_interval{};       ///< The pause before each pass of the scrubber. 0 turns scrubbing off.
   Duration reader_patience = 10s;  ///< A reader that blocks checkpoints for longer is reported.
   bool secure_delete = false;      ///< Overwrites deleted rows, as erase_before() requires.
+  /// Runs at the end of each transaction, so that the service can write the rows that it has deferred.
+  std::function<void()> before_commit = {};
 };
 
 /// What the health findings and metrics report about a database.
@@ -67,11 +71,13 @@ class StateDatabase final : public order::StateFile {
   /// The next command, in slot `slot`, is applied: what came of it before, if the file holds that.
   std::optional<Outcome> repeat(Slot slot);
   /// ... and otherwise this is what came of it.
-  void note(Slot slot, const Outcome& outcome, Level level = kLevel);
+  void note(Slot slot, Outcome outcome, Level level = kLevel);
   /// Whoever writes does so between this and settle().
   void begin();
   /// Commits what was written. From here on nothing throws: the file has failed then.
   void settle();
+  /// Like settle(), but lets a busy transaction grow for a while, so that it writes each row and page less often.
+  void settle_if_due();
   void fail() { failed_ = true; }
   /// Whether the file contains commands that the log has not repeated yet.
   bool is_ahead() const { return place_.slot < held_; }
@@ -103,6 +109,7 @@ class StateDatabase final : public order::StateFile {
   void close();
   bool holds(const Place& place);
   void remove(std::uint64_t number);
+  void write_answers();
   void commit();
   void checkpoint();
   void cut_log();
@@ -125,7 +132,18 @@ class StateDatabase final : public order::StateFile {
   Slot opened_;                ///< its slot when the file was opened
   Slot held_;                  ///< up to here the file held everything then
   std::uint32_t in_slot_ = 0;  ///< commands of the slot that were applied
+  /// Consecutive commands of one log entry, which share a row of gavel_answers.
+  struct AnswerRow {
+    Slot slot;
+    std::uint32_t last = 0;  ///< The number of the last command within the entry.
+    std::vector<Outcome> outcomes;
+    Level level = kLevel;
+  };
+  AnswerRow unwritten_;
+  AnswerRow repeated_;  ///< The row that repeat() read last.
   bool writing_ = false;
+  std::chrono::steady_clock::time_point begun_;  ///< When the transaction began.
+  std::uint64_t commands_ = 0;                   ///< The commands in the transaction.
   bool failed_ = false;
   std::optional<Slot> forget_;     ///< with the next transaction
   std::optional<Slot> forgotten_;  ///< The last argument of forget().

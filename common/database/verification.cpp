@@ -29,7 +29,7 @@ Result<Place> verify_answers(SQLite::Database& database) {
                             "SELECT slot, digest, number, reply, events FROM gavel_answers ORDER BY slot, number");
   while (answers.executeStep()) {
     reached = place_of(answers, 0);
-    if (!outcome_of(answers))
+    if (outcomes_of(answers).empty())
       return corrupt("its stored response for log index " + std::to_string(reached.slot.value) + " fails its checksum");
   }
   if (reached != place_of(ends, 2)) return corrupt("its log position does not match its stored responses");

@@ -17,7 +17,7 @@
 
 namespace gavel::host {
 
-/// Made for a database, in which it creates what is missing. Whatever it writes, it writes in apply().
+/// Made for a database, in which it creates what is missing. Whatever it writes, it writes in apply() or flush().
 template <class S>
 concept DatabaseService = std::constructible_from<S, SQLite::Database&> &&
     requires(S service, const S view, const Context& context, BytesView bytes, Events& events) {
@@ -46,6 +46,14 @@ concept ErasesDeletions = requires {
   &S::deletions;
 };
 
+/// After defer_writes(), the service keeps often-changed rows in memory, with no effect on its replies or its digest.
+/// The host must then call flush() before each commit, and discard the service after a rollback.
+template <class S>
+concept DefersWrites = requires(S service) {
+  service.defer_writes();
+  service.flush();
+};
+
 class DatabaseMachine : public ServiceMachine {
  public:
   virtual database::DatabaseStatus condition() const = 0;
@@ -66,7 +74,8 @@ class DatabaseMachineOf final : public DatabaseMachine {
         state_(setup.directory, database_name(setup.group),
                {.rows_match = rows_match<S>,
                 .scrub_interval = setup.scrub_interval,
-                .secure_delete = ErasesDeletions<S>}) {}
+                .secure_delete = ErasesDeletions<S>,
+                .before_commit = [this] { flush(); }}) {}
   ~DatabaseMachineOf() override { state_.settle(); }
 
   std::uint16_t kind() const override { return static_cast<std::uint16_t>(kind_); }
@@ -79,12 +88,9 @@ class DatabaseMachineOf final : public DatabaseMachine {
         return std::move(known->reply);
       }
       state_.begin();
-      database::Outcome outcome;
-      outcome.reply = service_->apply({c.slot, c.time, c.session, c.number, c.level}, command, events);
-      outcome.events = events;
-      outcome.digest = service_->digest();
-      state_.note(c.slot, outcome, c.level);
-      return std::move(outcome.reply);
+      Bytes reply = service_->apply({c.slot, c.time, c.session, c.number, c.level}, command, events);
+      state_.note(c.slot, {reply, events, service_->digest()}, c.level);
+      return reply;
     } catch (const SQLite::Exception&) {
       state_.fail();
       return {};
@@ -95,23 +101,29 @@ class DatabaseMachineOf final : public DatabaseMachine {
       return wire::claims_to_be<rows::Question>(question) ? count_rows(question) : service_->query(question);
     });
   }
-  Rope snapshot() const override { return wire::encode(state_.place()); }
+  /// Commits first, so that another connection finds the state that the snapshot names.
+  Rope snapshot() const override {
+    state_.settle();
+    return wire::encode(state_.place());
+  }
   Result<void> restore(BytesView snapshot) override {
     const auto place = wire::decode<database::Place>(snapshot);
     if (!place) return tl::unexpected<Error>(place.error());
-    service_.reset();
     state_.settle();
+    service_.reset();
     try {
       if (auto opened = state_.open(*place); !opened) return opened;
       service_.emplace(*state_.connection());
+      if constexpr (DefersWrites<S>) service_->defer_writes();
     } catch (const SQLite::Exception& error) {
+      service_.reset();
       return fail(std::string("cannot open the group's database: ") + error.what());
     }
     return {};
   }
   Digest digest() const override { return digest_of(wire::encode(state_.place())); }
   /// Not after each entry: a transaction writes every page that it touched, and the log holds what a crash takes.
-  void write_out() const override { state_.settle(); }
+  void write_out() const override { state_.settle_if_due(); }
   order::StateFile* file() override { return &state_; }
   bool keeps_file() const override { return true; }
   database::DatabaseStatus condition() const override { return state_.condition(); }
@@ -139,6 +151,10 @@ class DatabaseMachineOf final : public DatabaseMachine {
   }
 
  private:
+  void flush() {
+    if constexpr (DefersWrites<S>)
+      if (service_) service_->flush();
+  }
   /// Returns an empty value if the database has failed, or fails now. The replica then stops serving.
   template <class Read>
   std::invoke_result_t<Read> read_or_fail(Read read) const {

@@ -52,6 +52,10 @@ class CustomersService {
   /// Reads only.
   Bytes query(BytesView question) const;
 
+  /// See host::DefersWrites.
+  void defer_writes() { sum_.defer_writes(); }
+  void flush() { sum_.flush(); }
+
   /// The first session that is over then, unless somebody hears of it before.
   std::optional<WallTime> next_deadline() const { return sessions_.next_sweep(); }
   Bytes deadline_command() const { return wire::encode_any(customers::Command{customers::Sweep{}}); }

@@ -1,7 +1,7 @@
 // The products as a replicated service, whose state is a database: what is for sale, and purchases until they are paid
-// and recorded. The host opens a transaction around what it applies, and knows what the file has seen; all that is
-// here is in the database, so a transaction that is taken back leaves nothing behind. An error of SQLite is thrown on:
-// a failed disk is no reply.
+// and recorded. The host opens a transaction around what it applies, and knows what the file has seen; unless it
+// calls defer_writes(), all state is in the database, so a rollback leaves nothing behind. An error of SQLite is thrown
+// on: a failed disk is no reply.
 #pragma once
 
 #include <SQLiteCpp/SQLiteCpp.h>
@@ -32,6 +32,18 @@ class ProductsService {
   Bytes apply(const Context& context, BytesView command, Events& events);
   /// Reads only.
   Bytes query(BytesView question) const;
+
+  /// See host::DefersWrites.
+  void defer_writes() {
+    sum_.defer_writes();
+    shelf_.defer_writes();
+    book_.defer_writes();
+  }
+  void flush() {
+    shelf_.flush();
+    book_.flush();
+    sum_.flush();
+  }
 
   /// The first purchase whose time is over then.
   std::optional<WallTime> next_deadline() const { return book_.next_late(); }

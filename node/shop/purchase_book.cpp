@@ -1,5 +1,6 @@
 #include "node/shop/purchase_book.hpp"
 
+#include <algorithm>
 #include <limits>
 #include <utility>
 
@@ -23,6 +24,14 @@ PurchaseRow row_of(const Purchase& purchase) {
       purchase.made,   purchase.due, purchase.state, purchase.until,       purchase.attempt};
 }
 
+LineRow line_row(const Purchase& purchase, std::uint32_t index) {
+  const Line& line = purchase.lines[index];
+  return {purchase.number, index + 1,  line.item,        line.name,
+          line.seller,     line.units, line.price.minor, std::string(line.price.currency.code())};
+}
+
+bool is_pending(PurchaseState state) { return state >= PurchaseState::reserved && state <= PurchaseState::paid; }
+
 /// "before 0" means all: SQLite's numbers are signed.
 std::int64_t bound(std::uint64_t before) {
   constexpr auto kMost = std::numeric_limits<std::int64_t>::max();
@@ -36,7 +45,8 @@ Money money(std::int64_t minor, std::string_view currency) {
 }
 
 PurchaseBook::PurchaseBook(SQLite::Database& database, RowSum& sum)
-    : purchases_(database, sum, kPurchaseIndexes),
+    : sum_(sum),
+      purchases_(database, sum, kPurchaseIndexes),
       lines_(database, sum, kLineIndexes),
       by_key_(database, "WHERE key = ?"),
       by_buyer_(database, "WHERE buyer = ? AND number < ? ORDER BY number DESC LIMIT ?"),
@@ -47,7 +57,38 @@ PurchaseBook::PurchaseBook(SQLite::Database& database, RowSum& sum)
              "SELECT DISTINCT purchase FROM purchase_lines WHERE seller = ? AND purchase < ? "
              "ORDER BY purchase DESC LIMIT ?"),
       last_(database, "SELECT max(number) FROM purchases"),
-      next_late_(database, "SELECT until FROM purchases WHERE until > 0 ORDER BY until LIMIT 1") {}
+      next_late_(database, "SELECT until, number FROM purchases WHERE until > 0 ORDER BY until LIMIT ?") {}
+
+void PurchaseBook::defer_writes() {
+  highest_ = next_number() - 1;
+  for (const Purchase& purchase : waiting(0, std::numeric_limits<std::int64_t>::max())) {
+    pending_.emplace(purchase.number, purchase);
+    pending_keys_.emplace(purchase.key, purchase.number);
+  }
+  deferred_ = true;
+}
+
+void PurchaseBook::flush() const {
+  for (const auto& [number, how] : std::exchange(unwritten_, {})) write(pending_.at(number), how);
+}
+
+void PurchaseBook::write(const Purchase& purchase, Write how) const {
+  if (how == Write::update) return purchases_.update_unsummed(row_of(purchase));
+  purchases_.insert_unsummed(row_of(purchase));
+  for (std::uint32_t i = 0; i < purchase.lines.size(); ++i) lines_.insert_unsummed(line_row(purchase, i));
+}
+
+void PurchaseBook::save(const Purchase& purchase, Write how) {
+  if (deferred_ && is_pending(purchase.state)) {
+    if (pending_.insert_or_assign(purchase.number, purchase).second)
+      pending_keys_.emplace(purchase.key, purchase.number);
+    unwritten_.try_emplace(purchase.number, how);
+    return;
+  }
+  const auto earlier = unwritten_.extract(purchase.number);
+  write(purchase, earlier ? earlier.mapped() : how);
+  if (pending_.erase(purchase.number) > 0) pending_keys_.erase(purchase.key);
+}
 
 Purchase PurchaseBook::whole(const PurchaseRow& row) const {
   Purchase purchase{row.number, row.key,  row.buyer, {},        money(row.total, row.currency),
@@ -68,35 +109,40 @@ std::vector<Purchase> PurchaseBook::whole(const std::vector<PurchaseRow>& rows) 
 }
 
 std::optional<Purchase> PurchaseBook::find(std::uint64_t number) const {
+  if (const auto pending = pending_.find(number); pending != pending_.end()) return pending->second;
   const auto row = purchases_.find(number);
   if (!row) return {};
   return whole(*row);
 }
 
 std::optional<Purchase> PurchaseBook::find_key(const std::string& key) const {
+  if (const auto pending = pending_keys_.find(key); pending != pending_keys_.end()) return find(pending->second);
   const auto row = by_key_.first(key);
   if (!row) return {};
   return whole(*row);
 }
 
 void PurchaseBook::add(const Purchase& purchase) {
-  purchases_.insert(row_of(purchase));
-  std::uint32_t position = 0;
-  for (const auto& line : purchase.lines)
-    lines_.insert({purchase.number, ++position, line.item, line.name, line.seller, line.units, line.price.minor,
-                   std::string(line.price.currency.code())});
+  sum_.add(hash_of(row_of(purchase)));
+  for (std::uint32_t i = 0; i < purchase.lines.size(); ++i) sum_.add(hash_of(line_row(purchase, i)));
+  highest_ = std::max(highest_, purchase.number);
+  save(purchase, Write::insert);
 }
 
 void PurchaseBook::update(const Purchase& before, const Purchase& now) {
-  purchases_.update(row_of(before), row_of(now));
+  sum_.subtract(hash_of(row_of(before)));
+  sum_.add(hash_of(row_of(now)));
+  save(now, Write::update);
 }
 
 std::vector<Purchase> PurchaseBook::of_buyer(const std::string& buyer, std::uint64_t before, std::size_t limit) const {
+  flush();
   return whole(by_buyer_.all(buyer, bound(before), limit));
 }
 
 std::vector<Purchase> PurchaseBook::of_seller(const std::string& seller, std::uint64_t before,
                                               std::size_t limit) const {
+  flush();
   std::vector<std::uint64_t> numbers;
   sales_.each([&numbers](const SQLite::Statement& row) { read(row.getColumn(0), numbers.emplace_back()); }, seller,
               bound(before), limit);
@@ -113,15 +159,41 @@ std::vector<Purchase> PurchaseBook::of_seller(const std::string& seller, std::ui
 }
 
 std::vector<Purchase> PurchaseBook::waiting(std::uint64_t after, std::size_t limit) const {
-  return whole(waiting_.all(after, limit));
+  if (!deferred_) return whole(waiting_.all(after, limit));
+  std::vector<Purchase> page;
+  for (auto next = pending_.upper_bound(after); next != pending_.end() && page.size() < limit; ++next)
+    page.push_back(next->second);
+  return page;
 }
 
-std::vector<Purchase> PurchaseBook::late(WallTime now, std::size_t limit) const { return whole(late_.all(now, limit)); }
+std::vector<Purchase> PurchaseBook::late(WallTime now, std::size_t limit) const {
+  flush();
+  return whole(late_.all(now, limit));
+}
 
+// The leader calls this several times in each transaction, so it skips the stale rows instead of writing them.
 std::optional<WallTime> PurchaseBook::next_late() const {
-  const WallTime next = next_late_.value_or(WallTime{});
-  if (next == WallTime{}) return {};
+  std::optional<WallTime> next;
+  const auto consider = [&next](WallTime until) {
+    if (until > WallTime{} && (!next || until < *next)) next = until;
+  };
+  std::size_t stale = 0;
+  for (const auto& [number, how] : unwritten_) {
+    consider(pending_.at(number).until);
+    if (how == Write::update) ++stale;
+  }
+  next_late_.each(
+      [&](const SQLite::Statement& row) {
+        if (!unwritten_.contains(static_cast<std::uint64_t>(row.getColumn(1).getInt64())))
+          consider(WallTime{row.getColumn(0).getInt64()});
+      },
+      stale + 1);
   return next;
+}
+
+std::uint64_t PurchaseBook::count() const {
+  flush();
+  return purchases_.count() + lines_.count();
 }
 
 }  // namespace gavel::shop

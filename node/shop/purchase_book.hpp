@@ -2,8 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 #include "common/wire/shop/purchase.hpp"
@@ -49,10 +51,15 @@ class PurchaseBook {
  public:
   PurchaseBook(SQLite::Database& database, RowSum& sum);
 
+  /// From now on, pending purchases are kept in memory. Their rows are written when they end, or by flush().
+  void defer_writes();
+  /// Writes the deferred rows. The queries that use an index call it first.
+  void flush() const;
+
   std::optional<Purchase> find(std::uint64_t number) const;
   std::optional<Purchase> find_key(const std::string& key) const;
   /// One more than the highest.
-  std::uint64_t next_number() const { return last_.value_or(std::uint64_t{0}) + 1; }
+  std::uint64_t next_number() const { return (deferred_ ? highest_ : last_.value_or(std::uint64_t{0})) + 1; }
   /// Its number and its key are new.
   void add(const Purchase& purchase);
   /// All but its lines, which never change.
@@ -68,12 +75,17 @@ class PurchaseBook {
   std::vector<Purchase> late(WallTime now, std::size_t limit) const;
   std::optional<WallTime> next_late() const;
 
-  std::uint64_t count() const { return purchases_.count() + lines_.count(); }
+  std::uint64_t count() const;
 
  private:
+  enum class Write : std::uint8_t { insert, update };
+
+  void save(const Purchase& purchase, Write how);
+  void write(const Purchase& purchase, Write how) const;
   Purchase whole(const PurchaseRow& row) const;
   std::vector<Purchase> whole(const std::vector<PurchaseRow>& rows) const;
 
+  RowSum& sum_;
   Table<PurchaseRow> purchases_;
   Table<LineRow> lines_;
   Selection<PurchaseRow> by_key_;
@@ -84,6 +96,12 @@ class PurchaseBook {
   Statement sales_;
   Statement last_;
   Statement next_late_;
+
+  bool deferred_ = false;  ///< The members below are used only if this is set.
+  std::uint64_t highest_ = 0;
+  std::map<std::uint64_t, Purchase> pending_;  ///< Every purchase that waiting() lists.
+  std::unordered_map<std::string, std::uint64_t> pending_keys_;
+  mutable std::map<std::uint64_t, Write> unwritten_;  ///< The pending purchases whose rows are missing or stale.
 };
 
 }  // namespace gavel::shop

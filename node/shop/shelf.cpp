@@ -61,7 +61,8 @@ std::vector<std::string> searchable_words(const ShopItem& item, const ListingRow
 }  // namespace
 
 Shelf::Shelf(SQLite::Database& database, RowSum& sum, Counters& counters)
-    : counters_(counters),
+    : sum_(sum),
+      counters_(counters),
       items_(database, sum, "CREATE INDEX IF NOT EXISTS items_by_seller ON items (seller, id);"),
       feedback_(database, sum),
       listings_(database, sum, "CREATE INDEX IF NOT EXISTS listings_by_lot ON item_listings (lot) WHERE lot != ''"),
@@ -70,7 +71,13 @@ Shelf::Shelf(SQLite::Database& database, RowSum& sum, Counters& counters)
       by_seller_(database, "WHERE seller = ? AND id >= ? ORDER BY id LIMIT ?"),
       last_(database, "SELECT max(id) FROM items") {}
 
+void Shelf::flush() const {
+  for (const auto& [id, row] : unwritten_) items_.update_unsummed(row);
+  unwritten_.clear();
+}
+
 std::optional<ShopItem> Shelf::find(std::uint64_t id) const {
+  if (const auto changed = unwritten_.find(id); changed != unwritten_.end()) return item_of(changed->second);
   const auto row = items_.find(id);
   if (!row) return {};
   return item_of(*row);
@@ -107,7 +114,12 @@ void Shelf::update(const ShopItem& before, const ShopItem& now) {
     listing.withheld += now.units;
     return save(listing);
   }
-  items_.update(item_row(before), item_row(now));
+  if (deferred_) {
+    sum_.subtract(hash_of(item_row(before)));
+    sum_.add(hash_of(unwritten_[now.id] = item_row(now)));
+  } else {
+    items_.update(item_row(before), item_row(now));
+  }
   if (restocked)
     set_in_stock(now, true);
   else if (before.units > 0 && now.units == 0 && !broken(Mistake::finds_sold_out))
@@ -130,6 +142,7 @@ ShopItem Shelf::edit(const ShopItem& before, const products::EditItem& edit) {
   // An update of the row leaves the texts as they are, which keeps purchases quick.
   items_.remove(item_row(before));
   items_.insert(item_row(now));
+  unwritten_.erase(now.id);
   save(listing);
   if (now.units > 0) set_in_stock(now, true);
   if (const auto words = searchable_words(now, listing); now.id <= indexed() && words != former_words) {
@@ -181,6 +194,7 @@ bool Shelf::count_feedback(const ShopItem& item, const std::string& buyer, bool 
 
 std::vector<ShopItem> Shelf::of_seller(const std::string& seller, std::uint64_t from, std::size_t limit) const {
   std::vector<ShopItem> items;
+  flush();
   by_seller_.each([&items](const ItemRow& row) { items.push_back(item_of(row)); }, seller, from, limit);
   return items;
 }

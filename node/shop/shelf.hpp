@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -59,6 +60,10 @@ class Shelf {
  public:
   Shelf(SQLite::Database& database, RowSum& sum, Counters& counters);
 
+  /// From now on, update() keeps the changed items in memory until flush().
+  void defer_writes() { deferred_ = true; }
+  void flush() const;
+
   std::optional<products::ShopItem> find(std::uint64_t id) const;
   /// Gives it its id.
   void add(products::ShopItem& item, ListingRow listing = {});
@@ -81,13 +86,17 @@ class Shelf {
   bool index_more(std::size_t most);
   products::Categories categories(const std::string& after) const;
 
-  std::uint64_t count() const { return items_.count() + words_.count() + feedback_.count() + listings_.count(); }
+  std::uint64_t count() const {
+    flush();
+    return items_.count() + words_.count() + feedback_.count() + listings_.count();
+  }
 
  private:
   std::uint64_t indexed() const { return counters_.get("indexed_items"); }
   void set_in_stock(const products::ShopItem& item, bool in_stock);
   void save(const ListingRow& listing);
 
+  RowSum& sum_;
   Counters& counters_;
   Table<ItemRow> items_;
   Table<FeedbackRow> feedback_;
@@ -96,6 +105,8 @@ class Shelf {
   WordIndex words_;
   Selection<ItemRow> by_seller_;
   Statement last_;
+  bool deferred_ = false;
+  mutable std::map<std::uint64_t, ItemRow> unwritten_;
 };
 
 }  // namespace gavel::shop

@@ -19,7 +19,7 @@ RowSum::RowSum(SQLite::Database& database)
     : select_(with_sum(database), "SELECT sum FROM row_sum"),
       update_(database, "UPDATE row_sum SET sum = ? WHERE id = 1") {}
 
-void RowSum::store() {
+void RowSum::flush() {
   if (now_ != before_) update_.run(now_);
   before_ = now_;
 }

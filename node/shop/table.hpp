@@ -23,9 +23,20 @@ class RowSum {
   explicit RowSum(SQLite::Database& database);
 
   /// Before and after each command that may write.
-  void load() { now_ = before_ = stored(); }
-  void store();
-  std::uint64_t stored() const { return select_.value_or(std::uint64_t{0}); }
+  void load() {
+    if (!deferred_) now_ = before_ = stored();
+  }
+  void store() {
+    if (!deferred_) flush();
+  }
+  std::uint64_t stored() const { return deferred_ ? now_ : select_.value_or(std::uint64_t{0}); }
+
+  /// From now on, the sum stays in memory between commands, and only flush() writes it.
+  void defer_writes() {
+    load();
+    deferred_ = true;
+  }
+  void flush();
 
   void add(std::uint64_t hash) { now_ += hash; }
   void subtract(std::uint64_t hash) { now_ -= hash; }
@@ -35,6 +46,7 @@ class RowSum {
   Statement update_;
   std::uint64_t before_ = 0;
   std::uint64_t now_ = 0;
+  bool deferred_ = false;
 };
 
 /// Zero stands for "no digest yet".
@@ -115,13 +127,12 @@ class Table {
   }
   /// There is no row with its key yet.
   void insert(const Row& row) {
-    row.visit_fields([this](const auto&... field) { insert_.run(field...); });
+    insert_unsummed(row);
     sum_.add(hash_of(row));
   }
   /// `before` is what stands there now, under the same key.
   void update(const Row& before, const Row& now) {
-    update_by_key(now.fields(), std::make_index_sequence<kColumns<Row> - Row::kFixed>(),
-                  std::make_index_sequence<Row::kKeys>());
+    update_unsummed(now);
     if (broken(Mistake::forgets_the_sum)) return;
     sum_.subtract(hash_of(before));
     sum_.add(hash_of(now));
@@ -129,6 +140,14 @@ class Table {
   void remove(const Row& row) {
     remove_by_key(row.fields(), std::make_index_sequence<Row::kKeys>());
     sum_.subtract(hash_of(row));
+  }
+  /// These two are for deferred writes, whose caller has already updated the sum.
+  void insert_unsummed(const Row& row) const {
+    row.visit_fields([this](const auto&... field) { insert_.run(field...); });
+  }
+  void update_unsummed(const Row& row) const {
+    update_by_key(row.fields(), std::make_index_sequence<kColumns<Row> - Row::kFixed>(),
+                  std::make_index_sequence<Row::kKeys>());
   }
   /// What the rows themselves add to the sum.
   std::uint64_t count() const {
@@ -158,7 +177,7 @@ class Table {
   }
   template <class Fields, std::size_t... Changed, std::size_t... Key>
   void update_by_key(const Fields& fields, std::index_sequence<Changed...> /*changed*/,
-                     std::index_sequence<Key...> /*keys*/) {
+                     std::index_sequence<Key...> /*keys*/) const {
     update_.run(std::get<Row::kFixed + Changed>(fields)..., std::get<Key>(fields)...);
   }
   template <class Fields, std::size_t... I>

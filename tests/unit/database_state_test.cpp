@@ -33,13 +33,13 @@ struct Numbers {
     return state.connection()->execAndGet("SELECT coalesce(sum(number), 0) FROM numbers").getInt64();
   }
   std::int64_t count() { return state.connection()->execAndGet("SELECT count(*) FROM numbers").getInt64(); }
-  Bytes apply(std::uint64_t slot, std::int64_t number) {
+  Bytes apply(std::uint64_t slot, std::int64_t number, Level level = kLevel) {
     if (auto known = state.repeat(Slot{slot})) return known->reply;
     state.begin();
     state.connection()->exec("INSERT INTO numbers VALUES (" + std::to_string(number) + ")");
     const auto total = sum();
     state.note(Slot{slot},
-               {std::to_string(total), {{"added", "topic", true}}, Digest{static_cast<std::uint64_t>(total)}});
+               {std::to_string(total), {{"added", "topic", true}}, Digest{static_cast<std::uint64_t>(total)}}, level);
     return std::to_string(total);
   }
   void fill(std::uint64_t from, std::uint64_t upto) {
@@ -93,6 +93,42 @@ TEST_CASE("a file that is ahead of the log answers repeated commands as before, 
   CHECK(numbers.count() == 11);
 }
 
+TEST_CASE("the commands of an entry share rows from level 3 on, and each is repeated with its own response") {
+  const Level level = GENERATE(Level{2}, Level{3});
+  const Directory directory;
+  Numbers numbers(directory.path());
+  REQUIRE(numbers.open({}));
+  for (int i = 0; i < 70; ++i) numbers.apply(1, 1, level);
+  numbers.apply(2, 1, level);
+  numbers.state.settle();
+  CHECK(numbers.state.connection()->execAndGet("SELECT count(*) FROM gavel_answers").getInt() == (level < 3 ? 71 : 4));
+  REQUIRE(numbers.open({}));
+  for (std::uint64_t i = 1; i <= 71; ++i) {
+    const auto known = numbers.state.repeat(Slot{i <= 70 ? 1U : 2U});
+    REQUIRE(known);
+    CHECK(known->reply == std::to_string(i));
+    CHECK(known->events == Events{{"added", "topic", true}});
+    CHECK(known->digest == Digest{i});
+  }
+  CHECK_THROWS_AS(numbers.state.repeat(Slot{2}), SQLite::Exception);
+}
+
+TEST_CASE("a quiet transaction is committed immediately, and a busy one after a while") {
+  const Directory directory;
+  Numbers numbers(directory.path());
+  REQUIRE(numbers.open({}));
+  const auto commits = [&] {
+    numbers.state.settle_if_due();
+    return place_in(numbers.state.condition().path) == numbers.state.place();
+  };
+  numbers.apply(1, 1);
+  CHECK(commits());
+  const auto begun = std::chrono::steady_clock::now();
+  for (int i = 0; i < 100; ++i) numbers.apply(2, 1);
+  wait_for(commits);
+  CHECK(std::chrono::steady_clock::now() - begun >= 400ms);
+}
+
 TEST_CASE("a log that begins where the file never was is refused, with both named") {
   const Directory directory;
   Numbers numbers(directory.path());
@@ -113,7 +149,7 @@ TEST_CASE("answers are kept as long as the log may repeat their commands") {
   wait_for([&] { return numbers.state.kept(); });
   numbers.state.forget(Slot{4});
   numbers.fill(6, 6);
-  CHECK(numbers.state.connection()->execAndGet("SELECT count(*) FROM gavel_answers").getInt() == 4);
+  CHECK(numbers.state.connection()->execAndGet("SELECT count(*) FROM gavel_answers").getInt() == 2);
   CHECK_FALSE(numbers.open({Slot{3}, Digest{9}}));
   REQUIRE(numbers.open({Slot{4}, Digest{12}}));
   CHECK(numbers.apply(5, 0) == "13");

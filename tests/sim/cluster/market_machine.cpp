@@ -9,6 +9,7 @@
 #include "common/base/check.hpp"
 #include "common/wire/codec.hpp"
 #include "node/core/services.hpp"
+#include "node/host/database_machine.hpp"
 #include "node/ledger/ledger_service.hpp"
 #include "node/people/people_service.hpp"
 #include "node/shop/customers.hpp"
@@ -61,7 +62,7 @@ class MarketMachineOf final : public MarketMachine {
   }
   Bytes query(BytesView question) const override { return service_ ? service_->query(question) : Bytes(); }
   Rope snapshot() const override {
-    return wire::encode(KeptMarket{slot_, digest_, slot_ ? written_out(*database_) : Bytes()});
+    return wire::encode(KeptMarket{slot_, digest_, slot_ ? written_out(*database()) : Bytes()});
   }
   Result<void> restore(BytesView snapshot) override {
     const auto kept = wire::decode<KeptMarket>(snapshot);
@@ -71,6 +72,7 @@ class MarketMachineOf final : public MarketMachine {
     database_->exec("PRAGMA page_size=512");
     if (!kept->database.empty()) read_in(*database_, kept->database);
     service_.emplace(*database_);
+    if constexpr (host::DefersWrites<S>) service_->defer_writes();
     slot_ = kept->slot;
     digest_ = kept->digest;
     return {};
@@ -81,12 +83,16 @@ class MarketMachineOf final : public MarketMachine {
   std::optional<WallTime> next_deadline() const override { return service_ ? service_->next_deadline() : std::nullopt; }
   Bytes deadline_command() const override { return service_ ? service_->deadline_command() : Bytes(); }
 
-  SQLite::Database* database() const override { return database_ ? &*database_ : nullptr; }
+  SQLite::Database* database() const override {
+    if constexpr (host::DefersWrites<S>)
+      if (service_) service_->flush();
+    return database_ ? &*database_ : nullptr;
+  }
 
  private:
   ServiceKind kind_;
   mutable std::optional<SQLite::Database> database_;
-  std::optional<S> service_;  ///< ends before its database does
+  mutable std::optional<S> service_;  ///< ends before its database does
   Slot slot_;
   Digest digest_;
 };
