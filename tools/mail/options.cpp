@@ -15,7 +15,7 @@ namespace {
 constexpr const char* kAbout =
     "Send the e-mail of a Gavel cluster through an SMTP server, or write it to a folder.\n\n"
     "Examples:\n"
-    "  gavel-mail --site http://127.0.0.1:8080 --folder mail\n"
+    "  gavel-mail --site http://127.0.0.1:7480 --folder mail\n"
     "  gavel-mail --site https://bid.example.org --from bids@example.org --key ops.key \\\n"
     "      --smtp smtp://mail.example.org:587 --smtp-user bids --smtp-password-file password\n"
     "  gavel-mail test you@example.org --from bids@example.org --smtp smtp://mail.example.org:587\n"

@@ -172,7 +172,7 @@ void add_bid_commands(args::Command& app, Context& context) {
       ->check(given)
       ->excludes(amount)
       ->each([amount](const std::string& /*maximum*/) { amount->required(false); });
-  make->add_option("--for", options->absentee, "Place an absentee bid for this bidder (admin)")
+  make->add_option("--for", options->absentee, "Place an absentee bid for this bidder (clerk or admin)")
       ->type_name("NAME")
       ->check(given);
   make->add_flag("--yes", options->meant,

@@ -165,7 +165,8 @@ void add_backup_commands(args::Command& app, Context& context) {
                                   "  gavel cluster backup --data-dir /var/lib/gavel --to rescued.gavel\n\n"
                                   "A backup contains every request that was acknowledged before it started.\n"
                                   "A full backup covers the cluster's metadata, running auctions, sales, chat,\n"
-                                  "likes, accounts, the shop and photographs. Each database copy is verified.\n"
+                                  "likes, accounts, people, the ledger, the shop and photographs.\n"
+                                  "Each database copy is verified.\n"
                                   "A group without a quorum is copied from its best running replica. If no node\n"
                                   "runs, use --data-dir to back up what one stopped node has.\n"
                                   "Exit code 5: the backup of a running cluster is partial or was not written. The\n"
@@ -173,7 +174,8 @@ void add_backup_commands(args::Command& app, Context& context) {
                                   "replaces a file: if FILE exists, the backup is written to FILE.partial.");
   auto* options = app.keep<BackupOptions>();
   make->add_option("GROUP", options->groups,
-                   "Back up only these: auction or sale IDs, directory, lobby, likes, shop/products, shop/customers");
+                   "Back up only these: auction or sale IDs, directory, lobby, likes, shop/products, shop/customers, "
+                   "house/people, house/ledger");
   make->add_option("--to", options->file, "Write to this file, replacing it if it exists, or to stdout with -")
       ->required()
       ->type_name("FILE");

@@ -252,7 +252,8 @@ void add_recover_command(args::Command& cluster, Context& context) {
                              "Exit code 5: no running node has a usable replica.");
   auto* options = cluster.keep<RecoverOptions>();
   command->add_option("GROUP", options->groups,
-                      "Recover these: sale or auction IDs, directory, lobby, likes, shop/products, shop/customers");
+                      "Recover these: sale or auction IDs, directory, lobby, likes, shop/products, shop/customers, "
+                      "house/people, house/ledger");
   command->add_flag("--dry-run", options->dry_run, "Show the plan and change nothing");
   command->callback(context.deferred([&context, options] { recover(context, *options); }));
 }

@@ -218,14 +218,14 @@ void restore_one(Context& context, const Task& task, const RestoreOptions& optio
             << '\n';
   const auto now = restore_on(cluster, task, node, options.force);
   if (task.unpacked.sale)
-    return context.output().record({{"sale", now.id},
-                                    {"node", node.name},
-                                    {"group", now.group.value},
-                                    {"former", task.listed.group.value},
-                                    {"time", iso(task.unpacked.stamp)}},
-                                   "restored " + id + " on " + harmless(node.name) + " as of " +
-                                       exact_moment(task.unpacked.stamp) +
-                                       "; later bids, invoices and payments are lost");
+    return context.output().record(
+        {{"sale", now.id},
+         {"node", node.name},
+         {"group", now.group.value},
+         {"former", task.listed.group.value},
+         {"time", iso(task.unpacked.stamp)}},
+        "restored " + id + " on " + harmless(node.name) + " as of " + exact_moment(task.unpacked.stamp) +
+            "; later bids are lost, and so are later invoices and payments that are not in the ledger");
   need(cluster.show(need(cluster.auction(now.id))));
   const auto& unpacked = *task.unpacked.auction;
   const bool over = need(context.cluster().now()) >= unpacked.terms.end;

@@ -108,7 +108,8 @@ void add_ring_command(args::Command& app, Context& context) {
                                      "The numbers show the order in which the last election's token collected votes.");
   auto* titles = app.keep<std::vector<std::string>>();
   command->add_option("GROUP", *titles,
-                      "Draw only these: auction or sale IDs, directory, lobby, likes, shop/products, shop/customers");
+                      "Draw only these: auction or sale IDs, directory, lobby, likes, shop/products, shop/customers, "
+                      "house/people, house/ledger");
   command->callback(context.deferred([&context, titles] { show_rings(context, *titles); }));
 }
 

@@ -304,7 +304,7 @@ void run_desk(Context& context, const TypedWords& typed) {
 }  // namespace
 
 void add_sale_clerk(const SaleGroups& under, Context& context) {
-  SaleCommand(under.top, context, run_desk, "clerk", "Run a live sale from the clerk's desk (admin)",
+  SaleCommand(under.top, context, run_desk, "clerk", "Run a live sale from the desk (clerk or admin)",
               "sale clerk winter")
       .of_sale();
 }

@@ -69,12 +69,12 @@ void respond_to_offer(Context& context, const TypedWords& typed) {
 
 void add_sale_corrections(const SaleGroups& under, Context& context) {
   using sale::Action;
-  SaleCommand(under.sale, context, with_sale<Action::pause>, "pause", "Pause a sale and all its lots (admin)",
+  SaleCommand(under.sale, context, with_sale<Action::pause>, "pause", "Pause a sale and all its lots (clerk or admin)",
               "sale pause winter --reason \"the power is out\"")
       .of_sale()
       .with_reason();
   SaleCommand(under.sale, context, with_sale<Action::resume>, "resume",
-              "Resume a sale; lots keep their time left (admin)", "sale resume winter --reason \"the power is back\"")
+              "Resume a sale where it paused (clerk or admin)", "sale resume winter --reason \"the power is back\"")
       .of_sale()
       .with_reason();
   SaleCommand(under.sale, context, with_sale<Action::end>, "end",
@@ -87,8 +87,9 @@ void add_sale_corrections(const SaleGroups& under, Context& context) {
   of_house(void_bid, "void", "Void a bid and recalculate the lot (admin)",
            "lot void winter/12A 7 --reason \"typed 4000 for 400\"")
       .needs("BID", "The bid number, from gavel lot bids");
-  of_house(with_lot<Action::pause>, "pause", "Pause a lot (admin)", "lot pause winter/12A --reason \"checking a bid\"");
-  of_house(with_lot<Action::resume>, "resume", "Resume a lot with the time it had left (admin)",
+  of_house(with_lot<Action::pause>, "pause", "Pause a lot (clerk or admin)",
+           "lot pause winter/12A --reason \"checking a bid\"");
+  of_house(with_lot<Action::resume>, "resume", "Resume a lot where it paused (clerk or admin)",
            "lot resume winter/12A --reason \"cleared up\"");
   of_house(with_lot<Action::end>, "end", "End a lot now, at its current price (admin)",
            "lot end winter/12A --reason \"as announced\"");

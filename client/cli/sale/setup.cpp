@@ -253,7 +253,7 @@ void add_sale_setup(const SaleGroups& under, Context& context) {
                           "sale add winter \"Winter sale\" --soft-close 2m --premium \"25 100000:20\" --tax 19")
                   .of_sale()
                   .needs("TITLE", "The title that bidders see")
-                  .flag("--draft", "Show the sale only to staff until you run gavel sale publish")
+                  .flag("--draft", "Show the sale only to admins until you run gavel sale publish")
                   .takes("--currency CODE", "ISO 4217 currency of all amounts (default: EUR)"));
   takes_terms(SaleCommand(under.sale, context, set_sale, "set", "Change a sale's terms (staff only)",
                           "sale set winter --limit 5000\nsale set winter --tax 7 --reason \"the rate for art\"")

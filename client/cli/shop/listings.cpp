@@ -89,7 +89,7 @@ void list_unsold_lot(Context& context, const TypedWords& typed) {
 void add_listing_commands(args::Command& app, Context& context) {
   constexpr const char* kItem = "The item number, from gavel shop list";
   args::Command& shop = *app.find_subcommand("shop");
-  SaleCommand(shop, context, find_items, "find", "Find items by any of their words, newest first",
+  SaleCommand(shop, context, find_items, "find", "Find items that contain all the words, newest first",
               "shop find brass lamp\nshop find --category Lamps")
       .takes_many("WORD", "An item must have every word in its name, description, category or keywords")
       .takes("--category NAME", "Search only this category")
