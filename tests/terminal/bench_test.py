@@ -124,6 +124,18 @@ class Bench(BenchTest):
         self.check_load(row)
         self.assertEqual(row["lots"], 20)
 
+    def test_rising_bids_of_many_clients_in_a_sale_are_all_accepted(self):
+        [row] = self.ask("bids", "--lots", 20, "--amounts", "rising", "--clients", 8, "--for", "300ms")
+        self.assertGreater(row["accepted"], 0)
+        self.assertEqual((row["refused"], row["failed"]), (0, 0))
+
+    def test_buyers_share_connections_to_the_leader_and_wait_until_they_have_paid(self):
+        found = self.ask("shop", "--only-buy", "--clients", "0+7", "--connections", 2, "--until-paid", "--through-leader",
+                         "--deaths", "none", "--runs", 1, "--calls", 10)
+        [row] = found["shop"]
+        self.assertEqual((row["accepted"] + row["refused"], row["failed"]), (70, 0))
+        self.assertTrue(found["stock"][0]["holds"])
+
     def test_visitors(self):
         alone, crowd = self.ask("web", "--visitors", 500, "--for", "500ms")
         self.assertEqual((alone["visitors"], crowd["visitors"], crowd["bids"]), (1, 500, 25))

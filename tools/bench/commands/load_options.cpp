@@ -111,7 +111,8 @@ BidsOptions understand(TypedLoad typed) {
   options.load.warm_up = cli::duration_option("--warm-up", typed.warm_up);
   options.bidding.amounts = typed.amounts == "rising" ? Amounts::rising : Amounts::race;
   options.bidding.size = typed.size;
-  const bool overtake = options.bidding.amounts == Amounts::rising && typed.clients > typed.auctions;
+  const bool overtake =
+      options.bidding.amounts == Amounts::rising && typed.clients > std::max(typed.auctions, typed.lots);
   options.through = !typed.through.empty() ? kGateways.at(typed.through) : overtake ? Through::one : Through::all;
   if (typed.auctions > typed.clients)
     cli::fail_with(cli::Exit::usage,

@@ -1,14 +1,16 @@
 // released: today's node beside another build of it.
+#include <algorithm>
 #include <cmath>
 
 #include "tools/bench/commands/commands.hpp"
+#include "tools/bench/runs/idle.hpp"
 #include "tools/bench/runs/paired.hpp"
 
 namespace gavel::bench {
 namespace {
 
 constexpr const char* kReleasedAbout =
-    "Compare an older gavel-node with the current one under the same load\n\n"
+    "Compare an older gavel-node with the current one on accepted bids in a sale\n\n"
     "Examples:\n"
     "  gavel-bench released --node-program old/gavel-node\n"
     "  gavel-bench released --node-program old/gavel-node --at-least 0.95     for git bisect run";
@@ -19,6 +21,45 @@ struct ReleasedTyped {
   double at_least = 0;
 };
 
+constexpr std::size_t kComparedLots = 500;
+
+/// Version 0.1.0 has no sales.
+bool has_sales(const TargetOptions& options) {
+  Target target(options);
+  const auto report =
+      wire::decode<wire::StatusReport>(cli::Connection(target.settings(), target.own()->endpoint(0)).status().body);
+  return !report || report->level >= sale::Bid::kSince;
+}
+
+/// Each load gets a new cluster, because the cost of a snapshot grows with the bids that a sale already has.
+Measured measure_accepted(const TargetOptions& options, std::size_t clients, const LoadOptions& load) {
+  Target target(options);
+  measure_idle(target, std::min<Duration>(load.length, 1s), 1ms);  // The nodes prepare their log files meanwhile.
+  return BidsRun(target,
+                 {.load = {}, .bidding = {.amounts = Amounts::rising}, .clients = clients, .lots = kComparedLots})
+      .measure(load);
+}
+
+NamedFigures measure_in_sale(const TargetOptions& options, Duration length) {
+  NamedFigures figures = measure_basics(options, length, {}, kComparedLots, Amounts::rising);
+  const double usual = figures.front().second;
+  const Duration warm_up = std::min<Duration>(length, 500ms);
+  double best = usual;
+  for (const std::size_t clients : {32U, 128U}) {
+    const auto deep = measure_accepted(options, clients,
+                                       {.in_flight = 64 * clients, .share = 64, .warm_up = warm_up, .length = length});
+    best = std::max(best, deep.load.per_second() * accepted_percent(deep) / 100);
+  }
+  const auto steady =
+      measure_accepted(options, 16, {.share = 64, .rate = 0.4 * usual, .warm_up = warm_up, .length = length});
+  figures.insert(figures.end(), {{"bids a second, best of 512, 2,048 and 8,192 in flight", best},
+                                 {"at 40 % of the first rate: median, us", micros_of(steady, 50)},
+                                 {"at 40 % of the first rate: 99 %, us", micros_of(steady, 99)},
+                                 {"at 40 % of the first rate: 99 %, in medians",
+                                  micros_of(steady, 99) / std::max(micros_of(steady, 50), 1.0)}});
+  return figures;
+}
+
 cli::Exit compare_released(const Context& context, const ReleasedTyped& typed) {
   if (context.target.given)
     cli::fail_with(cli::Exit::usage,
@@ -26,12 +67,13 @@ cli::Exit compare_released(const Context& context, const ReleasedTyped& typed) {
   if (std::isnan(typed.at_least))
     cli::fail_with(cli::Exit::usage, "--at-least: invalid ratio 'nan': expected a number");
   const Duration length = length_option("--for", typed.length);
+  const bool in_sale = has_sales(context.target);
   const auto measure = [&](std::size_t run, bool today) {
     context.say("run " + std::to_string(run) + " of " + std::to_string(typed.runs) +
                 (today ? ", current version" : ", older version"));
     TargetOptions options = context.target;
     if (today) options.own.program.clear();
-    return measure_basics(options, length);
+    return in_sale ? measure_in_sale(options, length) : measure_basics(options, length);
   };
   const auto section = compare_in_turns("released", {"released", "RELEASED"}, {"today", "TODAY"}, typed.runs, measure);
   context.show({section});

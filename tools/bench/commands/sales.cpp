@@ -23,11 +23,6 @@ struct SalesTyped {
   std::string length = "3s";
 };
 
-double accepted_percent(const Measured& measured) {
-  return 100 * static_cast<double>(measured.load.accepted) /
-         std::max(static_cast<double>(measured.load.accepted + measured.load.refused), 1.0);
-}
-
 void compare_lots(const Context& context, const SalesTyped& typed, Amounts amounts, cli::Section& section) {
   constexpr std::array<std::size_t, 3> kLots{0, 1, 500};
   constexpr std::array<const char*, 3> kFigures{"bids a second", "nodes' processor time a bid, us", "% accepted"};
@@ -63,24 +58,40 @@ void compare_lots(const Context& context, const SalesTyped& typed, Amounts amoun
   }
 }
 
+/// 2,000 bids in flight on five nodes.
+NamedFigures measure_on_five(const Context& context, Duration length, BidsOptions options, const std::string& what) {
+  TargetOptions five = context.target;
+  five.own.nodes = directory::kMaxMembers + 1;
+  Target target(five);
+  options.clients = 40;
+  const auto measured =
+      BidsRun(target, options)
+          .measure({.in_flight = 2000, .share = 50, .warm_up = std::min<Duration>(length, 1s), .length = length});
+  return {{"2,000 " + what + " in flight: bids a second", measured.load.per_second()},
+          {"nodes' processor time a bid, us", measured.node_cpu_us().value_or(0)},
+          {"% accepted", accepted_percent(measured)}};
+}
+
 cli::Section compare_sales(const Context& context, const SalesTyped& typed) {
   const Duration length = length_option("--for", typed.length);
+  return compare_in_turns("sales", {"one", "1 LOT"}, {"many", "20 SALES"}, typed.runs, [&](std::size_t run, bool many) {
+    context.say("20 sales: run " + std::to_string(run) + " of " + std::to_string(typed.runs));
+    return measure_on_five(
+        context, length,
+        {.load = {}, .bidding = {.with_maxima = 100}, .lots = many ? 300U : 1U, .sales = many ? 20U : 1U}, "maxima");
+  });
+}
+
+/// Both sides accept every bid, and every sale has 500 lots.
+cli::Section compare_equal_sales(const Context& context, const SalesTyped& typed) {
+  const Duration length = length_option("--for", typed.length);
   return compare_in_turns(
-      "sales", {"one", "1 LOT"}, {"many", "20 SALES"}, typed.runs, [&](std::size_t run, bool many) -> NamedFigures {
-        context.say("20 sales: run " + std::to_string(run) + " of " + std::to_string(typed.runs));
-        TargetOptions five = context.target;
-        five.own.nodes = directory::kMaxMembers + 1;
-        Target target(five);
-        BidsRun bids(target, {.load = {},
-                              .bidding = {.with_maxima = 100},
-                              .clients = 40,
-                              .lots = many ? 300U : 1U,
-                              .sales = many ? 20U : 1U});
-        const auto measured =
-            bids.measure({.in_flight = 2000, .share = 50, .warm_up = std::min<Duration>(length, 1s), .length = length});
-        return {{"2,000 maxima in flight: bids a second", measured.load.per_second()},
-                {"nodes' processor time a bid, us", measured.node_cpu_us().value_or(0)},
-                {"% accepted", accepted_percent(measured)}};
+      "equal_sales", {"one", "1 SALE"}, {"many", "20 SALES"}, typed.runs, [&](std::size_t run, bool many) {
+        context.say("20 sales, rising bids: run " + std::to_string(run) + " of " + std::to_string(typed.runs));
+        return measure_on_five(
+            context, length,
+            {.load = {}, .bidding = {.amounts = Amounts::rising}, .lots = 500, .sales = many ? 20U : 1U},
+            "rising bids");
       });
 }
 
@@ -133,7 +144,8 @@ cli::Exit measure_sales(const Context& context, const SalesTyped& typed) {
       {},
       ""};
   for (const Amounts amounts : {Amounts::race, Amounts::rising}) compare_lots(context, typed, amounts, lots);
-  context.show({lots, compare_sales(context, typed), measure_many_sales(context, typed)});
+  context.show(
+      {lots, compare_sales(context, typed), measure_many_sales(context, typed), compare_equal_sales(context, typed)});
   return cli::Exit::ok;
 }
 

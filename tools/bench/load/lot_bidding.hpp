@@ -1,6 +1,7 @@
 // Bids for the lots of a sale, as work for a load: each goes to the next lot in turn, with amounts as in bidding.hpp.
 // In a race for one lot most bids come too late; over hundreds of lots most are accepted, and an accepted bid costs
-// more.
+// more. With rising amounts, each client has lots of its own, so that no bid overtakes another, and each bid outbids
+// another bidder.
 #pragma once
 
 #include "client/remote/sale_calls.hpp"
@@ -27,6 +28,8 @@ class LotBidding final : public Work {
   std::vector<std::uint64_t> take_verdicts();
 
  private:
+  std::size_t next_lot(std::size_t client);
+
   Amounts amounts_;
   std::vector<GroupId> sales_;
   std::size_t lots_;
@@ -34,6 +37,8 @@ class LotBidding final : public Work {
   std::vector<sale::Command> bids_;   ///< one for each bidder
   std::vector<sale::Amount> enough_;  ///< by sale, then by lot
   std::size_t turn_ = 0;
+  std::vector<std::size_t> last_lot_;  ///< Of each client.
+  sale::BidReply reply_;
   std::uint64_t recorded_ = 0;
   std::vector<std::uint64_t> verdicts_;
   Random random_{1};

@@ -61,6 +61,8 @@ std::size_t clients_for(std::size_t in_flight) {
 cli::Row measure_ours(const std::string& program, const Place& place, const Load& load, bool durable) {
   std::vector<std::string> command{
       program,        "bids",
+      "--lots",       "500",
+      "--amounts",    "rising",
       "--durability", durable ? "fsync" : "memory",
       "--clients",    std::to_string(load.rate > 0 ? kClientsOfRate : clients_for(load.in_flight)),
       "--size",       std::to_string(kValueSize),
@@ -73,16 +75,23 @@ cli::Row measure_ours(const std::string& program, const Place& place, const Load
     command.insert(command.end(), {"--in-flight", std::to_string(load.in_flight)});
   const cli::Row read = measure_by(std::move(command), place, load);
   const cli::Row row = read.is_array() && !read.empty() ? read.front() : read;
-  if (const auto failed = row.value("failed", 0) + row.value("unanswered", 0); failed > 0)
-    cli::fail_with(cli::Exit::internal, std::to_string(failed) + " bids failed");
+  if (const auto failed = row.value("failed", 0) + row.value("unanswered", 0) + row.value("refused", 0); failed > 0)
+    cli::fail_with(cli::Exit::internal, std::to_string(failed) + " bids failed or were refused");
   return row;
 }
 
 cli::Row measure_our_purchases(const std::string& program, const Place& place, const Load& load) {
-  const cli::Row read =
-      measure_by({program, "shop", "--only-buy", "--clients", "0+" + std::to_string(load.in_flight), "--deaths", "none",
-                  "--runs", "1", "--calls", "10000000", "--at-most", milliseconds(load.measured)},
-                 place, load);
+  std::vector<std::string> command{program,      "shop",
+                                   "--only-buy", "--until-paid",
+                                   "--clients",  "0+" + std::to_string(load.in_flight),
+                                   "--deaths",   "none",
+                                   "--runs",     "1",
+                                   "--calls",    "10000000",
+                                   "--at-most",  milliseconds(load.measured)};
+  // PostgreSQL's clients also share 64 connections, and connect to the primary.
+  command.insert(command.end(), {"--connections", "64"});
+  if (load.in_flight == 1) command.emplace_back("--through-leader");
+  const cli::Row read = measure_by(std::move(command), place, load);
   const cli::Row row = read.value("shop", cli::Row::array()).at(0);
   if (row.value("failed", 0) > 0) cli::fail_with(cli::Exit::internal, cli::cell(row["failed"]) + " purchases failed");
   return row;

@@ -8,20 +8,21 @@
 namespace gavel::bench {
 
 NamedFigures measure_basics(const TargetOptions& options, Duration length,
-                            const std::function<NamedFigures(BidsRun&)>& more, std::size_t lots) {
+                            const std::function<NamedFigures(BidsRun&)>& more, std::size_t lots, Amounts amounts) {
   Target target(options);
   const Duration warm_up = std::min<Duration>(length, 500ms);
   const Duration settle = std::min<Duration>(2 * length, 6s);  // a new cluster hands over, and makes its files
   double idle = 0;
   for (const IdleNode& node : measure_idle(target, settle, length)) idle += node.cpu_percent;
-  BidsRun run(target, {.load = {}, .bidding = {}, .lots = lots});
+  BidsRun run(target, {.load = {}, .bidding = {.amounts = amounts}, .lots = lots});
   const auto full = run.measure({.in_flight = 512, .share = 64, .warm_up = warm_up, .length = length});
   const auto alone = run.measure({.warm_up = warm_up, .length = length}, 1);
   NamedFigures figures{{"bids a second, 512 in flight", full.load.per_second()},
                        {"nodes' processor time a bid, us", full.node_cpu_us().value_or(0)},
                        {"one bid at a time: median, us", micros_of(alone, 50)},
                        {"one bid at a time: 99 %, us", micros_of(alone, 99)},
-                       {"idle nodes, % of a core", idle}};
+                       {"idle nodes, % of a core", idle},
+                       {"% accepted, 512 in flight", accepted_percent(full)}};
   if (more)
     for (auto& figure : more(run)) figures.push_back(std::move(figure));
   return figures;
