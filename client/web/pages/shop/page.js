@@ -104,7 +104,8 @@ async function returnToCart({ key, lines }) {
 /** Its key is kept until the cart is empty: so it is bought once, also after a reload. @param {Api['Wanted'][]} wanted @param {object | null} recipient */
 async function buy(wanted, recipient) {
   const cart = `cart ${account.me?.account} ${JSON.stringify(wanted)}`;
-  const key = localStorage[cart] ??= [...crypto.getRandomValues(new Uint32Array(4))].map(part => part.toString(36)).join('-');
+  // Keys that start with the time are neighbours in the database's index.
+  const key = localStorage[cart] ??= Date.now().toString(36) + [...crypto.getRandomValues(new Uint32Array(4))].map(part => part.toString(36)).join('-');
   input('buy').disabled = true;
   try {
     const made = await gavel.command('/api/shop/purchases', { key, wanted, recipient });
