@@ -65,8 +65,14 @@ bool Commitment::snapshot_due() const {
   const auto& options = core_.options;
   const auto& log = core_.log;
   const auto committed = core_.commit.since(log.base());
-  if (committed >= options.compact_entries) return true;
-  return log.bytes_since_snapshot() >= core_.log_bound() && 2 * committed >= log.entries_since_snapshot();
+  const auto& voters = core_.config().voters;
+  const auto place = static_cast<std::size_t>(std::ranges::find(voters, core_.self()) - voters.begin());
+  // Each voter is one 16th earlier than the previous one, so no log exceeds its bound.
+  const auto staggered = [&](std::uint64_t bound) {
+    return options.stagger_snapshots ? bound - bound / 16 * (place % 8) : bound;
+  };
+  if (committed >= staggered(options.compact_entries)) return true;
+  return log.bytes_since_snapshot() >= staggered(core_.log_bound()) && 2 * committed >= log.entries_since_snapshot();
 }
 
 void Commitment::apply(Slot slot) {

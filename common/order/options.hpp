@@ -74,6 +74,9 @@ struct Options {
 
   // -- digests of slow and idle groups (§8)
   Duration digest_period{};  ///< From level 3 on, replicas also compare digests this often. 0 turns that off.
+
+  // -- steady latency (§8)
+  bool stagger_snapshots = false;  ///< Each voter compacts at a different log size, so a quorum keeps acknowledging.
 };
 
 }  // namespace gavel::order

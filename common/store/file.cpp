@@ -12,6 +12,7 @@
 #include <new>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 #include "common/base/check.hpp"
 
@@ -62,6 +63,15 @@ bool limit(std::span<iovec>& parts, std::uint64_t bytes) {
     bytes -= parts[i].iov_len;
   }
   return false;
+}
+
+std::vector<iovec> first_bytes(std::span<const iovec> parts, std::size_t bytes) {
+  std::vector<iovec> first;
+  for (auto part = parts.begin(); part != parts.end() && bytes > 0; ++part) {
+    first.push_back({part->iov_base, std::min(part->iov_len, bytes)});
+    bytes -= first.back().iov_len;
+  }
+  return first;
 }
 
 std::uint64_t total(std::span<const iovec> parts) {
@@ -172,11 +182,20 @@ Result<void> File::write(std::uint64_t offset, std::span<iovec> parts) {
 bool File::write_block(std::uint64_t offset, std::span<const iovec> parts) {
   const auto length = total(parts);
   const bool whole = length % kAlignment == 0 && offset % kAlignment == 0;
-  if (direct_fd_ < 0 || length == 0 || length > DirectBuffer::kBytes || !whole) return false;
+  if (direct_fd_ < 0 || length == 0 || !whole) return false;
   static thread_local DirectBuffer buffer;
-  const auto put = ::pwrite(direct_fd_, buffer.gather(parts).data(), length, static_cast<off_t>(offset));
-  if (put < 0 && errno == EINVAL) ::close(std::exchange(direct_fd_, -1));  // the device wants larger blocks
-  return put == static_cast<ssize_t>(length);
+  // A snapshot goes in pieces. In the cache, its sync would hold up everything else that uses the device.
+  constexpr std::size_t kPieceBytes = DirectBuffer::kBytes / 4;
+  std::vector<iovec> all(parts.begin(), parts.end());
+  for (std::span rest(all); !rest.empty();) {
+    const BytesView piece = buffer.gather(first_bytes(rest, kPieceBytes));
+    const auto put = ::pwrite(direct_fd_, piece.data(), piece.size(), static_cast<off_t>(offset));
+    if (put < 0 && errno == EINVAL) ::close(std::exchange(direct_fd_, -1));  // the device wants larger blocks
+    if (put != static_cast<ssize_t>(piece.size())) return false;
+    offset += piece.size();
+    rest = skip(rest, piece.size());
+  }
+  return true;
 }
 
 Result<void> File::write(std::uint64_t offset, BytesView bytes) {

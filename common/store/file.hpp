@@ -30,7 +30,7 @@ struct Faults {
 class DirectBuffer {
  public:
   /// The most bytes that it takes.
-  static constexpr std::size_t kBytes = std::size_t{256} << 10U;
+  static constexpr std::size_t kBytes = std::size_t{1} << 20U;
 
   DirectBuffer();
   /// The parts, one after the other. Valid until the next call.

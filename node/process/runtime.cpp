@@ -164,6 +164,7 @@ host::NodeSetup Runtime::setup() const {
   const Duration usual_round_trip = settings_.failure_domain.empty() ? Duration{} : host::kRoundTripBetweenDomains;
   out.options = host::allowing_round_trip(out.options, settings_.round_trip.value_or(usual_round_trip));
   out.options.digest_period = 1s;
+  out.options.stagger_snapshots = true;
   out.log_was_corrupt = directory_.log_was_corrupt;
   out.scrub_interval = settings_.scrub_interval;
   if (out.scrub_interval > Duration{}) out.log_scrubber = directory_.store->start_scrubbing(out.scrub_interval);

@@ -40,6 +40,18 @@ TEST_CASE("what a replica shows is the same whether its log still holds the entr
   CHECK(wire::encode(shown) == wire::encode(*pipe[1].disk.snapshot));
 }
 
+TEST_CASE("voters with staggered snapshots compact one after the other, within the log's bound") {
+  Options options;
+  options.compact_entries = 32;
+  options.stagger_snapshots = true;
+  Pipe pipe(options);
+  pipe.found({1, 2, 3});
+  while (pipe.at(1).commit() < Slot{40}) REQUIRE(pipe.propose(1, "a"));
+  CHECK(pipe.at(1).base() == Slot{32});
+  CHECK(pipe.at(2).base() == Slot{30});
+  CHECK(pipe.at(3).base() == Slot{28});
+}
+
 TEST_CASE("P4: every replica keeps the digest of its state at each of the last eight marks, and they agree") {
   Pipe pipe;
   pipe.found({1, 2, 3});

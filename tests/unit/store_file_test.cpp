@@ -9,6 +9,22 @@ namespace {
 
 constexpr std::size_t kBlockBytes = 4096;
 
+TEST_CASE("a write that is larger than the direct buffer arrives whole, however its parts are cut") {
+  const Directory directory(Directory::on_disk());
+  File file = File::open(directory.path() + "/f", true, nullptr).value();
+  file.bypass_cache();
+  Bytes bytes;
+  while (bytes.size() < 3 * DirectBuffer::kBytes) bytes += std::to_string(bytes.size());
+  bytes.resize(2 * DirectBuffer::kBytes + kBlockBytes);
+  const std::size_t step = GENERATE(1000U, 65'536U, 1'500'001U);
+  std::vector<iovec> parts;
+  for (std::size_t at = 0; at < bytes.size(); at += step)
+    parts.push_back({&bytes[at], std::min(step, bytes.size() - at)});
+  REQUIRE(file.write(kBlockBytes, parts));
+  const bool same = file.read(kBlockBytes, bytes.size() + 1).value() == bytes;
+  CHECK(same);
+}
+
 TEST_CASE("a file that bypasses the cache reads as it was written, whatever the size and the place") {
   const Directory directory(GENERATE(Directory::on_disk(), Directory::in_memory()));
   auto opened = File::open(directory.path() + "/f", true, nullptr);
