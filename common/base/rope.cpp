@@ -41,6 +41,8 @@ Rope RopeBuilder::finish() && {
   return std::move(rope_);
 }
 
-void RopeBuilder::close_text() { rope_.append(Rope(std::exchange(text_, {}))); }
+void RopeBuilder::close_text() {
+  if (!text_.empty()) rope_.append(Rope(std::exchange(text_, {})));
+}
 
 }  // namespace gavel

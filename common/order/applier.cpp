@@ -9,6 +9,8 @@ namespace gavel::order {
 namespace {
 
 constexpr std::size_t kMarksKept = 8;
+/// How many requests ahead the state machine prefetches.
+constexpr std::size_t kLookAhead = 4;
 /// Of the word for a session's owner; a longer one is cut.
 constexpr std::size_t kMostOfOwner = 32;
 
@@ -59,7 +61,9 @@ void Applier::apply_batch(Slot slot, WallTime time, BytesView payload, bool own,
   const auto list = wire::decode<wire::RequestViews>(payload);
   if (!list) return;
   if (own) outcomes.reserve(list->requests.size());
+  std::size_t ahead = kLookAhead;
   for (const auto& request : list->requests) {
+    if (ahead < list->requests.size()) machine_->prefetch(list->requests[ahead++].body);
     auto outcome = apply_request(slot, time, request, own, index++);
     if (own) outcomes.push_back(std::move(outcome));
   }

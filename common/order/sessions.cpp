@@ -63,6 +63,11 @@ void Sessions::keep(Live& session, RequestNumber number, Slot slot, BytesView bo
   reply.number = number;
   reply.slot = slot;
   reply.body.assign(body);
+  if (index + 1 < session.replies.size()) {
+    const Bytes& next = session.replies[index + 1].body;
+    __builtin_prefetch(next.data());
+    __builtin_prefetch(next.data() + next.size());
+  }
 }
 
 void Sessions::expire(WallTime now) {

@@ -48,6 +48,8 @@ class StateMachine {
   virtual void settle() {}
   /// Null if the snapshots hold the whole state.
   virtual StateFile* file() { return nullptr; }
+  /// A hint that this command comes soon. The state machine may load what it will need into the CPU's cache.
+  virtual void prefetch(BytesView /*command*/) const {}
 };
 
 }  // namespace gavel::order

@@ -15,15 +15,21 @@ namespace {
 static_assert(kHashBytes >= crypto_generichash_KEYBYTES_MIN && kHashBytes <= crypto_generichash_KEYBYTES_MAX);
 
 /// Of parts whose lengths cannot be mistaken: all but the last are hashes, or stand alone.
-Bytes hash(BytesView key, std::initializer_list<BytesView> parts) {
+/// `out` may be one of the parts.
+void hash_into(Bytes& out, BytesView key, std::initializer_list<BytesView> parts) {
   const auto bytes = [](BytesView part) { return reinterpret_cast<const unsigned char*>(part.data()); };
   [[maybe_unused]] static const int kReady = sodium_init();  // picks the fastest code for this processor
   crypto_generichash_state state;
-  Bytes out(kHashBytes, '\0');
   const bool good = crypto_generichash_init(&state, bytes(key), key.size(), kHashBytes) == 0;
   GAVEL_CHECK(good, "a key of the right length");
   for (const BytesView part : parts) crypto_generichash_update(&state, bytes(part), part.size());
+  out.resize(kHashBytes);
   crypto_generichash_final(&state, reinterpret_cast<unsigned char*>(out.data()), out.size());
+}
+
+Bytes hash(BytesView key, std::initializer_list<BytesView> parts) {
+  Bytes out;
+  hash_into(out, key, parts);
   return out;
 }
 
@@ -55,6 +61,7 @@ Bytes proof_key(BytesView secret, std::string_view lot, std::uint32_t round) {
 }
 Bytes chain_begin(BytesView key, std::string_view lot) { return hash(key, {lot}); }
 Bytes chain_next(BytesView key, BytesView before, BytesView encoded) { return hash({}, {key, before, encoded}); }
+void extend_chain(BytesView key, Bytes& chain, BytesView encoded) { hash_into(chain, {}, {key, chain, encoded}); }
 Bytes chain_next(BytesView key, BytesView before, const Offer& offer) {
   return chain_next(key, before, wire::encode(offer));
 }

@@ -22,6 +22,8 @@ Bytes proof_key(BytesView secret, std::string_view lot, std::uint32_t round);
 Bytes chain_begin(BytesView key, std::string_view lot);
 /// BLAKE2b of key, chain and an encoded bid or note, one after the other: one block, for a bid.
 Bytes chain_next(BytesView key, BytesView before, BytesView encoded);
+/// The same, in place.
+void extend_chain(BytesView key, Bytes& chain, BytesView encoded);
 Bytes chain_next(BytesView key, BytesView before, const Offer& offer);
 /// `note.outcome` is the hash of what the lot had come to (outcome_hash).
 Bytes chain_next(BytesView key, BytesView before, const Note& note);

@@ -15,17 +15,13 @@ class English final : public Reckoning {
  public:
   English(const LotTerms& lot, const Steps& steps) : lot_(lot), steps_(lot.steps.empty() ? steps : lot.steps) {}
 
-  Amount enough(WallTime /*now*/) const override {
-    if (!best_) return lot_.start_price.minor;
-    const Amount price = this->price();
-    return price + step_at(steps_, price);
-  }
+  Amount enough(WallTime /*now*/) const override { return best_ ? enough_ : lot_.start_price.minor; }
 
   Judgement judge(const Offer& offer, Amount least) const override {
     if (best_ && raises_own_maximum(offer))
       return offer.amount > best_->amount ? Judgement::good : Judgement::own_maximum;
     if (offer.amount >= least) return Judgement::good;
-    return best_ && offer.amount > price() ? Judgement::below_increment : Judgement::too_low;
+    return best_ && offer.amount > price_ ? Judgement::below_increment : Judgement::too_low;
   }
 
   void take(const Offer& offer) override {
@@ -44,17 +40,19 @@ class English final : public Reckoning {
       rival_ = offer;
     }
     bought_ = lot_.buy_now != 0 && offer.amount >= lot_.buy_now;
+    price_ = compute_price();
+    enough_ = price_ + step_at(steps_, price_);
   }
 
   Standing standing() const override {
     if (!best_) return {0, 0, lot_.start_price.minor, false, false};
     const bool met = best_->amount >= lot_.reserve || broken(Mistake::forgets_reserve);
-    return {best_->ordinal, best_->paddle, price(), met, bought_};
+    return {best_->ordinal, best_->paddle, price_, met, bought_};
   }
 
   Amount claim(Paddle paddle) const override {
     if (!best_ || best_->paddle != paddle) return 0;
-    return bought_ || broken(Mistake::limit_by_price) ? price() : best_->amount;
+    return bought_ || broken(Mistake::limit_by_price) ? price_ : best_->amount;
   }
   std::vector<Paddle> claimants() const override {
     return best_ ? std::vector<Paddle>{best_->paddle} : std::vector<Paddle>();
@@ -67,7 +65,7 @@ class English final : public Reckoning {
   }
 
   /// Somebody leads.
-  Amount price() const {
+  Amount compute_price() const {
     if (bought_) return lot_.buy_now;
     if (broken(Mistake::pays_maximum)) return best_->amount;
     Amount price = std::max(lot_.start_price.minor, exact_);
@@ -81,6 +79,8 @@ class English final : public Reckoning {
   std::optional<Offer> best_;
   std::optional<Offer> rival_;
   Amount exact_ = 0;  ///< the leader's highest exact bid
+  Amount price_ = 0;  ///< Set once there is a bid, as is the minimum bid below.
+  Amount enough_ = 0;
   bool bought_ = false;
 };
 

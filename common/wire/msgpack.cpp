@@ -109,7 +109,14 @@ struct Writer::Appender {
   }
   void append(BytesView bytes) {
     if (!has_room(bytes.size())) return to.flush(bytes);
-    std::copy_n(bytes.data(), bytes.size(), std::exchange(to.at_, to.at_ + bytes.size()));
+    char* const at = std::exchange(to.at_, to.at_ + bytes.size());
+    if (bytes.size() > 3) {
+      std::memcpy(at, bytes.data(), bytes.size());
+    } else if (!bytes.empty()) {  // A currency or a lot number is not worth a function call.
+      at[0] = bytes.front();
+      at[bytes.size() / 2] = bytes[bytes.size() / 2];
+      at[bytes.size() - 1] = bytes.back();
+    }
   }
 };
 

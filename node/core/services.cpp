@@ -47,6 +47,9 @@ class SaleMachine final : public MachineOf<sale::SaleService> {
   explicit SaleMachine(sale::Terms terms) : MachineOf(ServiceKind::sale, std::move(terms)) {}
 
   bool keeps_pace() const override { return true; }
+  void prefetch(BytesView command) const override {
+    if (service()) service()->prefetch(command);
+  }
   std::string title() const override { return service() ? service()->book().terms().sale : std::string(); }
   Bytes terms() const override { return service() ? service()->book().record().founded : Bytes(); }
   std::optional<directory::Command> ending(GroupId group) const override {

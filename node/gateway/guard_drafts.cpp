@@ -27,7 +27,7 @@ Guard::Staff Guard::is_staff(Now now, const Client& client, host::NodeEffects& e
 
 bool Guard::is_unlisted_sale(GroupId group) const {
   const auto* directory = placement_.directory();
-  if (directory && sale_of(directory->state(), group)) return false;
+  if (directory && directory->state().sale_by_group.contains(group)) return false;
   const auto* hosted = replicas_.find(group);
   return hosted && hosted->serves() && hosted->machine().kind() == static_cast<std::uint16_t>(ServiceKind::sale) &&
          hosted->replica->level() >= directory::PublishSale::kSince;

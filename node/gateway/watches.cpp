@@ -111,7 +111,7 @@ TimePoint Watches::next_due() const {
 }
 
 bool Watches::is_paced(TimePoint now, const Topic& topic, const Watched& watched, const host::EventHistory& history) {
-  const auto* newest = history.next(topic.name, {});
+  const auto newest = history.next(topic.name, {});
   if (!newest || !newest->replaces || now >= watched.paced_until) return false;
   paced_.insert({watched.paced_until, topic});
   return true;
@@ -124,7 +124,7 @@ void Watches::pump(TimePoint now, const Topic& topic, Watched& watched, Slot los
       for (auto& [routing_id, seen] : watched.watchers) seen.caught_up = false;
     return;
   }
-  const auto* newest = history.next(topic.name, {});
+  const auto newest = history.next(topic.name, {});
   if (newest && newest->replaces) {
     paced_.erase({watched.paced_until, topic});
     watched.paced_until = now + kPace;
@@ -145,10 +145,11 @@ bool Watches::pump(const Topic& topic, const Bytes& routing_id, Seen& seen, Slot
       push(routing_id, wire::PushedGap{topic.group, complete.slot.next(), topic.name});
   }
   std::size_t pushed = 0;
-  for (const auto* event = history.next(topic.name, seen.place); event; event = history.next(topic.name, seen.place)) {
+  for (auto event = history.next(topic.name, seen.place); event; event = history.next(topic.name, seen.place)) {
     if (pushed++ == kAtOnce) return false;
     // The next event, or the client's next Watch, tries a withheld event again.
-    if (!push(routing_id, wire::Pushed{topic.group, event->place.slot, event->place.index, event->body, topic.name}))
+    if (!push(routing_id,
+              wire::Pushed{topic.group, event->place.slot, event->place.index, Bytes(event->body), topic.name}))
       return true;
     seen.place = event->place;
   }

@@ -8,9 +8,11 @@
 
 namespace gavel::host {
 
-void EventHistory::append(EventPlace place, ServiceEvent event) {
+void EventHistory::append(EventPlace place, const ServiceEvent& event) {
   GAVEL_CHECK(last_ < place || order_.empty(), "the places of events grow");
-  const auto at = topics_.try_emplace(std::move(event.topic)).first;
+  const auto at = !order_.empty() && order_.back().second->first == event.topic
+                      ? order_.back().second
+                      : topics_.try_emplace(event.topic).first;
   Topic& topic = freshen(at);
   if (place.slot <= complete_after_) {  // one slot had more than there is room for
     topic.lost = place.slot;
@@ -20,14 +22,12 @@ void EventHistory::append(EventPlace place, ServiceEvent event) {
   auto& events = topic.events;
   if (cluster::broken(cluster::Mistake::keeps_first_count) && event.replaces && !events.empty()) return;
   if (event.replaces)
-    while (!events.empty()) {
-      bytes_ -= events.front().body.size();
-      --size_;
-      events.pop_front();
-    }
+    while (!events.empty()) pop_first(topic);
   bytes_ += event.body.size();
   ++size_;
-  events.push_back({place, std::move(event.body), event.replaces});
+  events.push_back(
+      {place, topic.erased + topic.bodies.size(), static_cast<std::uint32_t>(event.body.size()), event.replaces});
+  topic.bodies += event.body;
   order_.emplace_back(place, at);
   ++topic.ordered;
   drop_what_is_over();
@@ -68,13 +68,15 @@ void EventHistory::restart(Slot complete_after) {
   complete_after_ = complete_after;
 }
 
-const EventHistory::Event* EventHistory::next(const Bytes& topic, EventPlace after) const {
+std::optional<EventHistory::Event> EventHistory::next(const Bytes& topic, EventPlace after) const {
   const auto found = topics_.find(topic);
-  if (found == topics_.end()) return nullptr;
+  if (found == topics_.end()) return {};
   const auto& events = found->second.events;
   const auto it = std::upper_bound(events.begin(), events.end(), after,
-                                   [](EventPlace place, const Event& event) { return place < event.place; });
-  return it == events.end() ? nullptr : &*it;
+                                   [](EventPlace place, const Stored& event) { return place < event.place; });
+  if (it == events.end()) return {};
+  return Event{it->place, BytesView(found->second.bodies).substr(it->offset - found->second.erased, it->size),
+               it->replaces};
 }
 
 /// What was replaced is no loss: there is a later one of its topic.
@@ -93,11 +95,21 @@ void EventHistory::drop_first_slot() {
 }
 
 void EventHistory::forget_first(Topic& topic) {
-  const auto& first = topic.events.front();
-  if (topic.fresh) topic.lost = first.place.slot;
-  bytes_ -= first.body.size();
-  --size_;
+  if (topic.fresh) topic.lost = topic.events.front().place.slot;
+  pop_first(topic);
+}
+
+void EventHistory::pop_first(Topic& topic) {
+  const Stored first = topic.events.front();
   topic.events.pop_front();
+  bytes_ -= first.size;
+  --size_;
+  const std::size_t forgotten = first.offset + first.size - topic.erased;
+  if (2 * forgotten <= topic.bodies.size()) return;
+  const bool is_oversized = topic.bodies.capacity() > 4 * topic.bodies.size();
+  topic.bodies.erase(0, forgotten);
+  topic.erased += forgotten;
+  if (is_oversized || topic.bodies.empty()) topic.bodies.shrink_to_fit();
 }
 
 /// Of a topic of which nothing is left and nothing is to be told.

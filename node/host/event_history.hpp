@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -29,7 +30,7 @@ class EventHistory {
  public:
   struct Event {
     EventPlace place;
-    Bytes body;
+    BytesView body;  ///< Valid until the history changes.
     bool replaces = false;
   };
   struct Bounds {
@@ -44,14 +45,14 @@ class EventHistory {
   /// Other bounds from now on.
   void bound(Bounds bounds);
   /// Places grow, over all topics.
-  void append(EventPlace place, ServiceEvent event);
+  void append(EventPlace place, const ServiceEvent& event);
   /// The state jumped to this slot (a snapshot): what happened in between is not known here.
   void restart(Slot complete_after);
 
   /// Every event after this slot is here, but for those that were replaced.
   Slot complete_after() const { return complete_after_; }
-  /// The topic's first event after the place, or null.
-  const Event* next(const Bytes& topic, EventPlace after) const;
+  /// The topic's first event after the place, if there is one.
+  std::optional<Event> next(const Bytes& topic, EventPlace after) const;
   /// What is new since this was last asked.
   struct Fresh {
     bool restarted = false;
@@ -62,8 +63,16 @@ class EventHistory {
   std::size_t size() const { return size_; }
 
  private:
+  struct Stored {
+    EventPlace place;
+    std::size_t offset = 0;  ///< Of its body, among all the bodies that the topic ever had.
+    std::uint32_t size = 0;
+    bool replaces = false;
+  };
   struct Topic {
-    std::deque<Event> events;
+    std::deque<Stored> events;
+    Bytes bodies;  ///< One buffer, so that an event needs no allocation. At most half of it is forgotten events.
+    std::size_t erased = 0;   ///< The bytes that were erased from the front of `bodies`.
     std::size_t ordered = 0;  ///< its places in order_
     bool fresh = false;
     Slot lost;  ///< of the fresh ones that are gone already, the last
@@ -73,6 +82,7 @@ class EventHistory {
   void drop_what_is_over();
   void drop_first_slot();
   void forget_first(Topic& topic);
+  void pop_first(Topic& topic);
   void let_go(Topics::iterator topic);
 
   Bounds bounds_;

@@ -284,7 +284,7 @@ void Replicas::emit(Hosted& hosted, NodeEffects& effects) {
   if (answers_.empty()) answers_.reserve(scratch_.answers.size());
   for (auto& answer : scratch_.answers) answers_.emplace_back(hosted.group, std::move(answer));
   narrate(hosted, effects);
-  for (auto& event : scratch_.events) hosted.history.append({event.slot, event.index}, std::move(event.event));
+  for (const auto& event : scratch_.events) hosted.history.append({event.slot, event.index}, event.event);
 }
 
 void Replicas::narrate(Hosted& hosted, NodeEffects& effects) {

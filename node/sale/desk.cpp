@@ -174,7 +174,7 @@ std::string SaleService::check_floor(const Lot& lot, const Standing& standing, P
 void SaleService::remember(Call call, LotIndex lot) {
   auto& steps = book_->record().steps;
   if (steps.size() == kMaxUndo) steps.erase(steps.begin());
-  steps.push_back({call, lot, book_->lot(lot).offers().size()});
+  steps.push_back({call, lot, book_->lot(lot).record().offers});
 }
 
 std::string SaleService::undo(const Context& context, const DeskStep& step) {
@@ -191,7 +191,7 @@ std::string SaleService::undo(const Context& context, const DeskStep& step) {
       return {};
     case Call::next:
       if (!on_desk) return changed_since_step();
-      for (auto ordinal = step.offers + 1; ordinal <= lot.offers().size(); ++ordinal)
+      for (auto ordinal = step.offers + 1; ordinal <= lot.record().offers; ++ordinal)
         if (!lot.is_voided(ordinal))
           return worded(released::kUndoAfterBids,
                         "cannot undo the opening: the lot has received bids; void them first");

@@ -1,6 +1,7 @@
 #include "node/sale/lot.hpp"
 
 #include <algorithm>
+#include <atomic>
 
 #include "common/base/check.hpp"
 #include "common/sale/mistakes.hpp"
@@ -9,7 +10,14 @@
 namespace gavel::sale {
 namespace {
 
-constexpr std::size_t kOffersPerChunk = 256;
+constexpr std::size_t kOffersPerLink = 32;
+constexpr std::size_t kCacheLine = 64;
+
+void prefetch_bytes(const void* first, std::size_t size) {
+  for (std::size_t at = 0; at < size; at += kCacheLine) __builtin_prefetch(static_cast<const char*>(first) + at);
+  // Without this, GCC takes a function that only prefetches for one without effect, and drops the calls to it.
+  std::atomic_signal_fence(std::memory_order_seq_cst);
+}
 
 bool raises_own_maximum(const Offer& offer, Paddle leader) {
   return offer.maximum && offer.paddle != 0 && offer.paddle == leader;
@@ -35,7 +43,7 @@ void Lot::reckon() {
   left_.clear();
   effects_.clear();
   replay_.reset();
-  for (const auto& offer : offers_)
+  for (const auto& offer : offers())
     if (!is_voided(offer.ordinal)) count(offer);
 }
 
@@ -71,11 +79,39 @@ bool Lot::is_voided(std::uint64_t ordinal) const {
   return std::binary_search(record_.voided.begin(), record_.voided.end(), ordinal) && !broken(Mistake::keeps_voided);
 }
 
+Bytes Lot::chain_at(std::uint64_t ordinal) const {
+  const std::uint64_t link = (ordinal - 1) / kOffersPerLink;
+  Bytes chain = links_.substr(link * kHashBytes, kHashBytes);
+  std::uint64_t hashed = link * kOffersPerLink + 1;
+  const auto key_of = [this](std::uint32_t round) { return proof_key(sale_->secret, terms().number, round); };
+  const auto& notes = record_.notes;
+  auto note = std::ranges::lower_bound(notes, hashed, {}, &Note::bids);
+  Bytes key = key_of(note == notes.begin() ? 0 : std::prev(note)->round);
+  for (; hashed < ordinal; ++hashed) {
+    for (; note != notes.end() && note->bids == hashed; ++note) {
+      key = key_of(note->round);
+      chain = chain_next(key, chain, *note);
+    }
+    chain = chain_next(key, chain, offers()[hashed]);
+  }
+  return chain;
+}
+
+void Lot::prefetch() const { prefetch_bytes(this, sizeof *this); }
+
+void Lot::prefetch_parts() const {
+  prefetch_bytes(reckoning_.get(), 4 * kCacheLine);
+  prefetch_bytes(history_.end(), 2 * kCacheLine);
+  __builtin_prefetch(key_.data());
+  __builtin_prefetch(record_.chain.data());
+  __builtin_prefetch(paddles_.data());
+}
+
 BidEffect Lot::effect_of(std::uint64_t ordinal) const {
   if (reckoning_->is_sealed()) return {};
   if (!replay_) replay_ = begin_reckoning(record_.terms, sale_->steps, record_.start);
   while (effects_.size() < ordinal) {
-    const Offer& offer = offers_[effects_.size()];
+    const Offer& offer = offers()[effects_.size()];
     BidEffect& effect = effects_.emplace_back();
     if (is_voided(offer.ordinal)) continue;
     const Standing before = replay_->standing();
@@ -127,7 +163,7 @@ std::vector<std::pair<Paddle, Amount>> Lot::claims() const {
 
 Amount Lot::highest_of(Paddle paddle) const {
   Amount highest = 0;
-  for (const auto& offer : offers_) {
+  for (const auto& offer : offers()) {
     if (offer.paddle != paddle || is_voided(offer.ordinal)) continue;
     highest = reckoning_->is_sealed() ? offer.amount : std::max(highest, offer.amount);
   }
@@ -151,11 +187,11 @@ std::optional<std::pair<Paddle, Amount>> Lot::next_bidder() const {
     return paddle == 0 || paddle == record_.buyer || paddle == record_.offered_to ||
            std::find(record_.out.begin(), record_.out.end(), paddle) != record_.out.end();
   };
-  for (const auto& offer : offers_)
+  for (const auto& offer : offers())
     if (!is_voided(offer.ordinal) && !is_out(offer.paddle)) others->take(offer);
   const auto standing = others->standing();
   if (standing.offer == 0) return {};
-  return std::pair(standing.leader, offers_[standing.offer - 1].amount);
+  return std::pair(standing.leader, offers()[standing.offer - 1].amount);
 }
 
 LotView Lot::view(WallTime now) const {
@@ -250,29 +286,19 @@ void Lot::back_to_planned() {
 }
 
 BytesView Lot::keep(const Offer& offer) {
-  if (!offers_.empty() && offers_.size() % kOffersPerChunk == 0) {
-    Bytes chunk;
-    append_record(chunk, tail_);
-    chunks_.push_back(share(std::move(chunk)));
-    tail_.clear();
-  }
-  offers_.push_back(offer);
   const auto at = std::lower_bound(paddles_.begin(), paddles_.end(), offer.paddle);
   if (offer.paddle != 0 && (at == paddles_.end() || *at != offer.paddle)) paddles_.insert(at, offer.paddle);
-  const std::size_t before = tail_.size();
-  wire::encode_to(tail_, offer);
-  return BytesView(tail_).substr(before);
+  return history_.add(offer);
 }
 
-const Offer& Lot::take(Offer offer) {
+void Lot::take(Offer offer) {
   auto& record = touch();
-  offer.ordinal = offers_.size() + 1;
-  record.offers = offer.ordinal;
-  record.chain = chain_next(key_, record.chain, keep(offer));
-  links_ += record.chain;
+  record.offers = offer.ordinal = history_.size() + 1;
+  extend_chain(key_, record.chain, keep(offer));
+  if ((offer.ordinal - 1) % kOffersPerLink == 0) links_ += record.chain;
   const Amount price = record.live ? standing().price : 0;
   const bool shows = count(offer);
-  if (record.state != State::open) return offers_.back();
+  if (record.state != State::open) return;
   if (record.live && (shows || standing().price != price)) {
     record.ask = 0;
     record.calls = 0;
@@ -283,7 +309,6 @@ const Offer& Lot::take(Offer offer) {
     record.end = std::max(record.end, end);
   }
   close_if_bought(offer.time);
-  return offers_.back();
 }
 
 void Lot::void_offer(std::uint64_t ordinal) {
@@ -317,7 +342,7 @@ void Lot::withdraw(WallTime now) {
   record_.offered_to = 0;
   record_.until = {};
   record_.voided.clear();
-  for (const auto& offer : offers_) record_.voided.push_back(offer.ordinal);
+  for (const auto& offer : offers()) record_.voided.push_back(offer.ordinal);
   reckon();
 }
 
@@ -379,7 +404,7 @@ void Lot::set_calls(std::uint32_t calls) { touch().calls = calls; }
 
 const Note& Lot::add(Note note) {
   auto& record = touch();
-  note.bids = offers_.size();
+  note.bids = history_.size();
   note.round = record.round;
   note.outcome = outcome_hash(key_, outcome());
   record.chain = chain_next(key_, record.chain, note);
@@ -392,8 +417,7 @@ void Lot::append_to(RopeBuilder& snapshot) const {
   if (!piece_) {
     RopeBuilder piece;
     append_record(piece.text(), wire::encode(record_));
-    for (const auto& chunk : chunks_) piece.add(chunk);
-    if (!tail_.empty()) append_record(piece.text(), tail_);
+    history_.append_to(piece);
     piece_ = std::move(piece).finish();
   }
   snapshot.add(*piece_);
@@ -417,9 +441,9 @@ Result<void> Lot::check(std::size_t bidders) const {
   for (std::size_t i = 0; i < r.voided.size(); ++i)
     if (r.voided[i] == 0 || r.voided[i] > r.offers || (i > 0 && r.voided[i] <= r.voided[i - 1]))
       return fail("the list of voided bids is invalid");
-  for (std::size_t i = 0; i < offers_.size(); ++i)
-    if (offers_[i].ordinal != i + 1 || !is_bidder(offers_[i].paddle) || !is_amount(offers_[i].amount) ||
-        !is_time(offers_[i].time))
+  for (std::size_t i = 0; i < history_.size(); ++i)
+    if (offers()[i].ordinal != i + 1 || !is_bidder(offers()[i].paddle) || !is_amount(offers()[i].amount) ||
+        !is_time(offers()[i].time))
       return fail("a bid is out of range");
   return {};
 }
@@ -432,19 +456,23 @@ Result<std::unique_ptr<Lot>> Lot::read_from(RecordReader& reader, const Terms& s
   if (record->offers > kMaxOffers) return fail(which + "too many bids");
   auto lot = std::make_unique<Lot>(record->terms, sale);
   lot->record_ = *std::move(record);
-  while (lot->offers_.size() < lot->record_.offers) {
+  while (lot->history_.size() < lot->record_.offers) {
     const auto bytes = reader.next();
     if (!bytes) return tl::unexpected<Error>(bytes.error());
     wire::Cursor cursor(*bytes);
     for (Offer offer; !cursor.done(); lot->keep(offer))
-      if (!wire::take(cursor, offer) || lot->offers_.size() == lot->record_.offers)
+      if (!wire::take(cursor, offer) || lot->history_.size() == lot->record_.offers)
         return fail(which + "a bid is invalid");
   }
   if (auto sound = lot->check(bidders); !sound) return fail(which + sound.error().message);
-  const auto held = walk_chain(lot->proof(), lot->offers_, [&](const Bytes& chain) { lot->links_ += chain; });
+  std::size_t walked = 0;
+  const auto held = walk_chain(lot->proof(), lot->offers(), [&](const Bytes& chain) {
+    if (walked++ % kOffersPerLink == 0) lot->links_ += chain;
+  });
   if (!held) return fail(which + held.error().message);
   lot->key_ = proof_key(sale.secret, lot->terms().number, lot->record_.round);
   lot->reckon();
+  lot->history_.forget_decoded();
   return lot;
 }
 

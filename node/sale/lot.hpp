@@ -15,6 +15,7 @@
 #include "common/base/rope.hpp"
 #include "common/sale/reckoning.hpp"
 #include "common/wire/sale/messages.hpp"
+#include "node/sale/bid_history.hpp"
 #include "node/services/records.hpp"
 
 namespace gavel::sale {
@@ -82,17 +83,16 @@ class Lot {
   const LotTerms& terms() const { return record_.terms; }
   const Terms& sale() const { return *sale_; }
   State state() const { return record_.state; }
-  const std::vector<Offer>& offers() const { return offers_; }
+  /// Decodes the bids. To count them, use record().offers.
+  const std::vector<Offer>& offers() const { return history_.decoded(); }
   /// The proof up to that bid, which is one of them.
-  BytesView chain_at(std::uint64_t ordinal) const {
-    return BytesView(links_).substr((ordinal - 1) * kHashBytes, kHashBytes);
-  }
+  Bytes chain_at(std::uint64_t ordinal) const;
   BidEffect effect_of(std::uint64_t ordinal) const;
   /// Who has ever bid for it, ascending.
   const std::vector<Paddle>& paddles() const { return paddles_; }
   bool is_voided(std::uint64_t ordinal) const;
   /// Bids that count.
-  std::size_t size() const { return offers_.size() - record_.voided.size(); }
+  std::size_t size() const { return history_.size() - record_.voided.size(); }
   Standing standing() const { return reckoning_->standing(); }
   bool is_sealed() const { return reckoning_->is_sealed() && !has_ended(state()); }
   /// False if the house withdrew it, or ended the sale before it opened. The prices of its bids may never have shown.
@@ -116,6 +116,10 @@ class Lot {
   /// For the house: with the reserve and the keys of the proof, once it has ended.
   Story story() const;
 
+  /// These load what a bid needs into the CPU's cache: first the lot itself, and a little later what it points to.
+  void prefetch() const;
+  void prefetch_parts() const;
+
   void correct(LotTerms terms);
   /// It is planned.
   void schedule(WallTime start, WallTime end);
@@ -123,7 +127,7 @@ class Lot {
   void open(WallTime now, WallTime end);
   void back_to_planned();
   /// Judged good, or a maximum before it opens. It gets its ordinal.
-  const Offer& take(Offer offer);
+  void take(Offer offer);
   void void_offer(std::uint64_t ordinal);
   /// Sold to who leads, if the rules say so; `paddle`: of a leader on the floor.
   void close(WallTime now, Paddle paddle = 0);
@@ -159,8 +163,8 @@ class Lot {
 
   LotRecord record_;
   const Terms* sale_;
-  std::vector<Offer> offers_;
-  Bytes links_;  ///< the chain up to each of them
+  BidHistory history_;
+  Bytes links_;  ///< The chain up to the first bid, and up to every 32nd after it. chain_at() computes the others.
   /// The effects of the first bids, and the reckoning that has taken those bids. Queries extend both, so bids do not
   /// pay for it.
   mutable std::vector<BidEffect> effects_;
@@ -168,9 +172,6 @@ class Lot {
   std::vector<Paddle> paddles_;
   /// Until it opens: the maximum that each has left. All count against their limits, which else would tell who leads.
   std::map<Paddle, Amount> left_;
-  /// The bids as they stand in snapshots, each encoded once: full records, and what follows those.
-  std::vector<SharedBytes> chunks_;
-  Bytes tail_;
   std::unique_ptr<Reckoning> reckoning_;
   std::uint64_t shown_ = 0;            ///< bids that count and that others learn of
   Bytes key_;                          ///< of the proof, in this round

@@ -65,9 +65,26 @@ MailBacklog::Item NoticeBoard::mail_item(std::uint64_t number) const {
   return {number, entry.time, entry.occasion, entry.lot, entry.to};
 }
 
+/// Writes a NoticesRecord in small pieces, which fit into memory that the process has already used.
 void NoticeBoard::append_to(RopeBuilder& snapshot) const {
-  append_record(snapshot.text(),
-                wire::encode(NoticesRecord{last_, {entries_.begin(), entries_.end()}, mail_.record()}));
+  constexpr std::size_t kPieceBytes = 1900;  // The writer gathers this much on the stack, and allocates once.
+  const std::optional<MailBacklog::Record> mail = mail_.record();
+  RopeBuilder record;
+  wire::Writer writer(record);
+  writer.array(mail ? 3 : 2);
+  writer.number(last_);
+  writer.array(entries_.size());
+  for (auto entry = entries_.begin(); entry != entries_.end();) {
+    Bytes piece;
+    wire::Writer::append(piece, [&](wire::Writer& out) {
+      for (; entry != entries_.end() && out.size() < kPieceBytes; ++entry) wire::put(out, *entry);
+    });
+    record.add(std::move(piece));
+  }
+  if (mail) wire::put(writer, *mail);
+  const Rope whole = std::move(record).finish();
+  snapshot.text() += record_header(whole.size());
+  snapshot.add(whole);
 }
 
 Result<void> NoticeBoard::read_from(RecordReader& reader, std::size_t lots) {

@@ -247,7 +247,7 @@ Reply SaleService::on(const Context& context, const VoidBid& voided, Events& eve
   if (!index) return refused(unknown(voided.lot), Verdict::unknown_lot);
   const Lot& lot = book_->lot(*index);
   const auto& all = lot.record().voided;
-  if (voided.ordinal == 0 || voided.ordinal > lot.offers().size() ||
+  if (voided.ordinal == 0 || voided.ordinal > lot.record().offers ||
       std::binary_search(all.begin(), all.end(), voided.ordinal))
     return refused(worded(released::kUnknownBid,
                           "cannot void bid {0}: it does not exist or is already void; check the lot's list of bids",

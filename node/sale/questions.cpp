@@ -219,20 +219,20 @@ Answer answer_of_lot(const SaleBook& book, const Query& /*reader*/, const Lot& l
   if (bid == lot.offers().rend() || (paddle == 0 && !ask.bidder.empty()))
     return Refused{"lot " + lot.terms().number + " has no such bid by " + gavel::quoted(ask.bidder) +
                    "; check the bid number"};
-  const BytesView chain = lot.chain_at(bid->ordinal);
+  const Bytes chain = lot.chain_at(bid->ordinal);
   if (lot.is_sealed() && !ask.vouched && ask.chain != chain)
     return Refused{"the bid is sealed. Until the lot ends, you must log in as its bidder to get its receipt"};
   const Terms& terms = book.terms();
   return signed_with(terms.secret,
-                     {terms.sale, lot.terms().number, ask.bidder, std::string(terms.limit.currency.code()), *bid,
-                      Bytes(chain), book.signer(), terms.endorsement});
+                     {terms.sale, lot.terms().number, ask.bidder, std::string(terms.limit.currency.code()), *bid, chain,
+                      book.signer(), terms.endorsement});
 }
 
 Answer answer_of_lot(const SaleBook& /*book*/, const Query& /*reader*/, const Lot& lot, const AskChain& ask) {
   if (!has_ended(lot.state())) return Refused{"lot " + lot.terms().number + " has not ended yet"};
   if (ask.ordinal == 0 || ask.ordinal > lot.offers().size())
     return Refused{"lot " + lot.terms().number + " has no bid " + std::to_string(ask.ordinal)};
-  return Chain{Bytes(lot.chain_at(ask.ordinal))};
+  return Chain{lot.chain_at(ask.ordinal)};
 }
 
 Answer answer(const SaleBook& /*book*/, const Query& /*reader*/, const Query& /*nested*/) {

@@ -21,6 +21,13 @@ void add_once(std::vector<LotIndex>& lots, LotIndex index) {
   if (at == lots.end() || *at != index) lots.insert(at, index);
 }
 
+/// Most catalogues count from 1. Returns 0 for a lot number that does not begin with a digit.
+LotIndex likely_place(std::string_view number) {
+  LotIndex place = 0;
+  std::from_chars(number.data(), number.data() + number.size(), place);
+  return place;
+}
+
 }  // namespace
 
 SaleBook::SaleBook(Terms terms) : signer_(signer_for(terms.secret)) {
@@ -36,11 +43,15 @@ std::string SaleBook::invoice_name(std::uint32_t number) const {
 
 std::optional<LotIndex> SaleBook::find(std::string_view number) const {
   if (number.size() > kMaxLotNumber) return {};
-  LotIndex place = 0;  // most catalogues count from 1
-  std::from_chars(number.data(), number.data() + number.size(), place);
+  const LotIndex place = likely_place(number);
   if (place != 0 && place <= lots_.size() && lots_[place - 1]->terms().number == number) return place - 1;
   const auto found = by_key_.find(lot_key(number));
   return found == by_key_.end() ? std::nullopt : std::optional(found->second);
+}
+
+const Lot* SaleBook::likely_lot(std::string_view number) const {
+  const LotIndex place = likely_place(number);
+  return place != 0 && place <= lots_.size() ? lots_[place - 1].get() : nullptr;
 }
 
 LotIndex SaleBook::add(LotTerms terms) {
@@ -191,7 +202,7 @@ Result<std::unique_ptr<SaleBook>> SaleBook::read_from(RecordReader& reader) {
     book->by_key_.emplace(lot_key((*lot)->terms().number), index);
     book->lots_.push_back(*std::move(lot));
     book->note(index);
-    book->offers_ += book->lot(index).offers().size();
+    book->offers_ += book->lot(index).record().offers;
     for (const Paddle paddle : book->lot(index).paddles()) add_once(book->lots_of_[paddle], index);
   }
   auto read = book->notices_.read_from(reader, book->size());

@@ -106,6 +106,8 @@ class SaleBook {
   std::size_t size() const { return lots_.size(); }
   const Lot& lot(LotIndex index) const { return *lots_[index]; }
   std::optional<LotIndex> find(std::string_view number) const;
+  /// Guesses the lot with this number without reading any lot. May be null.
+  const Lot* likely_lot(std::string_view number) const;
   /// In the order of their numbers.
   const std::map<std::string, LotIndex, LotNumberLess>& by_number() const { return by_number_; }
   /// No lot has this number, and there is room.

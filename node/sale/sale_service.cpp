@@ -10,6 +10,7 @@
 #include "common/sale/mistakes.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
+#include "common/wire/sale/bid_codec.hpp"
 #include "node/auction/auctioneer.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/sale/released_words.hpp"
@@ -80,7 +81,7 @@ Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& 
     return {Verdict::wrong_currency, "the sale is in " + std::string(book.terms().limit.currency.code())};
   if (offer.amount > kMaxAmount)
     return {Verdict::limit_exceeded, worded(released::kBidTooLarge, "a bid must not exceed {0}", {money(kMaxAmount)})};
-  if (lot.offers().size() >= kMaxOffers)
+  if (lot.record().offers >= kMaxOffers)
     return {Verdict::limit_exceeded,
             worded(released::kLotFull, "the lot has reached its limit of {0} bids; contact the auction house",
                    {kMaxOffers})};
@@ -133,14 +134,24 @@ Bytes SaleService::apply(const Context& context, BytesView command, Events& even
   book_->record().now = context.time;
   const auto notices = book_->notices().last();
   advance(context, context.time, events);
-  const bool talks = wire::claims_to_be<chat::Command>(command);
-  Bytes reply = !talks ? wire::encode_any(execute(context, command, events))
-                : book_->record().archived == WallTime{}
-                    ? wire::encode_any(room_.execute(context, command, events))
-                    : wire::encode_any(chat::Reply{chat::Refused{"the sale is archived"}});
+  Bytes reply = respond(context, command, events);
   announce_notices(context, notices, events);
   digest_ = fold(digest_, context, command, reply);
   return reply;
+}
+
+void SaleService::prefetch(BytesView command) const {
+  if (prefetched_[0] != nullptr) prefetched_[0]->prefetch_parts();
+  prefetched_ = {prefetched_[1], book_->likely_lot(lot_of_bid(command))};
+  if (prefetched_[1] != nullptr) prefetched_[1]->prefetch();
+}
+
+Bytes SaleService::respond(const Context& context, BytesView command, Events& events) {
+  if (take_bid(command, context.level, bid_) && !(bid_.vouched && book_->has_no_account(bid_.bidder)))
+    return encode_bid_reply(on(context, bid_, events));
+  if (!wire::claims_to_be<chat::Command>(command)) return wire::encode_any(execute(context, command, events));
+  if (book_->record().archived == WallTime{}) return wire::encode_any(room_.execute(context, command, events));
+  return wire::encode_any(chat::Reply{chat::Refused{"the sale is archived"}});
 }
 
 Reply SaleService::execute(const Context& context, BytesView bytes, Events& events) {
@@ -216,8 +227,9 @@ void SaleService::mark_restored(std::uint64_t identity, Slot slot, WallTime now)
 
 // ---- bids -------------------------------------------------------------------------------------------------------
 
-Reply SaleService::on(const Context& context, const Bid& bid, Events& events) {
-  BidReply reply;
+const BidReply& SaleService::on(const Context& context, const Bid& bid, Events& events) {
+  static const BidReply kBlank;
+  BidReply& reply = bid_reply_ = kBlank;
   reply.slot = context.slot;
   const auto index = book_->find(bid.lot);
   if (!index) {
@@ -248,15 +260,15 @@ Reply SaleService::on(const Context& context, const Bid& bid, Events& events) {
   }
   const LotView before = lot.view(book_->now());
   reply.lot = book_->take(*index, offer, before);
-  reply.ordinal = lot.offers().size();
+  reply.ordinal = lot.record().offers;
   reply.chain = lot.record().chain;
   const bool shows = lot.state() != State::planned && !lot.is_sealed();
   if (shows && lot.standing().leader != offer.paddle) reply.verdict = Verdict::outbid;
   // Who raises her own maximum changes nothing that others may see.
   if (has_ended(lot.state()))
     tell(context, *index, events);
-  else if (*reply.lot != before)
-    push(events, LotNews{*reply.lot, {}});
+  else if (reply.lot->bids != before.bids || *reply.lot != before)
+    events.emplace_back().body = encode_lot_news(*reply.lot);
   if (lot.record().live && offer.via >= Via::floor) remember(Call::ask, *index);
   return reply;
 }

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <memory>
 #include <optional>
 #include <string>
@@ -25,6 +26,8 @@ class SaleService {
   explicit SaleService(Terms terms);
 
   Bytes apply(const Context& context, BytesView command, Events& events);
+  /// See order::StateMachine::prefetch().
+  void prefetch(BytesView command) const;
   /// After an outage all ends are put off by it and a grace, if one of them fell into it or comes close after.
   void on_view(const Context& context, const GroupView& view, Events& events);
   /// Answers a Query. A bare question is answered as it is for the public at level 2.
@@ -50,10 +53,12 @@ class SaleService {
 
  private:
   explicit SaleService(std::unique_ptr<SaleBook> book) : book_(std::move(book)), room_(book_->terms().sale) {}
+  Bytes respond(const Context& context, BytesView command, Events& events);
   Reply execute(const Context& context, BytesView bytes, Events& events);
 
   // Bids, and what happens by itself (sale_service.cpp).
-  Reply on(const Context& context, const Bid& bid, Events& events);
+  /// The reply is valid until the next bid.
+  const BidReply& on(const Context& context, const Bid& bid, Events& events);
   Reply on(const Context& context, const Tick& tick, Events& events);
   void advance(const Context& context, WallTime now, Events& events);
   void rest_without_clerk(const Context& context, WallTime now, Events& events);
@@ -115,6 +120,11 @@ class SaleService {
   SaleRoom room_;
   Digest digest_;
   Slot announced_;  ///< of the last NewNotices; snapshots are made between slots, and need not have it
+
+  // These are not part of the state. Each bid reuses their memory.
+  Bid bid_;
+  BidReply bid_reply_;
+  mutable std::array<const Lot*, 2> prefetched_{};  ///< The lots of the last two hints, oldest first.
 };
 
 static_assert(Service<SaleService>);

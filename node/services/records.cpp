@@ -15,9 +15,15 @@ RecordLevelScope::RecordLevelScope(Level level) : outer_(std::exchange(record_le
 RecordLevelScope::~RecordLevelScope() { record_level = outer_; }
 Level RecordLevelScope::level() { return record_level; }
 
+Bytes record_header(std::size_t length) {
+  GAVEL_CHECK(length <= std::numeric_limits<std::uint32_t>::max(), "a snapshot's record fits its length");
+  Bytes header;
+  for (std::size_t i = 0; i < kLengthBytes; ++i) header += static_cast<char>((length >> (8 * i)) & 0xffU);
+  return header;
+}
+
 void append_record(Bytes& out, BytesView record) {
-  GAVEL_CHECK(record.size() <= std::numeric_limits<std::uint32_t>::max(), "a snapshot's record fits its length");
-  for (std::size_t i = 0; i < kLengthBytes; ++i) out += static_cast<char>((record.size() >> (8 * i)) & 0xffU);
+  out += record_header(record.size());
   out += record;
 }
 

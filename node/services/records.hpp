@@ -19,6 +19,8 @@ struct SnapshotHead {
 
 /// Appends one record: its length in 4 bytes, little end first, then its bytes (less than 4 GiB).
 void append_record(Bytes& out, BytesView record);
+/// What append_record() writes before a record of this length.
+Bytes record_header(std::size_t length);
 
 /// Until the scope ends, this thread reads snapshots as a program of that feature level would: it refuses fields that
 /// were added later.

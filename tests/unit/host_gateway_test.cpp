@@ -259,7 +259,7 @@ TEST_CASE("a history forgets whole slots, the oldest first, and says from where 
   CHECK(history.complete_after() == Slot{11});
   CHECK(history.next({}, {{11}, 2})->body == "b");
   CHECK(history.next({}, {{12}, 2})->place.slot == Slot{13});
-  CHECK(history.next({}, {{13}, 1}) == nullptr);
+  CHECK_FALSE(history.next({}, {{13}, 1}));
   history.restart({50});
   CHECK(history.size() == 0);
   CHECK(history.complete_after() == Slot{50});
@@ -273,6 +273,18 @@ TEST_CASE("a history that may keep less from now on forgets what is over") {
   CHECK(history.size() == 20);
   CHECK(history.complete_after() == Slot{30});
   CHECK(history.next({}, {{30}, 1})->place.slot == Slot{31});
+}
+
+TEST_CASE("the event history returns the right bodies while it reuses their memory") {
+  host::EventHistory history({}, {.events = 10, .bytes = 10'000});
+  const auto body_of = [](std::uint64_t slot) { return Bytes(slot * 7 % 40, 'x') + std::to_string(slot); };
+  const auto topic_of = [](std::uint64_t slot) { return Bytes(slot % 3 == 0 ? "other" : ""); };
+  for (std::uint64_t last = 1; last < 200; ++last) {
+    history.append({{last}, 1}, {body_of(last), topic_of(last)});
+    for (std::uint64_t slot = history.complete_after().value + 1; slot <= last; ++slot)
+      REQUIRE(Bytes(history.next(topic_of(slot), {{slot}, 0}).value().body) == body_of(slot));
+  }
+  CHECK(history.size() == 10);
   history.append({{51}, 1}, {Bytes(10, 'e')});
   CHECK(history.size() == 20);
 }
@@ -458,7 +470,7 @@ TEST_CASE("P10 boundedness: replaced events and topics that are gone leave nothi
   CHECK(history.complete_after() == Slot{0});  // nobody lacks anything
   for (std::uint64_t slot = 101; slot <= 200; ++slot) history.append({{slot}, 1}, {"0123456789", std::to_string(slot)});
   CHECK(history.size() <= 8);
-  CHECK(history.next("one", {}) == nullptr);
+  CHECK_FALSE(history.next("one", {}));
   CHECK(history.complete_after() >= Slot{100});
 }
 
