@@ -32,6 +32,9 @@ class UnknownMachine final : public ServiceMachine {
   void write_out() const override {
     if (known_) known_->write_out();
   }
+  void prefetch(BytesView command) const override {
+    if (known_) known_->prefetch(command);
+  }
   void settle() override {
     if (known_) known_->settle();
   }
@@ -48,6 +51,12 @@ class UnknownMachine final : public ServiceMachine {
   }
   std::optional<std::uint8_t> verdict_of(BytesView reply) const override {
     return known_ ? known_->verdict_of(reply) : std::nullopt;
+  }
+  bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const override {
+    return known_ && known_->shows_file(key, hash, staff);
+  }
+  void for_each_file(const files::HashVisitor& visit) const override {
+    if (known_) known_->for_each_file(visit);
   }
   const ServiceMachine* inner() const override { return known_.get(); }
 

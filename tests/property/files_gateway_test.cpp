@@ -2,10 +2,12 @@
 #include <deque>
 
 #include "node/access/file_seals.hpp"
+#include "node/core/services.hpp"
 #include "node/files/task_runner.hpp"
 #include "node/gateway/file_requests.hpp"
 #include "tests/property/access_house.hpp"
 #include "tests/unit/files_folder.hpp"
+#include "tests/unit/photo_fixtures.hpp"
 #include "tests/unit/sale_driver.hpp"
 
 namespace gavel::files {
@@ -96,6 +98,21 @@ std::optional<Problem> problem_in(const Response& response) {
 }
 
 }  // namespace
+
+TEST_CASE("a replica that restarted before its first snapshot shows its files, and protects them from a clean-up") {
+  sale::Saleroom room;
+  room.done(sale::PutLot{sale::lot_from("1", 100), {}});
+  const auto photos = photos_named({"front"});
+  room.done(sale::SetPhotos{"1", photos, false, {}, receipts_for(photos, room.now)});
+  const auto services = host::all_services();
+  const auto machine = services.unknown({});
+  REQUIRE(machine->become(static_cast<std::uint16_t>(ServiceKind::sale)));
+  REQUIRE(machine->restore(*room.sale.snapshot().joined()));
+  std::vector<Hash> used;
+  machine->for_each_file([&used](const Hash& hash) { used.push_back(hash); });
+  REQUIRE_FALSE(used.empty());
+  CHECK(machine->shows_file("1", used.front(), true));
+}
 
 TEST_CASE("a draft's file is served to staff only, and never by its hash or through another owner") {
   HouseWithFiles house;
