@@ -80,7 +80,7 @@ Result<Bytes> Renderer::render_parts(std::string title, const office::Parts<offi
         is_sent = pdf::send_message(socket_, wire::encode(documents.make(index)));
       return is_sent;
     } catch (...) {
-      stop();  // The child would take the next request for a document of this one.
+      stop();  // Otherwise the child would read the next request as a document of this one.
       throw;
     }
   };

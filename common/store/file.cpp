@@ -184,7 +184,7 @@ bool File::write_block(std::uint64_t offset, std::span<const iovec> parts) {
   const bool whole = length % kAlignment == 0 && offset % kAlignment == 0;
   if (direct_fd_ < 0 || length == 0 || !whole) return false;
   static thread_local DirectBuffer buffer;
-  // A snapshot goes in pieces. In the cache, its sync would hold up everything else that uses the device.
+  // Large frames are written in pieces. Syncing them from the page cache would delay other I/O on the device.
   constexpr std::size_t kPieceBytes = DirectBuffer::kBytes / 4;
   std::vector<iovec> all(parts.begin(), parts.end());
   for (std::span rest(all); !rest.empty();) {

@@ -17,7 +17,7 @@
 
 namespace gavel::host {
 
-/// Made for a database, in which it creates what is missing. Whatever it writes, it writes in apply() or flush().
+/// The constructor creates missing tables. Later writes happen in apply() and flush(), and a query may flush too.
 template <class S>
 concept DatabaseService = std::constructible_from<S, SQLite::Database&> &&
     requires(S service, const S view, const Context& context, BytesView bytes, Events& events) {

@@ -65,7 +65,7 @@ class EventHistory {
  private:
   struct Stored {
     EventPlace place;
-    std::size_t offset = 0;  ///< Of its body, among all the bodies that the topic ever had.
+    std::size_t offset = 0;  ///< The body's offset, including the erased bytes.
     std::uint32_t size = 0;
     bool replaces = false;
   };

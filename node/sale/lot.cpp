@@ -15,7 +15,7 @@ constexpr std::size_t kCacheLine = 64;
 
 void prefetch_bytes(const void* first, std::size_t size) {
   for (std::size_t at = 0; at < size; at += kCacheLine) __builtin_prefetch(static_cast<const char*>(first) + at);
-  // Without this, GCC takes a function that only prefetches for one without effect, and drops the calls to it.
+  // Without this, GCC treats the function as having no side effects, and removes the calls to it.
   std::atomic_signal_fence(std::memory_order_seq_cst);
 }
 

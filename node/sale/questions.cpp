@@ -230,7 +230,7 @@ Answer answer_of_lot(const SaleBook& book, const Query& /*reader*/, const Lot& l
 
 Answer answer_of_lot(const SaleBook& /*book*/, const Query& /*reader*/, const Lot& lot, const AskChain& ask) {
   if (!has_ended(lot.state())) return Refused{"lot " + lot.terms().number + " has not ended yet"};
-  if (ask.ordinal == 0 || ask.ordinal > lot.offers().size())
+  if (ask.ordinal == 0 || ask.ordinal > lot.record().offers)
     return Refused{"lot " + lot.terms().number + " has no bid " + std::to_string(ask.ordinal)};
   return Chain{lot.chain_at(ask.ordinal)};
 }

@@ -1,7 +1,7 @@
 // The products as a replicated service, whose state is a database: what is for sale, and purchases until they are paid
 // and recorded. The host opens a transaction around what it applies, and knows what the file has seen; unless it
-// calls defer_writes(), all state is in the database, so a rollback leaves nothing behind. An error of SQLite is thrown
-// on: a failed disk is no reply.
+// calls defer_writes(), all state is in the database, so a rollback leaves nothing behind. SQLite errors propagate to
+// the host, so a disk failure never becomes a reply.
 #pragma once
 
 #include <SQLiteCpp/SQLiteCpp.h>

@@ -273,6 +273,8 @@ TEST_CASE("a history that may keep less from now on forgets what is over") {
   CHECK(history.size() == 20);
   CHECK(history.complete_after() == Slot{30});
   CHECK(history.next({}, {{30}, 1})->place.slot == Slot{31});
+  history.append({{51}, 1}, {Bytes(10, 'e')});
+  CHECK(history.size() == 20);
 }
 
 TEST_CASE("the event history returns the right bodies while it reuses their memory") {
@@ -285,8 +287,6 @@ TEST_CASE("the event history returns the right bodies while it reuses their memo
       REQUIRE(Bytes(history.next(topic_of(slot), {{slot}, 0}).value().body) == body_of(slot));
   }
   CHECK(history.size() == 10);
-  history.append({{51}, 1}, {Bytes(10, 'e')});
-  CHECK(history.size() == 20);
 }
 
 TEST_CASE("a watcher gets every event once and in order, a gap when it is too far behind, and only so many at a time") {

@@ -42,20 +42,19 @@ Measured measure_accepted(const TargetOptions& options, std::size_t clients, con
 
 NamedFigures measure_in_sale(const TargetOptions& options, Duration length) {
   NamedFigures figures = measure_basics(options, length, {}, kComparedLots, Amounts::rising);
-  const double usual = figures.front().second;
   const Duration warm_up = std::min<Duration>(length, 500ms);
-  double best = usual;
+  double best = figures.front().second;
   for (const std::size_t clients : {32U, 128U}) {
     const auto deep = measure_accepted(options, clients,
                                        {.in_flight = 64 * clients, .share = 64, .warm_up = warm_up, .length = length});
     best = std::max(best, deep.load.per_second() * accepted_percent(deep) / 100);
   }
   const auto steady =
-      measure_accepted(options, 16, {.share = 64, .rate = 0.4 * usual, .warm_up = warm_up, .length = length});
+      measure_accepted(options, 16, {.share = 64, .rate = 0.4 * best, .warm_up = warm_up, .length = length});
   figures.insert(figures.end(), {{"bids a second, best of 512, 2,048 and 8,192 in flight", best},
-                                 {"at 40 % of the first rate: median, us", micros_of(steady, 50)},
-                                 {"at 40 % of the first rate: 99 %, us", micros_of(steady, 99)},
-                                 {"at 40 % of the first rate: 99 %, in medians",
+                                 {"at 40 % of its best rate: median, us", micros_of(steady, 50)},
+                                 {"at 40 % of its best rate: 99 %, us", micros_of(steady, 99)},
+                                 {"at 40 % of its best rate: 99 %, in medians",
                                   micros_of(steady, 99) / std::max(micros_of(steady, 50), 1.0)}});
   return figures;
 }

@@ -37,7 +37,7 @@ class LotBidding final : public Work {
   std::vector<sale::Command> bids_;   ///< one for each bidder
   std::vector<sale::Amount> enough_;  ///< by sale, then by lot
   std::size_t turn_ = 0;
-  std::vector<std::size_t> last_lot_;  ///< Of each client.
+  std::vector<std::size_t> last_lot_;  ///< The last lot that each client bid on.
   sale::BidReply reply_;
   std::uint64_t recorded_ = 0;
   std::vector<std::uint64_t> verdicts_;
