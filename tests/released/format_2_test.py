@@ -3,6 +3,7 @@
 
 import json
 import pathlib
+import random
 import subprocess
 import sys
 import tempfile
@@ -18,19 +19,24 @@ from processes import Process, wait_until  # noqa: E402
 
 
 class Format2(unittest.TestCase):
+    samples = released.FORMAT_2
+    groups = ["winter", "shop/products", "shop/customers"]
+
     def setUp(self) -> None:
         self.directory = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="gavel-released-")))
-        released.unpack("data.tar.xz", self.directory, released.FORMAT_2)
+        released.unpack("data.tar.xz", self.directory, self.samples)
         for key in self.directory.glob("*.key"):
             key.chmod(0o600)
 
     def make_cluster(self, directory: pathlib.Path) -> None:
         self.cluster = LocalCluster(directory, "samples", tied=True, options=("--key", str(self.directory / "house.key")))
+        # The data remembers ports on 127.0.0.1. If the nodes listened there, concurrent runs would join each other.
+        self.cluster.host = "127." + ".".join(str(random.randint(1, 254)) for _ in range(3))
         self.cluster.operators_key = self.directory / "ops.key"
         self.addCleanup(self.cluster.kill_all)
 
-    def gavel(self, *words: object) -> Any:
-        done = subprocess.run(self.cluster.client().command("-o", "json", "--timeout", 20, *words), input="correct horse\n", text=True,
+    def gavel(self, *words: object, typed: str = "correct horse\n") -> Any:
+        done = subprocess.run(self.cluster.client().command("-o", "json", "--timeout", 20, *words), input=typed, text=True,
                               capture_output=True, env={"HOME": str(self.directory)}, timeout=60, check=False)
         self.assertEqual(done.returncode, 0, done.stderr)
         return json.loads(done.stdout)
@@ -38,27 +44,33 @@ class Format2(unittest.TestCase):
     def assert_holds_what_it_held(self) -> None:
         for account in ("ann", "sue", "office"):
             self.gavel("login", account)
-        answers = json.loads((released.FORMAT_2 / "answers.json").read_text())
+        answers = json.loads((self.samples / "answers.json").read_text())
         self.assertGreater(len(answers), 5)
         for command, answer in answers.items():
             self.assertEqual(released.lost(answer, self.gavel(*command.split())), [], command)
-        self.gavel("audit", "winter/1", "--receipt", released.FORMAT_2 / "receipt.json")
-        self.gavel("receipt", "verify", released.FORMAT_2 / "receipt.json")
+        self.gavel("audit", "winter/1", "--receipt", self.samples / "receipt.json")
+        self.gavel("receipt", "verify", self.samples / "receipt.json")
 
-    def test_nodes_go_on_with_the_data(self) -> None:
+    def backup(self) -> pathlib.Path:
+        return self.samples / "house.gavel"
+
+    def start_on_the_data(self) -> None:
         self.make_cluster(self.directory)
         for number in (1, 2, 3):
             self.cluster.nodes.append(Node(self.cluster, number))
             self.cluster.launch(self.cluster.nodes[-1])
         self.cluster.wait_serving(self.cluster.nodes)
         self.cluster.wait_joined()
+
+    def test_nodes_go_on_with_the_data(self) -> None:
+        self.start_on_the_data()
         self.assert_holds_what_it_held()
-        for group in ("winter", "shop/products", "shop/customers"):
+        for group in self.groups:
             self.gavel("verify", group)
 
     def test_a_cluster_is_founded_from_the_backup(self) -> None:
         self.make_cluster(self.directory / "again")
-        self.cluster.start_from(released.FORMAT_2 / "house.gavel", 1)
+        self.cluster.start_from(self.backup(), 1)
         self.assert_holds_what_it_held()
 
     def test_the_payment_service_opens_its_journal(self) -> None:

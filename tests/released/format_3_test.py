@@ -1,0 +1,44 @@
+#!/usr/bin/env python3
+"""People, the ledger, files and mail as version 1.1.0 left them.   format_3_test.py   (the programs: $GAVEL_BIN, or build/bin)"""
+
+import lzma
+import pathlib
+import unittest
+
+import format_2_test
+import released
+
+CARLS_RECOVERY_CODE = "tcon-a733-jttv-5mot"
+
+
+class Format3(format_2_test.Format2):
+    samples = released.FORMAT_3
+    groups = [*format_2_test.Format2.groups, "spring", "house/ledger", "house/people"]
+
+    def file_store(self) -> pathlib.Path:
+        (store,) = (self.directory / "n1-files").iterdir()
+        return store
+
+    def backup(self) -> pathlib.Path:
+        backup = self.directory / "house.gavel"
+        backup.write_bytes(lzma.decompress((self.samples / "house.gavel.xz").read_bytes()))
+        return backup
+
+    def start_on_the_data(self) -> None:
+        super().start_on_the_data()
+        # The data names the store by the absolute path that it had when it was written.
+        self.gavel("files", "use", self.file_store(), "--yes")
+
+    def assert_holds_what_it_held(self) -> None:
+        issued = {file.read_bytes() for file in self.file_store().glob("files/*/*")}
+        super().assert_holds_what_it_held()
+        for row in self.gavel("ledger", "list"):
+            pdf = self.directory / f"{row['document']}.pdf"
+            self.gavel("ledger", "pdf", row["document"], pdf)
+            self.assertTrue(pdf.read_bytes() in issued, f"{pdf.name} differs from the issued PDF")
+        self.gavel("login", "carl", typed=f"correct horse\n{CARLS_RECOVERY_CODE}\n")
+        self.assertEqual(self.gavel("account", "totp")["recovery_codes_left"], 9)
+
+
+if __name__ == "__main__":
+    unittest.main()
