@@ -24,6 +24,10 @@ class Format3(format_2_test.Format2):
         backup.write_bytes(lzma.decompress((self.samples / "house.gavel.xz").read_bytes()))
         return backup
 
+    def test_a_backup_counts_bidders_instead_of_paddle_numbers(self) -> None:
+        self.make_cluster(self.directory)
+        self.assertIn(", 5 bidders", str(self.gavel("cluster", "verify", "--file", self.backup())))
+
     def start_on_the_data(self) -> None:
         super().start_on_the_data()
         # The data names the store by the absolute path that it had when it was written.

@@ -93,7 +93,7 @@ Row row(const UnpackedGroup& one) {
     const auto& book = one.sale->book();
     all["bids"] = book.offers();
     all["what"] =
-        "a sale: " + counted_things(book.size(), "lot") + ", " + counted_things(book.bidders(), "bidder") +
+        "a sale: " + counted_things(book.size(), "lot") + ", " + counted_things(book.registered(), "bidder") +
         (has_invoices_in_ledger(book) ? "" : ", " + counted_things(book.billing().invoices().size(), "invoice"));
   } else if (one.auction) {
     const auto& a = *one.auction;
