@@ -149,7 +149,7 @@ bool Watches::pump(const Topic& topic, const Bytes& routing_id, Seen& seen, Slot
     if (pushed++ == kAtOnce) return false;
     // The next event, or the client's next Watch, tries a withheld event again.
     if (!push(routing_id,
-              wire::Pushed{topic.group, event->place.slot, event->place.index, Bytes(event->body), topic.name}))
+              wire::Pushed{topic.group, event->place.slot, event->place.index, std::move(event->body), topic.name}))
       return true;
     seen.place = event->place;
   }

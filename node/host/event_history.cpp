@@ -27,7 +27,7 @@ void EventHistory::append(EventPlace place, const ServiceEvent& event) {
   ++size_;
   events.push_back(
       {place, topic.erased + topic.bodies.size(), static_cast<std::uint32_t>(event.body.size()), event.replaces});
-  topic.bodies += event.body;
+  topic.bodies.insert(topic.bodies.end(), event.body.data(), event.body.data() + event.body.size());
   order_.emplace_back(place, at);
   ++topic.ordered;
   drop_what_is_over();
@@ -75,8 +75,10 @@ std::optional<EventHistory::Event> EventHistory::next(const Bytes& topic, EventP
   const auto it = std::upper_bound(events.begin(), events.end(), after,
                                    [](EventPlace place, const Stored& event) { return place < event.place; });
   if (it == events.end()) return {};
-  return Event{it->place, BytesView(found->second.bodies).substr(it->offset - found->second.erased, it->size),
-               it->replaces};
+  const auto body = found->second.bodies.begin() + static_cast<std::ptrdiff_t>(it->offset - found->second.erased);
+  Event event{it->place, Bytes(it->size, '\0'), it->replaces};
+  std::copy_n(body, it->size, event.body.data());
+  return event;
 }
 
 /// What was replaced is no loss: there is a later one of its topic.
@@ -104,12 +106,8 @@ void EventHistory::pop_first(Topic& topic) {
   topic.events.pop_front();
   bytes_ -= first.size;
   --size_;
-  const std::size_t forgotten = first.offset + first.size - topic.erased;
-  if (2 * forgotten <= topic.bodies.size()) return;
-  const bool is_oversized = topic.bodies.capacity() > 4 * topic.bodies.size();
-  topic.bodies.erase(0, forgotten);
-  topic.erased += forgotten;
-  if (is_oversized || topic.bodies.empty()) topic.bodies.shrink_to_fit();
+  topic.bodies.erase(topic.bodies.begin(), topic.bodies.begin() + first.size);
+  topic.erased += first.size;
 }
 
 /// Of a topic of which nothing is left and nothing is to be told.

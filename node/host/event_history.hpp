@@ -30,7 +30,7 @@ class EventHistory {
  public:
   struct Event {
     EventPlace place;
-    BytesView body;  ///< Valid until the history changes.
+    Bytes body;
     bool replaces = false;
   };
   struct Bounds {
@@ -71,7 +71,7 @@ class EventHistory {
   };
   struct Topic {
     std::deque<Stored> events;
-    Bytes bodies;  ///< One buffer, so that an event needs no allocation. At most half of it is forgotten events.
+    std::deque<char> bodies;  ///< One after the other, so that an event needs no allocation of its own.
     std::size_t erased = 0;   ///< The bytes that were erased from the front of `bodies`.
     std::size_t ordered = 0;  ///< its places in order_
     bool fresh = false;

@@ -1,7 +1,9 @@
 #include "node/host/replicas.hpp"
 
 #include <algorithm>
+#include <array>
 #include <bit>
+#include <memory_resource>
 #include <utility>
 
 #include "common/base/check.hpp"
@@ -306,7 +308,9 @@ void Replicas::write(store::Operation operation, NodeEffects& effects) {
 }
 
 void Replicas::on_durable(Now now, DiskTicket upto, NodeEffects& effects) {
-  std::map<GroupId, std::pair<std::uint64_t, order::Ticket>> reached;
+  std::array<std::byte, 2048> room;  // A sync of up to 32 groups allocates nothing.
+  std::pmr::monotonic_buffer_resource memory(room.data(), room.size());
+  std::pmr::map<GroupId, std::pair<std::uint64_t, order::Ticket>> reached(&memory);
   for (; !awaited_.empty() && awaited_.front().disk <= upto; awaited_.pop_front())
     reached[awaited_.front().group] = {awaited_.front().life, awaited_.front().ticket};
   for (const auto& [group, last] : reached) {

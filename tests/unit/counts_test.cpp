@@ -120,7 +120,7 @@ struct CountedHouse {
 TEST_CASE_METHOD(CountedHouse, "counts: a lone bid costs one round") {
   enter(start_auction(world, 1, 1h).group);
   const auto last = check(1, [](std::int64_t i) { return bid_of(1000 + 100 * i); },
-                          {.allocations = 101,
+                          {.allocations = 99,
                            .allocated_bytes = 7800,
                            .frames = 6.3,
                            .sent_bytes = 350,
@@ -152,8 +152,8 @@ TEST_CASE_METHOD(CountedHouse, "counts: 64 accepted bids share a round, whicheve
     return wire::encode_any(sale::Command{one});
   };
   const auto last = check(64, bid,
-                          {.allocations = 19.2,
-                           .allocated_bytes = 3100,
+                          {.allocations = 11.7,
+                           .allocated_bytes = 2400,
                            .frames = 0.1,
                            .sent_bytes = 158,
                            .writes = 0.05,
