@@ -12,6 +12,7 @@
 #include "common/bus/scheduling.hpp"
 #include "common/bus/standard_streams.hpp"
 #include "node/process/disk/card.hpp"
+#include "node/process/huge_pages.hpp"
 #include "node/process/node_name.hpp"
 #include "node/process/runtime.hpp"
 
@@ -63,6 +64,7 @@ int main(int argc, char** argv) {
     }
   }
 
+  prefer_huge_pages();
   const Signals signals;
   Log log(settings);
   for (bool leaves_cluster = false;;) {
