@@ -43,6 +43,9 @@ export async function startOwnBrowser(house, url) {
 export const shows = (page, selector, text) => page.locator(selector, { hasText: text }).first().waitFor().catch(async () =>
   assert.fail(`${selector} does not show ${text}, but ${await page.locator(`${selector}, #notice, .wrong`).allTextContents()} ${page.errors}`));
 
+/** Waits until the back office has drawn the data that it is loading. @param {Page} page */
+const reloaded = page => page.locator('#screen[aria-busy]').waitFor({ state: 'detached' });
+
 /** @param {Page} page @param {string | RegExp} name */
 export const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
 
@@ -71,6 +74,7 @@ export async function submit(page, values = {}) {
   const shown = await dialog.elementHandle();
   await dialog.locator('button.main').click();
   await shown.waitForElementState('hidden').catch(async () => assert.fail(await dialog.locator('.wrong').last().textContent()));
+  await reloaded(page);
 }
 export const fillIn = async (page, button, values) => press(page, button).then(() => submit(page, values));
 

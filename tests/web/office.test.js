@@ -93,7 +93,11 @@ await inHouse({}, async (house, claim) => {
     await shows(page, 'h2', 'Registered for this sale: 2');
     await look(page, 'office-bidders');
     await press(page, 'Approve: ann');
+    await page.getByRole('button', { name: 'Approve: ann' }).waitFor({ state: 'hidden' });
+    const edit = await page.getByRole('button', { name: 'Edit: Paddle 7' }).elementHandle();
     await fillIn(page, 'Register a walk-in', { Name: 'Di Eck' });
+    await shows(page, 'tr', 'Di Eck');
+    assert.equal(await edit.getAttribute('aria-label'), 'Edit: Paddle 7', 'a new row does not take over the button of another bidder');
     await fillIn(page, 'Edit: Paddle 7', { 'Bidding limit': '5000' });
     await shows(page, 'tr', /Bo Berg.*€5,000/);
     await fillIn(page, 'Absentee bid: Paddle 7', { 'Lot number': '1', 'Maximum bid': '250' });

@@ -62,5 +62,5 @@ export async function biddersTab(sale) {
     [t('Bidding limit'), row => row.bidder.limit > 0 && sale.money(row.bidder.limit), 'num fig'],
     ['', ({ bidder, person }) => h('div.line', null, rowAction(t('Absentee bid'), t('Paddle {0}', bidder.paddle), () => absenteeBid(sale, bidder)),
       isStaff() && rowAction(t('Edit'), t('Paddle {0}', bidder.paddle), () => editPaddle(sale, bidder, person)))],
-  ])))];
+  ], { props: row => ({ key: row.bidder.paddle }) })))];
 }

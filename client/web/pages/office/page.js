@@ -58,6 +58,7 @@ screen.reload = async () => {
   let next;
   // The old screen stays visible while the next one loads, but must not take a click that is meant for that one.
   $('screen').inert = address !== shownAddress;
+  $('screen').ariaBusy = 'true';
   for (const leave of screen.onLeave.splice(0)) leave();
   try {
     next = await load(pathNow());
@@ -68,6 +69,7 @@ screen.reload = async () => {
   const isNew = address !== shownAddress;
   [draw, shownAddress] = [next, address];
   $('screen').inert = false;
+  $('screen').ariaBusy = null;
   if (isNew) render(null, $('screen'));
   screen.draw();
   const title = document.querySelector('h1');

@@ -38,8 +38,14 @@ export async function act(action) {
 /** @param {string} label @param {() => unknown} action returns false if nothing has changed @param {string} [name] */
 export const action = (label, action, name = 'button') => h(name, { type: 'button', onClick: () => act(action) }, label);
 
-/** A button in a table row. Screen readers also hear which row. @param {string} label @param {string} row @param {() => unknown} action */
-export const rowAction = (label, row, action) => h('button.link', { type: 'button', 'aria-label': `${label}: ${row}`, onClick: () => act(action) }, label);
+/**
+ * A button in a table row. Screen readers also hear which row. Its key keeps it from being reused for another row when rows move.
+ * @param {string} label @param {string} row @param {() => unknown} action
+ */
+export function rowAction(label, row, action) {
+  const name = `${label}: ${row}`;
+  return h('button.link', { key: name, type: 'button', 'aria-label': name, onClick: () => act(action) }, label);
+}
 
 /** @param {string} title @param {View} above @param {View[]} controls */
 export const heading = (title, above, ...controls) => h('div.spread', null,
