@@ -46,7 +46,7 @@ class Healing(ClusterTest):
         before = self.member_names(auction)
         dead = choose(auction)
         for node in self.outsiders(auction):
-            faults.inject(node, sync_delay=150)  # so slow that one can see it happen
+            faults.inject(node, sync_delay=750)  # Each look at the status waits half a second for the dead node.
         self.kill(dead)
         steps = self.watch_replacement(auction, dead)
         faults.heal(self.cluster)

@@ -9,6 +9,7 @@ import threading
 from faults import inject
 from harness import DIRECTORY, ClusterTest
 from processes import plain_environment, wait_until
+from zmtp import Gateway
 
 
 class Followed:
@@ -96,8 +97,12 @@ class Status(ClusterTest):
         """a group that orders nothing while bidders wait is broken in status too, by an alarm of its nodes, and told by a sniffer"""
         auction = self.auction()
         load = self.load(auction)
+        leader = self.leader(auction)
         for node in self.cluster.nodes:
             inject(node, sync_delay=5000)
+        # The bidders move on to another node before its alarm is due. This client keeps waiting at the leader.
+        call, group, mark = 63, 2, 5
+        self.enterContext(Gateway(leader.address(), self.cluster.name))._send(call, [1, group, mark, 0, 0, b""])
 
         def broken():
             findings = self.client.ask("status")["findings"]
