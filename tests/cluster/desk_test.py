@@ -9,7 +9,7 @@ from zmtp import Gateway, pack, unpack
 
 CALL, ANSWER = 63, 64
 OPEN, COMMAND, QUERY = 1, 2, 3  # kinds of calls
-OK, BUSY = 1, 4                 # statuses of answers
+OK, BUSY, UNKNOWN_GROUP = 1, 4, 5  # statuses of answers
 DIRECTORY, OPEN_STANDING, STANDING_OPENED = 1, 114, 115
 ENROL, ENTER, ADD_TO_CART, ASK_SALES = 420, 421, 364, 337
 REFUSED, DONE, SESSION_NOW, CART_NOW, PURCHASES = 375, 376, 377, 379, 343
@@ -31,9 +31,10 @@ class Visitor:
             _, status, _, said, opened, wait, message = self.gateway.ask(CALL, ANSWER, group, kind, session, number, body)
             if status == OK:
                 return unpack(said) if said else opened
-            if status != BUSY or time.monotonic() > deadline:
+            # A node that lags may not know a group yet. The real client retries that too.
+            if status not in (BUSY, UNKNOWN_GROUP) or time.monotonic() > deadline:
                 raise AssertionError(f"status {status}: {message.decode()}")
-            time.sleep(wait / 1e6)
+            time.sleep(max(wait / 1e6, 0.005))
 
     def tell(self, group, kind, *fields):
         """The reply's kind and fields."""
