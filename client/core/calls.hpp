@@ -8,7 +8,6 @@
 #include <cstdint>
 #include <map>
 #include <memory>
-#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -23,7 +22,7 @@ struct Call {
   CallId id;
   wire::CallKind kind = wire::CallKind::query;
   /// To the gateway itself, not to a group: one of the questions and orders that client.hpp names.
-  std::optional<wire::FromClient> operation;
+  std::shared_ptr<wire::FromClient> operation;
   /// Made by the client itself (a session's opening): nobody hears of its completion.
   bool is_own = false;
   /// For whom it is made, who also keeps its session and number.
@@ -56,7 +55,7 @@ struct Call {
 class Calls {
  public:
   /// To be sent.
-  Call& add(Call call) {
+  Call& add(Call&& call) {
     call.id = CallId{++last_};
     to_send_.push_back(call.id);
     lapses(deadline(call));
@@ -79,7 +78,7 @@ class Calls {
     std::size_t kept = 0;
     for (std::size_t i = 0; i < to_send_.size(); ++i) {
       const CallId id = to_send_[i];
-      Call& call = open_.at(id);
+      Call& call = *find(id);
       call.in_flight = try_to_send(call);
       if (!call.in_flight) {
         to_send_[kept++] = id;
@@ -126,12 +125,12 @@ class Calls {
   void lapses(TimePoint at) { next_lapse_ = std::min(next_lapse_, at); }
 
   Call* find(CallId id) {
-    const auto at = open_.find(id);
+    const auto at = position(id);
     return at == open_.end() ? nullptr : &at->second;
   }
   Call* find_wire(std::uint64_t wire_id) { return find(CallId{wire_id >> 8U}); }
   void erase(CallId id) {
-    const auto at = open_.find(id);
+    const auto at = position(id);
     if (at == open_.end()) return;
     if (at->second.in_flight)
       --in_flight_;
@@ -151,6 +150,13 @@ class Calls {
   auto end() const { return open_.end(); }
 
  private:
+  /// A response is usually for the oldest call, and the newest one is usually sent next.
+  std::map<CallId, Call>::iterator position(CallId id) {
+    if (open_.empty() || open_.begin()->first == id) return open_.begin();
+    const auto newest = std::prev(open_.end());
+    return newest->first == id ? newest : open_.find(id);
+  }
+
   std::map<CallId, Call> open_;
   std::vector<CallId> to_send_;  ///< those of the open ones that are not in flight, ascending
   std::size_t in_flight_ = 0;

@@ -102,12 +102,12 @@ CallId Client::begin(TimePoint now, wire::CallKind kind, GroupId group, Bytes bo
 CallId Client::operate(TimePoint now, wire::FromClient operation, Duration timeout) {
   Call call;
   call.kind = wire::CallKind::local;
-  call.operation = std::move(operation);
+  call.operation = std::make_shared<wire::FromClient>(std::move(operation));
   call.deadline = now + timeout;
   return add(now, std::move(call));
 }
 
-CallId Client::add(TimePoint now, Call call) {
+CallId Client::add(TimePoint now, Call&& call) {
   const bool too_large = call.body.size() > wire::kMaxRequestBytes;
   if (too_large || calls_.size() >= options_.max_calls) {
     call.id = calls_.draw_id();
@@ -235,6 +235,8 @@ void Client::leave(TimePoint now, NoteKind why, const std::string& text) {
   connect_if_wanted(now);
   if (link_ == Link::none) effects_.emplace_back(Disconnect{});
 }
+
+void Client::note(NoteKind kind, std::string text) { effects_.emplace_back(Note{kind, std::move(text)}); }
 
 void Client::send_credential() {
   if (level() >= wire::Credential::kSince && !credential_.secret.empty()) send(credential_);
@@ -465,7 +467,7 @@ void Client::transmit(TimePoint now, Call& call) {
     gather({call.wire_id(), call.group, call.kind, call.session, call.number, call.body});
 }
 
-void Client::gather(wire::Call call) {
+void Client::gather(wire::Call&& call) {
   gathered_bytes_ += wire::gathered_bytes(call);
   gathered_.calls.push_back(std::move(call));
   if (gathered_bytes_ >= wire::kGatheredBytes || gathered_.calls.size() == wire::kMostGathered) send_gathered();
@@ -498,7 +500,7 @@ void Client::forget_gathered() {
   gathered_bytes_ = 0;
 }
 
-void Client::complete(CallId id, Outcome outcome) {
+void Client::complete(CallId id, Outcome&& outcome) {
   const Call* call = calls_.find(id);
   if (call != nullptr) {
     if (call->number && !call->visitor) sessions_.settled(call->group, {call->session, call->number});

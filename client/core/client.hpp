@@ -120,7 +120,7 @@ class Client {
 
   CallId begin(TimePoint now, wire::CallKind kind, GroupId group, Bytes body, Duration timeout);
   CallId operate(TimePoint now, wire::FromClient operation, Duration timeout);
-  CallId add(TimePoint now, Call call);
+  CallId add(TimePoint now, Call&& call);
 
   // Frames.
   void on(TimePoint now, const wire::Welcome& welcome);
@@ -178,11 +178,11 @@ class Client {
   bool number(Call& call);
   void ensure_session(const Call& waiting);
   void transmit(TimePoint now, Call& call);
-  void gather(wire::Call call);
+  void gather(wire::Call&& call);
   bool may_send_gathered() const;
   void send_gathered();
   void forget_gathered();
-  void complete(CallId id, Outcome outcome);
+  void complete(CallId id, Outcome&& outcome);
   void fail_with(const Call& call, OutcomeKind kind, std::string message, bool needs_log_in = false);
   /// Completes the commands that wait for a session in the group.
   void fail_waiting(GroupId group, OutcomeKind kind, const std::string& message);
@@ -191,7 +191,7 @@ class Client {
   void send(const Message& message) {
     effects_.emplace_back(Send{wire::seal(envelope_, message)});
   }
-  void note(NoteKind kind, std::string text) { effects_.emplace_back(Note{kind, std::move(text)}); }
+  void note(NoteKind kind, std::string text);
 
   Options options_;
   wire::Envelope envelope_;
