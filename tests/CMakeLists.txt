@@ -15,17 +15,29 @@ add_dependencies(quick-tests gavel gavel-node gavel-web gavel-payment gavel-mail
 
 # Headers that most tests include are parsed once. With CATCH_CONFIG_FAST_COMPILE, an assertion has no try block of its own:
 # an exception fails the whole test case.
-file(CONFIGURE OUTPUT nothing.cpp CONTENT "")
-add_library(gavel_test_headers OBJECT ${CMAKE_CURRENT_BINARY_DIR}/nothing.cpp)
-target_link_libraries(gavel_test_headers PRIVATE gavel_base gavel_catch2)
+gavel_add_precompiled(gavel_test_headers <filesystem> <fstream> <thread> <catch2/catch.hpp> <common/wire/envelope.hpp>
+                      <common/wire/services/catalogue.hpp>)
+target_link_libraries(gavel_test_headers PRIVATE gavel_catch2)
 target_compile_definitions(gavel_test_headers PRIVATE CATCH_CONFIG_FAST_COMPILE)
-target_precompile_headers(gavel_test_headers PRIVATE ${standard_headers} <filesystem> <fstream> <thread> <catch2/catch.hpp>
-                          <common/wire/envelope.hpp> <common/wire/services/catalogue.hpp>)
 
 find_program(GAVEL_TEST_LINKER NAMES ld.lld ld.gold)
 if(GAVEL_TEST_LINKER MATCHES "ld\\.(lld|gold)$" AND NOT GAVEL_SANITIZE)
   add_link_options(-fuse-ld=${CMAKE_MATCH_1})
 endif()
+
+function(gavel_use_catch name)
+  target_link_libraries(${name} PRIVATE gavel_catch2)
+  target_precompile_headers(${name} REUSE_FROM gavel_test_headers)
+  target_compile_definitions(${name} PRIVATE CATCH_CONFIG_FAST_COMPILE)
+  target_compile_options(${name} PRIVATE -Wno-parentheses)  # Catch2 turns it off, but GCC forgets that in a precompiled header
+  gavel_quickest_to_build(${name})
+  gavel_unity(${name})
+endfunction()
+
+# A few nodes in one process, which several test programs share.
+add_library(gavel_small_world STATIC unit/host_cluster.cpp unit/host_small_world.cpp)
+target_link_libraries(gavel_small_world PUBLIC gavel_host)
+gavel_use_catch(gavel_small_world)
 
 # gavel_add_test(<name> LABEL <label> SOURCES <file>... [LIBRARIES <library>...] [PROPERTIES <name> <value>...])
 # One Catch2 program; the properties are those of ctest (TIMEOUT, RUN_SERIAL, ...) and hold for each of its test cases.
@@ -33,12 +45,8 @@ endif()
 function(gavel_add_test name)
   cmake_parse_arguments(PARSE_ARGV 1 test "" "LABEL" "SOURCES;LIBRARIES;PROPERTIES")
   add_executable(${name} ${test_SOURCES})
-  target_link_libraries(${name} PRIVATE ${test_LIBRARIES} gavel_catch2)
-  target_precompile_headers(${name} REUSE_FROM gavel_test_headers)
-  target_compile_definitions(${name} PRIVATE CATCH_CONFIG_FAST_COMPILE)
-  target_compile_options(${name} PRIVATE -Wno-parentheses)  # Catch2 turns it off, but GCC forgets that in a precompiled header
-  gavel_quickest_to_build(${name})
-  gavel_unity(${name})
+  target_link_libraries(${name} PRIVATE ${test_LIBRARIES})
+  gavel_use_catch(${name})
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
   if(NOT test_LABEL STREQUAL "sim")
     add_dependencies(quick-tests ${name})
@@ -55,6 +63,7 @@ endfunction()
 function(gavel_add_tests_by_layer label)
   foreach(layer IN ITEMS base wire order store database bus keys group services host outbox client sniffer payment web)
     file(GLOB sources CONFIGURE_DEPENDS ${layer}_*.cpp)
+    list(FILTER sources EXCLUDE REGEX "/host_(cluster|small_world)\\.cpp$")
     if(sources AND TARGET gavel_${layer})
       # Tests of real sockets and disks have deadlines, and would meet in them: one at a time.
       if(layer MATCHES "bus|store|database|group|payment")

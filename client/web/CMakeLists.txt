@@ -15,29 +15,13 @@ target_link_libraries(gavel_pages PRIVATE gavel_base)
 gavel_library(gavel_http http)
 target_link_libraries(gavel_http PRIVATE gavel_bus gavel_web OpenSSL::SSL ZLIB::ZLIB)
 
-gavel_library(gavel_web . api feed house)
-target_link_libraries(gavel_web PUBLIC gavel_http gavel_sniffer_core gavel_remote sodium PRIVATE gavel_office gavel_pages ZLIB::ZLIB)
-
-gavel_library(gavel_storefront storefront)
-target_link_libraries(gavel_storefront PRIVATE gavel_web gavel_office icuuc)
-
-gavel_library(gavel_web_photos photos)
-target_link_libraries(gavel_web_photos PRIVATE gavel_web gavel_storefront gavel_photo gavel_file_client)
-
-gavel_library(gavel_web_customer customer)
-target_link_libraries(gavel_web_customer PRIVATE gavel_web gavel_storefront gavel_web_photos gavel_books gavel_documents gavel_office gavel_totp qrencode)
-
-gavel_library(gavel_web_office office)
-target_link_libraries(gavel_web_office PRIVATE gavel_web gavel_storefront gavel_web_photos gavel_staff gavel_documents qrencode)
-target_link_libraries(gavel_web PRIVATE gavel_storefront gavel_web_photos gavel_web_customer gavel_web_office)
-set_target_properties(gavel_web PROPERTIES LINK_INTERFACE_MULTIPLICITY 3)
+gavel_library(gavel_web . api feed house storefront photos customer office)
+gavel_units(gavel_web "api" "storefront" "photos" "customer" "office")
+target_link_libraries(gavel_web PUBLIC gavel_http gavel_sniffer_core gavel_remote sodium
+                                PRIVATE gavel_documents gavel_pages gavel_photo gavel_staff gavel_totp icuuc qrencode ZLIB::ZLIB)
 
 add_executable(gavel-web main.cpp)
 target_link_libraries(gavel-web PRIVATE gavel_web)
 gavel_quick_to_build(gavel_http)
 gavel_quickest_to_build(gavel_web)
-gavel_quickest_to_build(gavel_storefront)
-gavel_quickest_to_build(gavel_web_photos)
-gavel_quickest_to_build(gavel_web_customer)
-gavel_quickest_to_build(gavel_web_office)
 install(TARGETS gavel-web)

@@ -17,6 +17,8 @@ list(REMOVE_ITEM host_sources ${upkeep_sources})
 set_target_properties(gavel_host PROPERTIES SOURCES "${host_sources}")
 gavel_library(gavel_host_upkeep)
 target_sources(gavel_host_upkeep PRIVATE ${upkeep_sources})
+gavel_units(gavel_host "access|guard[a-z_]*|ledger_relay|log_ins|mail_watch")
+gavel_units(gavel_host_upkeep "gateway|access")
 gavel_quick_to_build(gavel_host_upkeep)
 
 # The common passwords become string literals of 4,000 lines each, which is within every compiler's limit.

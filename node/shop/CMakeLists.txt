@@ -1,6 +1,7 @@
 # The marketplace's services, whose state is a database.
 find_package(SQLiteCpp REQUIRED GLOBAL)
 gavel_library(gavel_shop .)
+gavel_units(gavel_shop "account_people|carts|customer_logins|failure_cap|profiles|ratings|second_factors|sessions")
 add_library(gavel::shop ALIAS gavel_shop)
 target_link_libraries(gavel_shop PUBLIC gavel_outbox gavel_service SQLiteCpp PRIVATE gavel_totp_codes)
 # Their messages have the same names.

@@ -15,20 +15,20 @@ gavel_link_mutants(property_cards node/services node/shop)
 gavel_add_test(property_sale LABEL property SOURCES sale_model.cpp sale_play.cpp)
 gavel_link_mutants(property_sale common/sale node/services node/sale)
 # Who may do what, on whole nodes with mistakes that can be switched on.
-gavel_add_test(property_access LABEL property LIBRARIES gavel_host
-               SOURCES access_cases.cpp access_drafts.cpp access_model.cpp ../unit/host_cluster.cpp ../unit/host_small_world.cpp)
+gavel_add_test(property_access LABEL property LIBRARIES gavel_small_world
+               SOURCES access_cases.cpp access_drafts.cpp access_model.cpp)
 gavel_link_mutants(property_access node/services node/access node/gateway)
 gavel_add_test(property_spread LABEL property SOURCES spread_test.cpp LIBRARIES gavel_directory)
 # Drawn recoveries of a lost quorum, on whole nodes with bugs that can be injected.
-gavel_add_test(property_recovery LABEL sim LIBRARIES gavel_host
-               SOURCES recovery_model.cpp ../unit/host_cluster.cpp ../unit/host_small_world.cpp)
+gavel_add_test(property_recovery LABEL sim LIBRARIES gavel_small_world
+               SOURCES recovery_model.cpp)
 gavel_link_mutants(property_recovery node/services node/host)
 # People, their accounts and a sale, connected by the real outbox jobs over a network that loses and repeats.
 gavel_add_test(property_people LABEL property SOURCES people_model.cpp LIBRARIES gavel_sale_service gavel_directory)
 gavel_link_mutants(property_people node/services node/people)
 # Passwords, links and second factors, with bugs that can be injected.
-gavel_add_test(property_sign_in LABEL property LIBRARIES gavel_host gavel_people gavel_totp gavel_totp_codes gavel_unicode sodium
-               SOURCES sign_in_cases.cpp sign_in_state.cpp ../unit/host_cluster.cpp ../unit/host_small_world.cpp)
+gavel_add_test(property_sign_in LABEL property LIBRARIES gavel_small_world gavel_people gavel_totp gavel_totp_codes gavel_unicode sodium
+               SOURCES sign_in_cases.cpp sign_in_state.cpp)
 gavel_link_mutants(property_sign_in node/services node/shop)
 # Every cent balances on the ledger service, with a bug that can be injected.
 gavel_add_test(property_ledger LABEL property SOURCES ledger_balance.cpp LIBRARIES gavel_ledger)

@@ -21,6 +21,7 @@ add_library(gavel_simulator_cluster OBJECT
 target_link_libraries(gavel_simulator_cluster PUBLIC gavel_wire)
 
 gavel_unity(gavel_simulator_parts gavel_simulator_cluster)
+set_target_properties(gavel_simulator_cluster PROPERTIES UNITY_BUILD_BATCH_SIZE 8)
 
 add_library(gavel_simulator STATIC
   mistakes_made.cpp $<TARGET_OBJECTS:gavel_simulator_cluster> $<TARGET_OBJECTS:gavel_simulator_parts>)

@@ -1,11 +1,6 @@
 gavel_add_tests_by_layer(unit)
-set_target_properties(unit_order PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 # sniffer_frames.hpp and sniffer_bus.hpp define the same names, so their users are two translation units.
-get_target_property(sniffer_tests unit_sniffer SOURCES)
-set_source_files_properties(${sniffer_tests} PROPERTIES UNITY_GROUP frames)
-list(FILTER sniffer_tests INCLUDE REGEX "/sniffer_(follow|ladder|stories|watch)_")
-set_source_files_properties(${sniffer_tests} PROPERTIES UNITY_GROUP bus)
-set_target_properties(unit_sniffer PROPERTIES UNITY_BUILD_MODE GROUP)
+gavel_units(unit_sniffer "sniffer_(follow|ladder|stories|watch)_[a-z_]+")
 # The program's own rule of when a node may go on under its uid.
 target_link_libraries(unit_store PRIVATE gavel_process)
 # Parts of the program around the node that need neither sockets nor a disk.
@@ -14,9 +9,9 @@ gavel_add_test(unit_program LABEL unit SOURCES program_proofs_test.cpp program_s
 # The benchmark tool is tested with the simulator, among the long tests, so that the quick tests need not build it.
 file(GLOB bench_tests CONFIGURE_DEPENDS bench_*.cpp peers_*.cpp)
 gavel_add_test(unit_bench LABEL sim SOURCES ${bench_tests} LIBRARIES gavel_bench gavel_peers)
-target_link_libraries(unit_host PRIVATE gavel_survivor)
+target_link_libraries(unit_host PRIVATE gavel_small_world gavel_survivor)
 # A program of its own, for it counts all that is allocated.
-gavel_add_test(unit_counts LABEL unit SOURCES counts_test.cpp host_cluster.cpp host_small_world.cpp LIBRARIES gavel_host)
+gavel_add_test(unit_counts LABEL unit SOURCES counts_test.cpp LIBRARIES gavel_small_world)
 # The node's way to the payment service.
 target_link_libraries(unit_payment PRIVATE gavel_process)
 file(GLOB shop_tests CONFIGURE_DEPENDS shop_*.cpp)
@@ -29,10 +24,10 @@ gavel_add_test(unit_catalogue LABEL unit SOURCES catalogue_state_test.cpp catalo
                LIBRARIES gavel_sale_service gavel_directory gavel_shop gavel_books gavel_photo)
 file(GLOB sale_tests CONFIGURE_DEPENDS sale_*.cpp)
 gavel_add_test(unit_sale LABEL unit SOURCES ${sale_tests} LIBRARIES gavel_ledger gavel_sale_service gavel_directory gavel_books gavel_print xlsxwriter)
-gavel_add_test(unit_files LABEL unit LIBRARIES gavel_file_store gavel_store gavel_host
-               SOURCES files_store_test.cpp ../property/files_gateway_test.cpp host_cluster.cpp host_small_world.cpp)
-gavel_add_test(unit_domains LABEL unit LIBRARIES gavel_host gavel_remote
-               SOURCES domains_directory_test.cpp domains_distance_test.cpp host_cluster.cpp host_small_world.cpp)
+gavel_add_test(unit_files LABEL unit LIBRARIES gavel_file_store gavel_store gavel_small_world
+               SOURCES files_store_test.cpp ../property/files_gateway_test.cpp)
+gavel_add_test(unit_domains LABEL unit LIBRARIES gavel_small_world gavel_remote
+               SOURCES domains_directory_test.cpp domains_distance_test.cpp)
 gavel_add_test(unit_integrity LABEL unit SOURCES integrity_database_test.cpp integrity_log_test.cpp LIBRARIES gavel_host)
 gavel_add_test(unit_people LABEL unit SOURCES people_import_test.cpp people_paddles_test.cpp people_purge_test.cpp
                LIBRARIES gavel_people_office gavel_sale_service gavel_store)

@@ -2,6 +2,7 @@
 find_package(nlohmann_json REQUIRED)
 
 gavel_library(gavel_bench . cluster commands figures goals limits load report runs shop)
+gavel_units(gavel_bench "commands" "cluster|figures|goals|limits|report")
 target_link_libraries(gavel_bench PUBLIC gavel_remote gavel_bus gavel_bus_bench gavel_wire gavel_args nlohmann_json::nlohmann_json)
 add_executable(gavel-bench main.cpp)
 target_link_libraries(gavel-bench PRIVATE gavel_bench)

@@ -14,6 +14,21 @@ function(gavel_library name)
   set_target_properties(${name} PROPERTIES UNITY_BUILD ${GAVEL_UNITY} UNITY_BUILD_BATCH_SIZE 0)
 endfunction()
 
+# gavel_units(<target> <names>...) splits a target's translation unit, so that an edit rebuilds within 30 seconds.
+# Each <names> becomes one unit. It is a regular expression for the names of files (without .cpp) or of their folders.
+# The last match counts, and the remaining sources stay together.
+function(gavel_units target)
+  get_target_property(sources ${target} SOURCES)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
+  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP rest)
+  foreach(names IN LISTS ARGN)
+    set(matching ${sources})
+    list(FILTER matching INCLUDE REGEX "(^|/)(${names})(/[^/]+)?\\.cpp$")
+    string(REGEX MATCH "[a-z_]*[a-z]" unit ${names})
+    set_source_files_properties(${matching} PROPERTIES UNITY_GROUP ${unit})
+  endforeach()
+endfunction()
+
 # For targets that list their sources: compiles 16 of them at a time.
 function(gavel_unity)
   set_target_properties(${ARGN} PROPERTIES UNITY_BUILD ${GAVEL_UNITY} UNITY_BUILD_BATCH_SIZE 16)
@@ -40,23 +55,33 @@ set(standard_headers
 set(message_headers
     <common/wire/envelope.hpp> <common/wire/family.hpp> <common/wire/sale/messages.hpp> <common/wire/services/auction.hpp>
     <common/wire/services/chat.hpp> <common/wire/services/directory.hpp> <common/wire/services/likes.hpp>
-    <common/wire/shop/customers.hpp> <common/wire/shop/products.hpp>)
+    <common/wire/shop/customers.hpp> <common/wire/shop/products.hpp> <common/wire/ledger/messages.hpp>
+    <common/wire/people/messages.hpp> <filesystem>)
+
+set(client_headers <iostream> <mutex> <thread> <client/print/output.hpp> <client/remote/cluster.hpp>)
+
+function(gavel_add_precompiled name)
+  file(CONFIGURE OUTPUT empty.cpp CONTENT "")
+  add_library(${name} OBJECT ${CMAKE_CURRENT_BINARY_DIR}/empty.cpp)
+  target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR})
+  target_precompile_headers(${name} PRIVATE ${standard_headers} ${ARGN})
+endfunction()
 
 # Gives each target below a directory precompiled headers, unless it has its own. Targets in common/ get the standard
-# headers, and the others also get the services' messages. Sources must still include what they need, because the
-# library alone is built without.
+# headers. The others also get the services' messages, and clients get JSON and the connection to a cluster. Sources
+# must still include what they need, because the library alone is built without.
 function(gavel_precompile directory)
   if(NOT TARGET gavel_message_headers)
-    file(CONFIGURE OUTPUT empty.cpp CONTENT "")
-    add_library(gavel_message_headers OBJECT ${CMAKE_CURRENT_BINARY_DIR}/empty.cpp)
-    target_include_directories(gavel_message_headers PRIVATE ${PROJECT_SOURCE_DIR})
-    target_precompile_headers(gavel_message_headers PRIVATE ${standard_headers} ${message_headers})
     target_precompile_headers(gavel_base PRIVATE ${standard_headers})
+    gavel_add_precompiled(gavel_message_headers ${message_headers})
+    gavel_add_precompiled(gavel_client_headers ${message_headers} ${client_headers})
   endif()
   set(source gavel_message_headers)
   file(RELATIVE_PATH relative ${PROJECT_SOURCE_DIR} ${directory})
   if(relative MATCHES "^common/")
     set(source gavel_base)
+  elseif(relative MATCHES "^(client|tools)/" AND NOT relative MATCHES "/(core|photo|sheet|sim)$")
+    set(source gavel_client_headers)
   endif()
   get_property(targets DIRECTORY ${directory} PROPERTY BUILDSYSTEM_TARGETS)
   foreach(target IN LISTS targets)
