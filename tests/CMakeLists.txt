@@ -45,7 +45,9 @@ gavel_use_catch(gavel_small_world)
 function(gavel_add_test name)
   cmake_parse_arguments(PARSE_ARGV 1 test "" "LABEL" "SOURCES;LIBRARIES;PROPERTIES")
   add_executable(${name} ${test_SOURCES})
-  target_link_libraries(${name} PRIVATE ${test_LIBRARIES})
+  # Catch2's library needs members of std::string. They must come from libstdc++, and not from an object that
+  # gavel_link_mutants replaces.
+  target_link_libraries(${name} PRIVATE stdc++ ${test_LIBRARIES})
   gavel_use_catch(${name})
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
   if(NOT test_LABEL STREQUAL "sim")
