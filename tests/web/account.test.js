@@ -62,9 +62,15 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     const link = linkIn(await nextMail(email, /^Verify/), '/account/verify');
     await assert.rejects(elsewhere.signIn({ name: email, password }), { verdict: 'wrong_password' });
     for (const heading of ['Your address is verified', 'This link no longer works']) {
+      // The click comes before the page knows who is logged in.
+      let release;
+      const clicked = new Promise(resolve => release = resolve);
+      await page.route('**/api/account', route => clicked.then(() => route.continue()));
       await page.goto(link);
       await press(page, 'Verify my address');
+      release();
       await shows(page, 'h1', heading);
+      await page.unrouteAll({ behavior: 'wait' });
     }
     await elsewhere.signIn({ name: email.toUpperCase(), password, remember: true, device: 'Script' });
   });

@@ -73,7 +73,7 @@ export async function submit(page, values = {}) {
   }
   const shown = await dialog.elementHandle();
   await dialog.locator('button.main').click();
-  await shown.waitForElementState('hidden').catch(async () => assert.fail(await dialog.locator('.wrong').last().textContent()));
+  await until(() => shown.evaluate(element => !element.isConnected)).catch(async () => assert.fail(await dialog.locator('.wrong').last().textContent()));
   await reloaded(page);
 }
 export const fillIn = async (page, button, values) => press(page, button).then(() => submit(page, values));

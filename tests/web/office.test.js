@@ -22,6 +22,10 @@ await inHouse({}, async (house, claim) => {
   const admin = await house.client(url, 'office');
   const winter = '/api/sales/winter';
   const termsOf = async (lot, sale = winter) => (await admin.get(`${sale}/catalogue`, { lot, alone: true })).lots[0];
+  const publish = async sale => {
+    await fillIn(page, 'Publish');
+    await until(async () => (await admin.get('/api/sales')).sales.some(one => one.sale === sale && !one.draft));
+  };
 
   await claim('an admin sets up the house', async () => {
     await follow(page, 'Settings');
@@ -107,7 +111,7 @@ await inHouse({}, async (house, claim) => {
     await follow(page, 'Overview');
     await look(page, 'office-overview');
     await fillIn(page, 'Schedule', { 'Close the first lot': new Date(Date.now() + 2 * 86400000).toISOString().slice(0, 16) });
-    await fillIn(page, 'Publish');
+    await publish('winter');
     await follow(page, 'Sale day');
     const ann = await until(() => house.client(url, 'ann', 'winter'));
     await house.allVoteIn('winter');
@@ -193,7 +197,7 @@ await inHouse({}, async (house, claim) => {
     await admin.post('/api/sales', { sale: 'spring', title: 'Spring sale', copy_of: 'winter', with_unsold: true });
     await fillIn(page, 'Schedule', { 'Kind of sale': 'live' });
     assert.equal((await termsOf('3', '/api/sales/spring')).photos.length, 1);
-    await fillIn(page, 'Publish');
+    await publish('spring');
     await page.goto(`${url}/sales/spring/desk`);
     await fillIn(page, /^Go to lot/, { 'Lot number': '4' });
     await read(page, '#main', 'Floor bid');
@@ -223,6 +227,7 @@ await inHouse({}, async (house, claim) => {
     await assert.rejects(admin.command(`${winter}/lots/2/void`, { ordinal: 9, reason: 'no such bid' }));
     await follow(page, 'Staff log');
     await page.getByLabel('Sale', { exact: true }).selectOption('winter');
+    await page.locator('tr', { hasText: 'spring' }).first().waitFor({ state: 'detached' });
     await shows(page, 'tr', /officeVoided a bidwinter4/);
     await look(page, 'office-log');
     const { changes } = await admin.get('/api/accounts/log', { sale: 'winter' });

@@ -2,7 +2,7 @@
 import { Refusal } from '../../../../client/js/src/gavel.js';
 import { button, checkbox, el, field, set } from './dom.js';
 import { tellLinkSent } from './person.js';
-import { account, ask, become, complain, gavel, inform, verdictOf } from './site.js';
+import { account, ask, become, complain, gavel, hasLogin, inform, verdictOf } from './site.js';
 import { language, t } from './words.js';
 
 /** @typedef {'login' | 'create' | 'forgot'} Step */
@@ -127,7 +127,7 @@ export async function logIn(creates = false, name = '') {
   return Boolean(account.me);
 }
 
-export const loggedIn = async () => Boolean(account.me) || logIn();
+export const loggedIn = async () => await hasLogin() || logIn();
 
 export const logOut = () => gavel.logOut().catch(error => verdictOf(error) === 'no_session' || Promise.reject(error)).then(() => become(null), complain);
 

@@ -58,6 +58,12 @@ export async function checkLogin() {
   await account.onchange();
 }
 
+/** A page can take a click before its first check of the login has ended. */
+export async function hasLogin() {
+  if (!isKnown) await checkLogin();
+  return Boolean(account.me);
+}
+
 /** Finds out who is logged in, and notices when that changes. */
 export async function recognise() {
   setInterval(() => account.me && checkLogin(), 100000);

@@ -86,7 +86,7 @@ const showUnlessEdited = shown => (/** @type {HTMLInputElement | null} */ input)
 function pictures(sale, lot) {
   const [first] = picturesOf(sale.id, lot.terms, lot.photos);
   return h('div.line.pictures', null, first && h('img.thumb', { src: first.small, alt: '', loading: 'lazy' }),
-    rowAction(first ? String(lot.photos.length || 1) : t('Add'), t('Photographs of lot {0}', lot.terms.number), () => arrangePhotos(sale, lot)));
+    rowAction(first ? String(lot.photos.length || 1) : t('Add'), t('Photographs of lot {0}', lot.terms.number), () => arrangePhotos(sale, lot), lot.terms.number));
 }
 
 /** @param {Sale} sale @param {Api['LotEntry']} lot */

@@ -42,10 +42,8 @@ export const action = (label, action, name = 'button') => h(name, { type: 'butto
  * A button in a table row. Screen readers also hear which row. Its key keeps it from being reused for another row when rows move.
  * @param {string} label @param {string} row @param {() => unknown} action
  */
-export function rowAction(label, row, action) {
-  const name = `${label}: ${row}`;
-  return h('button.link', { key: name, type: 'button', 'aria-label': name, onClick: () => act(action) }, label);
-}
+export const rowAction = (label, row, action, key = `${label}: ${row}`) =>
+  h('button.link', { key, type: 'button', 'aria-label': `${label}: ${row}`, onClick: () => act(action) }, label);
 
 /** @param {string} title @param {View} above @param {View[]} controls */
 export const heading = (title, above, ...controls) => h('div.spread', null,
