@@ -9,6 +9,7 @@ if(Catch2_VERSION_MAJOR GREATER 2)
   file(CONFIGURE OUTPUT include/catch2/catch.hpp CONTENT [[
 #pragma once
 #include <catch2/catch_approx.hpp>
+#include <catch2/catch_template_test_macros.hpp>
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/generators/catch_generators_all.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
