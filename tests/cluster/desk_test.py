@@ -27,12 +27,14 @@ class Visitor:
 
     def call(self, group, kind, session=0, number=0, body=b""):
         deadline = time.monotonic() + 20
+        unknown_until = deadline
         while True:
             _, status, _, said, opened, wait, message = self.gateway.ask(CALL, ANSWER, group, kind, session, number, body)
             if status == OK:
                 return unpack(said) if said else opened
-            # A node that lags may not know a group yet. The real client retries that too.
-            if status not in (BUSY, UNKNOWN_GROUP) or time.monotonic() > deadline:
+            if status == UNKNOWN_GROUP:  # A node that lags may not know a group yet. The real client waits as long.
+                unknown_until = min(unknown_until, time.monotonic() + 0.6)
+            if time.monotonic() > {BUSY: deadline, UNKNOWN_GROUP: unknown_until}.get(status, 0):
                 raise AssertionError(f"status {status}: {message.decode()}")
             time.sleep(max(wait / 1e6, 0.005))
 
