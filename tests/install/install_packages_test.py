@@ -12,7 +12,7 @@ LIST = "[one]\nold-name  # renamed\ntool-package tool\n[two]\nother-package othe
 
 
 class InstallPackages(unittest.TestCase):
-    def run_with(self, commands: dict[str, str]) -> tuple[int, str]:
+    def run_with(self, commands: dict[str, str], packages: str = LIST) -> tuple[int, str]:
         """Runs the script for section one, on a system that has only these commands and the text utilities."""
         folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         for name in ("sh", "sed", "tr", "awk", "grep"):
@@ -20,7 +20,7 @@ class InstallPackages(unittest.TestCase):
         for name, body in commands.items():
             (folder / name).write_text(f"#!/bin/sh\n{body}\n")
             (folder / name).chmod(0o755)
-        (folder / "list").write_text(LIST)
+        (folder / "list").write_text(packages)
         done = subprocess.run([SCRIPT, folder / "list", "one"], env={"PATH": str(folder)}, capture_output=True, text=True, timeout=60)
         return done.returncode, done.stdout + done.stderr
 
@@ -28,6 +28,13 @@ class InstallPackages(unittest.TestCase):
         code, output = self.run_with({"dpkg-query": "echo 'installed new-name, old-name (= 2)'", "apt-get": "echo $*", "id": "echo 0"})
         self.assertEqual(code, 0)
         self.assertIn("--no-install-recommends tool-package\n", output)
+
+    def test_an_optional_package_is_installed_only_where_it_exists(self) -> None:
+        packages = "[one]\nplugin?\ntool-package tool\n"
+        root = {"apt-get": 'echo "$*"', "id": "echo 0", "apt-cache": "exit 100"}
+        self.assertEqual(self.run_with(root | {"tool": ""}, packages), (0, ""))
+        self.assertIn("recommends plugin\n", self.run_with(root | {"tool": "", "apt-cache": ""}, packages)[1])
+        self.assertIn("recommends tool-package ?exact-name(plugin)\n", self.run_with(root, packages)[1])
 
     def test_without_apt_it_lists_what_is_missing_and_continues_once_it_is_there(self) -> None:
         code, output = self.run_with({})
