@@ -147,8 +147,10 @@ void SaleService::prefetch(BytesView command) const {
 }
 
 Bytes SaleService::respond(const Context& context, BytesView command, Events& events) {
-  if (take_bid(command, context.level, bid_) && !(bid_.vouched && book_->has_no_account(bid_.bidder)))
-    return encode_bid_reply(on(context, bid_, events));
+  if (take_bid(command, context.level, bid_) && !(bid_.vouched && book_->has_no_account(bid_.bidder))) {
+    const bool announces = place_bid(context, bid_, events);
+    return encode_bid_reply(bid_reply_, announces ? &events.emplace_back().body : nullptr);
+  }
   if (!wire::claims_to_be<chat::Command>(command)) return wire::encode_any(execute(context, command, events));
   if (book_->record().archived == WallTime{}) return wire::encode_any(room_.execute(context, command, events));
   return wire::encode_any(chat::Reply{chat::Refused{"the sale is archived"}});
@@ -228,13 +230,21 @@ void SaleService::mark_restored(std::uint64_t identity, Slot slot, WallTime now)
 // ---- bids -------------------------------------------------------------------------------------------------------
 
 const BidReply& SaleService::on(const Context& context, const Bid& bid, Events& events) {
-  static const BidReply kBlank;
-  BidReply& reply = bid_reply_ = kBlank;
+  if (place_bid(context, bid, events)) push(events, LotNews{*bid_reply_.lot, {}});
+  return bid_reply_;
+}
+
+bool SaleService::place_bid(const Context& context, const Bid& bid, Events& events) {
+  BidReply& reply = bid_reply_;
   reply.slot = context.slot;
+  reply.ordinal = 0;
+  reply.lot.reset();
+  reply.message.clear();
+  reply.chain.clear();
   const auto index = book_->find(bid.lot);
   if (!index) {
     reply.verdict = Verdict::unknown_lot;
-    return reply;
+    return false;
   }
   const Lot& lot = book_->lot(*index);
   const Offer offer{0,
@@ -253,10 +263,10 @@ const BidReply& SaleService::on(const Context& context, const Bid& bid, Events& 
   }
   auto judged = judge(*book_, lot, bid, offer);
   reply.verdict = judged.verdict;
-  reply.message = std::move(judged.message);
   if (reply.verdict != Verdict::accepted) {
+    reply.message = std::move(judged.message);
     reply.lot = view_for_bidder(context, lot);
-    return reply;
+    return false;
   }
   const LotView before = lot.view(book_->now());
   reply.lot = book_->take(*index, offer, before);
@@ -264,13 +274,10 @@ const BidReply& SaleService::on(const Context& context, const Bid& bid, Events& 
   reply.chain = lot.record().chain;
   const bool shows = lot.state() != State::planned && !lot.is_sealed();
   if (shows && lot.standing().leader != offer.paddle) reply.verdict = Verdict::outbid;
-  // Who raises her own maximum changes nothing that others may see.
-  if (has_ended(lot.state()))
-    tell(context, *index, events);
-  else if (reply.lot->bids != before.bids || *reply.lot != before)
-    events.emplace_back().body = encode_lot_news(*reply.lot);
+  if (has_ended(lot.state())) tell(context, *index, events);
   if (lot.record().live && offer.via >= Via::floor) remember(Call::ask, *index);
-  return reply;
+  // Who raises her own maximum changes nothing that others may see.
+  return !has_ended(lot.state()) && (reply.lot->bids != before.bids || *reply.lot != before);
 }
 
 // ---- what happens by itself -------------------------------------------------------------------------------------

@@ -59,6 +59,8 @@ class SaleService {
   // Bids, and what happens by itself (sale_service.cpp).
   /// The reply is valid until the next bid.
   const BidReply& on(const Context& context, const Bid& bid, Events& events);
+  /// Sets bid_reply_. Returns true if the caller must add a LotNews with the lot of that reply.
+  bool place_bid(const Context& context, const Bid& bid, Events& events);
   Reply on(const Context& context, const Tick& tick, Events& events);
   void advance(const Context& context, WallTime now, Events& events);
   void rest_without_clerk(const Context& context, WallTime now, Events& events);

@@ -54,7 +54,9 @@ TEST_CASE("the bid codec writes the same bytes as the general codec") {
   room.put_up(lot_from("1", 100));
   for (const BidReply& reply : {outbid(room, 0), outbid(room, 0), outbid(room, 900), room.bid("2", "ann", 1)})
     CHECK(encode_bid_reply(reply) == wire::encode_any(Reply(reply)));
-  CHECK(encode_lot_news(room.view("1")) == wire::encode_any(Event(LotNews{room.view("1"), {}})));
+  Bytes news;
+  encode_bid_reply(outbid(room, 2000), &news);
+  CHECK(news == wire::encode_any(Event(LotNews{room.view("1"), {}})));
 }
 
 TEST_CASE("the bid codec accepts only what the general codec accepts, whichever bid came before") {

@@ -11,15 +11,22 @@ bool take_kind_of_bid(wire::Cursor& cursor) {
   return cursor.array(elements) && elements == 2 && cursor.number(kind) && kind == Bid::kKind;
 }
 
-template <class WriteBody>
-Bytes encode_with_kind(std::uint64_t kind, const WriteBody& write_body) {
-  Bytes out;
-  wire::Writer::append(out, [&](wire::Writer& writer) {
-    writer.array(2);
-    writer.number(kind);
-    write_body(writer);
-  });
-  return out;
+/// The bytes of a LotNews without a note, before and after its lot.
+std::pair<Bytes, Bytes> bytes_around_lot() {
+  static_assert(wire::fields_at<LotNews>(kLevel) == 2);
+  std::pair<Bytes, Bytes> bytes;
+  wire::Writer before(bytes.first);
+  before.array(2);
+  before.number(LotNews::kKind);
+  before.array(2);
+  wire::Writer(bytes.second).nil();
+  return bytes;
+}
+
+[[gnu::noinline]] void write_lot_news(Bytes& news, BytesView encoded_lot) {
+  static const auto kAround = bytes_around_lot();
+  news.reserve(kAround.first.size() + encoded_lot.size() + kAround.second.size());
+  news.append(kAround.first).append(encoded_lot).append(kAround.second);
 }
 
 }  // namespace
@@ -38,17 +45,26 @@ Bytes encode_with_kind(std::uint64_t kind, const WriteBody& write_body) {
   return take_kind_of_bid(cursor) && cursor.array(fields) && cursor.bin(lot) ? lot : BytesView();
 }
 
-[[gnu::flatten]] Bytes encode_bid_reply(const BidReply& reply) {
-  return encode_with_kind(BidReply::kKind, [&reply](wire::Writer& writer) { wire::put(writer, reply); });
-}
-
-[[gnu::flatten]] Bytes encode_lot_news(const LotView& lot) {
-  static_assert(wire::fields_at<LotNews>(kLevel) == 2);
-  return encode_with_kind(LotNews::kKind, [&lot](wire::Writer& writer) {
+[[gnu::flatten]] Bytes encode_bid_reply(const BidReply& reply, Bytes* lot_news) {
+  Bytes out;
+  std::size_t lot_begin = 0;
+  std::size_t lot_end = 0;
+  wire::Writer::append(out, [&](wire::Writer& writer) {
+    const auto& [verdict, slot, ordinal, lot, message, chain] = reply;
     writer.array(2);
+    writer.number(BidReply::kKind);
+    writer.array(wire::fields_at<BidReply>(kLevel));
+    wire::put(writer, verdict);
+    wire::put(writer, slot);
+    wire::put(writer, ordinal);
+    lot_begin = writer.size();
     wire::put(writer, lot);
-    writer.nil();
+    lot_end = writer.size();
+    wire::put(writer, message);
+    wire::put(writer, chain);
   });
+  if (lot_news != nullptr) write_lot_news(*lot_news, BytesView(out).substr(lot_begin, lot_end - lot_begin));
+  return out;
 }
 
 [[gnu::flatten]] void append_offer(Bytes& out, const Offer& offer) { wire::encode_to(out, offer); }

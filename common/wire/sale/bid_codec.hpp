@@ -11,9 +11,8 @@ bool take_bid(BytesView command, Level level, Bid& bid);
 /// The lot that a bid names, without a look at the other fields. Empty for any other command.
 BytesView lot_of_bid(BytesView command);
 
-Bytes encode_bid_reply(const BidReply& reply);
-/// Encodes a LotNews without a note.
-Bytes encode_lot_news(const LotView& lot);
+/// If `lot_news` is not null, the reply must have a lot, which is also appended there as a LotNews without a note.
+Bytes encode_bid_reply(const BidReply& reply, Bytes* lot_news = nullptr);
 void append_offer(Bytes& out, const Offer& offer);
 
 }  // namespace gavel::sale
