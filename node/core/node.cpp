@@ -176,6 +176,7 @@ void Node::on_tick(Now machine, NodeEffects& effects) {
   parts_->hear_late(now, effects);
   parts_->gateway.push(now, effects);  // first: what the tick brings is fresh, and pushed as such
   if (parts_->restart_check.next_deadline() <= now.at) parts_->restart_check.run(now, effects);
+  if (parts_->proposals.next_deadline() <= now.at) parts_->proposals.submit_gathered(now, effects);
   parts_->replicas.tick(now, effects);
   parts_->settle(now, effects);
 }
@@ -193,12 +194,12 @@ void Node::on_drain(Now machine, NodeEffects& effects) {
 void Node::end_turn(Now machine, NodeEffects& effects) {
   const Now now = parts_->clock.tell(machine);
   parts_->replicas.beat_along(now, effects);
-  if (!parts_->gateway.anything_gathered() && !parts_->proposals.anything_gathered()) return;
+  if (!parts_->gateway.anything_gathered() && !parts_->proposals.anything_due(now.at)) return;
   do {
     parts_->proposals.submit_gathered(now, effects);
     parts_->gateway.submit_gathered(now, effects);
     parts_->settle(now, effects);
-  } while (parts_->proposals.anything_gathered());
+  } while (parts_->proposals.anything_due(now.at));
   parts_->gateway.send_gathered(effects);
 }
 
@@ -220,7 +221,7 @@ TimePoint Node::next_deadline() const {
   const auto& parts = *parts_;
   TimePoint next = std::min(parts.replicas.next_deadline(), parts.upkeep_wakes_at);
   next = std::min({next, parts.found_at, parts.faults.next_deadline(), parts.gateway.next_push(),
-                   parts.restart_check.next_deadline()});
+                   parts.restart_check.next_deadline(), parts.proposals.next_deadline()});
   return parts.exiting ? next : std::min(next, parts.drain_until);
 }
 

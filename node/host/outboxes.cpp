@@ -129,11 +129,13 @@ void Outboxes::take_turn(Now now, GroupId group, const Led& led, NodeEffects& ef
   if (provider_) turn.view.provider = &*provider_;
   step(turn);
   for (auto& proposal : turn.proposals) {
-    if (const auto* to = proposal.group ? replicas_.find(proposal.group) : find(proposal.to))
-      proposals_.gather(now, {to->group, Proposals::About::job, proposal.ticket}, std::move(proposal.body),
-                        proposal.question);
-    else
+    const auto* to = proposal.group ? replicas_.find(proposal.group) : find(proposal.to);
+    if (to == nullptr)
       send_elsewhere(now, *directory, std::move(proposal), effects);
+    else if (const Proposals::Key key{to->group, Proposals::About::job, proposal.ticket}; proposal.paced)
+      proposals_.gather_paced(now, key, std::move(proposal.body));
+    else
+      proposals_.gather(now, key, std::move(proposal.body), proposal.question);
   }
 }
 

@@ -1,5 +1,6 @@
 #include "node/host/proposals.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace gavel::host {
@@ -22,9 +23,21 @@ void Proposals::gather(Now now, const Key& key, Bytes body, bool is_query) {
   if (const auto id = begin(now.at, key)) gathered_[key.group].push_back({*id, {kind, {}, {}, std::move(body)}});
 }
 
+void Proposals::gather_paced(Now now, const Key& key, Bytes body) {
+  if (const auto id = begin(now.at, key))
+    paced_[key.group].push_back({*id, {wire::RequestKind::proposal, {}, {}, std::move(body)}});
+  paced_until_ = std::max(paced_until_, now.at);
+}
+
 void Proposals::submit_gathered(Now now, NodeEffects& effects) {
-  for (auto& [group, all] : std::exchange(gathered_, {}))
-    replicas_.step(now, group, order::Submit{std::move(all)}, effects);
+  const auto submit_all = [&](auto& batches) {
+    for (auto& [group, all] : std::exchange(batches, {}))
+      replicas_.step(now, group, order::Submit{std::move(all)}, effects);
+  };
+  submit_all(gathered_);
+  if (next_deadline() > now.at) return;
+  paced_until_ = now.at + kPace;
+  submit_all(paced_);
 }
 
 void Proposals::submit(Now now, const Key& key, wire::Request request, NodeEffects& effects) {
@@ -63,6 +76,7 @@ std::optional<Proposals::Key> Proposals::on_answer(const order::Answered& answer
 
 void Proposals::forget(GroupId group) {
   gathered_.erase(group);
+  paced_.erase(group);
   std::erase_if(under_way_, [&](const auto& entry) { return entry.second.group == group; });
   std::erase_if(made_, [&](const auto& entry) { return entry.first.group == group; });
 }

@@ -45,7 +45,10 @@ class Proposals {
   void propose(Now now, GroupId group, About about, std::uint64_t subject, Bytes body, NodeEffects& effects);
   /// The same for what comes in crowds: it waits for submit_gathered(), and all of a group are one batch.
   void gather(Now now, const Key& key, Bytes body, bool is_query = false);
-  bool anything_gathered() const { return !gathered_.empty(); }
+  /// Like gather(), but at most one batch of these leaves in each kPace. The first one after a pause does not wait.
+  void gather_paced(Now now, const Key& key, Bytes body);
+  TimePoint next_deadline() const { return paced_.empty() ? kNever : paced_until_; }
+  bool anything_due(TimePoint at) const { return !gathered_.empty() || next_deadline() <= at; }
   void submit_gathered(Now now, NodeEffects& effects);
   /// The same for a command to the directory.
   void tell_directory(Now now, About about, std::uint64_t subject, const directory::Command& command,
@@ -65,6 +68,7 @@ class Proposals {
   void submit(Now now, const Key& key, wire::Request request, NodeEffects& effects);
 
   static constexpr Duration kInterval = 100ms;
+  static constexpr Duration kPace = 10ms;
   static constexpr std::size_t kMost = 4096;
 
   Replicas& replicas_;
@@ -78,6 +82,8 @@ class Proposals {
   std::map<order::SubmitId, Key> under_way_;
   TimePoint swept_ = kLongAgo;
   std::map<GroupId, std::vector<order::Submission>> gathered_;
+  std::map<GroupId, std::vector<order::Submission>> paced_;
+  TimePoint paced_until_ = kLongAgo;
 };
 
 }  // namespace gavel::host

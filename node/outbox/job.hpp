@@ -64,6 +64,7 @@ struct Command {
   Then<BytesView> then = {};
   GroupId group = {};     ///< If set, the sale or auction that receives the command.
   bool question = false;  ///< The body is a linearizable read, and `then` receives its answer.
+  bool paced = false;     ///< The command is not urgent, and may wait up to 10 ms to share a sync with others.
 };
 
 struct Job {

@@ -88,7 +88,8 @@ void Outbox::add(Turn& turn, Jobs& jobs, const std::string& advancing) {
 void Outbox::deliver(Turn& turn, Pending& pending) {
   if (const auto* command = std::get_if<Command>(&pending.job.step)) {
     by_ticket_[pending.ticket] = pending.job.key;
-    turn.proposals.push_back({command->to, pending.ticket, command->body, command->group, command->question});
+    turn.proposals.push_back(
+        {command->to, pending.ticket, command->body, command->group, command->question, command->paced});
     return;
   }
   if (turn.now < pending.resend_at) return;

@@ -20,6 +20,7 @@ struct Turn {
     Bytes body;
     GroupId group = {};
     bool question = false;
+    bool paced = false;
   };
 
   TimePoint now;

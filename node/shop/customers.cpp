@@ -47,7 +47,7 @@ CustomersService::CustomersService(SQLite::Database& database)
       profiles_(database, sum_),
       carts_(database, sum_),
       ratings_(database, sum_),
-      book_(database, sum_),
+      book_(database, sum_, shop::PurchaseBook::SellerIndex::no),
       watchlists_(database, sum_),
       second_factors_(database, sum_),
       policy_(database, sum_),

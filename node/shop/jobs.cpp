@@ -167,7 +167,9 @@ class PurchaseJobs final : public outbox::Source {
       if (answer_as<customers::Done, customers::Reply>(reply))
         next.push_back({key, to_products(products::Recorded{number})});
     };
-    return to_customers(customers::RecordPurchase{purchase}, then);
+    outbox::Command command = to_customers(customers::RecordPurchase{purchase}, then);
+    command.paced = true;
+    return command;
   }
 
   std::uint64_t cursor_ = 0;  ///< The purchase after which `list` continues.

@@ -86,7 +86,7 @@ ProductsService::ProductsService(SQLite::Database& database)
     : sum_(database),
       counters_(database, sum_),
       shelf_(database, sum_, counters_),
-      book_(database, sum_),
+      book_(database, sum_, shop::PurchaseBook::SellerIndex::yes),
       declines_(database, sum_),
       checkouts_(database, sum_),
       purchasing_(shelf_, book_, declines_, checkouts_),

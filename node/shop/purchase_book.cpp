@@ -44,10 +44,10 @@ Money money(std::int64_t minor, std::string_view currency) {
   return {minor, Currency::parse(currency).value_or(Currency())};
 }
 
-PurchaseBook::PurchaseBook(SQLite::Database& database, RowSum& sum)
+PurchaseBook::PurchaseBook(SQLite::Database& database, RowSum& sum, SellerIndex seller_index)
     : sum_(sum),
       purchases_(database, sum, kPurchaseIndexes),
-      lines_(database, sum, kLineIndexes),
+      lines_(database, sum, seller_index == SellerIndex::yes ? kLineIndexes : ""),
       by_key_(database, "WHERE key = ?"),
       by_buyer_(database, "WHERE buyer = ? AND number < ? ORDER BY number DESC LIMIT ?"),
       waiting_(database, "WHERE state BETWEEN 1 AND 3 AND number > ? ORDER BY number LIMIT ?"),
@@ -61,33 +61,27 @@ PurchaseBook::PurchaseBook(SQLite::Database& database, RowSum& sum)
 
 void PurchaseBook::defer_writes() {
   highest_ = next_number() - 1;
-  for (const Purchase& purchase : waiting(0, std::numeric_limits<std::int64_t>::max())) {
-    pending_.emplace(purchase.number, purchase);
-    pending_keys_.emplace(purchase.key, purchase.number);
-  }
+  for (const Purchase& purchase : waiting(0, std::numeric_limits<std::int64_t>::max())) hold(purchase, Write::none);
   deferred_ = true;
 }
 
 void PurchaseBook::flush() const {
-  for (const auto& [number, how] : std::exchange(unwritten_, {})) write(pending_.at(number), how);
+  for (const std::uint64_t number : std::exchange(changed_, {}))
+    if (const auto found = pending_.find(number); found != pending_.end())
+      write(found->second.purchase, std::exchange(found->second.due, Write::none));
 }
 
 void PurchaseBook::write(const Purchase& purchase, Write how) const {
+  if (how == Write::none) return;
   if (how == Write::update) return purchases_.update_unsummed(row_of(purchase));
   purchases_.insert_unsummed(row_of(purchase));
   for (std::uint32_t i = 0; i < purchase.lines.size(); ++i) lines_.insert_unsummed(line_row(purchase, i));
 }
 
-void PurchaseBook::save(const Purchase& purchase, Write how) {
-  if (deferred_ && is_pending(purchase.state)) {
-    if (pending_.insert_or_assign(purchase.number, purchase).second)
-      pending_keys_.emplace(purchase.key, purchase.number);
-    unwritten_.try_emplace(purchase.number, how);
-    return;
-  }
-  const auto earlier = unwritten_.extract(purchase.number);
-  write(purchase, earlier ? earlier.mapped() : how);
-  if (pending_.erase(purchase.number) > 0) pending_keys_.erase(purchase.key);
+void PurchaseBook::hold(const Purchase& purchase, Write due) {
+  const Purchase& held = pending_.try_emplace(pending_.end(), purchase.number, Pending{purchase, due})->second.purchase;
+  pending_keys_.emplace(held.key, &held);
+  if (due != Write::none) changed_.push_back(held.number);
 }
 
 Purchase PurchaseBook::whole(const PurchaseRow& row) const {
@@ -109,14 +103,15 @@ std::vector<Purchase> PurchaseBook::whole(const std::vector<PurchaseRow>& rows) 
 }
 
 std::optional<Purchase> PurchaseBook::find(std::uint64_t number) const {
-  if (const auto pending = pending_.find(number); pending != pending_.end()) return pending->second;
+  if (const auto pending = pending_.find(number); pending != pending_.end()) return pending->second.purchase;
+  if (deferred_ && number > highest_) return {};
   const auto row = purchases_.find(number);
   if (!row) return {};
   return whole(*row);
 }
 
 std::optional<Purchase> PurchaseBook::find_key(const std::string& key) const {
-  if (const auto pending = pending_keys_.find(key); pending != pending_keys_.end()) return find(pending->second);
+  if (const auto pending = pending_keys_.find(key); pending != pending_keys_.end()) return *pending->second;
   const auto row = by_key_.first(key);
   if (!row) return {};
   return whole(*row);
@@ -126,13 +121,28 @@ void PurchaseBook::add(const Purchase& purchase) {
   sum_.add(hash_of(row_of(purchase)));
   for (std::uint32_t i = 0; i < purchase.lines.size(); ++i) sum_.add(hash_of(line_row(purchase, i)));
   highest_ = std::max(highest_, purchase.number);
-  save(purchase, Write::insert);
+  if (deferred_ && is_pending(purchase.state)) return hold(purchase, Write::insert);
+  write(purchase, Write::insert);
 }
 
 void PurchaseBook::update(const Purchase& before, const Purchase& now) {
   sum_.subtract(hash_of(row_of(before)));
   sum_.add(hash_of(row_of(now)));
-  save(now, Write::update);
+  const auto found = pending_.find(now.number);
+  if (found == pending_.end())
+    return deferred_ && is_pending(now.state) ? hold(now, Write::update) : write(now, Write::update);
+  auto& [held, due] = found->second;
+  held.state = now.state;
+  held.until = now.until;
+  held.attempt = now.attempt;
+  if (due == Write::none) {
+    due = Write::update;
+    changed_.push_back(held.number);
+  }
+  if (is_pending(held.state)) return;
+  write(held, due);
+  pending_keys_.erase(held.key);
+  pending_.erase(found);
 }
 
 std::vector<Purchase> PurchaseBook::of_buyer(const std::string& buyer, std::uint64_t before, std::size_t limit) const {
@@ -162,7 +172,7 @@ std::vector<Purchase> PurchaseBook::waiting(std::uint64_t after, std::size_t lim
   if (!deferred_) return whole(waiting_.all(after, limit));
   std::vector<Purchase> page;
   for (auto next = pending_.upper_bound(after); next != pending_.end() && page.size() < limit; ++next)
-    page.push_back(next->second);
+    page.push_back(next->second.purchase);
   return page;
 }
 
@@ -177,14 +187,20 @@ std::optional<WallTime> PurchaseBook::next_late() const {
   const auto consider = [&next](WallTime until) {
     if (until > WallTime{} && (!next || until < *next)) next = until;
   };
+  const auto unwritten = [this](std::uint64_t number) -> const Pending* {
+    const auto found = pending_.find(number);
+    return found == pending_.end() || found->second.due == Write::none ? nullptr : &found->second;
+  };
+  std::erase_if(changed_, [&](std::uint64_t number) { return unwritten(number) == nullptr; });
   std::size_t stale = 0;
-  for (const auto& [number, how] : unwritten_) {
-    consider(pending_.at(number).until);
-    if (how == Write::update) ++stale;
+  for (const std::uint64_t number : changed_) {
+    const auto& [purchase, due] = pending_.at(number);
+    consider(purchase.until);
+    if (due == Write::update) ++stale;
   }
   next_late_.each(
       [&](const SQLite::Statement& row) {
-        if (!unwritten_.contains(static_cast<std::uint64_t>(row.getColumn(1).getInt64())))
+        if (!unwritten(static_cast<std::uint64_t>(row.getColumn(1).getInt64())))
           consider(WallTime{row.getColumn(0).getInt64()});
       },
       stale + 1);

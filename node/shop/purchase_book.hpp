@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <unordered_map>
 #include <vector>
 
@@ -49,7 +50,10 @@ Money money(std::int64_t minor, std::string_view currency);
 
 class PurchaseBook {
  public:
-  PurchaseBook(SQLite::Database& database, RowSum& sum);
+  /// Only of_seller() uses this index, and each purchase pays for it.
+  enum class SellerIndex : bool { no, yes };
+
+  PurchaseBook(SQLite::Database& database, RowSum& sum, SellerIndex seller_index);
 
   /// From now on, pending purchases are kept in memory. Their rows are written when they end, or by flush().
   void defer_writes();
@@ -62,7 +66,7 @@ class PurchaseBook {
   std::uint64_t next_number() const { return (deferred_ ? highest_ : last_.value_or(std::uint64_t{0})) + 1; }
   /// Its number and its key are new.
   void add(const Purchase& purchase);
-  /// All but its lines, which never change.
+  /// Only `state`, `until` and `attempt` may differ.
   void update(const Purchase& before, const Purchase& now);
 
   /// Those of a buyer, the latest first, before the number `before` (0: all).
@@ -78,9 +82,13 @@ class PurchaseBook {
   std::uint64_t count() const;
 
  private:
-  enum class Write : std::uint8_t { insert, update };
+  enum class Write : std::uint8_t { none, insert, update };
+  struct Pending {
+    Purchase purchase;
+    mutable Write due = Write::none;  ///< What flush() has to do with its rows.
+  };
 
-  void save(const Purchase& purchase, Write how);
+  void hold(const Purchase& purchase, Write due);
   void write(const Purchase& purchase, Write how) const;
   Purchase whole(const PurchaseRow& row) const;
   std::vector<Purchase> whole(const std::vector<PurchaseRow>& rows) const;
@@ -99,9 +107,9 @@ class PurchaseBook {
 
   bool deferred_ = false;  ///< The members below are used only if this is set.
   std::uint64_t highest_ = 0;
-  std::map<std::uint64_t, Purchase> pending_;  ///< Every purchase that waiting() lists.
-  std::unordered_map<std::string, std::uint64_t> pending_keys_;
-  mutable std::map<std::uint64_t, Write> unwritten_;  ///< The pending purchases whose rows are missing or stale.
+  std::map<std::uint64_t, Pending> pending_;                            ///< Every purchase that waiting() lists.
+  std::unordered_map<std::string_view, const Purchase*> pending_keys_;  ///< Both parts point into pending_.
+  mutable std::vector<std::uint64_t> changed_;  ///< The purchases that have had a write due since flush().
 };
 
 }  // namespace gavel::shop

@@ -11,8 +11,7 @@ Ratings::Ratings(SQLite::Database& database, RowSum& sum)
 
 void Ratings::bought(const Purchase& purchase) {
   for (const auto& line : purchase.lines)
-    if (line.item != 0 && !bought_.find(purchase.buyer, line.item))
-      bought_.insert({purchase.buyer, line.item, line.seller, Thumb::none, false});
+    if (line.item != 0) bought_.insert_if_new({purchase.buyer, line.item, line.seller, Thumb::none, false});
 }
 
 Objection Ratings::give(const std::string& buyer, std::uint64_t item, bool up) {

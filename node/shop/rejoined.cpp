@@ -10,7 +10,7 @@ std::uint64_t record_again(const std::string& products, const std::string& custo
   SQLite::Database database(products, SQLite::OPEN_READWRITE);
   database.exec("PRAGMA journal_mode=DELETE");  // all of it is to be in the one file
   RowSum sum(database);
-  PurchaseBook book(database, sum);
+  PurchaseBook book(database, sum, PurchaseBook::SellerIndex::yes);
   Statement(database, "ATTACH ? AS customers").run(customers);
   std::vector<std::uint64_t> numbers;
   {

@@ -82,6 +82,8 @@ class Statement {
   void run(const Values&... values) const {
     each([](const SQLite::Statement& /*row*/) {}, values...);
   }
+  /// Call it directly after run().
+  int changed_rows() const { return prepared_.getChanges(); }
   /// The first column of the only row; `otherwise` if there is none, or nothing in it.
   template <class T, class... Values>
   T value_or(T otherwise, const Values&... values) const {

@@ -115,6 +115,7 @@ class Table {
         find_(made(database, indexes), "WHERE " + key()),
         all_(database, "ORDER BY " + column_list(Row::kFieldNames, 0, Row::kKeys, "", ", ")),
         insert_(database, "INSERT INTO " + name() + " VALUES (" + places() + ")"),
+        insert_new_(database, "INSERT INTO " + name() + " VALUES (" + places() + ") ON CONFLICT DO NOTHING"),
         update_(database, "UPDATE " + name() + " SET " +
                               column_list(Row::kFieldNames, Row::kFixed, kColumns<Row>, " = ?", ", ") + " WHERE " +
                               key()),
@@ -129,6 +130,11 @@ class Table {
   void insert(const Row& row) {
     insert_unsummed(row);
     sum_.add(hash_of(row));
+  }
+  /// Does nothing if a row with its key exists.
+  void insert_if_new(const Row& row) {
+    row.visit_fields([this](const auto&... field) { insert_new_.run(field...); });
+    if (insert_new_.changed_rows() > 0) sum_.add(hash_of(row));
   }
   /// `before` is what stands there now, under the same key.
   void update(const Row& before, const Row& now) {
@@ -189,6 +195,7 @@ class Table {
   Selection<Row> find_;
   Selection<Row> all_;
   Statement insert_;
+  Statement insert_new_;
   Statement update_;
   Statement remove_;
 };

@@ -14,9 +14,7 @@ class Unrecorded {
   Unrecorded(SQLite::Database& database, RowSum& sum)
       : rows_(database, sum), oldest_(database, "ORDER BY purchase LIMIT 100") {}
 
-  void add(std::uint64_t purchase) {
-    if (!rows_.find(purchase)) rows_.insert({purchase});
-  }
+  void add(std::uint64_t purchase) { rows_.insert_if_new({purchase}); }
   void remove(std::uint64_t purchase) {
     if (const auto row = rows_.find(purchase)) rows_.remove(*row);
   }

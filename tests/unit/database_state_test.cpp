@@ -126,7 +126,7 @@ TEST_CASE("a quiet transaction is committed immediately, and a busy one after a 
   const auto begun = std::chrono::steady_clock::now();
   for (int i = 0; i < 100; ++i) numbers.apply(2, 1);
   wait_for(commits);
-  CHECK(std::chrono::steady_clock::now() - begun >= 400ms);
+  CHECK(std::chrono::steady_clock::now() - begun >= 1s);
 }
 
 TEST_CASE("a log that begins where the file never was is refused, with both named") {
