@@ -5,9 +5,8 @@
 
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <optional>
-#include <span>
-#include <unordered_map>
 #include <utility>
 #include <vector>
 
@@ -66,41 +65,32 @@ class EventHistory {
  private:
   struct Stored {
     EventPlace place;
-    std::size_t offset = 0;  ///< In Topic::bodies.
+    std::size_t offset = 0;  ///< The body's offset, including the erased bytes.
     std::uint32_t size = 0;
     bool replaces = false;
   };
-  /// Dropped events stay at the front of both buffers until they take half of one, so that dropping is cheap.
   struct Topic {
-    std::vector<Stored> events;
-    Bytes bodies;
-    std::size_t dropped = 0;  ///< The events at the front that are no longer part of the history.
-    std::size_t runs = 0;     ///< Its entries in runs_.
+    std::deque<Stored> events;
+    std::deque<char> bodies;  ///< One after the other, so that an event needs no allocation of its own.
+    std::size_t erased = 0;   ///< The bytes that were erased from the front of `bodies`.
+    std::size_t ordered = 0;  ///< its places in order_
     bool fresh = false;
     Slot lost;  ///< of the fresh ones that are gone already, the last
-
-    std::span<const Stored> kept() const { return std::span(events).subspan(dropped); }
   };
-  using Topics = std::unordered_map<Bytes, Topic>;
-  using NamedTopic = Topics::value_type;
-  /// Consecutive events of one topic in one log entry.
-  struct Run {
-    Slot slot;
-    NamedTopic* topic = nullptr;
-    std::size_t events = 0;
-  };
+  using Topics = std::map<Bytes, Topic>;
+  Topic& freshen(Topics::iterator topic);
   void drop_what_is_over();
   void drop_first_slot();
-  void drop_first(Topic& topic, std::size_t count);
-  void let_go(NamedTopic& topic);
+  void forget_first(Topic& topic);
+  void pop_first(Topic& topic);
+  void let_go(Topics::iterator topic);
 
   Bounds bounds_;
   Slot complete_after_;
   Topics topics_;
   /// All events in their order, with those that were replaced since.
-  std::deque<Run> runs_;
-  std::size_t events_in_runs_ = 0;
-  std::vector<NamedTopic*> fresh_;
+  std::deque<std::pair<EventPlace, Topics::iterator>> order_;
+  std::vector<Topics::iterator> fresh_;
   bool restarted_ = false;
   EventPlace last_;
   std::size_t size_ = 0;
