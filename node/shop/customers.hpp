@@ -53,14 +53,8 @@ class CustomersService {
   Bytes query(BytesView question) const;
 
   /// See host::DefersWrites.
-  void defer_writes() {
-    sum_.defer_writes();
-    book_.defer_writes();
-  }
-  void flush() {
-    book_.flush();
-    sum_.flush();
-  }
+  void defer_writes() { sum_.defer_writes(); }
+  void flush() { sum_.flush(); }
 
   /// The first session that is over then, unless somebody hears of it before.
   std::optional<WallTime> next_deadline() const { return sessions_.next_sweep(); }

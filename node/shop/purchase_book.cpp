@@ -104,7 +104,6 @@ std::vector<Purchase> PurchaseBook::whole(const std::vector<PurchaseRow>& rows) 
 
 std::optional<Purchase> PurchaseBook::find(std::uint64_t number) const {
   if (const auto pending = pending_.find(number); pending != pending_.end()) return pending->second.purchase;
-  if (deferred_ && number > highest_) return {};
   const auto row = purchases_.find(number);
   if (!row) return {};
   return whole(*row);
