@@ -3,9 +3,9 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
-#include <unordered_map>
 #include <vector>
 
 #include "common/wire/shop/products.hpp"
@@ -106,7 +106,7 @@ class Shelf {
   Selection<ItemRow> by_seller_;
   Statement last_;
   bool deferred_ = false;
-  mutable std::unordered_map<std::uint64_t, ItemRow> unwritten_;
+  mutable std::map<std::uint64_t, ItemRow> unwritten_;
 };
 
 }  // namespace gavel::shop
