@@ -15,6 +15,16 @@ std::size_t character_at(BytesView bytes) {
   return first == 0xc2 && byte(1) < 0xa0 ? 0 : length;
 }
 
+constexpr std::size_t kBlock = 64;
+
+/// Whether the first kBlock bytes are printable ASCII. The loop has no early exit, so that the compiler vectorizes it.
+bool starts_with_plain_block(BytesView bytes) {
+  if (bytes.size() < kBlock) return false;
+  unsigned char others = 0;
+  for (std::size_t i = 0; i < kBlock; ++i) others |= static_cast<unsigned char>(bytes[i] < ' ' || bytes[i] > '~');
+  return others == 0;
+}
+
 std::string with_point(std::uint64_t micros) {
   const std::string fraction = std::to_string(micros % 1'000'000);
   return std::to_string(micros / 1'000'000) + "." + std::string(6 - fraction.size(), '0') + fraction;
@@ -23,16 +33,22 @@ std::string with_point(std::uint64_t micros) {
 }  // namespace
 
 std::string shown(BytesView bytes) {
-  std::string out = "\"";
-  bool cut = false;
+  std::size_t printed = 0;
   for (std::size_t at = 0; at < bytes.size();) {
-    const std::size_t length = character_at(bytes.substr(at));
+    const std::size_t length =
+        at >= kShownText && starts_with_plain_block(bytes.substr(at)) ? kBlock : character_at(bytes.substr(at));
     if (length == 0) return "<" + std::to_string(bytes.size()) + " bytes>";
-    cut = cut || at + length > kShownText;
-    if (!cut) out += (bytes[at] == '"' || bytes[at] == '\\' ? "\\" : "") + std::string(bytes.substr(at, length));
     at += length;
+    if (at <= kShownText) printed = at;
   }
-  return out + (cut ? "…\"" : "\"");
+  std::string out = "\"";
+  out.reserve(printed + 2);
+  for (const char letter : bytes.substr(0, printed)) {
+    if (letter == '"' || letter == '\\') out += '\\';
+    out += letter;
+  }
+  out += printed < bytes.size() ? "…\"" : "\"";
+  return out;
 }
 
 std::string shown(Duration duration) {
@@ -47,9 +63,12 @@ std::string shown(WallTime time) {
 
 std::string describing::shown_fields(const Field* fields, std::size_t count, std::string_view names) {
   std::string out = "{";
-  for (std::size_t i = 0; i < count; ++i)
-    out += (i > 0 ? ", " : "") + std::string(field_name(names, i)) + "=" + fields[i].shown(fields[i].value);
-  return out + "}";
+  for (std::size_t i = 0; i < count; ++i) {
+    out.append(i > 0 ? ", " : "").append(field_name(names, 0)).append("=").append(fields[i].shown(fields[i].value));
+    names.remove_prefix(std::min(names.find(','), names.size() - 1) + 1);
+  }
+  out += '}';
+  return out;
 }
 
 std::string describing::named(std::string_view name, Field message) {

@@ -8,6 +8,7 @@
 #include "common/wire/describe.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/services/catalogue.hpp"
+#include "tests/property/wire_any_message.hpp"
 
 namespace gavel::wire {
 namespace {
@@ -31,15 +32,20 @@ void decode_records(BytesView bytes) {
   each(std::type_identity<Record>{});
 }
 
+void decode_service(const AnyFamily& family, BytesView bytes) {
+  AnyMessage message(family);
+  if (const auto error = message.decode(bytes)) return require(!error->message.empty());
+  require(family.claims(bytes));
+  const Bytes again = message.encoded();
+  AnyMessage back(family);
+  require(!back.decode(again) && back.encoded() == again && back.described() == message.described());
+}
+
 void decode_services(BytesView bytes) {
-  for_each_family([bytes]<class Variant>(std::string_view /*family*/, Form /*form*/, std::type_identity<Variant>) {
+  for_each_family([bytes]<class Variant>(std::string_view /*family*/, Form /*form*/, std::type_identity<Variant> all) {
     if constexpr (kFormOf<Variant> == Form::service) {
-      const auto message = decode_any<Variant>(bytes);
-      if (!message) return require(!message.error().message.empty());
-      require(claims_to_be<Variant>(bytes));
-      const Bytes again = encode_any(*message);
-      const auto back = decode_any<Variant>(again);
-      require(back && encode_any(*back) == again && describe(*back) == describe(*message));
+      static const AnyFamily kFamily(all);
+      decode_service(kFamily, bytes);
     }
   });
 }
