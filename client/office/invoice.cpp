@@ -16,7 +16,6 @@ namespace {
 
 using ledger::Amount;
 using ledger::DocumentKind;
-using ledger::Line;
 using ledger::LineKind;
 
 void add_part(std::string& text, std::string_view separator, std::string_view part) {
@@ -69,7 +68,7 @@ class Layout {
     out_.above = say("reminder_text", {source_.number, date(source_.issued)});
     out_.table.columns = {{say("description"), ColumnStyle::title}, {say("amount", {symbol_}), ColumnStyle::number}};
     std::string lots;
-    for (const Line& line : source_.lines)
+    for (const ledger::Line& line : source_.lines)
       if (line.kind == LineKind::lot) add_part(lots, ", ", line.lot);
     const TableCell title{say("reminder_line", {source_.number, date(source_.issued)}),
                           lots.empty() ? "" : say("lot") + ' ' + lots};
@@ -94,7 +93,7 @@ class Layout {
                           {say("receipt_value", {symbol_}), ColumnStyle::number},
                           {say("receipt_paid", {symbol_}), ColumnStyle::number}};
     ledger::Document one = source_;
-    for (const Line& line : source_.lines) {
+    for (const ledger::Line& line : source_.lines) {
       one.lines = {line};
       if (const auto part = ledger::charity_receipt_of(one); part.paid != 0)
         out_.table.rows.push_back({{{line.lot}, {title_of(line)}, amount(part.fair_value), amount(part.paid)}});
@@ -165,7 +164,9 @@ class Layout {
     if (is_correction_)
       out_.above = say(is_for_consignor_ ? "corrects_settlement" : "corrects_invoice", {source_.corrects_number});
     if (!source_.reason.empty()) add_part(out_.above, "\n", say("reason", {source_.reason}));
-    const auto is_taxed_supply = [](const Line& line) { return line.kind == LineKind::lot && line.amount_tax != 0; };
+    const auto is_taxed_supply = [](const ledger::Line& line) {
+      return line.kind == LineKind::lot && line.amount_tax != 0;
+    };
     if (is_for_consignor_ && std::ranges::any_of(source_.lines, is_taxed_supply))
       add_part(out_.above, "\n", say("self_billing"));
   }
@@ -184,16 +185,16 @@ class Layout {
     return mark;
   }
 
-  std::string title_of(const Line& line) const {
+  std::string title_of(const ledger::Line& line) const {
     return line.description.empty() ? say("line_" + std::string(words_for(line.kind))) : line.description;
   }
 
-  static bool has_two_rates(const Line& line) {
+  static bool has_two_rates(const ledger::Line& line) {
     const ledger::Treatment& tax = line.treatment;
     return !tax.included && line.premium != 0 && tax.hammer_rate != tax.premium_rate;
   }
 
-  std::string note_of(const Line& line) const {
+  std::string note_of(const ledger::Line& line) const {
     const std::string quantity = std::to_string(line.quantity);
     std::string note;
     if (line.kind == LineKind::unsold || line.kind == LineKind::royalty || line.kind == LineKind::allowance)
@@ -210,7 +211,7 @@ class Layout {
     return note;
   }
 
-  std::string rate_of(const Line& line) {
+  std::string rate_of(const ledger::Line& line) {
     const ledger::Treatment& tax = line.treatment;
     std::string rate = tax.included ? say("margin") : words_.percent(tax.hammer_rate);
     if (has_two_rates(line)) rate += " / " + words_.percent(tax.premium_rate);
@@ -218,7 +219,7 @@ class Layout {
   }
 
   bool mentions_tax() const {
-    return std::ranges::any_of(source_.lines, [](const Line& line) {
+    return std::ranges::any_of(source_.lines, [](const ledger::Line& line) {
       const ledger::Treatment& tax = line.treatment;
       return line.tax() != 0 || tax.included || !tax.wording.empty();
     });
@@ -232,8 +233,8 @@ class Layout {
                           {say("tax_rate", {tax_name_}), ColumnStyle::detail},
                           {say("amount", {symbol_}), ColumnStyle::number}};
     const bool has_rates = mentions_tax();
-    for (const Line& stored : source_.lines) {
-      const Line line = ledger::as_printed(stored);
+    for (const ledger::Line& stored : source_.lines) {
+      const ledger::Line line = ledger::as_printed(stored);
       const bool is_lot = line.kind == LineKind::lot;
       const bool is_priced = line.kind != LineKind::unsold;
       const bool is_item = is_lot || !is_priced || line.kind == LineKind::goods;

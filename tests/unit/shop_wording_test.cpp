@@ -17,7 +17,7 @@ TEST_CASE("purchases are refused in the words of 1.0.0 below level 3, and in the
   using namespace products;
   WordedShop<ProductsPlay> shop;
   shop.level = GENERATE(2U, 3U);
-  shop.apply(RegisterItem{{"selma", {}}, "A lamp", "Lamps", {}, Condition::used, eur(2500), 3});
+  shop.apply(RegisterItem{{"selma", {}}, "A lamp", "Lamps", {}, products::Condition::used, eur(2500), 3});
   shop.refuses(Buy{{"selma", {}}, "key-00001", {{1, 1, eur(2500)}}},
                "item 1 (A lamp) is your own: nobody buys from themselves",
                "cannot buy item 1 (A lamp): it is your own item");

@@ -49,7 +49,7 @@ TEST_CASE("a push into a full socket arrives whole, and before the next write") 
     sent += text;
   }
   server->async_write_some(std::array{asio::const_buffer("!", 1)},
-                           [&](ErrorCode /*error*/, std::size_t /*size*/) { server->shut_down(); });
+                           [&](IoError /*error*/, std::size_t /*size*/) { server->shut_down(); });
   const std::jthread writer([&] { io.run(); });
   CHECK((read_to_end(client, ssl.get()) == sent + '!'));
 }

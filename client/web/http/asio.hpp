@@ -22,7 +22,7 @@ namespace beast = boost::beast;
 namespace http = beast::http;
 using Tcp = asio::ip::tcp;
 using Socket = asio::basic_stream_socket<Tcp, asio::io_context::executor_type>;
-using ErrorCode = boost::system::error_code;
+using IoError = boost::system::error_code;
 
 struct Loop::Asio {
   asio::io_context io{1};

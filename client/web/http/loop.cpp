@@ -6,16 +6,15 @@ namespace gavel::web {
 namespace {
 
 void wait_to_read(const std::shared_ptr<asio::posix::stream_descriptor>& descriptor, Task task) {
-  descriptor->async_wait(asio::posix::descriptor_base::wait_read,
-                         [descriptor, task = std::move(task)](ErrorCode error) {
-                           if (error) return;
-                           task();
-                           wait_to_read(descriptor, task);
-                         });
+  descriptor->async_wait(asio::posix::descriptor_base::wait_read, [descriptor, task = std::move(task)](IoError error) {
+    if (error) return;
+    task();
+    wait_to_read(descriptor, task);
+  });
 }
 
 void wait_for_signal(const std::shared_ptr<asio::signal_set>& signals, Task task) {
-  signals->async_wait([signals, task = std::move(task)](ErrorCode error, int /*signal*/) {
+  signals->async_wait([signals, task = std::move(task)](IoError error, int /*signal*/) {
     if (error) return;
     task();
     wait_for_signal(signals, task);
@@ -54,7 +53,7 @@ void Timer::within(Duration time) {
   const auto at = std::chrono::steady_clock::now() + time;
   if (std::exchange(state_->set, true) && state_->timer.expiry() <= at) return;
   state_->timer.expires_at(at);
-  state_->timer.async_wait([weak = std::weak_ptr(state_)](ErrorCode error) {
+  state_->timer.async_wait([weak = std::weak_ptr(state_)](IoError error) {
     const auto state = weak.lock();
     if (!error && state && std::exchange(state->set, false)) state->task();
   });

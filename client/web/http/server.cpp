@@ -104,19 +104,19 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
   };
 
   /// Reads in steps, because the parser must stop after the header.
-  void read_some(std::function<void(ErrorCode)> done) {
+  void read_some(std::function<void(IoError)> done) {
     http::async_read_some(
         transport_, buffer_, *parser_,
-        [self = shared_from_this(), done = std::move(done)](ErrorCode error, std::size_t /*size*/) { done(error); });
+        [self = shared_from_this(), done = std::move(done)](IoError error, std::size_t /*size*/) { done(error); });
   }
 
   void read_on() {
-    read_some([this](ErrorCode error) { error || parser_->is_header_done() ? on_header(error) : read_on(); });
+    read_some([this](IoError error) { error || parser_->is_header_done() ? on_header(error) : read_on(); });
   }
 
   void refuse_syntax(const std::string& why) { answer(refusal(400, "malformed", "invalid HTTP/1.1 request: " + why)); }
 
-  void on_header(ErrorCode error) {
+  void on_header(IoError error) {
     if (error == http::error::header_limit)
       return answer(
           refusal(431, "too_large", "request header too large: the limit is " + std::to_string(kMaxHeader) + " bytes"));
@@ -179,12 +179,12 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
   void send_continue(std::string_view rest, const std::shared_ptr<BodyReader>& reader) {
     if (rest.empty()) return on_body({}, reader);
     transport_.async_write_some(std::array{asio::const_buffer(rest.data(), rest.size())},
-                                [self = shared_from_this(), rest, reader](ErrorCode error, std::size_t size) {
+                                [self = shared_from_this(), rest, reader](IoError error, std::size_t size) {
                                   if (!error) self->send_continue(rest.substr(size), reader);
                                 });
   }
 
-  void on_body(ErrorCode error, const std::shared_ptr<BodyReader>& reader) {
+  void on_body(IoError error, const std::shared_ptr<BodyReader>& reader) {
     if (error == http::error::body_limit) return refuse_size(*reader);
     if (error) return refuse_syntax(error.message());
     const std::string piece = std::exchange(parser_->get().body(), {});
@@ -199,7 +199,7 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
       reader->since_progress = 0;
       end_in(kHttpPatience);
     }
-    read_some([this, reader](ErrorCode next) { on_body(next, reader); });
+    read_some([this, reader](IoError next) { on_body(next, reader); });
   }
 
   /// Beast's serializer would do the same, and take seconds to compile.
@@ -207,7 +207,7 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
     if (sent == head_.size() + body_->size()) return on_written();
     const std::array<asio::const_buffer, 2> rest{asio::buffer(std::as_const(head_)) + sent,
                                                  asio::buffer(*body_) + (sent - std::min(sent, head_.size()))};
-    transport_.async_write_some(rest, [self = shared_from_this(), sent](ErrorCode error, std::size_t size) {
+    transport_.async_write_some(rest, [self = shared_from_this(), sent](IoError error, std::size_t size) {
       if (!error) self->write_from(sent + size);
     });
   }
@@ -227,14 +227,14 @@ class HttpConnection final : public Exchange, public std::enable_shared_from_thi
   void drain() {
     buffer_.clear();
     transport_.async_read_some(buffer_.prepare(kMaxHeader),
-                               [self = shared_from_this()](ErrorCode error, std::size_t /*size*/) {
+                               [self = shared_from_this()](IoError error, std::size_t /*size*/) {
                                  if (!error) self->drain();
                                });
   }
 
   void end_in(Duration time) {
     timer_.expires_after(time);
-    timer_.async_wait([weak = weak_from_this()](ErrorCode error) {
+    timer_.async_wait([weak = weak_from_this()](IoError error) {
       if (const auto self = weak.lock(); self && !error) self->transport_.close();
     });
   }
@@ -266,7 +266,7 @@ class Listener {
   }
 
   Result<bus::Address> listen() {
-    ErrorCode error;
+    IoError error;
     const Tcp::endpoint endpoint(asio::ip::make_address(serving_.address.host, error), serving_.address.port);
     if (!error) acceptor_.open(endpoint.protocol(), error);
     if (!error) acceptor_.set_option(Socket::reuse_address(true), error);
@@ -281,7 +281,7 @@ class Listener {
 
  private:
   void accept() {
-    acceptor_.async_accept(peer_, [this](ErrorCode error, Socket socket) {
+    acceptor_.async_accept(peer_, [this](IoError error, Socket socket) {
       if (error) return again_.within(100ms);  // out of descriptors, most likely
       take(std::move(socket), peer_.address().to_string());
       accept();

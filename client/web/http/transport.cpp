@@ -27,7 +27,7 @@ Result<TlsContext> read_certificate(const std::string& certificate, const std::s
 }
 
 Transport::Transport(Socket socket, SSL_CTX* tls) : socket_(std::move(socket)) {
-  ErrorCode ignored;
+  IoError ignored;
   socket_.set_option(Tcp::no_delay(true), ignored);
   if (!tls) return;
   socket_.non_blocking(true, ignored);
@@ -38,12 +38,12 @@ Transport::Transport(Socket socket, SSL_CTX* tls) : socket_(std::move(socket)) {
 
 void Transport::shut_down() {
   if (ssl_ && socket_.is_open()) SSL_shutdown(ssl_.get());
-  ErrorCode ignored;
+  IoError ignored;
   socket_.shutdown(Socket::shutdown_send, ignored);
 }
 
 void Transport::close() {
-  ErrorCode ignored;
+  IoError ignored;
   socket_.close(ignored);
 }
 
@@ -67,7 +67,7 @@ void Transport::push(std::string_view bytes, const std::weak_ptr<void>& owner) {
 }
 
 void Transport::push_rest(const std::shared_ptr<void>& owner) {
-  write({asio::buffer(unsent_)}, [this, owner](ErrorCode error, std::size_t size) {
+  write({asio::buffer(unsent_)}, [this, owner](IoError error, std::size_t size) {
     if (error) close();
     if (!error && !unsent_.erase(0, size).empty()) return push_rest(owner);
     std::string().swap(unsent_);
@@ -81,7 +81,7 @@ void Transport::write(const std::vector<asio::const_buffer>& from, Done done) {
     return;
   }
   is_writing_ = true;
-  done = [this, then = std::move(done)](ErrorCode error, std::size_t size) {
+  done = [this, then = std::move(done)](IoError error, std::size_t size) {
     is_writing_ = false;
     then(error, size);
   };
@@ -99,11 +99,11 @@ void Transport::attempt(std::function<int(std::size_t*)> operation, Done done) {
   // Once it is closed, the descriptor that OpenSSL has may be somebody else's.
   const int wants = socket_.is_open() ? SSL_get_error(ssl_.get(), operation(&size)) : SSL_ERROR_SYSCALL;
   if (wants != SSL_ERROR_WANT_READ && wants != SSL_ERROR_WANT_WRITE) {
-    const ErrorCode error = wants == SSL_ERROR_NONE ? ErrorCode() : asio::error::eof;
+    const IoError error = wants == SSL_ERROR_NONE ? IoError() : asio::error::eof;
     return asio::post(get_executor(), [done = std::move(done), error, size] { done(error, size); });
   }
   socket_.async_wait(wants == SSL_ERROR_WANT_READ ? Socket::wait_read : Socket::wait_write,
-                     [this, operation = std::move(operation), done = std::move(done)](ErrorCode error) mutable {
+                     [this, operation = std::move(operation), done = std::move(done)](IoError error) mutable {
                        error ? done(error, 0) : attempt(std::move(operation), std::move(done));
                      });
 }

@@ -50,10 +50,10 @@ class Transport {
   }
 
  private:
-  using Done = std::function<void(ErrorCode, std::size_t)>;
+  using Done = std::function<void(IoError, std::size_t)>;
   template <class Handler>
   static Done erased(Handler handler) {
-    return [kept = std::make_shared<Handler>(std::move(handler))](ErrorCode error, std::size_t size) {
+    return [kept = std::make_shared<Handler>(std::move(handler))](IoError error, std::size_t size) {
       (*kept)(error, size);
     };
   }
@@ -75,7 +75,7 @@ inline void beast_close_socket(Transport& transport) { transport.close(); }
 template <class Handler>
 void async_teardown(boost::beast::role_type /*role*/, Transport& transport, Handler&& handler) {
   transport.shut_down();
-  asio::post(transport.get_executor(), [done = std::forward<Handler>(handler)]() mutable { done(ErrorCode()); });
+  asio::post(transport.get_executor(), [done = std::forward<Handler>(handler)]() mutable { done(IoError()); });
 }
 
 }  // namespace gavel::web

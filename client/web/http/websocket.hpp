@@ -15,7 +15,7 @@ class WebSocket final : public Channel, public std::enable_shared_from_this<WebS
     stream_.set_option(beast::websocket::stream_base::timeout{10s, 60s, true});
     stream_.auto_fragment(false);
     stream_.read_message_max(1024);
-    stream_.async_accept(request, [self = shared_from_this(), opened = std::move(opened)](ErrorCode error) {
+    stream_.async_accept(request, [self = shared_from_this(), opened = std::move(opened)](IoError error) {
       if (error) return;
       self->listen();
       opened(self);
@@ -26,7 +26,7 @@ class WebSocket final : public Channel, public std::enable_shared_from_this<WebS
   void send(SharedBytes text) override {
     if (text->size() + kMaxShortHeader <= Transport::kMaxPush && stream_.is_open() && is_ready()) return push(*text);
     leaving_ = std::move(text);
-    stream_.async_write(asio::buffer(*leaving_), [self = shared_from_this()](ErrorCode error, std::size_t /*size*/) {
+    stream_.async_write(asio::buffer(*leaving_), [self = shared_from_this()](IoError error, std::size_t /*size*/) {
       error ? self->close() : self->leaving_.reset();
     });
   }
@@ -46,13 +46,12 @@ class WebSocket final : public Channel, public std::enable_shared_from_this<WebS
 
   /// For pongs and for the end. Who says anything else has misread the interface.
   void listen() {
-    stream_.async_read_some(
-        asio::buffer(&heard_, 1), [self = shared_from_this()](ErrorCode error, std::size_t /*size*/) {
-          if (error) return self->close();
-          self->stream_.async_close(
-              {beast::websocket::policy_error, "this WebSocket is read-only; send commands over HTTP"},
-              [self](ErrorCode /*error*/) { self->close(); });
-        });
+    stream_.async_read_some(asio::buffer(&heard_, 1), [self = shared_from_this()](IoError error, std::size_t /*size*/) {
+      if (error) return self->close();
+      self->stream_.async_close(
+          {beast::websocket::policy_error, "this WebSocket is read-only; send commands over HTTP"},
+          [self](IoError /*error*/) { self->close(); });
+    });
   }
 
   beast::websocket::stream<Transport, false> stream_;

@@ -42,12 +42,12 @@ void scale_and_store(Upload& upload, const cli::Settings& settings) {
     return;
   }
   const auto scaled = photo::scale(upload.file.path(), upload.name);
-  if (!scaled && scaled.error().code == gavel::ErrorCode::io) {
+  if (!scaled && scaled.error().code == ErrorCode::io) {
     upload.refused = refusal(503, "unavailable", scaled.error().message);
     return;
   }
   if (!scaled) {
-    const bool too_large = scaled.error().code == gavel::ErrorCode::too_large;
+    const bool too_large = scaled.error().code == ErrorCode::too_large;
     upload.refused = refusal(too_large ? 413 : 422, too_large ? "too_large" : "bad_photo", scaled.error().message);
     return;
   }
