@@ -12,7 +12,6 @@ import pathlib
 import sys
 import unittest
 
-sys.dont_write_bytecode = True
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(HERE), str(HERE.parents[1] / "tools" / "cluster")]
 SKIPPED = 77

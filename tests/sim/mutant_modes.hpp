@@ -59,7 +59,7 @@ inline MutantMode mutant_mode(const std::string& mistake) {
 /// The same for the mistakes of a cluster, and for those of its shop that touch purchases.
 inline MutantMode cluster_mutant_mode(const std::string& mistake) {
   static const std::map<std::string, MutantMode> kModesOf = {
-      {"acts_on_the_past", {Mode::house, 1, 400}},
+      {"acts_on_the_past", {Mode::house, 97, 400}},
       {"crowds_a_domain", {Mode::domains, 1, 20}},
       {"never_moves_back", {Mode::domains, 1, 50}},
       {"keeps_forerunner", {Mode::heal, 1, 200}},
@@ -79,11 +79,16 @@ inline MutantMode cluster_mutant_mode(const std::string& mistake) {
       {"oversells", {Mode::shop, 1, 100}},
       {"keeps_stock", {Mode::shop, 1, 100}},
       {"frees_stock_early", {Mode::shop, 1, 100}},
-      {"pays_refunded", {Mode::shop, 486, 500}},
+      {"pays_refunded", {Mode::shop, 648, 500}},
       {"charges_again", {Mode::shop, 1, 100}},
   };
   const auto it = kModesOf.find(mistake);
   return it == kModesOf.end() ? MutantMode{Mode::pool, 1, 100} : it->second;
+}
+
+/// The same for the injected bugs of sales and their invoices.
+inline MutantMode sale_mutant_mode(const std::string& mistake) {
+  return {Mode::sale, mistake == "repeats_requests" ? 88U : 1U, 100};
 }
 
 }  // namespace gavel::sim

@@ -69,9 +69,9 @@ X(pays_refunded)
 X(charges_again)
 #undef X
 
-#define X(name)                                                                                    \
-  TEST_CASE("a checker of sales fires on " #name) {                                                \
-    is_caught(first_violation(sale::active_mistake(), sale::Mistake::name, {Mode::sale, 1, 100})); \
+#define X(name)                                                                                       \
+  TEST_CASE("a checker of sales fires on " #name) {                                                   \
+    is_caught(first_violation(sale::active_mistake(), sale::Mistake::name, sale_mutant_mode(#name))); \
   }
 X(later_of_equals)
 X(forgets_reserve)
