@@ -11,6 +11,7 @@ from typing import Any
 
 from harness import ClusterTest
 from faults import heal, inject
+from fixed_ports import PORTS, free_ports
 from local_cluster import LocalCluster, Node
 from processes import wait_until
 
@@ -25,12 +26,12 @@ class AdviceTest(ClusterTest):
     RECORDS = False
     OPTIONS = ("--hold-down", "60000", "--replace-after", "1")
 
-    def setUp(self) -> None:
-        self.addresses: dict[str, str] = {}
-        super().setUp()
-        self.addresses = {node.name: node.address() for node in self.cluster.nodes}
+    def start_nodes(self) -> None:
+        first = free_ports(self.NODES * PORTS, "127.0.0.1")
+        self.addresses = {f"n{i + 1}": f"127.0.0.1:{first + i * PORTS}" for i in range(self.NODES)}
         # A node without its data returns at its address, as it does on a real machine.
         setattr(self.cluster, "listen_address", lambda node: self.addresses.get(node.name, "127.0.0.1"))
+        super().start_nodes()
 
     def findings(self, *through: Node) -> list[Finding]:
         client = self.cluster.client(list(through) or [node for node in self.cluster.live() if node.address()])

@@ -1,36 +1,22 @@
 """Clients and tools far from a cluster with a key. A proxy on loopback adds the delay."""
 
 import concurrent.futures
-import contextlib
 import json
-import random
 import re
-import socket
 import subprocess
 import urllib.request
 
 import keys_test
 from client import EXIT_NO_QUORUM, Client
 from delay_proxy import DelayProxy
+from fixed_ports import PORTS, free_ports
 from local_cluster import LocalCluster, free_beacon_port
 from payment_test import Service
-from processes import Failure, Process, plain_environment, wait_until
+from processes import Process, plain_environment, wait_until
 
 FAR = 0.6  # seconds, the longest supported round trip
-PORTS = 6  # of a node: for clients, peers and subscribers, without and with the key
 CLIENT_PORTS = (0, 3)
 NEAR, ADVERTISED, DISTANT = "127.0.0.1", "127.0.0.2", "127.0.0.3"
-
-
-def free_ports(count: int) -> int:
-    """The first of that many consecutive free TCP ports."""
-    for first in random.sample(range(10000, 20000 - count), 200):
-        with contextlib.suppress(OSError), contextlib.ExitStack() as probes:
-            for port in range(first, first + count):
-                for host in (NEAR, ADVERTISED, DISTANT):
-                    probes.enter_context(socket.socket()).bind((host, port))
-            return first
-    raise Failure(f"there are no {count} consecutive free ports between 10000 and 20000")
 
 
 class DistantTest(keys_test.KeyedClusterTest):
@@ -47,7 +33,7 @@ class DistantTest(keys_test.KeyedClusterTest):
         cluster = super().make_cluster()
         self.proxy = DelayProxy()
         self.addCleanup(self.proxy.close)
-        self.first_port = free_ports(self.NODES * PORTS + 1)
+        self.first_port = free_ports(self.NODES * PORTS + 1, NEAR, ADVERTISED, DISTANT)
         for number in range(1, self.NODES + 1):
             for offset in range(PORTS):
                 port = self.port(number) + offset

@@ -22,7 +22,6 @@ SAMPLES = ROOT / "tools/docs/sample"
 
 
 class Documents(KeyedClusterTest):
-    LANE = "patient"
     RECORDS = False
 
     def typed(self, line: str, code: int = 0, who: str = "office", program: pathlib.Path | None = None) -> str:

@@ -25,7 +25,7 @@ SIZES = 3  # The files that make up one photograph.
 
 
 class FileStoreTest(ClusterTest):
-    LANE = "patient"
+    LANE = "idle"
     NODES = 3
     RECORDS = False
 

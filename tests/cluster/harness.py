@@ -53,9 +53,12 @@ class ClusterTest(unittest.TestCase):
         self.recorder = None
         if self.RECORDS and SNIFF != "off":
             self.recorder = Recorder.start(self.cluster, self.directory / "bus.gsniff", check=SNIFF == "check")
-        self.cluster.start(self.NODES, options_of=self.options_of)
+        self.start_nodes()
         self.cluster.wait_joined()
         self.say(f"{self.NODES} nodes have found each other")
+
+    def start_nodes(self):
+        self.cluster.start(self.NODES, options_of=self.options_of)
 
     def make_cluster(self):
         return LocalCluster(self.directory, tied=True, options=self.OPTIONS)

@@ -174,6 +174,8 @@ class Orders(ErasureTest):
 
 
 class Erasure(ErasureTest):
+    LANE = "timed"  # It has no deadlines, but this lane is the shorter one.
+
     def test_erasure(self) -> None:
         """a deletion waits for bids and invoices, and then no byte of the details is left, also on a node that was down"""
         self.sign_up("zeb")

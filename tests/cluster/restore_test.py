@@ -15,7 +15,7 @@ JOIN = 150
 
 
 class Restore(ClusterTest):
-    LANE = "patient"
+    LANE = "idle"
     NODES = 7  # three may go, and the directory lives
     OPTIONS = ("--hold-down", "1000", "--replace-after", "1")
 
