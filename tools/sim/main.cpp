@@ -10,6 +10,7 @@
 #include <string>
 
 #include "common/args/args.hpp"
+#include "common/base/version.hpp"
 #include "common/order/mistakes.hpp"
 #include "node/services/mistakes.hpp"
 #include "node/shop/mistakes.hpp"
@@ -152,6 +153,7 @@ int run(const Arguments& arguments) {
 int main(int argc, char** argv) {
   gavel::sim::Arguments arguments;
   gavel::args::Command app("Simulate the ordering protocol under faults, and check its invariants.", "gavel-sim");
+  app.set_version_flag("--version", std::string("gavel-sim ") + gavel::kVersion);
   app.footer(gavel::sim::kExamples);
   app.add_option("--seeds", arguments.seeds, "Run the seeds A..B")->capture_default_str();
   app.add_option("--nodes", arguments.nodes, "Start with N voters (default: chosen by the seed)")
