@@ -9,27 +9,54 @@
 namespace gavel::host {
 
 void EventHistory::append(EventPlace place, const ServiceEvent& event) {
-  GAVEL_CHECK(last_ < place || order_.empty(), "the places of events grow");
-  const auto at = !order_.empty() && order_.back().second->first == event.topic
-                      ? order_.back().second
-                      : topics_.try_emplace(event.topic).first;
+  append(event.topic, Run{place, event.body, {}, event.replaces});
+}
+
+void EventHistory::append(std::span<order::Happened> events) {
+  const auto continues = [](const order::Happened& before, const order::Happened& next) {
+    return next.slot == before.slot && next.index == before.index + 1 && next.event.topic == before.event.topic &&
+           !before.event.replaces && !next.event.replaces;
+  };
+  while (!events.empty()) {
+    std::size_t count = 1;
+    while (count < events.size() && continues(events[count - 1], events[count])) ++count;
+    append(events.front().event.topic, run_of(events.first(count)));
+    events = events.subspan(count);
+  }
+}
+
+EventHistory::Run EventHistory::run_of(std::span<order::Happened> events) {
+  std::size_t bytes = 0;
+  for (const auto& one : events) bytes += one.event.body.size();
+  auto& [slot, index, first] = events.front();
+  Run run{{slot, index}, std::move(first.body), {}, first.replaces};
+  run.bodies.reserve(bytes);
+  run.starts.reserve(events.size() - 1);
+  for (const auto& one : events.subspan(1)) {
+    run.starts.push_back(static_cast<std::uint32_t>(run.bodies.size()));
+    run.bodies += one.event.body;
+  }
+  return run;
+}
+
+void EventHistory::append(const Bytes& name, Run run) {
+  GAVEL_CHECK(last_ < run.first || order_.empty(), "the places of events grow");
+  const auto at = topics_.try_emplace(name).first;
   Topic& topic = freshen(at);
-  if (place.slot <= complete_after_) {  // one slot had more than there is room for
-    topic.lost = place.slot;
+  if (run.first.slot <= complete_after_) {  // one slot had more than there is room for
+    topic.lost = run.first.slot;
     return;
   }
-  last_ = place;
-  auto& events = topic.events;
-  if (cluster::broken(cluster::Mistake::keeps_first_count) && event.replaces && !events.empty()) return;
-  if (event.replaces)
-    while (!events.empty()) pop_first(topic);
-  bytes_ += event.body.size();
-  ++size_;
-  events.push_back(
-      {place, topic.erased + topic.bodies.size(), static_cast<std::uint32_t>(event.body.size()), event.replaces});
-  topic.bodies.insert(topic.bodies.end(), event.body.data(), event.body.data() + event.body.size());
-  order_.emplace_back(place, at);
+  last_ = run.last();
+  if (cluster::broken(cluster::Mistake::keeps_first_count) && run.replaces && !topic.runs.empty()) return;
+  if (run.replaces)
+    while (!topic.runs.empty()) pop_first(topic);
+  bytes_ += run.bodies.size();
+  size_ += run.size();
+  ordered_events_ += run.size();
+  order_.push_back({run.first.slot, run.size(), at});
   ++topic.ordered;
+  topic.runs.push_back(std::move(run));
   drop_what_is_over();
 }
 
@@ -56,7 +83,7 @@ void EventHistory::bound(Bounds bounds) {
 }
 
 void EventHistory::drop_what_is_over() {
-  while (order_.size() > bounds_.events || bytes_ > bounds_.bytes) drop_first_slot();
+  while (ordered_events_ > bounds_.events || bytes_ > bounds_.bytes) drop_first_slot();
 }
 
 void EventHistory::restart(Slot complete_after) {
@@ -64,31 +91,31 @@ void EventHistory::restart(Slot complete_after) {
   fresh_.clear();
   topics_.clear();
   restarted_ = true;
-  size_ = bytes_ = 0;
+  size_ = bytes_ = ordered_events_ = 0;
   complete_after_ = complete_after;
 }
 
 std::optional<EventHistory::Event> EventHistory::next(const Bytes& topic, EventPlace after) const {
   const auto found = topics_.find(topic);
   if (found == topics_.end()) return {};
-  const auto& events = found->second.events;
-  const auto it = std::upper_bound(events.begin(), events.end(), after,
-                                   [](EventPlace place, const Stored& event) { return place < event.place; });
-  if (it == events.end()) return {};
-  const auto body = found->second.bodies.begin() + static_cast<std::ptrdiff_t>(it->offset - found->second.erased);
-  Event event{it->place, Bytes(it->size, '\0'), it->replaces};
-  std::copy_n(body, it->size, event.body.data());
-  return event;
+  const auto& runs = found->second.runs;
+  const auto run = std::ranges::upper_bound(runs, after, {}, &Run::last);
+  if (run == runs.end()) return {};
+  const std::uint32_t skipped = after < run->first ? 0 : after.index - run->first.index + 1;
+  const std::size_t begin = skipped == 0 ? 0 : run->starts[skipped - 1];
+  const std::size_t end = skipped < run->starts.size() ? run->starts[skipped] : run->bodies.size();
+  return Event{{run->first.slot, run->first.index + skipped}, run->bodies.substr(begin, end - begin), run->replaces};
 }
 
 /// What was replaced is no loss: there is a later one of its topic.
 void EventHistory::drop_first_slot() {
-  const Slot slot = order_.front().first.slot;
-  for (; !order_.empty() && order_.front().first.slot == slot; order_.pop_front()) {
-    const auto [place, at] = order_.front();
+  const Slot slot = order_.front().slot;
+  for (; !order_.empty() && order_.front().slot == slot; order_.pop_front()) {
+    const auto at = order_.front().topic;
+    ordered_events_ -= order_.front().events;
     Topic& topic = at->second;
     --topic.ordered;
-    if (!topic.events.empty() && topic.events.front().place == place) {
+    if (!topic.runs.empty() && topic.runs.front().first.slot == slot) {
       complete_after_ = slot;
       forget_first(topic);
     }
@@ -97,17 +124,14 @@ void EventHistory::drop_first_slot() {
 }
 
 void EventHistory::forget_first(Topic& topic) {
-  if (topic.fresh) topic.lost = topic.events.front().place.slot;
+  if (topic.fresh) topic.lost = topic.runs.front().first.slot;
   pop_first(topic);
 }
 
 void EventHistory::pop_first(Topic& topic) {
-  const Stored first = topic.events.front();
-  topic.events.pop_front();
-  bytes_ -= first.size;
-  --size_;
-  topic.bodies.erase(topic.bodies.begin(), topic.bodies.begin() + first.size);
-  topic.erased += first.size;
+  bytes_ -= topic.runs.front().bodies.size();
+  size_ -= topic.runs.front().size();
+  topic.runs.pop_front();
 }
 
 /// Of a topic of which nothing is left and nothing is to be told.

@@ -7,12 +7,14 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <span>
 #include <utility>
 #include <vector>
 
 #include "common/base/bytes.hpp"
 #include "common/base/ids.hpp"
 #include "common/base/service_event.hpp"
+#include "common/order/effects.hpp"
 
 namespace gavel::host {
 
@@ -46,6 +48,8 @@ class EventHistory {
   void bound(Bounds bounds);
   /// Places grow, over all topics.
   void append(EventPlace place, const ServiceEvent& event);
+  /// Appends them all, at much less cost for each. It may take their bodies.
+  void append(std::span<order::Happened> events);
   /// The state jumped to this slot (a snapshot): what happened in between is not known here.
   void restart(Slot complete_after);
 
@@ -63,21 +67,30 @@ class EventHistory {
   std::size_t size() const { return size_; }
 
  private:
-  struct Stored {
-    EventPlace place;
-    std::size_t offset = 0;  ///< The body's offset, including the erased bytes.
-    std::uint32_t size = 0;
-    bool replaces = false;
+  /// Consecutive events of one topic in one log entry, which are stored and dropped together.
+  struct Run {
+    EventPlace first;
+    Bytes bodies;
+    std::vector<std::uint32_t> starts;  ///< Where each body but the first starts in `bodies`.
+    bool replaces = false;              ///< If so, the run has only one event.
+
+    std::uint32_t size() const { return static_cast<std::uint32_t>(starts.size()) + 1; }
+    EventPlace last() const { return {first.slot, first.index + size() - 1}; }
   };
   struct Topic {
-    std::deque<Stored> events;
-    std::deque<char> bodies;  ///< One after the other, so that an event needs no allocation of its own.
-    std::size_t erased = 0;   ///< The bytes that were erased from the front of `bodies`.
+    std::deque<Run> runs;
     std::size_t ordered = 0;  ///< its places in order_
     bool fresh = false;
     Slot lost;  ///< of the fresh ones that are gone already, the last
   };
   using Topics = std::map<Bytes, Topic>;
+  struct Ordered {
+    Slot slot;
+    std::size_t events = 0;
+    Topics::iterator topic;
+  };
+  static Run run_of(std::span<order::Happened> events);
+  void append(const Bytes& name, Run run);
   Topic& freshen(Topics::iterator topic);
   void drop_what_is_over();
   void drop_first_slot();
@@ -88,8 +101,9 @@ class EventHistory {
   Bounds bounds_;
   Slot complete_after_;
   Topics topics_;
-  /// All events in their order, with those that were replaced since.
-  std::deque<std::pair<EventPlace, Topics::iterator>> order_;
+  /// All runs in their order, with those that were replaced since.
+  std::deque<Ordered> order_;
+  std::size_t ordered_events_ = 0;
   std::vector<Topics::iterator> fresh_;
   bool restarted_ = false;
   EventPlace last_;

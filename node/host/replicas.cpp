@@ -286,7 +286,7 @@ void Replicas::emit(Hosted& hosted, NodeEffects& effects) {
   if (answers_.empty()) answers_.reserve(scratch_.answers.size());
   for (auto& answer : scratch_.answers) answers_.emplace_back(hosted.group, std::move(answer));
   narrate(hosted, effects);
-  for (const auto& event : scratch_.events) hosted.history.append({event.slot, event.index}, event.event);
+  hosted.history.append(scratch_.events);
 }
 
 void Replicas::narrate(Hosted& hosted, NodeEffects& effects) {

@@ -152,8 +152,8 @@ TEST_CASE_METHOD(CountedHouse, "counts: 64 accepted bids share a round, whicheve
     return wire::encode_any(sale::Command{one});
   };
   const auto last = check(64, bid,
-                          {.allocations = 11.7,
-                           .allocated_bytes = 2400,
+                          {.allocations = 11.2,
+                           .allocated_bytes = 2200,
                            .frames = 0.1,
                            .sent_bytes = 158,
                            .writes = 0.05,
