@@ -36,6 +36,7 @@ EventHistory::Run EventHistory::run_of(std::span<order::Happened> events) {
     run.starts.push_back(static_cast<std::uint32_t>(run.bodies.size()));
     run.bodies += one.event.body;
   }
+  if (run.bodies.capacity() > 2 * bytes) run.bodies.shrink_to_fit();  // The bounds count only the bytes in use.
   return run;
 }
 

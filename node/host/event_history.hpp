@@ -48,7 +48,7 @@ class EventHistory {
   void bound(Bounds bounds);
   /// Places grow, over all topics.
   void append(EventPlace place, const ServiceEvent& event);
-  /// Appends them all, at much less cost for each. It may take their bodies.
+  /// Appends a batch, faster than one event at a time. It may move from the events' bodies.
   void append(std::span<order::Happened> events);
   /// The state jumped to this slot (a snapshot): what happened in between is not known here.
   void restart(Slot complete_after);
@@ -79,7 +79,7 @@ class EventHistory {
   };
   struct Topic {
     std::deque<Run> runs;
-    std::size_t ordered = 0;  ///< its places in order_
+    std::size_t ordered = 0;  ///< The number of this topic's runs in order_.
     bool fresh = false;
     Slot lost;  ///< of the fresh ones that are gone already, the last
   };

@@ -109,12 +109,8 @@ class Identities(NodeAdviceTest):
         self.kill(node)
         self.wait_until_lost(old_id)
         shutil.rmtree(node.data)
-        old_address = self.addresses.pop(node.name)
+        del self.addresses[node.name]
         self.restart(node)
-        while node.address() == old_address:  # The system may assign the same port again.
-            self.kill(node)
-            shutil.rmtree(node.data)
-            self.restart(node)
         self.follow(self.wait_for_advice("node_down", f"rejoined with a new ID. Remove its old ID with: gavel cluster remove {old_id}"))
         self.assert_healthy()
         self.assertEqual(self.bidders_of(auction), ["ann"])

@@ -25,7 +25,7 @@ SIZES = 3  # The files that make up one photograph.
 
 
 class FileStoreTest(ClusterTest):
-    LANE = "idle"
+    LANE = "idle"  # SeaweedFS uses the same range of ports as fixed_ports.py.
     NODES = 3
     RECORDS = False
 

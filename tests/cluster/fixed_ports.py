@@ -1,6 +1,6 @@
 """Ports for nodes that must return at the same address.
 
-Nodes and outgoing connections pick ports from 20000 up, so no other test takes one of these while its node is down.
+These ports are below 20000. Nodes and outgoing connections pick higher ones, so they cannot take a stopped node's port.
 Use them only in the "idle" lane, whose tests run one at a time.
 """
 
@@ -10,11 +10,11 @@ import socket
 
 from processes import Failure
 
-PORTS = 6  # of a node: for clients, peers and subscribers, without and with the key
+PORTS = 6  # Ports per node: client, peer and subscriber, each plain and encrypted.
 
 
 def free_ports(count: int, *hosts: str) -> int:
-    """The first of that many consecutive TCP ports that are free on all of these hosts."""
+    """Returns the first of `count` consecutive TCP ports that are free on all of these hosts."""
     for first in random.sample(range(10000, 20000 - count), 200):
         with contextlib.suppress(OSError), contextlib.ExitStack() as probes:
             for port in range(first, first + count):

@@ -174,7 +174,7 @@ class Orders(ErasureTest):
 
 
 class Erasure(ErasureTest):
-    LANE = "timed"  # It has no deadlines, but this lane is the shorter one.
+    LANE = "timed"  # This balances the lanes. The tests have no deadlines.
 
     def test_erasure(self) -> None:
         """a deletion waits for bids and invoices, and then no byte of the details is left, also on a node that was down"""

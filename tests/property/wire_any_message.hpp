@@ -1,5 +1,5 @@
-// A message of any service, behind one type. It calls the same codec as decode_any() and encode_any(). Code that
-// handles each family's variant instead takes several times as long to compile.
+// A type-erased message of a service. It uses the same codec as decode_any() and encode_any(), and compiles in half the
+// time of code for each variant.
 #pragma once
 
 #include <map>
@@ -32,8 +32,7 @@ class AnyMessage {
   explicit AnyMessage(const AnyFamily& family)
       : family_(family), variant_(family.table.create(), family.table.destroy) {}
 
-  /// Returns the address of the new message.
-  void* emplace(std::uint64_t kind) { return family_.table.emplace(kind, kLevel, variant_.get()).message.value; }
+  Alternative emplace(std::uint64_t kind) { return family_.table.emplace(kind, kLevel, variant_.get()); }
   /// Returns the error, if there is one.
   std::optional<Error> decode(BytesView bytes, Decoder decoder = fill_any) {
     return decoder({variant_.get(), family_.table.emplace}, bytes, kLevel);

@@ -105,7 +105,9 @@ void fill_erased(Source& source, void* message) {
 Message message_of(std::string_view family_name, const AnyFamily& family, ServiceMessage type) {
   const auto make = [&family, type](Source& source) {
     AnyMessage any(family);
-    type.fill(source, any.emplace(type.kind));
+    const Alternative made = any.emplace(type.kind);
+    GAVEL_CHECK(made.name == type.name, "each message of a family has its own kind");
+    type.fill(source, made.message.value);
     return Specimen{any.encoded(), any.described()};
   };
   const auto by = [&family, type](AnyMessage::Decoder decoder) {

@@ -86,7 +86,7 @@ inline MutantMode cluster_mutant_mode(const std::string& mistake) {
   return it == kModesOf.end() ? MutantMode{Mode::pool, 1, 100} : it->second;
 }
 
-/// The same for the injected bugs of sales and their invoices.
+/// The seeds that find an injected bug in sales or invoices. For a rare bug, they start just before a known one.
 inline MutantMode sale_mutant_mode(const std::string& mistake) {
   return {Mode::sale, mistake == "repeats_requests" ? 88U : 1U, 100};
 }

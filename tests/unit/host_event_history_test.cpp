@@ -7,7 +7,7 @@
 namespace gavel::host {
 namespace {
 
-/// Most are of the main topic, some have no body, and some replace the earlier ones of their topic.
+/// Returns events for one log entry. Most are of the main topic, some are empty, and some replace earlier ones.
 std::vector<order::Happened> random_entry_events(Random& random, Slot slot) {
   std::vector<order::Happened> events(static_cast<std::size_t>(random.between(0, 12)));
   std::uint32_t index = 0;
