@@ -8,7 +8,7 @@
 #include "common/wire/describe.hpp"
 #include "common/wire/envelope.hpp"
 #include "common/wire/services/catalogue.hpp"
-#include "tests/property/wire_any_message.hpp"
+#include "tests/any_message.hpp"
 
 namespace gavel::wire {
 namespace {

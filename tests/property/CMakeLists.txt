@@ -1,6 +1,6 @@
 gavel_add_tests_by_layer(property rapidcheck)
-# It instantiates code for every message, which is enough for one translation unit.
-set_source_files_properties(wire_messages.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+# Each instantiates code for many messages, which is enough for one translation unit.
+set_source_files_properties(wire_messages.cpp wire_service_messages.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 set_target_properties(property_services PROPERTIES UNITY_BUILD_BATCH_SIZE 3)
 # The group that they trouble.
 target_sources(property_order PRIVATE ${PROJECT_SOURCE_DIR}/tests/unit/order_pipe.cpp)

@@ -2,7 +2,6 @@
 
 #include "common/base/check.hpp"
 #include "common/wire/describe.hpp"
-#include "tests/property/wire_any_message.hpp"
 
 namespace gavel::wire {
 
@@ -91,59 +90,20 @@ Message message_of(std::string_view family, std::size_t index) {
     return completed<kForm>(std::move(out), index, &arbitrary_in<Family, T>);
 }
 
-struct ServiceMessage {
-  std::string_view name;
-  std::uint64_t kind;
-  void (*fill)(Source& source, void* message);
-};
-
-template <class T>
-void fill_erased(Source& source, void* message) {
-  fill(source, *static_cast<T*>(message));
-}
-
-Message message_of(std::string_view family_name, const AnyFamily& family, ServiceMessage type) {
-  const auto make = [&family, type](Source& source) {
-    AnyMessage any(family);
-    const Alternative made = any.emplace(type.kind);
-    GAVEL_CHECK(made.name == type.name, "each message of a family has its own kind");
-    type.fill(source, made.message.value);
-    return Specimen{any.encoded(), any.described()};
-  };
-  const auto by = [&family, type](AnyMessage::Decoder decoder) {
-    return [&family, type, decoder](BytesView bytes) -> Result<Specimen> {
-      AnyMessage any(family);
-      if (auto error = any.decode(bytes, decoder)) return tl::unexpected<Error>(*std::move(error));
-      if (any.kind() != type.kind) return fail("another message of the family");
-      return Specimen{any.encoded(), any.described()};
-    };
-  };
-  const auto accepts = [&family, type](BytesView bytes) {
-    AnyMessage any(family);
-    return !any.decode(bytes) && any.kind() == type.kind;
-  };
-  return {family_name, type.name, Form::service, type.kind, make, by(fill_any), by(fill_by_document), accepts};
-}
-
 struct Catalogue {
   std::vector<Message> messages;
 
   template <Form kForm, class Family, class... T>
-  void add(std::string_view family, std::type_identity<std::variant<T...>> all) {
-    if constexpr (kForm == Form::service) {
-      static const AnyFamily kFamily(all);
-      for (const ServiceMessage& type : {ServiceMessage{kNameOf<T>, T::kKind, &fill_erased<T>}...})
-        messages.push_back(message_of(family, kFamily, type));
-    } else {
-      std::size_t index = 0;
-      (messages.push_back(message_of<kForm, Family, T>(family, index++)), ...);
-    }
+  void add(std::string_view family, std::type_identity<std::variant<T...>> /*messages*/) {
+    std::size_t index = 0;
+    (messages.push_back(message_of<kForm, Family, T>(family, index++)), ...);
   }
   Catalogue() {
     for_each_family([this]<class Family>(std::string_view family, Form form, std::type_identity<Family> all) {
       GAVEL_CHECK(form == kFormOf<Family>, "kFormOf knows every family of frames");
-      add<kFormOf<Family>, Family>(family, all);
+      if constexpr (kFormOf<Family> == Form::frame) add<Form::frame, Family>(family, all);
     });
+    add_service_messages(messages);
     add<Form::record, Record>("record", std::type_identity<Record>{});
   }
 };

@@ -34,6 +34,8 @@ struct Message {
 
 /// Every message that there is.
 const std::vector<Message>& all_messages();
+/// Appends those of services, which follow the frames in for_each_family().
+void add_service_messages(std::vector<Message>& messages);
 
 /// Of all frames here.
 extern const Envelope kEnvelope;
