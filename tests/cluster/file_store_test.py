@@ -25,7 +25,7 @@ SIZES = 3  # The files that make up one photograph.
 
 
 class FileStoreTest(ClusterTest):
-    LANE = "idle"  # SeaweedFS uses the same range of ports as fixed_ports.py.
+    LANE = "idle"  # SeaweedFS uses fixed_ports.py, which requires this lane.
     NODES = 3
     RECORDS = False
 

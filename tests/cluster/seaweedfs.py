@@ -5,7 +5,6 @@ import email.utils
 import hashlib
 import json
 import pathlib
-import random
 import re
 import shutil
 import socket
@@ -16,6 +15,7 @@ import time
 import unittest
 from typing import Any
 
+from fixed_ports import free_ports
 from processes import Failure, Process, wait_until
 
 HOST = "127.0.0.1"
@@ -36,19 +36,10 @@ def install(prefix: pathlib.Path) -> pathlib.Path:
     return program
 
 
-def free_ports(count: int) -> list[int]:
-    """Ports below the ephemeral range, so that no outgoing connection takes one before it is bound."""
-    ports: list[int] = []
-    for port in random.sample(range(12000, 20000), 200):
-        with socket.socket() as probe, contextlib.suppress(OSError):
-            probe.bind((HOST, port))
-            ports.append(port)
-    return ports[:count]
-
-
 class SeaweedFS:
     def __init__(self, program: pathlib.Path, directory: pathlib.Path) -> None:
-        master, master_rpc, volume, volume_rpc, filer, filer_rpc, self.port, s3_rpc = free_ports(8)
+        first = free_ports(8, HOST)
+        master, master_rpc, volume, volume_rpc, filer, filer_rpc, self.port, s3_rpc = range(first, first + 8)
         data = directory / "seaweedfs"
         for part in ("master", "volume", "filer"):
             (data / part).mkdir(parents=True)
