@@ -1,0 +1,24 @@
+// Names for the changes that wait for a feature level (level.hpp). Each value is the level that enables the change.
+#pragma once
+
+#include "common/base/level.hpp"
+
+namespace gavel {
+
+enum class Feature : Level {
+  party_ids = 4,           ///< Sales and the ledger identify a party by an ID, and follow merges.
+  lot_handover = 4,        ///< A lot is for sale in one place, and the shop's sellers are settled.
+  ledger_corrections = 4,  ///< Cancelled lots, stable invoices, tax for each rate, payment dates and write-offs.
+  card_safeguards = 4,     ///< Refund limits, more dispute states, and payments that are found after a restore.
+  journal_accounts = 4,    ///< The house sets the journal's account numbers.
+  account_safeguards = 4,  ///< Verified address changes, security notices, and protection of the last admin.
+  large_catalogues = 4,    ///< More photographs, longer descriptions and larger imports.
+  mail_pauses = 4,         ///< Trouble with the house's mail account pauses the sender.
+};
+
+constexpr Level level_of(Feature feature) { return static_cast<Level>(feature); }
+
+/// Whether a group or a client at this level has the feature.
+constexpr bool has(Level level, Feature feature) { return level >= level_of(feature); }
+
+}  // namespace gavel
