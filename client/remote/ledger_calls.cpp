@@ -7,6 +7,7 @@
 #include "common/ledger/lines.hpp"
 #include "common/ledger/released.hpp"
 #include "common/sale/charges.hpp"
+#include "common/text/tax_ids.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/people/messages.hpp"
 
@@ -156,8 +157,8 @@ ClusterResult<void> LedgerCalls::add_details(std::vector<ledger::Party*> parties
       party.person = person.id;
       party.name = person.details.name;
       party.company = person.details.company;
-      party.vat_id = person.details.vat_number;
-      party.tax_exemption = person.details.tax_exemption;
+      party.vat_id = people::effective_vat_number(person.details.vat_number);
+      party.tax_exemption = people::effective_tax_exemption(person.details.tax_exemption);
       party.language = person.details.language;
     }
   }

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "common/text/tax_ids.hpp"
 #include "common/unicode/country.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/people/messages.hpp"
@@ -40,8 +41,8 @@ ledger::Party with_details(const ledger::Party& party, const people::Person& per
           .delivery_address = lines_of(details.delivery),
           .email = details.email,
           .phone = details.phone,
-          .vat_id = details.vat_number,
-          .tax_exemption = details.tax_exemption,
+          .vat_id = people::effective_vat_number(details.vat_number),
+          .tax_exemption = people::effective_tax_exemption(details.tax_exemption),
           .language = details.language};
 }
 
