@@ -122,8 +122,13 @@ ClusterResult<void> SaleCalls::import(const sale::Import& whole, const std::map<
   sale::Import part{bus::random_seed(), 0, {}, false, whole.edition, whole.reason};
   for (auto lot = whole.lots.begin(); lot != whole.lots.end(); ++part.part, part.lots.clear()) {
     std::size_t bytes = 0;
-    while (lot != whole.lots.end() && bytes < wire::kMaxRequestBytes / 2)
-      bytes += wire::encode(part.lots.emplace_back(*lot++)).size();
+    for (; lot != whole.lots.end(); ++lot) {
+      // One lot can fill two thirds of a request.
+      const std::size_t size = wire::encode(*lot).size();
+      if (bytes > 0 && bytes + size > wire::kMaxRequestBytes * 3 / 4) break;
+      part.lots.push_back(*lot);
+      bytes += size;
+    }
     if (auto done = tell(part); !done) return fail(done.error());
     count(bytes);
   }

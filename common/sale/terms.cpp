@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/base/features.hpp"
 #include "common/base/plain_text.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/sale/mistakes.hpp"
@@ -24,7 +25,8 @@ tl::unexpected<Error> no_text(const std::string& what, std::size_t most) {
 Result<void> check_description(const LotTerms& lot, const std::string& which) {
   if (!is_user_text(lot.title, 0, kMaxTitle)) return no_text(which + "a title", kMaxTitle);
   if (!is_user_text(lot.seller, 0, kMaxName)) return no_text(which + "a seller's name", kMaxName);
-  if (!is_user_lines(lot.description, kMaxDescription)) return no_text(which + "a description", kMaxDescription);
+  const std::size_t longest = has(scope_level(), Feature::large_catalogues) ? kMaxDescription : kMaxShortDescription;
+  if (!is_user_lines(lot.description, longest)) return no_text(which + "a description", longest);
   if (!is_user_text(lot.maker, 0, kMaxMaker)) return no_text(which + "a maker", kMaxMaker);
   if (!is_user_text(lot.category, 0, kMaxCategory)) return no_text(which + "a category", kMaxCategory);
   if (!is_user_lines(lot.condition, kMaxConditionReport))

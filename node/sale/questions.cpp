@@ -162,15 +162,18 @@ Answer answer(const SaleBook& book, const Query& /*reader*/, const AskPhoto& ask
   return Refused{"there is no such photograph"};
 }
 
-/// A client of level 2 takes a short page for the last one. Its pages fit, because they have no condition reports.
-Catalogue catalogue_after(const SaleBook& book, const Query& reader, const std::string& number) {
+/// A client of level 2 takes a short page for the last one. It gets a full page, without condition reports, or none.
+Answer catalogue_after(const SaleBook& book, const Query& reader, const std::string& number) {
   Catalogue page;
   std::size_t text = 0;
   for (auto at = book.by_number().upper_bound(number);
        at != book.by_number().end() && page.lots.size() < kMaxPage && text < wire::kMaxFrameBytes / 2; ++at) {
     page.lots.push_back(whole_entry(book, reader, at->second));
-    if (reader.level >= 3) text += bulk_of(page.lots.back());
+    text += reader.level >= 3 ? bulk_of(page.lots.back()) : page.lots.back().terms.description.size();
   }
+  static_assert(kMaxPage * kMaxShortDescription < wire::kMaxFrameBytes / 2);
+  if (reader.level < 3 && text >= wire::kMaxFrameBytes / 2)
+    return Refused{"cannot list the catalogue: its descriptions are too long for this client. Upgrade gavel"};
   return page;
 }
 

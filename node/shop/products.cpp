@@ -4,6 +4,7 @@
 #include <charconv>
 #include <utility>
 
+#include "common/base/features.hpp"
 #include "common/text/photo_rules.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
@@ -39,9 +40,9 @@ Objection check_texts(const RegisterItem& add, Level level) {
   if (auto wrong = check_text("category", add.category, 1, kMaxCategory)) return wrong;
   if (level < 3) return check_words(add.keywords, kMaxKeywords, kMaxKeyword);
   if (auto wrong = check_words(add.keywords, kMaxItemKeywords, kMaxLongKeyword)) return wrong;
-  if (is_user_lines(add.description, kMaxDescriptionBytes)) return {};
-  return shop::Reason{Refusal::bad_field, "description: expected text of at most " +
-                                              std::to_string(kMaxDescriptionBytes) +
+  const std::size_t longest = has(level, Feature::large_catalogues) ? kMaxDescriptionBytes : kMaxShortDescriptionBytes;
+  if (is_user_lines(add.description, longest)) return {};
+  return shop::Reason{Refusal::bad_field, "description: expected text of at most " + std::to_string(longest) +
                                               " bytes, without control characters or a space at either end"};
 }
 

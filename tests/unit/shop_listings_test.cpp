@@ -112,7 +112,7 @@ TEST_CASE("below level 3 the released limits hold, and older items enter the tex
   shop.level = 3;
   shop.add(std::string(251, 'n') + " lamp");
   CHECK(shop.refused(item_named(std::string(257, 'n'))).refusal == Refusal::bad_field);
-  CHECK(shop.refused(item_named("A lamp", std::string(8'001, 'd'))).refusal == Refusal::bad_field);
+  CHECK(shop.refused(item_named("A lamp", std::string(32'001, 'd'))).refusal == Refusal::bad_field);
   shop.apply(products::Buy{as("ada"), "key-ada-1", {{1, 1, eur(100)}, {70, 1, eur(100)}}});
   while (shop.ask<products::Items>(products::AskUnindexed{}).next)
     REQUIRE(shop.expect<products::Done>(products::IndexItems{}).changed);

@@ -103,7 +103,7 @@ void add_register(args::Command& seller, Context& context) {
   add->add_option("--price", options->price, "Set the unit price, such as 25.00 or \"25.00 USD\"")->required();
   add->add_option("--units", options->units, "Set the number of units in stock")->capture_default_str();
   add->add_option("--keywords", options->keywords, "Set up to 20 comma-separated keywords")->delimiter(',');
-  add->add_option("--description", options->description, "Describe the item, in up to 8,000 bytes");
+  add->add_option("--description", options->description, "Describe the item, in up to 32,000 bytes");
   add->add_flag("--used", options->used, "Mark the item as used");
   add->add_option("--currency", options->currency, "Use this currency if the price has none (default: EUR)");
   add->callback(context.deferred([&context, options] { register_item(context, *options); }));

@@ -30,7 +30,9 @@ static_assert(16 * (kMaxLots + 1) * static_cast<std::uint64_t>(kMaxAmount) < std
               "all lots of a sale add up, with premium, tax and what was paid");
 inline constexpr std::size_t kMaxRows = 64;
 inline constexpr std::size_t kMaxTitle = 256;
-inline constexpr std::size_t kMaxDescription = 8'000;
+inline constexpr std::size_t kMaxDescription = 32'000;
+/// The limit before Feature::large_catalogues.
+inline constexpr std::size_t kMaxShortDescription = 8'000;
 /// Limits of a lot's maker, category, condition report and marks, in bytes.
 inline constexpr std::size_t kMaxMaker = 256;
 inline constexpr std::size_t kMaxCategory = 256;

@@ -15,7 +15,9 @@ namespace gavel::products {
 
 /// The limits of an item from feature level 3 on. A lot's title and description fit.
 inline constexpr std::size_t kMaxLongNameBytes = 256;
-inline constexpr std::size_t kMaxDescriptionBytes = 8'000;
+inline constexpr std::size_t kMaxDescriptionBytes = 32'000;
+/// The limit before Feature::large_catalogues.
+inline constexpr std::size_t kMaxShortDescriptionBytes = 8'000;
 inline constexpr std::size_t kMaxLongKeyword = 32;  ///< In characters.
 inline constexpr std::size_t kMaxItemKeywords = 20;
 inline constexpr std::size_t kMaxSearchBytes = 200;

@@ -24,7 +24,7 @@ async function upload(item, chooser) {
 /** @param {Api['ShopItem']} [item] @param {string} [description] */
 const textFields = (item, description) => [
   field(t('Name'), { name: 'name', value: item?.name, maxlength: 256 }),
-  labelled(t('Description'), set(el('textarea', description), { name: 'description', rows: 4, maxlength: 8000 })),
+  labelled(t('Description'), set(el('textarea', description), { name: 'description', rows: 4, maxlength: 32000 })),
   el('div.pair', field(t('Category'), { name: 'category', value: item?.category, maxlength: 32 }),
     field(t('Keywords'), { name: 'keywords', value: item?.keywords.join(' '), required: false }))];
 
