@@ -26,6 +26,51 @@ bool is_email_address(std::string_view text) {
          text.find_first_of(" <>\",;?&") == std::string_view::npos;
 }
 
+bool lists_photo(const Photos& photos, const Bytes& hash) {
+  return std::ranges::find(photos, hash, &Photo::hash) != photos.end();
+}
+
+/// Returns false if no photograph has the same original. Outdated copies never replace current ones.
+bool renew_photo(Photos& photos, const Photo& photo) {
+  const auto earlier =
+      std::ranges::find_if(photos, [&](const Photo& one) { return is_same_original(one.hash, photo.hash); });
+  if (earlier == photos.end()) return false;
+  if (photo.hash == photo_id(photo.hash)) *earlier = photo;
+  return true;
+}
+
+tl::unexpected<Error> no_room_for(const Photo& photo, std::size_t limit) {
+  return fail("cannot add " + quoted(photo.name) + ": the limit is " + std::to_string(limit) +
+              " photographs; remove one first");
+}
+
+Result<Photos> photos_in_order(const Photos& photos, const std::vector<PhotoRef>& order) {
+  Photos ordered;
+  for (const PhotoRef& ref : order) {
+    const auto photo = std::ranges::find(photos, ref.hash, &Photo::hash);
+    if (photo == photos.end())
+      return fail("the order names a photograph that is not there; list the photographs and try again");
+    if (lists_photo(ordered, ref.hash)) continue;
+    if (ordered.size() == kMaxPhotos) return no_room_for(*photo, kMaxPhotos);
+    ordered.push_back(*photo);
+  }
+  return ordered;
+}
+
+std::vector<files::Receipt> receipts_among(const std::vector<files::Receipt>& receipts, const Photos& photos) {
+  std::vector<files::Receipt> found;
+  for (const Photo& photo : photos)
+    for (const PhotoFile* file : photo.sizes()) {
+      const auto receipt = std::ranges::find(receipts, file->hash, &files::Receipt::hash);
+      if (receipt != receipts.end() && (found.empty() || found.back() != *receipt)) found.push_back(*receipt);
+    }
+  return found;
+}
+
+bool loses_photo(const Photos& before, const Photos& after) {
+  return std::ranges::any_of(before, [&](const Photo& photo) { return !lists_photo(after, photo.hash); });
+}
+
 }  // namespace
 
 Result<void> check_photo(const Photo& photo) {
@@ -50,17 +95,50 @@ Result<void> check_stored(const Photos& photos, const std::vector<files::Receipt
   return {};
 }
 
-Result<Photos> changed_photos(const Photos& present, const Photos& given, bool append) {
+Result<Photos> changed_photos(const Photos& present, const Photos& given, bool append, Level level,
+                              const std::vector<PhotoRef>& order) {
   Photos photos = append ? present : Photos();
   for (const Photo& photo : given) {
     if (auto valid = check_photo(photo); !valid) return tl::unexpected(valid.error());
-    if (std::ranges::count(photos, photo.hash, &Photo::hash) > 0) continue;
-    if (photos.size() == kMaxPhotos)
-      return fail("cannot add " + quoted(photo.name) + ": the limit is " + std::to_string(kMaxPhotos) +
-                  " photographs; remove one first");
+    if (lists_photo(photos, photo.hash)) continue;
+    if (append && has(level, Feature::large_catalogues) && renew_photo(photos, photo)) continue;
+    if (order.empty() && photos.size() >= max_photos(level)) return no_room_for(photo, max_photos(level));
     photos.push_back(photo);
   }
+  if (!order.empty()) return photos_in_order(photos, order);
   return photos;
+}
+
+std::vector<PhotoChange> photo_changes(Photos present, const Photos& wanted,
+                                       const std::vector<files::Receipt>& receipts) {
+  if (present == wanted) return {};
+  // Appending keeps what another user has uploaded since `present` was read.
+  const bool only_appends =
+      wanted.size() > present.size() && std::equal(present.begin(), present.end(), wanted.begin());
+  if (!only_appends && wanted.size() <= kMaxPhotosInCommand)
+    return {{wanted, false, receipts_among(receipts, wanted), {}, loses_photo(present, wanted)}};
+
+  std::vector<PhotoChange> changes(1);
+  for (const Photo& photo : wanted) {
+    if (lists_photo(present, photo.hash)) continue;
+    if (changes.back().photos.size() == kMaxPhotosInCommand) changes.emplace_back();
+    changes.back().photos.push_back(photo);
+  }
+  for (PhotoChange& change : changes) {
+    change.receipts = receipts_among(receipts, change.photos);
+    if (only_appends) continue;
+    Photos appended = present;
+    for (const Photo& photo : change.photos)
+      if (!renew_photo(appended, photo)) appended.push_back(photo);
+    Photos after = &change == &changes.back() ? wanted : appended;
+    for (auto at = after.begin(); at != after.end() && after.size() > kMaxPhotos;)
+      at = lists_photo(wanted, at->hash) ? at + 1 : after.erase(at);
+    if (after != appended)
+      for (const Photo& photo : after) change.order.push_back({photo.hash});
+    change.removes = loses_photo(present, after);
+    present = std::move(after);
+  }
+  return changes;
 }
 
 Result<directory::HouseProfile> changed_profile(directory::HouseProfile profile, const directory::SetHouseProfile& set,

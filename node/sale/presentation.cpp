@@ -17,6 +17,23 @@ void announce_change(const Context& context, const char* what, Events& events) {
   events.push_back({wire::encode_any(Event{SaleNews{{context.slot, context.time, what, {}}}})});
 }
 
+constexpr const char* kRescaledReason = "the same photographs were uploaded again";
+
+/// Whether each photograph is still there, or was replaced by new copies of its original.
+bool keeps_all_originals(const Photos& before, const Photos& after) {
+  return std::ranges::all_of(before, [&](const Photo& photo) {
+    const Bytes renewed = photo_id(photo.hash);
+    return std::ranges::count(after, photo) > 0 ||
+           (renewed != photo.hash && std::ranges::count(after, renewed, &Photo::hash) > 0);
+  });
+}
+
+/// A browser uploads one file at a time. One note covers them all, so that they do not fill the audit trail.
+bool has_recent_rescaling_note(const Lot& lot, WallTime now) {
+  const auto& notes = lot.record().notes;
+  return !notes.empty() && notes.back().reason == kRescaledReason && now < notes.back().time + std::chrono::hours(1);
+}
+
 }  // namespace
 
 bool SaleService::shows_file(const std::string& /*key*/, const files::Hash& hash, bool /*staff*/) const {
@@ -44,7 +61,7 @@ Reply SaleService::on(const Context& context, const SetPhotos& set, Events& even
   const std::string which = "lot " + lot.terms().number + ": ";
   const Galleries& galleries = book_->galleries();
   const Photos& before = galleries.of(*index);
-  auto after = changed_photos(before, set.photos, set.append);
+  auto after = changed_photos(before, set.photos, set.append, context.level, set.order);
   if (!after) return refused(which + after.error().message);
   if (*after == before) return done(*index);
   if (auto stored = check_files(context, *after, set.receipts); !stored) return refused(which + stored.error().message);
@@ -55,11 +72,14 @@ Reply SaleService::on(const Context& context, const SetPhotos& set, Events& even
   // A bidder may have relied on a photograph, so its removal goes into the audit trail.
   const bool removes =
       std::ranges::any_of(before, [&](const Photo& photo) { return std::ranges::find(*after, photo) == after->end(); });
-  const bool is_recorded = (removes || !set.reason.empty()) && (lot.state() != State::planned || lot.size() > 0);
-  if (is_recorded && !is_reason(set.reason)) return refused(which + reason_required());
+  const bool rescales = has(context.level, Feature::large_catalogues) && removes && keeps_all_originals(before, *after);
+  const std::string reason = rescales && set.reason.empty() ? kRescaledReason : set.reason;
+  const bool is_recorded = (removes || !reason.empty()) && (lot.state() != State::planned || lot.size() > 0) &&
+                           !(rescales && has_recent_rescaling_note(lot, context.time));
+  if (is_recorded && !is_reason(reason)) return refused(which + reason_required());
   if (is_recorded && lot.record().notes.size() >= kMaxNotes) return refused(which + "its audit trail is full");
   book_->set_photos(*index, *std::move(after));
-  if (is_recorded) tell(context, *index, events, Note{context.slot, context.time, "photographs corrected", set.reason});
+  if (is_recorded) tell(context, *index, events, Note{context.slot, context.time, "photographs corrected", reason});
   announce_change(context, "catalogue changed", events);
   return done(*index);
 }

@@ -159,6 +159,10 @@ Answer answer(const SaleBook& book, const Query& /*reader*/, const AskPhoto& ask
   const auto& cover = book.record().presentation.cover;
   const bool is_cover = cover && (cover->hash == ask.hash || cover->has_file(ask.hash));
   if (const Photo* photo = is_cover ? &*cover : book.galleries().find(ask.hash)) return PhotoFound{*photo};
+  // The address of an outdated copy leads to its replacement.
+  const Bytes renewed = photo_id(ask.hash);
+  if (const Photo* photo = cover && cover->hash == renewed ? &*cover : book.galleries().find(renewed))
+    return PhotoFound{*photo};
   return Refused{"there is no such photograph"};
 }
 

@@ -198,7 +198,7 @@ Reply ProductsService::on(const Context& context, const SetItemPhotos& set, Even
   const auto [item, refusal] = owned(shelf_, set.by, set.item);
   if (!item) return refusal;
   const Photos before = galleries_.of(set.item);
-  const auto after = changed_photos(before, set.photos, set.append);
+  const auto after = changed_photos(before, set.photos, set.append, context.level, set.order);
   if (!after) return Refused{Refusal::bad_field, after.error().message};
   // Knowing the hash of another file, such as a photograph of a draft sale, must not be enough to publish it.
   const auto in_use = [&before](const files::Hash& hash) { return has_file(before, hash); };
@@ -379,8 +379,16 @@ Answer ProductsService::on(const AskShopProvider& /*ask*/) const { return ShopPr
 Answer ProductsService::on(const AskItemPhotos& ask) const {
   if (const auto wrong = check_number("items", ask.items.size(), 0, kPage)) return refused(wrong);
   ItemPhotos found;
-  for (const auto item : ask.items)
-    if (Photos photos = galleries_.of(item); !photos.empty()) found.items.push_back({item, std::move(photos)});
+  std::size_t bytes = 0;
+  for (const auto item : ask.items) {
+    Photos photos = galleries_.of(item);
+    if (photos.empty()) continue;
+    if (ask.first_only) photos.resize(1);
+    found.items.push_back({item, std::move(photos)});
+    bytes += wire::encode(found.items.back()).size();
+  }
+  if (bytes > wire::kMaxFrameBytes - wire::kMaxRequestBytes)
+    return Refused{Refusal::bad_field, "these items have too many photographs for one response; ask for 25 at a time"};
   return found;
 }
 

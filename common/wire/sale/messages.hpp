@@ -302,7 +302,10 @@ struct SetPhotos {
   bool append = false;                        ///< Adds those that the lot does not have yet, after the others.
   std::string reason = {};                    ///< Required to remove a photograph from a lot that is open or has bids.
   std::vector<files::Receipt> receipts = {};  ///< For each file that is new here.
-  GAVEL_FIELDS(lot, photos, append, reason, receipts);
+  /// If not empty, only these photographs remain afterwards, in this order. Use it with `append`.
+  std::vector<PhotoRef> order = {};
+  GAVEL_FIELDS(lot, photos, append, reason, receipts, order);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::large_catalogues) ? 6 : 5; }
 };
 /// Changes the fields that are given. An empty text clears its field.
 struct SetPresentation {

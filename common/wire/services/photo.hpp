@@ -9,13 +9,19 @@
 #include <vector>
 
 #include "common/base/bytes.hpp"
+#include "common/base/features.hpp"
 #include "common/wire/fields.hpp"
 #include "common/wire/stored_file.hpp"
 
 namespace gavel {
 
+/// This many photographs and their receipts always fit into one command.
+inline constexpr std::size_t kMaxPhotosInCommand = 50;
 /// The most photographs of one lot or one shop item.
-inline constexpr std::size_t kMaxPhotos = 50;
+inline constexpr std::size_t kMaxPhotos = 250;
+constexpr std::size_t max_photos(Level level) {
+  return has(level, Feature::large_catalogues) ? kMaxPhotos : kMaxPhotosInCommand;
+}
 inline constexpr std::size_t kMaxPhotoName = 255;
 
 /// One scaled copy of a photograph.
@@ -29,8 +35,8 @@ struct PhotoFile {
 };
 
 struct Photo {
-  /// The hash of the original file, which is not stored. It identifies the photograph, so an import can skip a file
-  /// that it has already processed.
+  /// Identifies the photograph. It derives from the original file (see photo_id), which is not stored, so an import can
+  /// skip a file that it has already processed.
   Bytes hash = {};
   std::string name = {};  ///< The name of the original file, without its directory.
   std::string type = {};  ///< The media type of the scaled copies: "image/jpeg" or "image/png".
@@ -50,5 +56,21 @@ struct Photo {
   }
 };
 using Photos = std::vector<Photo>;
+
+/// Names a photograph that its owner has.
+struct PhotoRef {
+  Bytes hash = {};
+  GAVEL_FIELDS(hash);
+  bool operator==(const PhotoRef&) const = default;
+};
+
+/// Returns Photo::hash for copies made from an original with this hash: its last four bytes become the version of the
+/// scaling recipe. Release 1.1.0 used the hash unchanged, and its copies have wrong colours. Their replacements need
+/// another ID, because browsers cache a photograph's address for a year.
+inline Bytes photo_id(BytesView original_hash) {
+  constexpr BytesView kRecipe("\0\0\0\2", 4);
+  return Bytes(original_hash.substr(0, files::kHashBytes - kRecipe.size())).append(kRecipe);
+}
+inline bool is_same_original(BytesView one_id, BytesView other_id) { return photo_id(one_id) == photo_id(other_id); }
 
 }  // namespace gavel

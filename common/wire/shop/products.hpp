@@ -100,7 +100,10 @@ struct SetItemPhotos {
   Photos photos = {};
   bool append = false;                        ///< Adds those that the item does not have yet, after the others.
   std::vector<files::Receipt> receipts = {};  ///< For each file that is new here.
-  GAVEL_FIELDS(by, item, photos, append, receipts);
+  /// If not empty, only these photographs remain afterwards, in this order. Use it with `append`.
+  std::vector<PhotoRef> order = {};
+  GAVEL_FIELDS(by, item, photos, append, receipts, order);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::large_catalogues) ? 6 : 5; }
 };
 /// `price`: what the buyer takes it to cost; nobody pays another one.
 struct Wanted {
@@ -320,7 +323,9 @@ struct AskItemPhotos {
   static constexpr std::uint64_t kKind = 3501;
   static constexpr Level kSince = 3;
   std::vector<std::uint64_t> items = {};
-  GAVEL_FIELDS(items);
+  bool first_only = false;  ///< Returns one photograph for each item, as a list of items needs.
+  GAVEL_FIELDS(items, first_only);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::large_catalogues) ? 2 : 1; }
 };
 /// The open checkouts of the caller's purchases with these keys. At most kPage keys.
 struct AskCheckouts {
