@@ -64,6 +64,7 @@ inline constexpr const char* kClusterTimeOffset = "cluster_time_offset";
 // E-mail
 inline constexpr const char* kMailBacklog = "mail_backlog";
 inline constexpr const char* kMailFailed = "mail_failed";
+inline constexpr const char* kMailPaused = "mail_paused";
 
 // Payments
 inline constexpr const char* kPaymentsPending = "payments_pending";

@@ -156,10 +156,10 @@ constexpr PermissionTable all_permissions() {
   // E-mail.
   table.allow<everybody, mail::Unsubscribe>("unsubscribing");
   table.allow_own<guest, &mail::AskMailPreferences::account, &mail::SetMailPreferences::account>("using an account");
-  table.allow<managers, mail::AskMailStatus, mail::AskMailJobs, mail::RetryMail, mail::DiscardMail>(
+  table.allow<managers, mail::AskMailStatus, mail::AskMailPause, mail::AskMailJobs, mail::RetryMail, mail::DiscardMail>(
       "managing the mail queue");
-  table.allow<owners, mail::TakeMail, mail::AddUnsubscribeLink, mail::ReportMail, mail::AskMailRecipient,
-              sale::AskMailLots>("sending e-mail");
+  table.allow<owners, mail::TakeMail, mail::AddUnsubscribeLink, mail::ReportMail, mail::ReportMailTrouble,
+              mail::RenewMailLease, mail::AskMailRecipient, sale::AskMailLots>("sending e-mail");
   table.allow<nodes, mail::QueueMail, sale::MailQueued, customers::ListWatchers>("an internal message");
   // The files of documents, and documents by e-mail.
   table.allow<house, filing::AttachFile, filing::SendDocuments, filing::SetAutomaticMail, filing::AskUnfiled>(

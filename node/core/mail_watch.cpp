@@ -17,14 +17,23 @@ namespace {
 constexpr Duration kMailLate = std::chrono::minutes(5);
 constexpr std::uint64_t kMailMany = 20'000;
 
-std::optional<mail::MailStatus> mail_status(const order::Replica& replica) {
+template <class Wanted>
+std::optional<Wanted> ask_mail_queue(const order::Replica& replica, wire::MessageRef<mail::Question> question) {
   if (!replica.leads() || replica.retakes_state()) return {};
   const auto* machine = dynamic_cast<const ServiceMachine*>(&replica.machine());
   if (!machine || machine->kind() != static_cast<std::uint16_t>(ServiceKind::people) || !machine->has_state())
     return {};
-  const wire::Decoded<mail::Answer> answer(machine->query(wire::encode_as<mail::Question>(mail::AskMailStatus{})));
-  const auto* status = answer.get_if<mail::MailStatus>();
-  return status ? std::optional(*status) : std::nullopt;
+  const wire::Decoded<mail::Answer> answer(machine->query(wire::encode_as(question)));
+  const auto* found = answer.get_if<Wanted>();
+  return found ? std::optional(*found) : std::nullopt;
+}
+
+std::optional<mail::MailStatus> mail_status(const order::Replica& replica) {
+  return ask_mail_queue<mail::MailStatus>(replica, mail::AskMailStatus{});
+}
+
+mail::MailPause mail_pause(const order::Replica& replica) {
+  return ask_mail_queue<mail::MailPause>(replica, mail::AskMailPause{}).value_or(mail::MailPause{});
 }
 
 Duration longest_mail_wait(const mail::MailStatus& status, WallTime now) {
@@ -38,6 +47,12 @@ void add_mail_alarms(const order::Replica& replica, Now now, std::vector<wire::A
   const auto status = mail_status(replica);
   if (!status) return;
   const WallTime time = replica.time(now);
+  if (const mail::MailPause pause = mail_pause(replica); pause.paused)
+    alarms.push_back(
+        {wire::finding::kMailPaused,
+         "e-mail is paused: " + pause.reason +
+             ". All messages are kept, and gavel-mail retries by itself. To retry now, run: gavel mail retry all",
+         "house/people"});
   if (longest_mail_wait(*status, time) > kMailLate || status->waiting >= kMailMany) {
     const bool has_adapter = time - status->last_taken < kMailLate;
     alarms.push_back({wire::finding::kMailBacklog,
@@ -62,6 +77,8 @@ void write_mail(Exposition& out, const Node& node, Now now) {
     out.sample(status->failed, {{"state", "failed"}});
     out.gauge("gavel_mail_oldest_seconds", "How long the oldest waiting message has waited.");
     out.sample(in_seconds(longest_mail_wait(*status, replica.time(now))));
+    out.gauge("gavel_mail_paused", "1 while trouble with the mail account or its server pauses all e-mail.");
+    out.sample(std::uint64_t{mail_pause(replica).paused ? 1U : 0U});
     out.counter("gavel_mail_done_total", "Messages that were sent, or dropped because they were no longer true.");
     out.sample(status->sent, {{"outcome", "sent"}});
     out.sample(status->obsolete, {{"outcome", "obsolete"}});

@@ -73,6 +73,9 @@ class JobTable {
   std::optional<JobRow> unattempted(std::uint64_t person, Kind kind) const { return unattempted_.first(person, kind); }
   std::vector<JobRow> of_person(std::uint64_t person) const { return of_person_.all(person); }
   std::optional<JobRow> most_urgent(WallTime now) const;
+  /// The due job that best shows whether a pause can end. Jobs take turns, and documents go first, because a visitor
+  /// cannot queue those.
+  std::optional<JobRow> least_attempted(WallTime now) const { return least_attempted_.first(kPriorities, now); }
   /// At most `limit` jobs after that ID.
   std::vector<JobRow> page(std::uint64_t after, bool only_failed, std::size_t limit) const;
   TotalsRow totals() const { return totals_.find(0).value_or(TotalsRow{}); }
@@ -98,6 +101,7 @@ class JobTable {
   shop::Selection<JobRow> unattempted_;
   shop::Selection<JobRow> of_person_;
   shop::Selection<JobRow> first_due_;
+  shop::Selection<JobRow> least_attempted_;
   shop::Selection<JobRow> page_;
   shop::Selection<JobRow> page_of_priority_;
   shop::Selection<KeyRow> keys_of_;

@@ -5,6 +5,7 @@
 
 #include "common/base/plain_text.hpp"
 #include "common/sale/proof.hpp"
+#include "common/text/person_details.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel::mail {
@@ -23,6 +24,15 @@ MailDone no_such_person() {
 
 Duration retry_delay(std::uint32_t attempts) {
   return std::min(kLongestRetry, kFirstRetry * (1 << (std::clamp(attempts, 1U, 16U) - 1)));
+}
+
+Duration bounded_lease(Duration lease) { return std::clamp<Duration>(lease, std::chrono::seconds(1), kLongestLease); }
+
+/// Begins the reason of a job whose refusal may or may not concern other messages.
+constexpr std::string_view kUnclearRefusal = "not accepted: ";
+
+std::uint32_t domain_hash(const std::string& email) {
+  return static_cast<std::uint32_t>(digest_of(people::email_key(email.substr(email.rfind('@') + 1))).value);
 }
 
 }  // namespace
@@ -54,6 +64,7 @@ bool Queue::add(WallTime now, const Request& request) {
     }
   }
   if (jobs_.totals().waiting >= kMaxWaiting) return false;
+  if (jobs_.totals().waiting == 0) pauses_.resume(now);  // An empty queue has nothing to pause.
   JobRow row{.kind = request.kind, .person = person->id, .document = request.document, .queued = now, .started = now};
   set_lots(row, lot.lot.empty() ? std::vector<LotId>() : std::vector{lot});
   row.due = lot.lot.empty() ? now : happened + kBurst;
@@ -64,6 +75,11 @@ bool Queue::add(WallTime now, const Request& request) {
 
 std::optional<Bytes> Queue::apply(const Context& context, BytesView command) {
   if (!wire::claims_to_be<Command>(command)) return {};
+  // An older release does not know these as mail commands, and its refusal must be the same.
+  if (!has(context.level, Feature::mail_pauses) &&
+      wire::claims_to_be<std::variant<ReportMailTrouble, RenewMailLease>>(command))
+    return {};
+  level_ = context.level;
   const auto decoded = wire::decode_any<Command>(command, context.level);
   if (!decoded) return wire::encode_any(Reply(Refused{"invalid mail command: " + decoded.error().message}));
   return wire::encode_any(std::visit([&](const auto& one) { return on(context.time, one); }, *decoded));
@@ -110,12 +126,18 @@ Reply Queue::on(WallTime now, const TakeMail& take) {
   TotalsRow totals = jobs_.totals();
   totals.last_taken = now;
   jobs_.save(totals);
-  const auto row = jobs_.most_urgent(now);
+  TroubleRow trouble = pauses_.trouble();
+  if (now < trouble.next_attempt) return MailTaken{{}, now};
+  const auto row = trouble.is_paused() ? jobs_.least_attempted(now) : jobs_.most_urgent(now);
   if (!row) return MailTaken{{}, now};
+  if (trouble.is_paused()) {
+    trouble.next_attempt = now + bounded_lease(take.lease);  // Other adapters wait for the result.
+    pauses_.save(trouble);
+  }
   JobRow taken = *row;
   taken.state = State::sending;
   ++taken.attempts;
-  taken.due = now + std::clamp<Duration>(take.lease, std::chrono::seconds(1), kLongestLease);
+  taken.due = now + bounded_lease(take.lease);
   if (cluster::broken(cluster::Mistake::mail_leaves_when_taken))
     jobs_.remove(*row);
   else
@@ -134,6 +156,8 @@ Reply Queue::on(WallTime now, const AddUnsubscribeLink& link) {
 Reply Queue::on(WallTime now, const ReportMail& report) {
   const auto row = jobs_.find(report.job);
   if (!row) return no_such_job(report.job);
+  // The account was not the obstacle this time. If it still is one, the next attempt pauses the sender again.
+  if (report.outcome == Outcome::sent || pauses_.trouble().is_paused()) pauses_.resume(now);
   if (report.outcome == Outcome::sent || report.outcome == Outcome::obsolete) {
     jobs_.remove(*row);
     TotalsRow totals = jobs_.totals();
@@ -143,14 +167,63 @@ Reply Queue::on(WallTime now, const ReportMail& report) {
     return MailDone{.jobs = 1};
   }
   if (row->state != State::sending || row->attempts != report.attempt) return MailDone{};
-  record_failure(now, *row, report);
+  record_failure(now, *row, report.outcome, checked_reason(report.reason));
   return MailDone{.jobs = 1};
 }
 
-void Queue::record_failure(WallTime now, const JobRow& row, const ReportMail& report) {
+Reply Queue::on(WallTime now, const ReportMailTrouble& report) {
+  const auto row = jobs_.find(report.job);
+  if (!row) return no_such_job(report.job);
+  if (row->state != State::sending || row->attempts != report.attempt) return MailDone{};
+  TroubleRow trouble = pauses_.trouble();
+  bool pauses = report.certain || trouble.is_paused();
+  // Only a job's first refusal is evidence. Otherwise the retries of two bad addresses would pause the sender whenever
+  // it has nothing else to send.
+  if (!pauses && !row->reason.starts_with(kUnclearRefusal)) {
+    const std::uint32_t domain = domain_hash(records_.find(row->person).value_or(people::Person{}).details.email);
+    pauses = trouble.person != 0 && trouble.person != row->person && trouble.domain != domain;
+    trouble.person = row->person;
+    trouble.domain = domain;
+  }
+  const std::string reason = std::string(report.certain ? "" : kUnclearRefusal) + checked_reason(report.reason);
+  if (pauses) {
+    if (trouble.failures++ == 0) trouble.since = now;
+    trouble.next_attempt =
+        now + std::min(retry_delay(trouble.failures), report.certain ? kLongestRetry : kLongestDoubtfulPause);
+    trouble.reason = checked_reason(report.reason);
+    JobRow kept = *row;
+    kept.state = State::retrying;
+    kept.due = report.certain ? now : now + retry_delay(row->attempts);
+    kept.reason = reason;
+    jobs_.update(*row, std::move(kept));
+  } else {
+    record_failure(now, *row, Outcome::deferred, reason);
+  }
+  pauses_.save(trouble);
+  return MailDone{.jobs = 1};
+}
+
+Reply Queue::on(WallTime now, const RenewMailLease& renew) {
+  const auto row = jobs_.find(renew.job);
+  if (!row || row->state != State::sending || row->attempts != renew.attempt) return MailDone{};
+  JobRow renewed = *row;
+  renewed.due = now + bounded_lease(renew.lease);
+  jobs_.update(*row, std::move(renewed));
+  TotalsRow totals = jobs_.totals();
+  totals.last_taken = now;  // The adapter is running, although it takes no job.
+  jobs_.save(totals);
+  return MailDone{.jobs = 1};
+}
+
+std::string Queue::checked_reason(const std::string& reason) const {
+  return is_plain_text(reason, 1, max_reason(level_)) ? reason : "no reason was given";
+}
+
+void Queue::record_failure(WallTime now, const JobRow& row, Outcome outcome, const std::string& reason) {
   JobRow after = row;
-  after.reason = is_plain_text(report.reason, 1, kMaxReason) ? report.reason : "no reason was given";
-  const bool permanent = report.outcome == Outcome::rejected || now >= row.started + kRetryFor;
+  after.reason = reason;
+  const bool permanent =
+      outcome == Outcome::rejected || now >= row.started + kRetryFor + pauses_.paused_between(row.started, now);
   after.state = permanent ? State::failed : State::retrying;
   after.due = permanent ? WallTime{} : now + retry_delay(row.attempts);
   if (permanent && jobs_.totals().failed >= kMaxFailed)
@@ -166,6 +239,10 @@ Reply Queue::on(WallTime now, const RetryMail& retry) {
     rows.push_back(*std::move(row));
   else
     return no_such_job(retry.job);
+  if (TroubleRow trouble = pauses_.trouble(); trouble.is_paused()) {
+    trouble.next_attempt = now;
+    pauses_.save(trouble);
+  }
   MailDone done;
   for (const JobRow& row : rows) {
     if (row.state != State::failed && row.state != State::retrying) continue;
@@ -211,7 +288,17 @@ Reply Queue::on(WallTime now, const Unsubscribe& unsubscribe) {
   return choices_.preferences_of(link->person);
 }
 
-Answer Queue::on(const AskMailStatus& /*ask*/) const { return jobs_.status(); }
+Answer Queue::on(const AskMailStatus& /*ask*/) const {
+  MailStatus status = jobs_.status();
+  if (status.waiting != 0) status.next_due = std::max(status.next_due, pauses_.trouble().next_attempt);
+  return status;
+}
+
+Answer Queue::on(const AskMailPause& /*ask*/) const {
+  const TroubleRow trouble = pauses_.trouble();
+  if (!trouble.is_paused() || jobs_.totals().waiting == 0) return MailPause{};
+  return MailPause{true, trouble.since, std::max(trouble.next_attempt, jobs_.status().next_due), trouble.reason};
+}
 
 Answer Queue::on(const AskMailJobs& ask) const {
   auto rows = jobs_.page(ask.after, ask.only_failed, kMaxBatch + 1);

@@ -8,6 +8,7 @@
 #include "common/wire/people/mail.hpp"
 #include "node/people/mail_choices.hpp"
 #include "node/people/mail_jobs.hpp"
+#include "node/people/mail_pauses.hpp"
 #include "node/people/part.hpp"
 #include "node/people/records.hpp"
 
@@ -20,7 +21,9 @@ inline constexpr Duration kOutbidGap = std::chrono::seconds(30);
 /// The delay after a temporary failure doubles from the first value up to the second.
 inline constexpr Duration kFirstRetry = std::chrono::seconds(2);
 inline constexpr Duration kLongestRetry = std::chrono::minutes(5);
-/// After this long, a temporary failure counts as permanent.
+/// A pause that only refused recipients caused may be a coincidence, so it is tested more often.
+inline constexpr Duration kLongestDoubtfulPause = std::chrono::seconds(30);
+/// After this long, not counting pauses, a temporary failure counts as permanent.
 inline constexpr Duration kRetryFor = std::chrono::hours(72);
 inline constexpr Duration kLongestLease = std::chrono::hours(1);
 inline constexpr std::size_t kMaxLotsInMessage = 50;
@@ -31,7 +34,7 @@ inline constexpr std::size_t kMaxFailed = 10'000;
 class Queue final : public people::Part {
  public:
   Queue(SQLite::Database& database, shop::RowSum& sum, people::Records& records)
-      : records_(records), jobs_(database, sum), choices_(database, sum) {}
+      : records_(records), jobs_(database, sum), choices_(database, sum), pauses_(database, sum) {}
 
   /// Adds a job, or merges the request into a job that has not been attempted. Returns false if it did neither.
   bool add(WallTime now, const Request& request);
@@ -41,29 +44,35 @@ class Queue final : public people::Part {
   std::optional<Bytes> query(BytesView question) const override;
   void on_change(const Context& context, const people::Person& before, const people::Person& after) override;
   void on_merge(const Context& context, people::PersonId duplicate, people::PersonId into) override;
-  std::uint64_t count() const override { return jobs_.count() + choices_.count(); }
+  std::uint64_t count() const override { return jobs_.count() + choices_.count() + pauses_.count(); }
 
  private:
   Reply on(WallTime now, const QueueMail& queue);
   Reply on(WallTime now, const TakeMail& take);
   Reply on(WallTime now, const AddUnsubscribeLink& link);
   Reply on(WallTime now, const ReportMail& report);
+  Reply on(WallTime now, const ReportMailTrouble& report);
+  Reply on(WallTime now, const RenewMailLease& renew);
   Reply on(WallTime now, const RetryMail& retry);
   Reply on(WallTime now, const DiscardMail& discard);
   Reply on(WallTime now, const SetMailPreferences& set);
   Reply on(WallTime now, const Unsubscribe& unsubscribe);
 
   Answer on(const AskMailStatus& ask) const;
+  Answer on(const AskMailPause& ask) const;
   Answer on(const AskMailJobs& ask) const;
   Answer on(const AskMailPreferences& ask) const;
   Answer on(const AskMailRecipient& ask) const;
 
   bool receives(const std::optional<people::Person>& person, Kind kind) const;
-  void record_failure(WallTime now, const JobRow& row, const ReportMail& report);
+  void record_failure(WallTime now, const JobRow& row, Outcome outcome, const std::string& reason);
+  std::string checked_reason(const std::string& reason) const;
 
   people::Records& records_;
   JobTable jobs_;
   Choices choices_;
+  Pauses pauses_;
+  Level level_ = kFirstLevel;  ///< Of the command that is being applied.
 };
 
 }  // namespace gavel::mail

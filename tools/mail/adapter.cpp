@@ -32,7 +32,7 @@ std::string host_of(const std::string& site) {
 /// Printable ASCII that fits into a report.
 std::string reason_for_staff(const Delivery& delivery) {
   std::string text = delivery.response.empty() ? delivery.reason : delivery.reason + " (" + delivery.response + ")";
-  text.resize(std::min(text.size(), kMaxReason));
+  text.resize(std::min(text.size(), max_reason(ReportMail::kSince)));
   std::ranges::replace_if(
       text, [](char c) { return c < ' ' || c > '~'; }, '?');
   text.erase(text.find_last_not_of(' ') + 1);

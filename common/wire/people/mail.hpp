@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "common/base/bytes.hpp"
-#include "common/base/level.hpp"
+#include "common/base/features.hpp"
 #include "common/base/time.hpp"
 #include "common/wire/codec.hpp"
 
@@ -21,7 +21,7 @@ namespace gavel::mail {
 inline constexpr std::size_t kMaxBatch = 150;
 /// Limits in bytes.
 inline constexpr std::size_t kMaxKey = 128;
-inline constexpr std::size_t kMaxReason = 300;
+constexpr std::size_t max_reason(Level level) { return has(level, Feature::mail_pauses) ? 4000 : 300; }
 inline constexpr std::size_t kTokenHashBytes = 32;
 
 enum class Kind : std::uint8_t {
@@ -142,6 +142,26 @@ struct ReportMail {
   std::string reason = {};
   GAVEL_FIELDS(job, attempt, outcome, reason);
 };
+/// Reports a failure that may concern every message. The job stays in the queue.
+struct ReportMailTrouble {
+  static constexpr std::uint64_t kKind = 6950;
+  static constexpr Level kSince = level_of(Feature::mail_pauses);
+  std::uint64_t job = 0;
+  std::uint32_t attempt = 0;
+  /// The account or the server is at fault, so the sender pauses. Otherwise it pauses only if other domains fail too.
+  bool certain = false;
+  std::string reason = {};  ///< It appears in health findings and logs, so it must not name the recipient.
+  GAVEL_FIELDS(job, attempt, certain, reason);
+};
+/// Renews the lease of a job while its adapter waits for a slow server. It has no effect on any other attempt.
+struct RenewMailLease {
+  static constexpr std::uint64_t kKind = 6951;
+  static constexpr Level kSince = level_of(Feature::mail_pauses);
+  std::uint64_t job = 0;
+  std::uint32_t attempt = 0;
+  Duration lease = {};
+  GAVEL_FIELDS(job, attempt, lease);
+};
 /// Makes a failed or waiting job due now. Job 0 means all of them.
 struct RetryMail {
   static constexpr std::uint64_t kKind = 6704;
@@ -181,6 +201,12 @@ struct Unsubscribe {
 struct AskMailStatus {
   static constexpr std::uint64_t kKind = 6720;
   static constexpr Level kSince = 3;
+  GAVEL_FIELDS();
+};
+/// The answer is MailPause.
+struct AskMailPause {
+  static constexpr std::uint64_t kKind = 6952;
+  static constexpr Level kSince = level_of(Feature::mail_pauses);
   GAVEL_FIELDS();
 };
 /// The answer is MailJobs, in the order of their IDs.
@@ -253,6 +279,15 @@ struct MailStatus {
   WallTime last_taken = {};    ///< When an adapter last asked for a job. 0: never.
   GAVEL_FIELDS(waiting, failed, sent, obsolete, oldest, next_due, last_taken);
 };
+struct MailPause {
+  static constexpr std::uint64_t kKind = 6953;
+  static constexpr Level kSince = level_of(Feature::mail_pauses);
+  bool paused = false;
+  WallTime since = {};
+  WallTime next_attempt = {};
+  std::string reason = {};  ///< With the server's whole response.
+  GAVEL_FIELDS(paused, since, next_attempt, reason);
+};
 struct ListedJob {
   Job job = {};
   std::string email = {};
@@ -276,10 +311,10 @@ struct MailRecipient {
 };
 
 using Command = std::variant<QueueMail, TakeMail, AddUnsubscribeLink, ReportMail, RetryMail, DiscardMail,
-                             SetMailPreferences, Unsubscribe>;
+                             SetMailPreferences, Unsubscribe, ReportMailTrouble, RenewMailLease>;
 using Reply = std::variant<Refused, MailDone, MailTaken, MailPreferences>;
-using Question = std::variant<AskMailStatus, AskMailJobs, AskMailPreferences, AskMailRecipient>;
-using Answer = std::variant<Refused, MailDone, MailPreferences, MailStatus, MailJobs, MailRecipient>;
+using Question = std::variant<AskMailStatus, AskMailJobs, AskMailPreferences, AskMailRecipient, AskMailPause>;
+using Answer = std::variant<Refused, MailDone, MailPreferences, MailStatus, MailJobs, MailRecipient, MailPause>;
 
 }  // namespace gavel::mail
 

@@ -28,6 +28,7 @@ constexpr Listing kListings[]{
     {"directory::AskAuction", "auction"}, {"directory::AskSales", "sale"},
     {"directory::RecordBackup", ""},
     {"mail::QueueMail", ""}, {"mail::TakeMail", "lease"}, {"mail::AddUnsubscribeLink", "job"},
+    {"mail::ReportMailTrouble", "job attempt certain"}, {"mail::RenewMailLease", "job attempt lease"},
     {"mail::ReportMail", "job attempt outcome"}, {"mail::RetryMail", "job"}, {"mail::DiscardMail", "job"},
     {"mail::SetMailPreferences", ""}, {"mail::Unsubscribe", "all"}, {"mail::AskMailJobs", "after only_failed"},
     {"mail::AskMailPreferences", ""}, {"mail::AskMailRecipient", "job"}, {"sale::MailQueued", "notices"},
