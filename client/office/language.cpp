@@ -84,7 +84,7 @@ std::string Language::money(Money money) const {
          say(symbol == money.currency.code() ? "money_with_code" : "money_with_symbol", {digits, symbol});
 }
 
-std::string Language::percent(std::uint32_t rate) const {
+std::string Language::percent(sale::TaxRate rate) const {
   std::string plain = print_rate(rate);
   plain.pop_back();
   return say("percent", {number(plain)});
@@ -108,9 +108,11 @@ std::string currency_symbol(Currency currency) {
   return std::string(currency.code());
 }
 
-std::string print_rate(std::uint32_t rate) {
-  std::string decimals = "." + std::to_string(1000 + rate % 1000).substr(1);
-  return std::to_string(rate / 1000) + decimals.erase(decimals.find_last_not_of(".0") + 1) + "%";
+std::string print_rate(std::uint32_t rate) { return print_rate(sale::TaxRate::of(rate)); }
+
+std::string print_rate(sale::TaxRate rate) {
+  std::string decimals = "." + std::to_string(10'000 + rate.millionths % 10'000).substr(1);
+  return std::to_string(rate.millionths / 10'000) + decimals.erase(decimals.find_last_not_of(".0") + 1) + "%";
 }
 
 }  // namespace gavel::office

@@ -10,6 +10,7 @@
 
 #include "common/base/money.hpp"
 #include "common/base/time.hpp"
+#include "common/wire/sale/terms.hpp"
 
 namespace gavel::office {
 
@@ -33,7 +34,8 @@ class Language {
   /// "€1,234.50".
   std::string money(Money money) const;
   /// A rate in thousandths of a percent, as "8.875%".
-  std::string percent(std::uint32_t rate) const;
+  std::string percent(std::uint32_t rate) const { return percent(sale::TaxRate::of(rate)); }
+  std::string percent(sale::TaxRate rate) const;
   /// "7 Jan 2027".
   std::string date(WallTime time, const std::string& zone) const;
 
@@ -46,5 +48,6 @@ class Language {
 std::string currency_symbol(Currency currency);
 /// "7.7%".
 std::string print_rate(std::uint32_t rate);
+std::string print_rate(sale::TaxRate rate);
 
 }  // namespace gavel::office

@@ -16,14 +16,27 @@ Amount share_by(const Bands& bands, Amount amount) {
   return units + (fractions + kWhole / 2) / kWhole;
 }
 
+Amount scaled(Amount amount, Amount numerator, Amount denominator) {
+  if (denominator <= 0) return 0;
+  __extension__ using Wide = __int128;
+  const Wide twice = Wide{amount} * numerator * 2;
+  return static_cast<Amount>((twice + (twice < 0 ? -denominator : denominator)) / (Wide{denominator} * 2));
+}
+
+Amount tax_on(Amount net, TaxRate rate) { return scaled(net, rate.millionths, TaxRate::kScale); }
+
+Amount tax_within(Amount gross, TaxRate rate) {
+  return scaled(gross, rate.millionths, Amount{TaxRate::kScale} + rate.millionths);
+}
+
 Charges charges_for(Amount hammer, Taxed taxed, const Terms& sale) {
   const Amount premium = share_by(sale.premium, hammer);
-  return {hammer, premium, share_by({{0, sale.tax}}, taxed == Taxed::both ? hammer + premium : premium)};
+  return {hammer, premium, tax_on(taxed == Taxed::both ? hammer + premium : premium, sale.tax_rate())};
 }
 
 Proceeds proceeds_of(Amount hammer, const Terms& sale) {
   const Amount commission = share_by(sale.commission, hammer);
-  return {hammer, commission, share_by({{0, sale.tax}}, commission)};
+  return {hammer, commission, tax_on(commission, sale.tax_rate())};
 }
 
 bool is_dearer(const Bands& these, const Bands& those) {

@@ -10,6 +10,12 @@ namespace gavel::sale {
 /// Applies each rate to its part of an amount that is not negative, and rounds the sum half up.
 Amount share_by(const Bands& bands, Amount amount);
 
+/// The tax on a net amount, and the tax in an amount that includes it. Both round half away from zero.
+Amount tax_on(Amount net, TaxRate rate);
+Amount tax_within(Amount gross, TaxRate rate);
+/// `amount` times the fraction, rounded half away from zero. Returns 0 unless the denominator is positive.
+Amount scaled(Amount amount, Amount numerator, Amount denominator);
+
 Charges charges_for(Amount hammer, Taxed taxed, const Terms& sale);
 
 /// At any hammer price.

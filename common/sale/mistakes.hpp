@@ -34,9 +34,17 @@ namespace gavel::sale {
   X(skips_numbers, "the ledger leaves a gap after each document number")                     \
   X(needs_no_receipt, "a lot refers to a file without a valid receipt of the file store")
 
+// The tests of corrections look for these.
+#define GAVEL_CORRECTION_MISTAKES(X)                                              \
+  X(rate_reissues, "a changed rate reissues an invoice")                          \
+  X(bills_cancelled_lot, "a lot whose sale was cancelled is billed again")        \
+  X(unbalanced_document, "the tax of a new document is not its rate of its base") \
+  X(drops_reductions, "a reissued invoice loses its reductions")                  \
+  X(ignores_idempotency_key, "a command is booked again although it has the same idempotency key")
+
 enum class Mistake {
 #define X(name, text) name,
-  GAVEL_SALE_MISTAKES(X) GAVEL_BILLING_MISTAKES(X)
+  GAVEL_SALE_MISTAKES(X) GAVEL_BILLING_MISTAKES(X) GAVEL_CORRECTION_MISTAKES(X)
 #undef X
       none
 };

@@ -24,7 +24,7 @@ class Public {
     if constexpr (std::is_same_v<Record, Terms>) {
       return std::tie(of.sale, of.title, of.limit, of.steps, of.window, of.cap, of.factor, of.patience, of.premium,
                       of.tax, of.zone, of.conditions, of.letterhead, of.endorsement, of.full_disclosure,
-                      of.tax_treatment);
+                      of.tax_treatment, of.tax_tenths);
     } else if constexpr (std::is_same_v<Record, LotTerms>) {
       return std::tie(of.number, of.title, of.kind, of.start_price, of.buy_now, of.steps, of.floor, of.fall, of.every,
                       of.taxed, of.quantity, of.description, of.estimate_low, of.estimate_high, of.picture,

@@ -136,7 +136,7 @@ Result<void> check_terms(const Terms& terms) {
   if (!is_user_lines(terms.conditions, kMaxConditions))
     return no_text(worded(released::kConditions, "the conditions of sale"), kMaxConditions);
   if (!is_user_lines(terms.letterhead, kMaxLetterhead)) return no_text("a letterhead", kMaxLetterhead);
-  if (!are_bands(terms.premium) || !are_bands(terms.commission) || terms.tax > kWhole)
+  if (!are_bands(terms.premium) || !are_bands(terms.commission) || !TaxRate::is_valid(terms.tax, terms.tax_tenths))
     return fail(worded(released::kInvalidRates,
                        "premium, commission and tax rates must be 0 to 100 %, and each band must start at a higher "
                        "price than the previous one"));

@@ -72,5 +72,6 @@ inline constexpr const char* kNoPaymentService = "no_payment_service";
 inline constexpr const char* kRefundFailed = "refund_failed";
 inline constexpr const char* kPaymentDisputed = "payment_disputed";
 inline constexpr const char* kPaymentFlagged = "payment_flagged";
+inline constexpr const char* kDocumentUnbalanced = "document_unbalanced";
 
 }  // namespace gavel::wire::finding

@@ -93,6 +93,8 @@ constexpr PermissionTable all_permissions() {
   table.allow<owners, directory::SetFileStore, files::PrepareStore, files::CloseFormerStore, files::RemoveFile>(
       "moving or removing files");
 
+  table.allow<house, sale::CancelSale, ledger::WriteOff, ledger::AskLastBooked>("keeping the books");
+  table.allow<nodes, ledger::AskUnbalanced>("an internal message");
   table.allow<everybody, ledger::AskTaxTable>("reading");
   table.allow<house, ledger::PutSettings, ledger::AddExtra, ledger::RemoveExtra, ledger::PutAgreement,
               ledger::CorrectDocument, ledger::MarkLots, ledger::AskSettings, ledger::AskSaleEntries>(

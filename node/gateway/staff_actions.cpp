@@ -77,6 +77,8 @@ Logged logged(const sale::Archive& /*archive*/) { return did("archive_sale"); }
 Logged logged(const ledger::RecordPayment& one) {
   return did(one.refund ? "record_refund" : "record_payment", one.document);
 }
+Logged logged(const sale::CancelSale& cancel) { return did("cancel_sale", cancel.lot); }
+Logged logged(const ledger::WriteOff& one) { return did(one.undo ? "undo_write_off" : "write_off", one.document); }
 Logged logged(const ledger::PutSettings& /*put*/) { return did("change_invoice_settings"); }
 Logged logged(const ledger::AddExtra& add) { return did("add_line", {}, add.extra.sale); }
 Logged logged(const ledger::RemoveExtra& remove) { return did("remove_line", {}, remove.sale); }

@@ -110,6 +110,8 @@ Reply SaleService::on(const Context& context, const SetTerms& set, Events& event
     after.full_disclosure = record.terms.full_disclosure;
     after.tax_treatment = record.terms.tax_treatment;
   }
+  if (after.tax == record.terms.tax && after.tax_tenths == 0 && !set.clears_tax_tenths)
+    after.tax_tenths = record.terms.tax_tenths;
   if (after == record.terms) return Done{};
   if (auto sound = check_terms(after); !sound) return done_if(sound);
   if (set.revision != record.revision)

@@ -7,6 +7,7 @@
 #include "common/base/digest.hpp"
 #include "common/ledger/released.hpp"
 #include "common/sale/invoice_pages.hpp"
+#include "common/sale/mistakes.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/messages.hpp"
@@ -42,6 +43,19 @@ Reply enqueue(SaleBook& book, const Command& command, Paddle paddle) {
   if (!std::exchange(link.started, true)) link.touch();
   link.requests.push_back({++link.tickets, wire::encode_any(command), paddle});
   return Deferred{link.tickets};
+}
+
+constexpr const char* kSaleCancelled = "sale cancelled";
+
+/// Empty if the lot's sale can be cancelled, or has been.
+std::string why_not_cancellable(const LotRecord& lot, const CancelSale& cancel) {
+  if (!is_reason(cancel.reason)) return reason_required();
+  const std::string subject = "cannot cancel the sale of lot " + lot.terms.number;
+  if (lot.state != State::sold)
+    return std::ranges::count(lot.notes, kSaleCancelled, &Note::what) > 0 ? "" : subject + ": it is not sold";
+  if (cancel.paddle != 0 && cancel.paddle != lot.buyer)
+    return subject + ": it is sold to paddle " + std::to_string(lot.buyer) + "; check the lot number";
+  return lot.notes.size() < kMaxNotes ? "" : subject + ": its audit trail is full";
 }
 
 void keep_piece(LedgerLink& link, const KeepDocuments& keep) {
@@ -115,6 +129,18 @@ Reply SaleService::on_billing(const Context& context, const Command& command, Ev
     const Paddle only = book_->paddle_of(issue->bidder);
     if (context.level < 3 || (only == 0 && !issue->bidder.empty())) return on(context, *issue, events);
     return enqueue(*book_, command, only);
+  }
+  if (const auto* cancel = std::get_if<CancelSale>(&command)) {
+    const auto index = book_->find(cancel->lot);
+    if (!index) return refused("there is no lot " + gavel::quoted(cancel->lot), Verdict::unknown_lot);
+    const Lot& lot = book_->lot(*index);
+    if (auto why = why_not_cancellable(lot.record(), *cancel); !why.empty()) return refused(std::move(why));
+    Reply reply = is_own ? Reply(Done{}) : enqueue(*book_, CancelSale{lot.terms().number, cancel->reason}, 0);
+    if (lot.state() == State::sold && (is_own || std::holds_alternative<Deferred>(reply))) {
+      if (!broken(Mistake::bills_cancelled_lot)) book_->change(*index, [](Lot& one) { one.cancel_sale(); });
+      tell(context, *index, events, Note{context.slot, context.time, kSaleCancelled, cancel->reason});
+    }
+    return reply;
   }
   if (const auto* settle = std::get_if<IssueSettlements>(&command);
       settle && settle->consignor.size() > ledger::kMaxText)

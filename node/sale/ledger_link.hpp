@@ -69,6 +69,6 @@ template <class T>
 concept BillingCommand = std::same_as<T, IssueInvoices> || std::same_as<T, EnterPayment> || std::same_as<T, Pay> ||
     std::same_as<T, Charged> || std::same_as<T, Archive> || std::same_as<T, IssueSettlements> ||
     std::same_as<T, PassResults> || std::same_as<T, RequestFinished> || std::same_as<T, InvoicesMoved> ||
-    std::same_as<T, KeepDocuments>;
+    std::same_as<T, KeepDocuments> || std::same_as<T, CancelSale>;
 
 }  // namespace gavel::sale

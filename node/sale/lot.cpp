@@ -346,6 +346,19 @@ void Lot::withdraw(WallTime now) {
   reckon();
 }
 
+void Lot::cancel_sale() {
+  auto& record = touch();
+  std::vector<std::uint64_t> voided;
+  for (const Offer& offer : offers()) {
+    const Paddle bidder = offer.ordinal == record.floor_bid ? record.floor : offer.paddle;
+    if (bidder == record.buyer || is_voided(offer.ordinal)) voided.push_back(offer.ordinal);
+  }
+  record.voided = std::move(voided);
+  record.unsold = true;
+  reckon();
+  settle();
+}
+
 void Lot::pause(WallTime now) {
   touch().state = State::paused;
   record_.paused = now;

@@ -134,6 +134,8 @@ class Lot {
   void pass(WallTime now);
   /// All bids lapse.
   void withdraw(WallTime now);
+  /// The lot must be sold. It becomes passed, and the buyer's bids become void so that they cannot win it again.
+  void cancel_sale();
   void pause(WallTime now);
   void resume(WallTime now);
   /// All that is still to come happens so much later.

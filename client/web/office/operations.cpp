@@ -24,6 +24,7 @@ void add_sale_setup(OperationTable& table) {
   table.add<AskCatalogue, Catalogue>(ask, "/catalogue", "List the lots after `lot` with all their terms (staff only)");
   table.add<PutLot, Done>(command, "/catalogue", "Add or correct a lot, if `edition` is still current (admins only)");
   table.add<SetPhotos, Done>(command, "/lots/{lot}/photo-order", "Reorder or remove photographs (admins only)");
+  table.add<CancelSale, Done>(command, "/lots/{lot}/cancel", "Cancel the sale of a lot and credit it (admins only)");
   table.add<Schedule, Done>(command, "/schedule", "Set when the planned lots open and end (admins only)");
   table.add<Register, Done>(command, "/bidders", "Register a bidder by name, or change a limit (staff only)");
 }
@@ -46,6 +47,7 @@ void add_bookkeeping(OperationTable& table) {
   table.add<AskSettings, SettingsNow>(ask, "/settings", "Get the invoice details and the tax table (admins only)");
   table.add<PutSettings, OfficeDone>(command, "/settings", "Replace the invoice details and tax table (admins only)");
   table.add<RecordPayment, Done>(command, "/payments", "Record a payment, a refund or a payout (admins only)");
+  table.add<WriteOff, Done>(command, "/write-offs", "Write off a balance (admins only)");
   table.add<CorrectDocument, OfficeDone>(command, "/corrections", "Issue a credit note (admins only)");
   table.add<AddExtra, OfficeDone>(command, "/extras", "Add a line to the next invoice or settlement (admins only)");
   table.add<RemoveExtra, OfficeDone>(command, "/extras/remove", "Remove an extra line (admins only)");

@@ -41,7 +41,24 @@ struct RecordPayment {
   Method method = Method::bank;
   std::string reference = {};
   bool allow_excess = false;
-  GAVEL_FIELDS(document, amount, refund, method, reference, allow_excess);
+  /// If a command with this key has succeeded, the ledger repeats its reply and books nothing. Empty: no key.
+  std::string idempotency_key = {};
+  WallTime date = {};  ///< When the money moved. 0: now.
+  bool force = false;  ///< Accepts a payout although its settlement is outdated or a buyer disputes a payment.
+  GAVEL_FIELDS(document, amount, refund, method, reference, allow_excess, idempotency_key, date, force);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::ledger_corrections) ? 9 : 6; }
+};
+/// Clears the balance of an invoice or a settlement without a payment. The reply is Done or Refused.
+struct WriteOff {
+  static constexpr std::uint64_t kKind = 7001;
+  static constexpr Level kSince = level_of(Feature::ledger_corrections);
+  std::string document = {};
+  Amount amount = 0;  ///< Without a sign. 0: the whole balance, if it is small.
+  std::string reason = {};
+  bool undo = false;                 ///< Reverses the document's write-offs.
+  std::string idempotency_key = {};  ///< As in RecordPayment.
+  WallTime date = {};
+  GAVEL_FIELDS(document, amount, reason, undo, idempotency_key, date);
 };
 
 // Commands of a sale's leader. Each may arrive twice, or late from a former leader.
@@ -146,7 +163,7 @@ struct CheckUnpaid {
   GAVEL_FIELDS(people, account);
 };
 using Command = std::variant<RecordPayment, OfferResults, PutResults, MoveInvoices, RunSaleRequest, ExportDocuments,
-                             RecordPurchases, CheckUnpaid>;
+                             RecordPurchases, CheckUnpaid, WriteOff>;
 
 // Replies.
 
@@ -243,8 +260,34 @@ struct AskSaleInvoices {
   Level level = kLevel;  ///< The feature level that the client can read.
   GAVEL_FIELDS(sale, bidder, person, from, level);
 };
-using Question = std::variant<AskDocuments, AskOwnDocuments, AskSaleInvoices>;
-using Answer = std::variant<Refused, Documents>;
+/// For staff: when the ledger last booked this command. If the command has an idempotency key, only one with the same
+/// key counts. The response is LastBooked.
+struct AskLastBooked {
+  static constexpr std::uint64_t kKind = 7080;
+  static constexpr Level kSince = level_of(Feature::ledger_corrections);
+  Bytes command = {};
+  GAVEL_FIELDS(command);
+};
+struct LastBooked {
+  static constexpr std::uint64_t kKind = 7081;
+  static constexpr Level kSince = level_of(Feature::ledger_corrections);
+  WallTime time = {};  ///< 0: never.
+  GAVEL_FIELDS(time);
+};
+/// For the leader's alarms: the documents that the ledger refused because they did not balance.
+struct AskUnbalanced {
+  static constexpr std::uint64_t kKind = 7082;
+  static constexpr Level kSince = level_of(Feature::ledger_corrections);
+  GAVEL_FIELDS();
+};
+struct Unbalanced {
+  static constexpr std::uint64_t kKind = 7083;
+  static constexpr Level kSince = level_of(Feature::ledger_corrections);
+  std::vector<std::string> refusals = {};  ///< The first few. They name no party and no amount.
+  GAVEL_FIELDS(refusals);
+};
+using Question = std::variant<AskDocuments, AskOwnDocuments, AskSaleInvoices, AskLastBooked, AskUnbalanced>;
+using Answer = std::variant<Refused, Documents, LastBooked, Unbalanced>;
 
 // The shop's queue of paid purchases that the ledger has not recorded. These go to shop/products, from nodes only.
 

@@ -32,7 +32,9 @@ struct AddExtra {
   static constexpr std::uint64_t kKind = 7351;
   static constexpr Level kSince = 3;
   Extra extra = {};
-  GAVEL_FIELDS(extra);
+  std::string idempotency_key = {};  ///< As in RecordPayment.
+  GAVEL_FIELDS(extra, idempotency_key);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::ledger_corrections) ? 2 : 1; }
 };
 /// If the line is on a document, the next billing or settling corrects that document.
 struct RemoveExtra {
@@ -57,7 +59,9 @@ struct CorrectDocument {
   std::vector<std::string> lots = {};
   Amount amount = 0;  ///< Including tax.
   std::string reason = {};
-  GAVEL_FIELDS(document, lots, amount, reason);
+  std::string idempotency_key = {};  ///< As in RecordPayment.
+  GAVEL_FIELDS(document, lots, amount, reason, idempotency_key);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::ledger_corrections) ? 5 : 4; }
 };
 /// Records that invoiced lots were collected or shipped, or takes that back.
 struct MarkLots {
@@ -69,7 +73,9 @@ struct MarkLots {
   Handover state = Handover::collected;
   std::string note = {};
   bool allow_unpaid = false;
-  GAVEL_FIELDS(sale, lots, paddle, state, note, allow_unpaid);
+  bool force = false;  ///< Releases the lots although their invoice is outdated or its payment is disputed.
+  GAVEL_FIELDS(sale, lots, paddle, state, note, allow_unpaid, force);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::ledger_corrections) ? 7 : 6; }
 };
 using OfficeCommand = std::variant<PutSettings, AddExtra, RemoveExtra, PutAgreement, CorrectDocument, MarkLots>;
 

@@ -21,6 +21,7 @@ using sale::Paddle;
 using sale::PaymentState;
 using sale::Rate;
 using sale::ResaleRight;
+using sale::TaxRate;
 
 /// The ledger numbers its rows from 1. An ID of 0 means none, or a record that is not stored yet.
 using DocumentId = std::uint64_t;
@@ -90,8 +91,25 @@ struct Treatment {
   std::string wording = {};    ///< The notice that the law requires, such as "Margin scheme - Works of art".
   std::vector<Translation> translations =
       {};  ///< Of the wording. A line's copy has the right wording and none of these.
+  /// The fourth decimals of the four rates.
+  std::uint8_t hammer_tenths = 0;
+  std::uint8_t premium_tenths = 0;
+  std::uint8_t commission_tenths = 0;
+  std::uint8_t payout_tenths = 0;
+  TaxRate hammer_tax() const { return TaxRate::of(hammer_rate, hammer_tenths); }
+  TaxRate premium_tax() const { return TaxRate::of(premium_rate, premium_tenths); }
+  TaxRate commission_tax() const { return TaxRate::of(commission_rate, commission_tenths); }
+  TaxRate payout_tax() const { return TaxRate::of(payout_rate, payout_tenths); }
+  /// Sets the rates of a line's `amount` and `premium`.
+  void set_line_rates(TaxRate on_amount, TaxRate on_premium) {
+    hammer_rate = on_amount.rate();
+    hammer_tenths = on_amount.tenths();
+    premium_rate = on_premium.rate();
+    premium_tenths = on_premium.tenths();
+  }
   GAVEL_FIELDS(name, hammer_rate, premium_rate, included, gross_premium, commission_rate, payout_rate, wording,
-               translations);
+               translations, hammer_tenths, premium_tenths, commission_tenths, payout_tenths);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::ledger_corrections) ? 13 : 9; }
   bool operator==(const Treatment&) const = default;
 };
 
@@ -147,7 +165,10 @@ struct SaleTerms {
   Bands commission = {};
   Rate tax = 0;
   std::string tax_treatment = {};  ///< For lots without their own. Empty: `tax` and LotResult::taxed apply.
-  GAVEL_FIELDS(sale, title, currency, zone, letterhead, premium, commission, tax, tax_treatment);
+  std::uint8_t tax_tenths = 0;     ///< The fourth decimal of `tax`.
+  TaxRate tax_rate() const { return TaxRate::of(tax, tax_tenths); }
+  GAVEL_FIELDS(sale, title, currency, zone, letterhead, premium, commission, tax, tax_treatment, tax_tenths);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::ledger_corrections) ? 10 : 9; }
   bool operator==(const SaleTerms&) const = default;
 };
 
@@ -279,6 +300,9 @@ inline constexpr std::array<std::string_view, 7> kMethodNames{"bank",     "cash"
                                                               "terminal", "cheque", "netting"};
 constexpr std::string_view words_for(Method method) { return kMethodNames[static_cast<std::size_t>(method)]; }
 
+/// A write-off is an offset with this reference and no counterpart, so that clients of level 3 can read its document.
+inline constexpr std::string_view kWriteOff = "write-off";
+
 /// A buyer's payment of an invoice, or a payout of a settlement. Only the state `made` counts toward the balance.
 struct Payment {
   std::uint64_t id = 0;
@@ -288,7 +312,8 @@ struct Payment {
   Method method = Method::bank;
   PaymentState state = PaymentState::made;
   std::string reference = {};  ///< The bank's reference, or the key at the payment service.
-  std::string reason = {};     ///< Why the payment service declined it.
+  std::string reason = {};     ///< Why the payment service declined it, or why it was written off.
+  bool is_write_off() const { return method == Method::offset && reference == kWriteOff; }
   GAVEL_FIELDS(id, document, time, amount, method, state, reference, reason);
   bool operator==(const Payment&) const = default;
 };

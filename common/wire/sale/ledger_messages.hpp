@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <string>
 
+#include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
 
 namespace gavel::sale {
@@ -19,6 +20,16 @@ struct IssueSettlements {
   bool net = false;            ///< Pays the consignors' own invoices out of their settlements.
   std::uint32_t limit = 0;     ///< As in IssueInvoices.
   GAVEL_FIELDS(consignor, paid_only, net, limit);
+};
+/// Cancels the sale of a lot. The buyer's bids become void and the lot is passed. The ledger then credits the lot's
+/// invoice and corrects its settlement. Repeating the command issues only the corrections that are still missing.
+struct CancelSale {
+  static constexpr std::uint64_t kKind = 6330;
+  static constexpr Level kSince = level_of(Feature::ledger_corrections);
+  std::string lot = {};
+  std::string reason = {};
+  std::uint32_t paddle = 0;  ///< If set, the command is refused if the lot is sold to another paddle.
+  GAVEL_FIELDS(lot, reason, paddle);
 };
 /// Succeeds once the ledger has the sale's current results. From then on, the sale passes every change by itself.
 struct PassResults {

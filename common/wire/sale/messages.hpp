@@ -206,8 +206,12 @@ struct SetTerms {
   std::uint32_t revision = 0;  ///< of the terms that these were made from
   std::string reason;          ///< needed once it has bids
   bool from_level_2 = false;   ///< As in PutLot.
-  GAVEL_FIELDS(terms, revision, reason, from_level_2);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 4; }
+  /// An older client cannot send Terms::tax_tenths. So while `tax` stays the same, 0 applies only with this flag.
+  bool clears_tax_tenths = false;
+  GAVEL_FIELDS(terms, revision, reason, from_level_2, clears_tax_tenths);
+  static constexpr std::size_t fields_at(Level level) {
+    return has(level, Feature::ledger_corrections) ? 5 : level < 3 ? 3 : 4;
+  }
 };
 /// A part of a catalogue. Nothing shows before the last part, and then all of it or nothing. A first part ends
 /// whichever import is under way.
@@ -253,8 +257,12 @@ struct IssueInvoices {
   std::string bidder;  ///< empty: for all
   /// Issues at most this many documents, so that a client can show progress. 0: all.
   std::uint32_t limit = 0;
-  GAVEL_FIELDS(bidder, limit);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 1 : 2; }
+  /// Also replaces the invoices whose rates, or whose lots' ownership, differ from the current ones.
+  bool reissue = false;
+  GAVEL_FIELDS(bidder, limit, reissue);
+  static constexpr std::size_t fields_at(Level level) {
+    return has(level, Feature::ledger_corrections) ? 3 : level < 3 ? 1 : 2;
+  }
 };
 /// Money that the house got, or gave back, by bank or in cash.
 struct EnterPayment {
@@ -321,7 +329,7 @@ struct SetPresentation {
 using Command =
     std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid, Respond, Desk, Tick, SetTerms, Import, PutPicture,
                  Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos, SetPresentation, MailQueued,
-                 IssueSettlements, PassResults, RequestFinished, InvoicesMoved, KeepDocuments>;
+                 IssueSettlements, PassResults, RequestFinished, InvoicesMoved, KeepDocuments, CancelSale>;
 
 // Replies to commands.
 

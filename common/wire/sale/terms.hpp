@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/base/money.hpp"
 #include "common/base/result.hpp"
 #include "common/base/time.hpp"
@@ -67,6 +68,21 @@ constexpr std::string_view words_for(Taxed taxed) { return taxed == Taxed::both 
 using Rate = std::uint32_t;
 inline constexpr Rate kWhole = 100'000;
 
+/// A tax rate with four decimals. A record stores it in two fields: a Rate, and the fourth decimal in tenths of a
+/// Rate's unit. So 8.1875 % is stored as 8187 and 5.
+struct TaxRate {
+  static constexpr std::uint32_t kScale = 10 * kWhole;
+  std::uint32_t millionths = 0;
+
+  static constexpr TaxRate of(Rate thousandths, std::uint8_t digit = 0) { return {thousandths * 10 + digit}; }
+  static constexpr bool is_valid(Rate thousandths, std::uint8_t digit) {
+    return thousandths < kWhole ? digit < 10 : thousandths == kWhole && digit == 0;
+  }
+  constexpr Rate rate() const { return millionths / 10; }
+  constexpr std::uint8_t tenths() const { return static_cast<std::uint8_t>(millionths % 10); }
+  auto operator<=>(const TaxRate&) const = default;
+};
+
 /// The rate for the part of a hammer price from `from` on, up to the next band's.
 struct Band {
   Amount from = 0;
@@ -118,9 +134,13 @@ struct Terms {
   bool full_disclosure = false;
   /// The row of the ledger's tax table for lots that name none. Empty: `tax` and LotTerms::taxed apply.
   std::string tax_treatment = {};
+  std::uint8_t tax_tenths = 0;  ///< The fourth decimal of `tax`.
+  TaxRate tax_rate() const { return TaxRate::of(tax, tax_tenths); }
   GAVEL_FIELDS(sale, title, limit, steps, window, cap, factor, patience, premium, commission, tax, zone, conditions,
-               letterhead, secret, endorsement, full_disclosure, tax_treatment);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 16 : 18; }
+               letterhead, secret, endorsement, full_disclosure, tax_treatment, tax_tenths);
+  static constexpr std::size_t fields_at(Level level) {
+    return has(level, Feature::ledger_corrections) ? 19 : level < 3 ? 16 : 18;
+  }
   bool operator==(const Terms&) const = default;
 };
 

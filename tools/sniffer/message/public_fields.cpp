@@ -96,6 +96,7 @@ constexpr Listing kListings[]{
     {"ledger::PutSettings", ""}, {"ledger::AddExtra", ""}, {"ledger::RemoveExtra", "sale id"},
     {"ledger::PutAgreement", ""}, {"ledger::CorrectDocument", "document"}, {"ledger::MarkLots", "sale state"},
     {"ledger::AskSaleEntries", "sale from"},
+    {"sale::CancelSale", "lot"}, {"ledger::WriteOff", "document undo"}, {"ledger::AskLastBooked", ""},
     // Bid, PutLot and Import list no numbers, because without_secrets() replaces all of theirs with 0.
     {"sale::Terms", "sale title"}, {"sale::LotTerms", "number title"}, {"sale::Bid", "lot bidder"},
     {"sale::PutLot", "lot"}, {"sale::Import", "lots last"}, {"sale::Register", ""},
