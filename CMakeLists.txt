@@ -1,4 +1,4 @@
-# Gavel. Presets (dev, release, asan, tsan, fuzz) are in CMakePresets.json; the everyday commands are in the Makefile.
+# Gavel. Presets (quick, release, dev, asan, tsan, fuzz) are in CMakePresets.json; the everyday commands are in the Makefile.
 # common/ is a library of its own, exported as gavel::base, gavel::wire, gavel::order, ...; whoever adds this directory to a
 # project of theirs (FetchContent) gets nothing else.
 cmake_minimum_required(VERSION 3.25)
@@ -17,6 +17,9 @@ option(GAVEL_TESTS "Build the tests of library and programs" ${PROJECT_IS_TOP_LE
 option(GAVEL_INSTALL "Install what is built" ${PROJECT_IS_TOP_LEVEL})
 option(GAVEL_FUZZ "Build the fuzz targets, and only what they need (clang)" OFF)
 option(GAVEL_UNITY "Compile the files of a target many at a time: a whole build in a third of the time" OFF)
+option(GAVEL_QUICK "Mark the programs as unoptimized, and link them with lld if it is installed" OFF)
+option(GAVEL_MUTANTS "Compile the injected bugs that tests turn on. Such a build cannot be installed" OFF)
+option(GAVEL_RELATIVE_PATHS "Keep the paths of the source and build directories out of the programs" OFF)
 option(GAVEL_BENCH "Build the measuring programs" OFF)
 
 set(CMAKE_CXX_STANDARD 20)
@@ -73,9 +76,29 @@ if(GAVEL_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND memory GREATER plent
   add_compile_options(--param=ggc-min-heapsize=${third})
 endif()
 
-# GCC 13 and later imply these flags at -O2, and reject a precompiled header in an -O1 or -Og unit that lacks them.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13 AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
-  add_compile_options(-munroll-only-small-loops -mvzeroupper)
+# Without a timestamp, a precompiled header is reproducible, so ccache can reuse what was compiled with it.
+add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
+
+if(GAVEL_QUICK)
+  add_compile_definitions(GAVEL_QUICK)
+  find_program(GAVEL_LINKER NAMES ld.lld ld.gold)
+  if(GAVEL_LINKER MATCHES "ld\\.(lld|gold)$")
+    add_link_options(-fuse-ld=${CMAKE_MATCH_1})
+  endif()
+endif()
+
+if(GAVEL_RELATIVE_PATHS)
+  add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}/= -ffile-prefix-map=${PROJECT_BINARY_DIR}/=)
+endif()
+
+# The programs and the tests share their objects, but only tests have code that turns an injected bug on.
+# The test of the installed library is the only exception to the refusal, and installs no program.
+if(GAVEL_MUTANTS)
+  add_compile_definitions(GAVEL_MUTANTS)
+  install(CODE [[
+    if(NOT (GAVEL_INSTALL_TEST AND CMAKE_INSTALL_COMPONENT STREQUAL "library"))
+      message(FATAL_ERROR "Cannot install this build, because it contains the tests' injected bugs. Run make install.")
+    endif()]] ALL_COMPONENTS)
 endif()
 
 include(tools/cmake/targets.cmake)

@@ -11,31 +11,43 @@ PREFIX  ?= /usr/local
 DEMO_CPU_SECONDS = 1080
 
 sources  = $(shell find common node client tools tests -name node_modules -prune -o -name '*.[ch]pp' -print)
-slow     = ^(sim|cluster|fuzz)$$
+slow     = ^(sim|mutants|cluster|fuzz|toolchain)$$
+shipped  = gavel-node gavel gavel-web gavel-payment gavel-mail gavel-pdf gavel-sniff gavel-bench
 cluster  = tools/cluster/cluster
 install  = tools/install-packages tools/packages.txt
 ctest    = ctest --test-dir $(1) -j $(or $(2),$(JOBS)) --output-on-failure --no-tests=error \
            --output-junit $(CURDIR)/build/results/$@-$(notdir $(1)).xml
 
-# $(call configure,PRESET,OPTIONS) and $(call compile,PRESET,OPTIONS). The build directory remembers WERROR.
-configure = cmake --preset $(1) $(2) $(if $(WERROR),-D GAVEL_WERROR=$(WERROR)) >/dev/null
+# The quick build prefers clang, which is faster without optimization. Each build directory remembers its compiler and WERROR.
+chosen_cxx     = $(filter-out default undefined,$(origin CXX))
+quick_compiler = $(if $(chosen_cxx),,quick-compiler)
+compiler_quick = $(if $(chosen_cxx),,CXX=$$(command -v clang++ || echo c++))
+
+# $(call configure,PRESET,OPTIONS) and $(call compile,PRESET,OPTIONS)
+configure = $(compiler_$(1)) cmake --preset $(1) $(2) $(if $(WERROR),-D GAVEL_WERROR=$(WERROR)) >/dev/null
 compile   = $(configure) && cmake --build --preset $(1) -j $(JOBS)
-# build/ starts without the tests. Once a target adds them they stay, because Ninja would otherwise recompile them.
-new_build  = $(if $(wildcard build/CMakeCache.txt),,-D GAVEL_TESTS=OFF)
-programs   = $(call compile,release,$(new_build)) --target
-with_tests = $(call compile,release,-D GAVEL_TESTS=ON)
+
+# $(call targets,PRESET,TARGETS,OPTIONS) builds in build/PRESET, and links the programs among TARGETS into build/bin.
+# A build starts without the tests. Once a target adds them they stay, because Ninja would otherwise recompile them.
+with_tests = -D GAVEL_TESTS=ON
+targets    = $(call compile,$(1),$(if $(wildcard build/$(1)/CMakeCache.txt),,-D GAVEL_TESTS=OFF) $(3)) \
+             --target $(2) $(if $(KEEP_GOING),-- -k 0) && mkdir -p build/bin \
+             $(foreach program,$(filter $(shipped) gavel-sim gavel-bench-peers,$(2)),&& ln -f build/$(1)/bin/$(program) build/bin/)
 
 help: ## list the targets
 	@sed -nE 's|^([a-z -]+):.*## |\1\t|p' Makefile | expand -t 18
 
-deps: ## install all packages for development (tools/packages.txt); other targets install only what they need
-	@$(install) programs documents test-libraries quick-tests long-tests lint package
+deps: ## install the packages for development (tools/packages.txt); other targets install only what they need
+	@$(install) programs $(quick_compiler) documents test-libraries quick-tests long-tests lint
 
 deps-programs:
 	@$(install) programs
 
+deps-quick:
+	@$(install) programs $(quick_compiler)
+
 deps-tests:
-	@$(install) programs documents test-libraries quick-tests
+	@$(install) programs $(quick_compiler) documents test-libraries quick-tests
 
 # What the tests of the pages and of client/js need from npm.
 modules = client/js/node_modules tests/web/node_modules
@@ -46,37 +58,41 @@ modules: $(modules)
 deps-peers: ## install the systems that bench-peers compares (tools/bench/peers/packages.txt)
 	@tools/install-packages tools/bench/peers/packages.txt
 
-build: ## build the programs into build/bin/
+build: ## build the optimized programs into build/bin/
 	@$(install) programs documents test-libraries
-	@$(with_tests) --target gavel-node gavel gavel-web gavel-payment gavel-mail gavel-pdf gavel-sniff gavel-sim gavel-bench
+	@$(call targets,release,$(shipped) gavel-sim,$(with_tests))
 
-house: deps-programs
-	@$(programs) gavel-node gavel gavel-sniff
+quick: deps-tests ## build unoptimized programs into build/bin/, or only some TARGETS (make quick TARGETS="gavel unit_sale")
+	@$(call targets,quick,$(or $(TARGETS),$(shipped)),$(with_tests))
+
+house: deps-quick
+	@$(call targets,quick,gavel-node gavel gavel-sniff)
 
 all: deps modules ## build the programs and all tests
-	@$(with_tests)
+	@$(call targets,quick,quick-tests mutants-tests,$(with_tests))
+	@$(call targets,release,$(shipped) gavel-sim sim-tests,$(with_tests))
 
 demo: export NINJA_STATUS = [%f/%t steps, %es]$(subst ,, )
-demo: deps-programs ## run an auction on five nodes, kill two leaders, and check that no bid is lost
-	@[ -x build/bin/gavel-web ] || { cores=$$(nproc); cores=$$(($(JOBS) < cores ? $(JOBS) : cores)); \
+demo: deps-quick ## run an auction on five nodes, kill two leaders, and check that no bid is lost
+	@[ -x build/quick/bin/gavel-web ] || { cores=$$(nproc); cores=$$(($(JOBS) < cores ? $(JOBS) : cores)); \
 	  echo "Building Gavel on $$cores core(s). The first build takes about $$(($(DEMO_CPU_SECONDS) / cores / 60 + 1)) min at 2 GHz."; }
-	@$(programs) gavel-node gavel gavel-web
+	@$(call targets,quick,gavel-node gavel gavel-web)
 	@$(cluster) demo
 
 up: house ## start a local cluster of N nodes (default 5)
 	@$(cluster) up $(N)
 
-shop: deps-programs ## start a local cluster with a payment service, and print example commands (WEB=4 adds four web servers)
-	@$(programs) gavel-node gavel gavel-payment $(if $(WEB),gavel-web)
+shop: deps-quick ## start a local cluster with a payment service, and print example commands (WEB=4 adds four web servers)
+	@$(call targets,quick,gavel-node gavel gavel-payment $(if $(WEB),gavel-web))
 	@$(cluster) shop $(N) $(if $(WEB),--web $(WEB))
 
 sale: ## start a local cluster and the web server with the sample sale open
-	@$(install) programs documents
-	@$(programs) gavel-node gavel gavel-payment gavel-web gavel-mail gavel-pdf
+	@$(install) programs $(quick_compiler) documents
+	@$(call targets,quick,gavel-node gavel gavel-payment gavel-web gavel-mail gavel-pdf)
 	@$(cluster) sale
 
-web: deps-programs ## serve the web UI of the local cluster at http://127.0.0.1:7480 until Ctrl-C
-	@$(programs) gavel-web
+web: deps-quick ## serve the web UI of the local cluster at http://127.0.0.1:7480 until Ctrl-C
+	@$(call targets,quick,gavel-web)
 	@$(cluster) web
 
 down: ## stop the local cluster
@@ -106,12 +122,13 @@ heal: ## remove all injected faults
 rolling-restart: ## restart the nodes one at a time, without downtime
 	@$(cluster) rolling-restart
 
-chaos soak: house ## inject random faults (chaos) or check for resource leaks (soak) for MINUTES (default 10; SEED=)
-	@$(if $(filter soak,$@),$(programs) gavel-web gavel-payment)
+chaos soak: deps-programs ## inject random faults (chaos) or check for resource leaks (soak) for MINUTES (default 10; SEED=)
+	@$(call targets,release,gavel-node gavel gavel-sniff $(if $(filter soak,$@),gavel-web gavel-payment))
 	@$(cluster) $@ --minutes $(MINUTES) $(if $(SEED),--seed $(SEED))
 
-field: house ## test network outages of up to a minute under load (ten minutes; needs root)
-	@GAVEL_BIN=build/bin python3 tests/cluster/run.py --field
+field: deps-programs ## test network outages of up to a minute under load (ten minutes; needs root)
+	@$(call targets,release,gavel-node gavel gavel-sniff)
+	@GAVEL_BIN=build/release/bin python3 tests/cluster/run.py --field
 
 bench: bench-programs ## run the main benchmarks on this machine (RUNS, default 2: about 90 seconds)
 	@build/bin/gavel-bench goals --runs $(RUNS)
@@ -120,37 +137,48 @@ bench-limits: bench-programs ## compare bid rates with raw ZeroMQ messages and r
 	@build/bin/gavel-bench limits
 
 bench-programs: deps-programs
-	@$(programs) gavel-node gavel-bench
+	@$(call targets,release,gavel-node gavel-bench)
 
 logs: ## follow the logs of the local cluster
 	@$(cluster) logs
 
 bench-peers: deps-programs ## compare Gavel with the systems from deps-peers (ARGS="--only etcd --runs 1")
-	@$(call compile,release,$(new_build) -D GAVEL_BENCH_PEERS=ON) --target gavel-node gavel-payment gavel-bench gavel-bench-peers
+	@$(call targets,release,gavel-node gavel-payment gavel-bench gavel-bench-peers,-D GAVEL_BENCH_PEERS=ON)
 	@build/bin/gavel-bench-peers $(ARGS)
 
-test: deps-tests tests/web/node_modules ## run the quick tests: unit, property, trace, architecture, installation
-	@$(with_tests) --target quick-tests
-	@$(call ctest,build) -LE '$(slow)'
+test: test-programs ## run the quick tests: unit, property, trace, architecture, installation
+	@$(call ctest,build/quick) -LE '$(slow)'
 
+test-programs: deps-tests tests/web/node_modules
+	@$(call targets,quick,quick-tests $(filter-out gavel-bench,$(shipped)),$(with_tests))
+
+check long-tests: ## run the long tests: 2,000 simulator seeds, injected bugs, real clusters with faults, a browser
+	@$(MAKE) --no-print-directory --keep-going -j1 mutants-tests cluster-tests sim-tests
+
+# The parts of check, which .ci/run starts separately.
 # Cluster tests mostly wait, and their locks limit how many run at once, so they get one more job.
-long-tests: all
-	@$(MAKE) --no-print-directory --keep-going -j1 cluster-tests sim-tests
-
-# The two halves of long-tests, which .ci/run starts separately. The cluster tests need only the programs.
 cluster-tests: deps modules build
-	@$(call ctest,build,$$(($(JOBS) + 1))) -L '^cluster$$'
+	@$(call ctest,build/release,$$(($(JOBS) + 1))) -L '^cluster$$'
 
-sim-tests: all
-	@$(call ctest,build) -L '$(slow)' -LE '^cluster$$'
+sim-tests: deps build
+	@cmake --build --preset release -j $(JOBS) --target sim-tests
+	@$(call ctest,build/release) -L '^(sim|toolchain)$$'
 
-check: long-tests ## run the long tests: 2,000 simulator seeds, real clusters with faults, a browser, fuzzing
-	@$(MAKE) --no-print-directory fuzz SECONDS=20
+mutants-tests: deps-tests
+	@$(call targets,quick,mutants-tests,$(with_tests))
+	@$(call ctest,build/quick) -L '^mutants$$'
+
+release-check: ## run the checks for a release: packages, lintian, large trials, fuzzing and sanitizers (hours; needs root)
+	@$(MAKE) --no-print-directory --keep-going -j1 lintian check-package trials fuzz asan tsan SECONDS=$(or $(SECONDS),120)
+
+lintian: package
+	@lintian --allow-root --fail-on error,warning build/package/*.deb
 
 sim: build ## run the simulator over SEEDS (default 1..2000)
 	@build/bin/gavel-sim --seeds $(SEEDS) --jobs $(JOBS)
 
-fuzz-programs: deps
+fuzz-programs:
+	@$(install) programs fuzz
 	@$(call compile,fuzz,-U GAVEL_FUZZ_MINUTES -D GAVEL_FUZZ_SECONDS=$(or $(SECONDS),$$((60 * $(MINUTES)))))
 
 fuzz: fuzz-programs ## fuzz each parser for MINUTES (default 10) or SECONDS
@@ -159,7 +187,7 @@ fuzz: fuzz-programs ## fuzz each parser for MINUTES (default 10) or SECONDS
 tsan: export TSAN_OPTIONS = ignore_noninstrumented_modules=1:halt_on_error=1
 asan tsan: deps modules ## run the quick tests and a few seeds under AddressSanitizer and UBSan, or ThreadSanitizer
 	@$(call compile,$@)
-	@$(call ctest,build/$@) -LE '^(cluster|fuzz|lint)$$'
+	@$(call ctest,build/$@) -LE '^(cluster|fuzz|lint|toolchain)$$'
 
 lint: tidy ## check formatting, architecture and new files (LINT_TIDY=1 runs clang-tidy on all files)
 	@clang-format --dry-run -Werror $(sources)
@@ -167,8 +195,8 @@ lint: tidy ## check formatting, architecture and new files (LINT_TIDY=1 runs cla
 	@$(if $(LINT_TIDY),$(call compile,dev) && run-clang-tidy -quiet -p build/dev '$(CURDIR)/(common|node|client|tools)/')
 
 tidy: deps modules ## check the files that are not in tests/lint/released.txt: clang-tidy, flake8, mypy, ESLint, tsc (ONLY="common/wire node")
-	@$(call configure,release,-D GAVEL_TESTS=ON)
-	@python3 tests/lint/new_files.py build $(ONLY)
+	@$(call configure,quick,$(with_tests))
+	@python3 tests/lint/new_files.py build/quick $(ONLY)
 	@$(if $(ONLY),,npm run --silent --prefix tests/web lint)
 
 format: deps ## reformat all sources
@@ -176,8 +204,8 @@ format: deps ## reformat all sources
 
 install: install-lib ## install the programs and the library under PREFIX (default /usr/local)
 	@$(install) documents
-	@$(programs) gavel-node gavel gavel-web gavel-payment gavel-mail gavel-pdf gavel-sniff gavel-bench
-	@cmake --install build --prefix $(PREFIX) --component programs
+	@$(call targets,release,$(shipped))
+	@cmake --install build/release --prefix $(PREFIX) --component programs
 
 install-lib: deps-programs ## install only the library under PREFIX (tools/docs/how-to/use-the-library.md)
 	@$(call compile,library)
@@ -185,7 +213,7 @@ install-lib: deps-programs ## install only the library under PREFIX (tools/docs/
 
 package: ## build the Debian packages into build/package/ (REVISION=2 for a rebuild that upgrades them)
 	@$(install) programs documents package
-	@$(programs) gavel-node gavel gavel-web gavel-payment gavel-mail gavel-pdf gavel-sniff gavel-bench gavel_group
+	@$(call targets,release,$(shipped) gavel_group)
 	@tools/package/build $(REVISION)
 
 check-package: package ## install, use, upgrade and remove the packages in Debian 12 containers (five minutes; needs root)
@@ -195,4 +223,4 @@ check-package: package ## install, use, upgrade and remove the packages in Debia
 clean: ## remove all build output
 	@rm -rf build $(modules)
 
-.PHONY: help deps deps-programs deps-tests modules deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean
+.PHONY: help quick test-programs mutants-tests release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean

@@ -9,8 +9,6 @@ gavel_library(gavel_cli program terminal auction room cluster sale backup files 
 gavel_units(gavel_cli "cluster" "sale" "backup|files|load" "account|shop" "site" "person" "ledger")
 target_link_libraries(gavel_cli PUBLIC gavel_remote gavel_file_client gavel_books gavel_order gavel_survivor PkgConfig::EDIT
                                 PRIVATE gavel_documents gavel_photo gavel_staff gavel_totp sodium Threads::Threads)
-gavel_quickest_to_build(gavel_cli)
 add_executable(gavel main.cpp)
 target_link_libraries(gavel PRIVATE gavel_cli)
-gavel_quickest_to_build(gavel)
 install(TARGETS gavel)

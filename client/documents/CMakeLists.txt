@@ -2,4 +2,3 @@
 find_package(Threads REQUIRED)
 gavel_library(gavel_documents .)
 target_link_libraries(gavel_documents PUBLIC gavel_office gavel_remote gavel_file_client PRIVATE Threads::Threads)
-gavel_quickest_to_build(gavel_documents)

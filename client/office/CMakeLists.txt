@@ -13,14 +13,11 @@ foreach(language IN LISTS languages)
 endforeach()
 file(CONFIGURE OUTPUT language_files.inc CONTENT "@language_files@" @ONLY)
 target_include_directories(gavel_office PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
-gavel_quickest_to_build(gavel_office)
 
 # Import plans, and a sale's books for export.
 gavel_library(gavel_books import books)
 target_link_libraries(gavel_books PUBLIC gavel_office gavel_sheet gavel_print PRIVATE gavel_text sodium)
-gavel_quickest_to_build(gavel_books)
 
 # People's records: search, duplicates and import plans.
 gavel_library(gavel_people_office people)
 target_link_libraries(gavel_people_office PUBLIC gavel_books gavel_text PRIVATE gavel_unicode icuuc)
-gavel_quickest_to_build(gavel_people_office)

@@ -4,4 +4,3 @@ find_package(nlohmann_json REQUIRED)
 
 gavel_library(gavel_print .)
 target_link_libraries(gavel_print PUBLIC gavel_wire gavel_args nlohmann_json::nlohmann_json PRIVATE date::date-tz)
-gavel_quick_to_build(gavel_print)

@@ -22,6 +22,4 @@ target_link_libraries(gavel_web PUBLIC gavel_http gavel_sniffer_core gavel_remot
 
 add_executable(gavel-web main.cpp)
 target_link_libraries(gavel-web PRIVATE gavel_web)
-gavel_quick_to_build(gavel_http)
-gavel_quickest_to_build(gavel_web)
 install(TARGETS gavel-web)

@@ -3,4 +3,3 @@ find_package(CLI11 REQUIRED)
 
 gavel_library(gavel_args .)
 target_link_libraries(gavel_args PUBLIC gavel_base PRIVATE CLI11::CLI11)
-gavel_quickest_to_build(gavel_args)

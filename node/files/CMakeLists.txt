@@ -6,4 +6,3 @@ find_package(Threads REQUIRED)
 gavel_library(gavel_file_store .)
 target_link_libraries(gavel_file_store PUBLIC gavel_wire PRIVATE gavel_bus gavel_store CURL::libcurl OpenSSL::Crypto pugixml
                                                                Threads::Threads)
-gavel_quickest_to_build(gavel_file_store)

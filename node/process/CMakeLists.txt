@@ -3,12 +3,9 @@ find_package(spdlog REQUIRED)
 find_package(Threads REQUIRED)
 
 gavel_library(gavel_process . disk metrics network)
-# Only these two are on the path of a bid. The target gavel-node compiles them, fully optimized.
-set_source_files_properties(runtime.cpp network/tap.cpp PROPERTIES HEADER_FILE_ONLY ON)
 target_link_libraries(gavel_process PUBLIC gavel_host gavel_file_store gavel_survivor gavel_bus gavel_keys spdlog::spdlog Threads::Threads
                                            gavel_settings)
 
 gavel_library(gavel_settings settings)
 target_link_libraries(gavel_settings PRIVATE gavel_args gavel_process tomlplusplus)
 target_compile_definitions(gavel_settings PRIVATE TOML_HEADER_ONLY=0)
-gavel_quick_to_build(gavel_process gavel_settings)

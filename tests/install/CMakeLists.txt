@@ -1,14 +1,14 @@
 # Somebody else's projects build on the library, with flags of their own: on the installed one, and on these sources.
-function(gavel_add_install_test name script)
+function(gavel_add_install_test name script label)
   add_test(NAME ${name}
            COMMAND ${CMAKE_COMMAND} -D SOURCE=${PROJECT_SOURCE_DIR} -D BUILD=${PROJECT_BINARY_DIR}
                    -D SCRATCH=${CMAKE_CURRENT_BINARY_DIR}/${script} -D COMPILER=${CMAKE_CXX_COMPILER}
                    -D "FLAGS=${sanitizers}" -P ${CMAKE_CURRENT_SOURCE_DIR}/${script}.cmake)
-  set_tests_properties(${name} PROPERTIES LABELS install TIMEOUT 300)
+  set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 300)
 endfunction()
 
-gavel_add_install_test("install: projects elsewhere build on the installed library" install_and_consume)
-gavel_add_install_test("install: a project elsewhere fetches the library alone, for a shared library of its own" fetch)
+gavel_add_install_test("install: projects elsewhere build on the installed library" install_and_consume install)
+gavel_add_install_test("install: a project elsewhere fetches the library alone, for a shared library of its own" fetch toolchain)
 
 add_test(NAME "install: the example's store outlives the death of its leader"
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/kv_test.py

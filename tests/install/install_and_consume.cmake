@@ -7,7 +7,8 @@ function(run)
   execute_process(COMMAND ${ARGN} COMMAND_ERROR_IS_FATAL ANY)
 endfunction()
 
-run(${CMAKE_COMMAND} --install ${BUILD} --component library --prefix ${SCRATCH}/prefix)
+run(${CMAKE_COMMAND} -D GAVEL_INSTALL_TEST=ON -D COMPONENT=library -D CMAKE_INSTALL_PREFIX=${SCRATCH}/prefix
+    -P ${BUILD}/cmake_install.cmake)
 file(GLOB_RECURSE documents ${SCRATCH}/prefix/share/doc/*)
 foreach(document IN ITEMS LICENSE order/PROTOCOL.md wire/vectors.json examples/kv.cpp)
   if(NOT documents MATCHES "/${document}(;|$)")

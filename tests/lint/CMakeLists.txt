@@ -5,5 +5,5 @@ add_test(NAME "lint: each rule of the architecture fires on what breaks it"
 add_test(NAME "lint: what is run on new files fires on theirs, and on no other's, faults"
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/new_files_test.py)
 set_tests_properties("lint: the tree keeps to the architecture"
-                     "lint: each rule of the architecture fires on what breaks it"
-                     "lint: what is run on new files fires on theirs, and on no other's, faults" PROPERTIES LABELS lint)
+                     "lint: each rule of the architecture fires on what breaks it" PROPERTIES LABELS lint)
+set_tests_properties("lint: what is run on new files fires on theirs, and on no other's, faults" PROPERTIES LABELS toolchain)

@@ -4,32 +4,28 @@ set_source_files_properties(wire_messages.cpp wire_service_messages.cpp PROPERTI
 set_target_properties(property_services PROPERTIES UNITY_BUILD_BATCH_SIZE 3)
 # The group that they trouble.
 target_sources(property_order PRIVATE ${PROJECT_SOURCE_DIR}/tests/unit/order_pipe.cpp)
+gavel_add_test(property_spread LABEL property SOURCES spread_test.cpp LIBRARIES gavel_directory)
+
+# The remaining tests prove their checkers with injected bugs.
+if(NOT GAVEL_MUTANTS)
+  return()
+endif()
 # The marketplace beside a plain model of it, with mistakes that can be switched on.
-gavel_add_test(property_shop LABEL property SOURCES shop_model.cpp shop_world.cpp)
-gavel_link_mutants(property_shop node/services node/shop)
-# Card payments with the real payment simulator. Its two files of the ledger are compiled here, with their injected bugs.
-gavel_add_test(property_cards LABEL property LIBRARIES gavel_payment
-               SOURCES cards_model.cpp cards_restore.cpp ../../node/ledger/card_payments.cpp ../../node/ledger/card_jobs.cpp)
-gavel_link_mutants(property_cards node/services node/shop)
+gavel_add_test(property_shop LABEL property SOURCES shop_model.cpp shop_world.cpp LIBRARIES gavel_shop)
+# Card payments with the real payment simulator.
+gavel_add_test(property_cards LABEL property SOURCES cards_model.cpp cards_restore.cpp LIBRARIES gavel_payment gavel_ledger)
 # A sale beside its rules on paper, with mistakes that can be switched on.
-gavel_add_test(property_sale LABEL property SOURCES sale_model.cpp sale_play.cpp)
-gavel_link_mutants(property_sale common/sale node/services node/sale)
+gavel_add_test(property_sale LABEL property SOURCES sale_model.cpp sale_play.cpp LIBRARIES gavel_sale_service)
 # Who may do what, on whole nodes with mistakes that can be switched on.
 gavel_add_test(property_access LABEL property LIBRARIES gavel_small_world
                SOURCES access_cases.cpp access_drafts.cpp access_model.cpp)
-gavel_link_mutants(property_access node/services node/access node/gateway)
-gavel_add_test(property_spread LABEL property SOURCES spread_test.cpp LIBRARIES gavel_directory)
 # Drawn recoveries of a lost quorum, on whole nodes with bugs that can be injected.
-gavel_add_test(property_recovery LABEL sim LIBRARIES gavel_small_world
+gavel_add_test(property_recovery LABEL mutants LIBRARIES gavel_small_world
                SOURCES recovery_model.cpp)
-gavel_link_mutants(property_recovery node/services node/host)
 # People, their accounts and a sale, connected by the real outbox jobs over a network that loses and repeats.
-gavel_add_test(property_people LABEL property SOURCES people_model.cpp LIBRARIES gavel_sale_service gavel_directory)
-gavel_link_mutants(property_people node/services node/people)
+gavel_add_test(property_people LABEL property SOURCES people_model.cpp LIBRARIES gavel_people gavel_sale_service gavel_directory)
 # Passwords, links and second factors, with bugs that can be injected.
 gavel_add_test(property_sign_in LABEL property LIBRARIES gavel_small_world gavel_people gavel_totp gavel_totp_codes gavel_unicode sodium
                SOURCES sign_in_cases.cpp sign_in_state.cpp)
-gavel_link_mutants(property_sign_in node/services node/shop)
 # Every cent balances on the ledger service, with a bug that can be injected.
 gavel_add_test(property_ledger LABEL property SOURCES ledger_balance.cpp LIBRARIES gavel_ledger)
-gavel_link_mutants(property_ledger common/ledger)

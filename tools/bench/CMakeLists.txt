@@ -7,6 +7,5 @@ target_link_libraries(gavel_bench PUBLIC gavel_remote gavel_bus gavel_bus_bench 
 add_executable(gavel-bench main.cpp)
 target_link_libraries(gavel-bench PRIVATE gavel_bench)
 target_link_libraries(gavel-bench PRIVATE gavel_own_pid)
-gavel_quick_to_build(gavel-bench)
 gavel_fast_malloc(gavel-bench)
 install(TARGETS gavel-bench)

@@ -34,20 +34,6 @@ function(gavel_unity)
   set_target_properties(${ARGN} PROPERTIES UNITY_BUILD ${GAVEL_UNITY} UNITY_BUILD_BATCH_SIZE 16)
 endfunction()
 
-# For programs that people wait for, and not the other way round: they are compiled a fifth sooner.
-function(gavel_quick_to_build)
-  foreach(target IN LISTS ARGN)
-    if(NOT GAVEL_SANITIZE)
-      target_compile_options(${target} PRIVATE -O1)
-    endif()
-  endforeach()
-endfunction()
-
-# For what takes longer to compile than it ever runs: commands, and tests.
-function(gavel_quickest_to_build target)
-  target_compile_options(${target} PRIVATE -Og)
-endfunction()
-
 set(standard_headers
     <algorithm> <array> <charconv> <chrono> <concepts> <cstdint> <deque> <functional> <limits> <map> <memory> <optional>
     <set> <span> <sstream> <string> <string_view> <tl/expected.hpp> <type_traits> <unordered_map> <utility> <variant> <vector>)

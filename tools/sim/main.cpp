@@ -59,7 +59,7 @@ Result<void> read_seeds(const std::string& text, Campaign& campaign) {
 }
 
 Result<void> read_mistake([[maybe_unused]] const std::string& name) {
-#ifdef GAVEL_MUTANTS
+#ifdef GAVEL_MISTAKE_OPTION
 #define X(mistake, text) \
   if (name == #mistake) return order::active_mistake() = order::Mistake::mistake, Result<void>{};
   GAVEL_MISTAKES(X)
@@ -74,7 +74,7 @@ Result<void> read_mistake([[maybe_unused]] const std::string& name) {
 #undef X
   return fail("unknown injected bug '" + name + "'; see --list");
 #else
-  return fail("--mistake requires gavel-sim-mutants; build the CMake target of that name");
+  return fail("--mistake requires gavel-sim-mutants; run make quick TARGETS=gavel-sim-mutants");
 #endif
 }
 
@@ -107,7 +107,7 @@ void list() {
   for (std::size_t i = 0; i < kFaults; ++i)
     std::printf("  %-12s %s\n", std::string(name_of(static_cast<Fault>(i))).c_str(),
                 std::string(text_of(static_cast<Fault>(i))).c_str());
-#ifdef GAVEL_MUTANTS
+#ifdef GAVEL_MISTAKE_OPTION
   std::printf("mistakes\n");
 #define X(mistake, text) std::printf("  %-30s %s\n", #mistake, text);
   GAVEL_MISTAKES(X)

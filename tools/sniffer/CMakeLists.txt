@@ -20,5 +20,4 @@ target_link_libraries(gavel_sniffer PUBLIC gavel_sniffer_core gavel_args)
 
 add_executable(gavel-sniff main.cpp)
 target_link_libraries(gavel-sniff PRIVATE gavel_sniffer)
-gavel_quick_to_build(gavel_sniffer_core gavel_sniffer gavel-sniff)
 install(TARGETS gavel-sniff)
