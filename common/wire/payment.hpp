@@ -18,6 +18,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/money_field.hpp"
 
@@ -39,6 +40,13 @@ inline constexpr Duration kMaxCheckout = std::chrono::hours(24);
 /// The number of payments in one Updates, and of refunds or disputes in one Status.
 inline constexpr std::size_t kMaxUpdates = 16;
 inline constexpr std::size_t kMaxRefunds = 100;
+/// The number of receipts in one Updates.
+inline constexpr std::size_t kMaxReceipts = 64;
+
+/// How the message of a decline starts if no checkout was opened, so that the payer's card was never tried.
+inline constexpr std::string_view kNoCheckout = "the checkout could not be opened";
+/// How the reason of an open dispute starts while the bank is only asking questions.
+inline constexpr std::string_view kInquiry = "inquiry: ";
 
 /// Whether a browser may be sent to this address: HTTP or HTTPS, in visible ASCII.
 inline bool is_checkout_url(std::string_view url) {
@@ -115,6 +123,10 @@ struct DisputeStatus {
   bool operator==(const DisputeStatus&) const = default;
   GAVEL_FIELDS(key, amount, state, reason);
 };
+/// Whether the bank has taken the disputed amount, so that it cannot be refunded.
+inline bool withholds_money(DisputeState state, std::string_view reason) {
+  return state == DisputeState::lost || (state == DisputeState::open && !reason.starts_with(kInquiry));
+}
 /// Everything that has happened to a payment whose money arrived. It is a state, so it may be applied twice.
 struct Status {
   std::string key = {};
@@ -175,7 +187,11 @@ struct AskUpdates {
   static constexpr Level kSince = 3;
   std::string key = {};  ///< Comes back in the response.
   std::uint64_t after = 0;
-  GAVEL_FIELDS(key, after);
+  /// Lists receipts instead: one Status, without refunds and disputes, for each approved charge. They have their own
+  /// positions, and let a restored ledger find the payments that it has lost.
+  bool receipts = false;
+  GAVEL_FIELDS(key, after, receipts);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::card_safeguards) ? 3 : 2; }
 };
 /// The response is Provider. A node repeats this request, to learn when there are updates.
 struct AskProvider {
@@ -259,9 +275,12 @@ struct Provider {
   static constexpr std::uint64_t kKind = 4513;
   static constexpr Level kSince = 3;
   ProviderInfo info = {};
-  std::string journal = {};    ///< Identifies the service's journal. Positions of different journals are unrelated.
-  std::uint64_t position = 0;  ///< Of the latest update, or 0.
-  GAVEL_FIELDS(info, journal, position);
+  std::string journal = {};        ///< Identifies the service's journal. Positions of different journals are unrelated.
+  std::uint64_t position = 0;      ///< Of the latest update, or 0.
+  std::uint64_t last_receipt = 0;  ///< The position of the latest receipt, or 0.
+  std::string trouble = {};        ///< What is wrong with the house's account at the provider. Only operators see it.
+  GAVEL_FIELDS(info, journal, position, last_receipt, trouble);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::card_safeguards) ? 5 : 3; }
 };
 using Outcome = std::variant<Charged, Refunded, Pending, PartRefunded, Updates, Provider>;
 struct FaultsSet {

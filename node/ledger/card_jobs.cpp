@@ -25,6 +25,8 @@ std::string subject_of(const CardPayment& payment) {
 CardEnded ending_of(const payment::Charged& charged) {
   if (charged.verdict == payment::Verdict::approved) return {charged.key, CardState::paid};
   if (charged.verdict == payment::Verdict::undone) return {charged.key, CardState::cancelled};
+  if (charged.message.starts_with(payment::kNoCheckout))
+    return {charged.key, CardState::cancelled, outbox::decline_reason(charged)};
   return {charged.key, CardState::declined, outbox::decline_reason(charged),
           charged.verdict == payment::Verdict::other_charge};
 }
@@ -67,18 +69,19 @@ outbox::Job refund_job(const CardPayment& payment, const payment::RefundStatus& 
   return {refund.key, outbox::Payment{std::move(call), then, [subject = subject_of(payment)] { return subject; }}};
 }
 
-outbox::Job updates_job(const std::string& journal, std::uint64_t after) {
-  const std::string key = "updates-" + std::to_string(after);
-  const auto then = [key, journal, after](const View&, const payment::Outcome& outcome, Jobs& next) {
+outbox::Job updates_job(const std::string& journal, std::uint64_t after, bool receipts) {
+  const std::string key = (receipts ? "receipts-" : "updates-") + std::to_string(after);
+  const auto then = [key, journal, after, receipts](const View&, const payment::Outcome& outcome, Jobs& next) {
     auto updates = std::get<payment::Updates>(outcome);
     if (updates.journal != journal) return;
     for (auto& status : updates.payments) {
       for (auto& refund : status.refunds) refund.reason = outbox::plain_reason(refund.reason);
       for (auto& dispute : status.disputes) dispute.reason = outbox::plain_reason(dispute.reason);
     }
-    next.push_back({key, to_ledger(RecordCardUpdates{journal, after, updates.position, std::move(updates.payments)})});
+    next.push_back(
+        {key, to_ledger(RecordCardUpdates{journal, after, updates.position, std::move(updates.payments), receipts})});
   };
-  return {key + " " + journal, outbox::Payment{payment::AskUpdates{key, after}, then}};
+  return {key + " " + journal, outbox::Payment{payment::AskUpdates{key, after, receipts}, then}};
 }
 
 wire::Alarm alarm_for(const CardPayment& payment) {
@@ -95,6 +98,7 @@ wire::Alarm alarm_for(const CardPayment& payment) {
     case Flag::unmatched:
       break;
   }
+  if (is_excess(payment)) return {wire::finding::kPaymentFlagged, subject + " is booked, but " + payment.reason + see};
   return {wire::finding::kPaymentFlagged, subject + " does not match any invoice" + see};
 }
 
@@ -115,7 +119,10 @@ class CardJobs final : public outbox::Source {
     if (const auto* provider = view.provider) {
       if (provider->info != work->provider) due.push_back({"provider", to_ledger(SetCardProvider{provider->info})});
       const std::uint64_t read = provider->journal == work->journal ? work->position : 0;
-      if (provider->position > read) due.push_back(updates_job(provider->journal, read));
+      if (provider->position > read) due.push_back(updates_job(provider->journal, read, false));
+      const std::uint64_t receipt = provider->journal == work->receipts_journal ? work->last_receipt : 0;
+      if (has(view.level, Feature::card_safeguards) && provider->last_receipt > receipt)
+        due.push_back(updates_job(provider->journal, receipt, true));
     }
     alarms_.clear();
     for (const auto& payment : work->flagged) alarms_.push_back(alarm_for(payment));

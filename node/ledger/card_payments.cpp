@@ -19,6 +19,8 @@ using shop::Mistake;
 
 constexpr std::size_t kFlaggedInStatus = 10;
 constexpr std::size_t kMaxNote = 200;
+/// The reason of an unmatched payment. It outlasts the flag, so that staff can still assign the payment.
+constexpr std::string_view kWithoutInvoice = "no invoice or purchase matches it";
 
 constexpr std::uint32_t bit_of(Flag flag) { return 1U << static_cast<unsigned>(flag); }
 constexpr bool has_money(CardState state) { return state == CardState::paid || state == CardState::returned; }
@@ -31,6 +33,7 @@ Money money_of(const PaymentRow& row, std::int64_t minor) {
 bool is_same_payment(const PaymentRow& row, const std::string& payer, Money amount) {
   return row.payer == payer && money_of(row, row.amount) == amount;
 }
+bool has_safeguards(const Context& context) { return has(context.level, Feature::card_safeguards); }
 std::string plain_or_empty(const std::string& text) { return is_plain_text(text, 1, payment::kMaxReason) ? text : ""; }
 
 CardRefused unknown_payment(const std::string& name) {
@@ -81,15 +84,7 @@ class Cards::State {
     }
     if (!known->document.empty() || money_of(*known, known->amount) != payment.amount) return;
     // The payment service reported this payment first. Its movements had no invoice, so they are booked now.
-    change(context, *known, events, [&](Change& one) {
-      one.row.document = payment.document;
-      one.row.flags &= ~bit_of(Flag::unmatched);
-      if (payment.state != CardState::paid) book(one, Entry::Kind::payment, one.row.amount, one.row.key);
-      for (const auto& refund : refunds_of_.all(payment.key))
-        if (is_booked(refund.state)) book(one, Entry::Kind::refund, -refund.amount, refund.key);
-      for (const auto& dispute : disputes_of_.all(payment.key))
-        if (dispute.state == DisputeState::lost) book(one, Entry::Kind::chargeback, -dispute.amount, dispute.key);
-    });
+    attach(context, *known, payment.document, payment.state == CardState::paid, events);
   }
 
   void cancel(const std::string& document) {
@@ -104,20 +99,46 @@ class Cards::State {
 
   std::vector<CardPayment> of_document(const std::string& document) const { return whole(of_document_.all(document)); }
 
+  std::int64_t left_to_pay_back(const std::string& document) const {
+    std::int64_t left = 0;
+    for (const InvoiceFunds& invoice : invoices_.linked_to(document)) {
+      left += invoice.paid - requested_on(invoice.document);
+      for (const auto& row : of_document_.all(invoice.document))
+        for (const auto& dispute : disputes_of_.all(row.key))
+          if (dispute.state == DisputeState::open && payment::withholds_money(dispute.state, dispute.reason))
+            left -= dispute.amount;
+    }
+    return std::max<std::int64_t>(left, 0);
+  }
+
+  bool is_disputed(const std::string& document) const {
+    for (const auto& row : named(document, true))
+      for (const auto& dispute : disputes_of_.all(row.key))
+        if (dispute.state == DisputeState::open) return true;
+    return false;
+  }
+
   std::uint64_t count() const { return payments_.count() + refunds_.count() + disputes_.count() + service_.count(); }
 
   Reply on(const Context& context, const RefundCard& refund, Events& events) {
-    const auto rows = named(refund.payment);
+    const auto rows = named(refund.payment, has_safeguards(context));
     if (rows.empty()) return unknown_payment(refund.payment);
-    const auto row = std::ranges::max(rows, {}, [this](const PaymentRow& one) { return refundable(one); });
+    const auto row = std::ranges::max(rows, {}, [&](const PaymentRow& one) { return refundable(context, one); });
     const std::string subject = "cannot refund " + refund.payment + ": ";
-    const std::int64_t left = refundable(row);
+    const std::int64_t left = refundable(context, row);
     if (left <= 0) return CardRefused{subject + "it has no card payment that is paid, undisputed and not yet refunded"};
     if (refund.amount < 0) return CardRefused{subject + "the amount must be more than 0"};
-    const std::int64_t amount = refund.amount != 0 ? refund.amount : std::min(left, overpaid(row));
+    const std::int64_t amount = refund.amount != 0 ? refund.amount : std::min(left, overpaid(context, row));
     if (amount <= 0) return CardRefused{subject + "the invoice is not overpaid. Specify the amount to refund"};
     if (amount > left)
       return CardRefused{subject + "at most " + format(money_of(row, left)) + " of one card payment can be refunded"};
+    if (has_safeguards(context) && !row.document.empty() && !broken(Mistake::ignores_other_refunds)) {
+      if (const std::int64_t most = left_to_pay_back(row.document); amount > most)
+        return CardRefused{
+            subject + "only " + format(money_of(row, most)) +
+            " is left of what the buyer paid, because money was paid back in another way. See gavel ledger show " +
+            row.document};
+    }
     const std::size_t earlier = refunds_of_.all(row.key).size();
     if (earlier >= payment::kMaxRefunds / 2)
       return CardRefused{subject + "the payment has too many refunds. Refund the rest by bank transfer"};
@@ -136,7 +157,7 @@ class Cards::State {
   Reply on(const Context& context, const ClearCardFlag& clear, Events& events) {
     if (!is_plain_text(clear.note, 0, kMaxNote))
       return CardRefused{"the note must be one line of at most " + std::to_string(kMaxNote) + " bytes"};
-    const auto rows = named(clear.payment);
+    const auto rows = named(clear.payment, has_safeguards(context));
     if (rows.empty()) return unknown_payment(clear.payment);
     const auto row = std::ranges::find_if(rows, [](const PaymentRow& one) { return one.flags != 0; });
     if (row == rows.end()) return CardRefused{clear.payment + " is not flagged; see gavel ledger card list --flagged"};
@@ -144,6 +165,26 @@ class Cards::State {
       one.row.flags = 0;
       one.row.note = clear.note;
     })};
+  }
+
+  Reply on(const Context& context, const AssignCardPayment& assign, Events& events) {
+    const auto row = payments_.find(assign.payment);
+    if (!row)
+      return CardRefused{"no card payment has the key " + gavel::quoted(assign.payment) +
+                         "; see gavel ledger card list"};
+    const auto linked = invoices_.linked_to(assign.document);
+    const std::string subject = "cannot assign " + row->key + ": ";
+    if (linked.empty()) return CardRefused{subject + "there is no invoice " + gavel::quoted(assign.document)};
+    const InvoiceFunds& invoice = linked.front();
+    if (row->document == invoice.document && has_money(row->state)) return CardNow{whole(*row)};
+    if (!row->document.empty()) return CardRefused{subject + "it already belongs to invoice " + row->document};
+    if (row->reason != kWithoutInvoice && (row->flags & bit_of(Flag::unmatched)) == 0)
+      return CardRefused{subject + "it belongs to a shop purchase. You can assign only an unmatched payment"};
+    if (invoice.currency.code() != row->currency)
+      return CardRefused{subject + "it is in " + row->currency + ", and the invoice is in " +
+                         std::string(invoice.currency.code())};
+    const CardPayment booked = attach(context, *row, invoice.document, false, events);
+    return CardNow{flag_overpayment(context, booked, events)};
   }
 
   Reply on(const Context& context, const CardCheckoutOpened& opened, Events& events) {
@@ -182,12 +223,17 @@ class Cards::State {
   }
 
   Reply on(const Context& context, const RecordCardUpdates& updates, Events& events) {
-    ServiceRow now = service();
+    ServiceRow now = service(updates.receipts ? ServiceRow::kReceipts : ServiceRow::kUpdates);
     if (updates.after != (updates.journal == now.journal ? now.position : 0)) return CardsDone{};
     now.journal = updates.journal;
     now.position = updates.position;
     store(now);
-    for (const auto& status : updates.payments) record(context, status, events);
+    for (const auto& status : updates.payments) {
+      if (has_safeguards(context))
+        reconcile(context, status, updates.receipts, events);
+      else
+        record(context, status, events);
+    }
     return CardsDone{};
   }
 
@@ -202,7 +248,7 @@ class Cards::State {
 
   Answer on(const AskCardPayments& ask) const {
     if (!ask.payment.empty()) {
-      auto rows = named(ask.payment);
+      auto rows = named(ask.payment, true);
       if (rows.empty()) return unknown_payment(ask.payment);
       std::erase_if(rows, [&ask](const PaymentRow& row) { return ask.flagged && row.flags == 0; });
       return CardPayments{whole(rows)};
@@ -234,6 +280,9 @@ class Cards::State {
     const ServiceRow read = service();
     work.journal = read.journal;
     work.position = read.position;
+    const ServiceRow receipts = service(ServiceRow::kReceipts);
+    work.receipts_journal = receipts.journal;
+    work.last_receipt = receipts.position;
     return work;
   }
 
@@ -242,15 +291,17 @@ class Cards::State {
   struct Change {
     PaymentRow row;
     WallTime time;
+    bool safeguards = false;
     std::vector<Entry> entries = {};
   };
 
   /// Stores the changed row before it calls `invoices_`, which may read or cancel payments.
   template <class Edit>
   CardPayment change(const Context& context, const PaymentRow& before, Events& events, const Edit& edit) {
-    Change one{before, context.time};
+    Change one{before, context.time, has_safeguards(context)};
     edit(one);
     if (one.row.state != CardState::pending) one.row.url.clear();
+    if (one.safeguards && !broken(Mistake::hides_excess)) flag_excess_paid_back(one);
     payments_.update(before, one.row);
     for (const Entry& entry : one.entries) invoices_.book(context, entry, events);
     CardPayment payment = whole(one.row);
@@ -259,6 +310,63 @@ class Cards::State {
     else if (!before.document.empty())
       decline_used_key(context, bare(before), events);
     return payment;
+  }
+
+  void flag_excess_paid_back(Change& one) const {
+    std::int64_t paid = 0;
+    for (const Entry& entry : one.entries) paid += entry.amount;
+    if (paid >= 0) return;
+    for (const InvoiceFunds& invoice : invoices_.linked_to(one.row.document)) paid += invoice.paid;
+    if (paid >= 0) return;
+    one.row.flags |= bit_of(Flag::unmatched);
+    one.row.reason = "the buyer got back " + format(money_of(one.row, -paid)) + " more than they paid";
+  }
+
+  /// While a payment was missing from the ledger, the buyer may have paid its invoice again.
+  CardPayment flag_overpayment(const Context& context, const CardPayment& payment, Events& events) {
+    const auto row = payments_.find(payment.key);
+    const std::int64_t excess = row ? overpaid(context, *row) : 0;
+    if (!row || excess <= 0) return payment;
+    return change(context, *row, events, [excess](Change& one) {
+      one.row.flags |= bit_of(Flag::unmatched);
+      one.row.reason = "the buyer paid " + format(money_of(one.row, excess)) + " too much";
+    });
+  }
+
+  /// Gives a payment its invoice, and books its movements so far.
+  CardPayment attach(const Context& context, const PaymentRow& row, const std::string& document, bool amount_is_booked,
+                     Events& events) {
+    return change(context, row, events, [&](Change& one) {
+      one.row.document = document;
+      one.row.flags &= ~bit_of(Flag::unmatched);
+      if (one.safeguards) one.row.reason.clear();
+      if (!amount_is_booked) book(one, Entry::Kind::payment, row.amount, row.key);
+      for (const auto& refund : refunds_of_.all(row.key))
+        if (is_booked(refund.state)) book(one, Entry::Kind::refund, -refund.amount, refund.key);
+      for (const auto& dispute : disputes_of_.all(row.key))
+        if (dispute.state == DisputeState::lost) book(one, Entry::Kind::chargeback, -dispute.amount, dispute.key);
+    });
+  }
+
+  /// Records a receipt or an update. Money that the ledger did not expect goes to its invoice, or is flagged.
+  void reconcile(const Context& context, payment::Status status, bool is_receipt, Events& events) {
+    const auto known = payments_.find(status.key);
+    // A payment service that has rebuilt its journal may not know the payer.
+    if (known && status.payer.empty()) status.payer = known->payer;
+    const bool is_expected =
+        known && (has_money(known->state) ||
+                  (is_under_way(known->state) && is_same_payment(*known, status.payer, status.amount)));
+    if (is_receipt && (is_expected || broken(Mistake::ignores_receipts))) return;
+    record(context, status, events);
+    const auto row = payments_.find(status.key);
+    if (is_expected || !row || !has_money(row->state)) return;
+    CardPayment payment = bare(*row);
+    if (payment.document.empty()) {
+      const std::string invoice = invoices_.invoice_for(status);
+      if (invoice.empty()) return;
+      payment = attach(context, *row, invoice, false, events);
+    }
+    if (!status.ended) flag_overpayment(context, payment, events);
   }
 
   /// Ends an invoice's attempt whose key belongs to another payment. The next attempt has a new key.
@@ -306,6 +414,7 @@ class Cards::State {
       row.flags |= bit_of(Flag::unmatched);
     }
     if (row.document.empty() && !status.ended) row.flags |= bit_of(Flag::unmatched);
+    if (one.safeguards) row.reason = row.document.empty() && !status.ended ? kWithoutInvoice : "";
     row.state = status.ended ? CardState::returned : CardState::paid;
     if (status.ended && broken(Mistake::loses_late_payment)) return;
     book(one, Entry::Kind::payment, row.amount, row.key);
@@ -330,7 +439,10 @@ class Cards::State {
 
   void record(Change& one, const payment::DisputeStatus& status) {
     const auto before = disputes_.find(one.row.key, status.key);
-    if (before && before->state == status.state) return;
+    // An inquiry that becomes a chargeback stays open, and changes only its reason.
+    const bool has_new_reason = one.safeguards && before && status.state == DisputeState::open &&
+                                before->reason != plain_or_empty(status.reason);
+    if (before && before->state == status.state && !has_new_reason) return;
     const DisputeRow now{one.row.key, status.key, before ? before->amount : status.amount, status.state,
                          plain_or_empty(status.reason)};
     before ? disputes_.update(*before, now) : disputes_.insert(now);
@@ -361,30 +473,45 @@ class Cards::State {
     return row;
   }
 
-  /// The payment with this key, or else the payments of the invoice with this number.
-  std::vector<PaymentRow> named(const std::string& name) const {
+  /// The payment with this key, or else the payments of the invoice with this number. `with_linked` adds the completed
+  /// payments of its linked invoices.
+  std::vector<PaymentRow> named(const std::string& name, bool with_linked) const {
     if (auto row = payments_.find(name)) return {*std::move(row)};
-    return of_document_.all(name);
+    std::vector<PaymentRow> rows = of_document_.all(name);
+    if (!with_linked) return rows;
+    for (const InvoiceFunds& invoice : invoices_.linked_to(name))
+      for (auto& row : of_document_.all(invoice.document))
+        if (invoice.document != name && has_money(row.state)) rows.push_back(std::move(row));
+    return rows;
   }
 
-  std::int64_t refundable(const PaymentRow& row) const {
+  std::int64_t refundable(const Context& context, const PaymentRow& row) const {
     if (!has_money(row.state)) return 0;
     std::int64_t left = row.amount;
     for (const auto& refund : refunds_of_.all(row.key))
       if (refund.state != RefundState::failed) left -= refund.amount;
     for (const auto& dispute : disputes_of_.all(row.key))
-      if (dispute.state != DisputeState::won) left -= dispute.amount;
+      if (payment::withholds_money(dispute.state, has_safeguards(context) ? dispute.reason : ""))
+        left -= dispute.amount;
     return left;
   }
 
   /// What the payer is owed, without the refunds that are requested and not booked yet.
-  std::int64_t overpaid(const PaymentRow& row) const {
+  std::int64_t overpaid(const Context& context, const PaymentRow& row) const {
     if (row.document.empty()) return row.amount;
-    std::int64_t owed = -invoices_.balance_of(row.document);
-    for (const auto& other : of_document_.all(row.document))
-      for (const auto& refund : refunds_of_.all(other.key))
-        if (refund.state == RefundState::requested) owed -= refund.amount;
+    if (!has_safeguards(context)) return -invoices_.balance_of(row.document) - requested_on(row.document);
+    std::int64_t owed = 0;
+    for (const InvoiceFunds& invoice : invoices_.linked_to(row.document))
+      owed -= invoice.balance + requested_on(invoice.document);
     return owed;
+  }
+
+  std::int64_t requested_on(const std::string& document) const {
+    std::int64_t requested = 0;
+    for (const auto& row : of_document_.all(document))
+      for (const auto& refund : refunds_of_.all(row.key))
+        if (refund.state == RefundState::requested) requested += refund.amount;
+    return requested;
   }
 
   static CardPayment bare(const PaymentRow& row) {
@@ -416,13 +543,15 @@ class Cards::State {
     return payments;
   }
 
-  ServiceRow service() const { return service_.find(1).value_or(ServiceRow{}); }
+  ServiceRow service(std::uint64_t id = ServiceRow::kUpdates) const {
+    return service_.find(id).value_or(ServiceRow{id});
+  }
   payment::ProviderInfo provider() const {
     const ServiceRow row = service();
     return {row.provider, row.test, row.checkout};
   }
   void store(const ServiceRow& now) {
-    const auto before = service_.find(1);
+    const auto before = service_.find(now.id);
     before ? service_.update(*before, now) : service_.insert(now);
   }
 
@@ -470,6 +599,9 @@ std::optional<CardPayment> Cards::under_way(const std::string& document) const {
     if (is_under_way(payment.state)) return std::move(payment);
   return {};
 }
+
+std::int64_t Cards::left_to_pay_back(const std::string& document) const { return state_->left_to_pay_back(document); }
+bool Cards::is_disputed(const std::string& document) const { return state_->is_disputed(document); }
 
 std::uint64_t Cards::count() const { return state_->count(); }
 

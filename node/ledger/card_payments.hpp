@@ -5,6 +5,9 @@
 //
 // Each movement of money is booked exactly once, through `Invoices`. Money that arrives for a cancelled payment is
 // booked together with its refund, so if that refund fails, the invoice is overpaid and the payment is flagged.
+//
+// The ledger starts a refund only up to what the buyer has paid by all methods. What the provider reports has already
+// happened, so it is booked without a limit, and any excess is flagged.
 #pragma once
 
 #include <cstdint>
@@ -34,6 +37,14 @@ struct Entry {
   std::string reference = {};  ///< The key of the payment, refund or dispute.
 };
 
+/// The state of one invoice, counting all payment methods.
+struct InvoiceFunds {
+  std::string document = {};
+  Currency currency = {};
+  std::int64_t paid = 0;  ///< What was received, less what was paid back or moved to another invoice.
+  std::int64_t balance = 0;
+};
+
 /// What the card payments need from the rest of the ledger.
 class Invoices {
  public:
@@ -42,6 +53,10 @@ class Invoices {
   virtual void book(const Context& context, const Entry& entry, Events& events) = 0;
   /// The balance due, which is negative if the invoice is overpaid.
   virtual std::int64_t balance_of(const std::string& document) const = 0;
+  /// The invoice, followed by all invoices that share its money, such as its reissue. Empty if it is not an invoice.
+  virtual std::vector<InvoiceFunds> linked_to(const std::string& document) const = 0;
+  /// The number of the invoice for which this payment's key was made. Empty if the ledger does not have that invoice.
+  virtual std::string invoice_for(const payment::Status& payment) const = 0;
   /// Called once after the entries of a change are booked, and when a payment's state or address changes. It may call
   /// back into `Cards`.
   virtual void on_card_changed(const Context& context, const CardPayment& payment, Events& events) = 0;
@@ -70,6 +85,12 @@ class Cards {
   std::vector<CardPayment> of_document(const std::string& document) const;
   /// The invoice's payment that is pending or cancelling.
   std::optional<CardPayment> under_way(const std::string& document) const;
+
+  /// How much of the money of the invoice and its linked invoices may still be paid back, by any method. Requested
+  /// refunds and open disputes are not booked yet, and already count.
+  std::int64_t left_to_pay_back(const std::string& document) const;
+  /// Whether a card payment of the invoice, or of a linked invoice, has an open dispute.
+  bool is_disputed(const std::string& document) const;
 
   /// The sum of the hashes of all rows, for `count_digest`.
   std::uint64_t count() const;

@@ -65,12 +65,14 @@ struct DisputeRow {
   GAVEL_FIELDS(payment, key, amount, state, reason);
 };
 
-/// The payment service that is in use. The table has at most one row.
+/// The payment service that is in use. A second row has only the position in the receipts.
 struct ServiceRow {
   static constexpr std::string_view kTable = "card_service";
   static constexpr std::size_t kKeys = 1;
   static constexpr std::size_t kFixed = 1;
-  std::uint64_t id = 1;
+  static constexpr std::uint64_t kUpdates = 1;
+  static constexpr std::uint64_t kReceipts = 2;
+  std::uint64_t id = kUpdates;
   std::string provider = {};
   bool test = false;
   bool checkout = false;

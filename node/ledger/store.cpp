@@ -4,6 +4,7 @@
 
 #include "common/ledger/totals.hpp"
 #include "common/sale/mistakes.hpp"
+#include "node/ledger/card_invoices.hpp"
 
 namespace gavel::ledger {
 namespace {
@@ -160,7 +161,18 @@ std::int64_t Store::balance_of(const std::string& document) const {
   return statement ? ledger::balance_of(*statement) : 0;
 }
 
-void Store::on_card_changed(const Context& /*context*/, const cards::CardPayment& payment, Events& /*events*/) {
+std::vector<cards::InvoiceFunds> Store::linked_to(const std::string& document) const {
+  return linked_invoices(documents_, document);
+}
+
+std::string Store::invoice_for(const payment::Status& payment) const {
+  return invoice_of_lost_payment(documents_, results_, payment);
+}
+
+void Store::on_card_changed(const Context& context, const cards::CardPayment& payment, Events& /*events*/) {
+  if (has(context.level, Feature::card_safeguards) && !cards::is_under_way(payment.state))
+    for (const Payment& moved : offsets_after_card_change(documents_, payment.document, context.time))
+      add_payment(moved);
   const auto statement = find(payment.document);
   if (!statement) return;
   auto attempt = unpaid_attempt(statement->payments, payment.key);

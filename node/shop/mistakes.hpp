@@ -19,10 +19,13 @@ namespace gavel::shop {
   X(forgets_saved_cart, "a session begins with an empty cart although one was saved")
 
 // Of card payments: tests/property/cards_model.cpp looks for them.
-#define GAVEL_CARD_MISTAKES(X)                                                   \
-  X(ignores_checkout, "a reservation ends while its checkout is still open")     \
-  X(loses_late_payment, "money that arrives after a cancellation is not booked") \
-  X(revives_failed_refund, "a delayed response makes a failed refund count again")
+#define GAVEL_CARD_MISTAKES(X)                                                         \
+  X(ignores_checkout, "a reservation ends while its checkout is still open")           \
+  X(loses_late_payment, "money that arrives after a cancellation is not booked")       \
+  X(revives_failed_refund, "a delayed response makes a failed refund count again")     \
+  X(ignores_other_refunds, "a refund ignores what other methods paid back")            \
+  X(hides_excess, "the provider pays back more than was paid, and nothing is flagged") \
+  X(ignores_receipts, "a payment that a restore has lost is not found again")
 
 // Of signing in: tests/property/sign_in_cases.cpp looks for them.
 #define GAVEL_SIGN_IN_MISTAKES(X)                 \

@@ -38,7 +38,7 @@ enum class Flag : std::uint8_t {
   refund_failed = 1,
   disputed = 2,
   dispute_lost = 3,
-  unmatched = 4,  ///< Money arrived that matches no document, or not in the amount that was requested.
+  unmatched = 4,  ///< Money arrived that matches no document, or not in the amount that was requested. See is_excess.
 };
 inline constexpr std::array<std::string_view, 5> kFlagNames{"", "refund failed", "disputed", "dispute lost",
                                                             "unmatched"};
@@ -55,7 +55,7 @@ struct CardPayment {
   WallTime started = {};
   std::string url = {};  ///< Where the buyer pays. Set only while the checkout is open.
   WallTime expires = {};
-  std::string reason = {};  ///< Why it was declined.
+  std::string reason = {};  ///< Why it failed, or why it is flagged as an excess.
   Flag flag = Flag::none;
   std::string note = {};  ///< What staff wrote when they last cleared the flag.
   std::vector<payment::RefundStatus> refunds = {};
@@ -63,6 +63,12 @@ struct CardPayment {
   GAVEL_FIELDS(key, document, description, payer, amount, state, started, url, expires, reason, flag, note, refunds,
                disputes);
 };
+
+/// Whether the payment is flagged because it is booked on an invoice, and too much was paid or paid back.
+inline bool is_excess(const CardPayment& payment) {
+  return payment.flag == Flag::unmatched && !payment.document.empty() &&
+         (payment.state == CardState::paid || payment.state == CardState::returned);
+}
 
 // Commands of staff. The reply is CardNow or CardRefused.
 
@@ -73,7 +79,9 @@ struct RefundCard {
   std::string payment = {};
   /// 0 means the amount by which the invoice is overpaid. For a payment without an invoice, it means all that is left.
   std::int64_t amount = 0;
-  GAVEL_FIELDS(payment, amount);
+  std::string idempotency_key = {};  ///< A repeated command with the same key refunds nothing more.
+  GAVEL_FIELDS(payment, amount, idempotency_key);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::card_safeguards) ? 3 : 2; }
 };
 /// Records that staff have dealt with a flagged payment.
 struct ClearCardFlag {
@@ -82,6 +90,14 @@ struct ClearCardFlag {
   std::string payment = {};
   std::string note = {};
   GAVEL_FIELDS(payment, note);
+};
+/// Books a payment that matches no invoice on the invoice `document`. Repeating the command changes nothing.
+struct AssignCardPayment {
+  static constexpr std::uint64_t kKind = 7202;
+  static constexpr Level kSince = level_of(Feature::card_safeguards);
+  std::string payment = {};  ///< Its key.
+  std::string document = {};
+  GAVEL_FIELDS(payment, document);
 };
 
 // Commands of nodes. Each is idempotent, and the reply is CardsDone.
@@ -121,7 +137,9 @@ struct RecordCardUpdates {
   std::uint64_t after = 0;
   std::uint64_t position = 0;
   std::vector<payment::Status> payments = {};
-  GAVEL_FIELDS(journal, after, position, payments);
+  bool receipts = false;  ///< See payment::AskUpdates.
+  GAVEL_FIELDS(journal, after, position, payments, receipts);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::card_safeguards) ? 5 : 4; }
 };
 struct SetCardProvider {
   static constexpr std::uint64_t kKind = 7214;
@@ -130,7 +148,7 @@ struct SetCardProvider {
   GAVEL_FIELDS(provider);
 };
 using Command = std::variant<RefundCard, ClearCardFlag, CardCheckoutOpened, CardEnded, CardRefundChanged,
-                             RecordCardUpdates, SetCardProvider>;
+                             RecordCardUpdates, SetCardProvider, AssignCardPayment>;
 
 struct CardRefused {
   static constexpr std::uint64_t kKind = 7220;
@@ -207,7 +225,11 @@ struct CardWork {
   payment::ProviderInfo provider = {};
   std::string journal = {};  ///< The payment service's journal, and the position up to which the ledger has read it.
   std::uint64_t position = 0;
-  GAVEL_FIELDS(under_way, refunding, flagged, flagged_in_all, provider, journal, position);
+  std::string receipts_journal = {};  ///< The same for the receipts.
+  std::uint64_t last_receipt = 0;
+  GAVEL_FIELDS(under_way, refunding, flagged, flagged_in_all, provider, journal, position, receipts_journal,
+               last_receipt);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::card_safeguards) ? 9 : 7; }
 };
 using Answer = std::variant<CardRefused, CardPayments, CardProvider, CardWork>;
 
