@@ -55,7 +55,8 @@ std::string check_enrolment(Bytes& body, const customers::SessionNow* log_in) {
   if (!person.lacks_email && !person.lacks_address) return {};
   return std::string("registering for a sale needs ") + (person.lacks_email ? "a verified e-mail address" : "") +
          (person.lacks_email && person.lacks_address ? " and " : "") +
-         (person.lacks_address ? "a billing address" : "") + ". Complete your account's details, then register again";
+         (person.lacks_address ? "a billing address with a name" : "") +
+         ". Complete your account's details, then register again";
 }
 
 }  // namespace gavel::access

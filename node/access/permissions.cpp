@@ -29,6 +29,10 @@ constexpr PermissionTable all_permissions() {
   table.allow_own<guest, &desk::ChangePassword::by, &desk::EnableTotp::by, &desk::DisableTotp::by,
                   &customers::AskLogins::by, &customers::RevokeLogin::by, &people::RequestVerification::account,
                   &people::VerifyAddress::account>("using an account");
+  table.allow<everybody, desk::SignInByLink, desk::CheckPassword>("logging in");
+  table.allow_own<guest, &people::AskAddressChange::account, &people::CancelAddressChange::account>("using an account");
+  table.allow<nodes, people::AskVerifyLink, people::RecheckAddresses, customers::AskLastAdmin,
+              customers::AskSecurityNotices, customers::SecurityNoticesQueued>("an internal message");
   table.allow<managers, customers::SetSignInPolicy>("changing the sign-in policy");
   table.allow<owners, customers::ResetTotp>("removing a second factor");
   table.allow<owners, people::IssueLink>("issuing a link");

@@ -115,6 +115,7 @@ outbox::Sources job_sources(const ServiceMachine& machine) {
   if (machine.kind() == static_cast<std::uint16_t>(ServiceKind::ledger)) return ledger::job_sources();
   if (machine.kind() == static_cast<std::uint16_t>(ServiceKind::products))
     return shop::job_sources(access::likeness_of);
+  if (machine.kind() == static_cast<std::uint16_t>(ServiceKind::customers)) return shop::account_job_sources();
   if (machine.kind() == static_cast<std::uint16_t>(ServiceKind::people)) return people::job_sources();
   if (const auto* service = service_in<sale::SaleService>(machine))
     return sale::with_mail_sources(*service, sale::job_sources(*service));

@@ -386,8 +386,9 @@ void Gateway::submit(Now now, BytesView routing_id, Client& client, wire::Call& 
   if (const std::string* staff = guard_.acting_staff(); staff && !node_named(routing_id))
     if (auto entry = staff_log_.entry_for(*staff, call)) staff_log_.expect(id, *std::move(entry));
   if (request) {
-    if (auto refusal = passwords_.begin(now, id, {Bytes(routing_id), guard_.address_of(client), client.owner}, call,
-                                        std::move(*request), effects)) {
+    if (auto refusal = passwords_.begin(
+            now, id, {Bytes(routing_id), guard_.address_of(client), client.owner, client.visitor.has_value()}, call,
+            std::move(*request), effects)) {
       if (refusal->status == wire::AnswerStatus::busy)
         if (const auto cause = unavailability_.cause(now, call.group); !cause.empty()) refusal->message += "; " + cause;
       finish(now, id, *std::move(refusal));

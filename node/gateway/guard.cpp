@@ -13,6 +13,7 @@
 #include "node/access/recent_login.hpp"
 #include "node/access/sale_attribution.hpp"
 #include "node/gateway/calls.hpp"
+#include "node/gateway/last_admin.hpp"
 #include "node/gateway/older_clients.hpp"
 #include "node/host/node_setup.hpp"
 
@@ -264,6 +265,9 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
     acting_staff_ = sender.log_in->account;
   else if (client.is_operator && permission.least >= access::Least::house)
     acting_staff_.emplace();
+  if (deletes_person(kind))
+    if (auto refusal = refuse_deleting_last_admin(replicas_, state, call, sender.log_in ? sender.log_in->account : ""))
+      return refusal;
   access::hash_link_secrets(call.body);
   client.uploads = kind == files::PutPiece::kKind;
   if (!by_rules && !asks_sale) return {};

@@ -30,9 +30,15 @@ bool is_released(const desk::Request& request) {
   return is_one_of<desk::Enrol, desk::Enter, desk::AddAccount, desk::ResetPassword>(request);
 }
 
+Level level_needed_by(const desk::Request& request) {
+  if (is_one_of<desk::SignInByLink, desk::CheckPassword>(request)) return level_of(Feature::account_safeguards);
+  return is_released(request) ? kFirstLevel : desk::SignIn::kSince;
+}
+
 /// Whether `password` is the account's current password, as opposed to a new one.
 bool proves_password(const desk::Request& request) {
-  return is_one_of<desk::Enter, desk::SignIn, desk::ChangePassword, desk::EnableTotp, desk::DisableTotp>(request);
+  return is_one_of<desk::Enter, desk::SignIn, desk::SignInByLink, desk::ChangePassword, desk::EnableTotp,
+                   desk::DisableTotp>(request);
 }
 
 const Bytes& password_in(const desk::Request& request) {
@@ -73,11 +79,13 @@ customers::Secret code_for_log(const desk::Password& typed) {
   return {code.empty() || is_totp ? code : totp::recovery_digest(code).value_or("?")};
 }
 
-wire::Answer refusal(customers::Refused refused) {
+wire::Answer account_reply(const customers::Reply& reply) {
   wire::Answer answer;
-  answer.body = wire::encode_any(customers::Reply(std::move(refused)));
+  answer.body = wire::encode_any(reply);
   return answer;
 }
+
+wire::Answer refusal(customers::Refused refused) { return account_reply(std::move(refused)); }
 
 wire::Answer not_yet(std::string_view why) {
   return declined({}, wire::AnswerStatus::busy, std::string(why), LogIns::kMoment);
@@ -146,8 +154,8 @@ PasswordRequests::Outcome PasswordRequests::start(const Turn& turn) {
   pending.level = accounts ? accounts->replica->level() : of_cluster;
   pending.name = name_in(pending.request);
   pending.proof.place = pending.sender.address;
-  if (pending.level < 3 && !is_released(pending.request)) {
-    if (of_cluster >= 3 || !placement_.caught_up(turn.now.at)) return not_yet(LogIns::kNoAccountsYet);
+  if (const Level needed = level_needed_by(pending.request); pending.level < needed) {
+    if (of_cluster >= needed || !placement_.caught_up(turn.now.at)) return not_yet(LogIns::kNoAccountsYet);
     return refusal({shop::Refusal::conflict, "some nodes run an older version that cannot do this. Upgrade all nodes"});
   }
   if (const auto* up = std::get_if<desk::SignUp>(&pending.request); up && up->setup_token) {
@@ -159,6 +167,10 @@ PasswordRequests::Outcome PasswordRequests::start(const Turn& turn) {
   }
   if (const auto* reset = std::get_if<desk::FinishReset>(&pending.request)) {
     const people::LinkQuestion question = people::AskResetLink{{people::token_hash(reset->token.bytes)}};
+    return ask_people(turn, Step::link, wire::encode_any(question));
+  }
+  if (const auto* by_link = std::get_if<desk::SignInByLink>(&pending.request)) {
+    const people::LinkQuestion question = people::AskVerifyLink{{people::token_hash(by_link->token.bytes)}};
     return ask_people(turn, Step::link, wire::encode_any(question));
   }
   if (pending.level < 3 && !proves_password(pending.request)) return on_credentials(turn);
@@ -253,9 +265,12 @@ PasswordRequests::Outcome PasswordRequests::on_read(const Turn& turn, BytesView 
     return on_credentials(turn);
   }
   const auto decoded = wire::decode_any<people::LinkAnswer>(answer);
-  if (!decoded) return not_yet("this node cannot read e-mail addresses yet. You can log in with your account name");
+  if (!decoded || !std::holds_alternative<people::LinkOwner>(*decoded))
+    return not_yet("this node cannot read e-mail addresses yet. You can log in with your account name");
   const auto& owner = std::get<people::LinkOwner>(*decoded);
-  if (pending.step == Step::link && owner.account.empty())
+  const bool expired =
+      is_one_of<desk::SignInByLink>(pending.request) && owner.issued + people::kVerifyLinkLifetime <= turn.now.wall;
+  if (pending.step == Step::link && (owner.account.empty() || expired))
     return refusal({shop::Refusal::link_invalid, std::string(people::kLinkInvalid)});
   pending.name = owner.account;
   pending.link_issued = owner.issued;
@@ -278,9 +293,11 @@ PasswordRequests::Outcome PasswordRequests::on_credentials(const Turn& turn) {
   const Pending& pending = turn.pending;
   const auto& policy = pending.known.policy;
   const Bytes* next = new_password_in(pending.request);
-  if (next && (policy.strong_passwords || !is_released(pending.request)))
+  const bool from_back_office = pending.sender.is_visitor && is_one_of<desk::AddAccount>(pending.request);
+  if (next && (policy.strong_passwords || from_back_office || !is_released(pending.request)))
     if (auto weakness = access::weakness_of(*next, pending.name, policy.minimum_length))
       return refusal(*std::move(weakness));
+  if (is_one_of<desk::CheckPassword>(pending.request)) return account_reply(customers::Done{});
   if (!proves_password(pending.request)) {
     hash_new_password(turn);
     return {};
@@ -377,10 +394,12 @@ customers::Command PasswordRequests::command_for(const Pending& pending, shop::P
                                   proof.place,
                                   {digest_of_session(up->session), up->remember, up->device},
                                   up->setup_token.has_value()};
-  if (const auto* in = std::get_if<desk::SignIn>(&request)) {
-    proof.code = code_for_log(in->code);
-    return customers::BeginLogin{proof, {digest_of_session(in->session), in->remember, in->device}};
-  }
+  const auto begin_login = [&proof](const auto& in) {
+    proof.code = code_for_log(in.code);
+    return customers::BeginLogin{proof, {digest_of_session(in.session), in.remember, in.device}};
+  };
+  if (const auto* in = std::get_if<desk::SignIn>(&request)) return begin_login(*in);
+  if (const auto* in = std::get_if<desk::SignInByLink>(&request)) return begin_login(*in);
   if (const auto* change = std::get_if<desk::ChangePassword>(&request))
     return customers::SetPassword{proof, digest_of_session(change->by.session),
                                   proof.matched ? hash : shop::PasswordHash{}};

@@ -32,6 +32,7 @@ class PasswordRequests {
     Bytes routing_id;
     std::string address;
     Bytes owner;
+    bool is_visitor = false;  ///< The request comes through a web server.
   };
   /// The response for the client if the request ends here. Otherwise it continues, or its command has been submitted.
   using Outcome = std::optional<wire::Answer>;

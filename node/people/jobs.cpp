@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "common/wire/shop/customers.hpp"
+#include "node/outbox/sequence.hpp"
 
 namespace gavel::people {
 namespace {
@@ -23,25 +24,27 @@ class AccountJobs final : public outbox::Source {
 
   void list_new(const outbox::View& view, outbox::Jobs& due) override {
     for (const AccountUpdate& update : due_work(view).value_or(DueWork{}).accounts)
-      if (listed_.insert(update.version).second) due.push_back(job_for(update));
+      if (listed_.insert(update.version).second) due.push_back(job_for(update, view.level));
   }
 
  private:
-  static outbox::Job job_for(const AccountUpdate& update) {
+  static outbox::Job job_for(const AccountUpdate& update, Level level) {
     const std::string key = "account " + std::to_string(update.version);
     const auto record = [key, update](const outbox::View& /*view*/, BytesView bytes, outbox::Jobs& next) {
       const auto reply = wire::decode_any<customers::Reply>(bytes);
       const auto* refused = reply ? std::get_if<customers::Refused>(&*reply) : nullptr;
       const bool unknown = refused && refused->refusal == shop::Refusal::unknown_account;
-      if (!reply || (refused && !unknown)) return;  // That group has not reached feature level 3 yet.
-      const Command done = AccountUpdated{update.name, update.version, unknown};
+      const bool last_admin = refused && refused->refusal == shop::Refusal::conflict;
+      if (!reply || (refused && !unknown && !last_admin)) return;  // That group has not reached feature level 3 yet.
+      const Command done = AccountUpdated{update.name, update.version, unknown, last_admin};
       next.push_back({key, outbox::Command{ServiceKind::people, wire::encode_any(done)}});
     };
+    const bool lacks_name = update.nameless && has(level, Feature::account_safeguards);
     const customers::Command set = customers::SetPerson{.name = update.name,
                                                         .version = update.version,
                                                         .person = update.person,
                                                         .email_verified = update.email_verified,
-                                                        .has_address = update.has_address,
+                                                        .has_address = update.has_address && !lacks_name,
                                                         .approved = update.approved,
                                                         .leaving = update.state != State::active,
                                                         .remove = update.state == State::deleted};
@@ -49,6 +52,25 @@ class AccountJobs final : public outbox::Source {
   }
 
   std::set<std::uint64_t> listed_;  ///< The versions that were listed since the last call of `list`.
+};
+
+/// Sends RecheckAddresses until no person is left to check.
+class AddressCheckJobs final : public outbox::Sequence {
+ public:
+  AddressCheckJobs() : Sequence({.interval = std::chrono::milliseconds(500)}) {}
+
+ private:
+  void begin(const outbox::View& view) override {
+    if (done_ || !has(view.level, Feature::account_safeguards)) return;
+    send(ServiceKind::people, wire::encode_any(Command(RecheckAddresses{})),
+         [this](const outbox::View& /*view*/, BytesView bytes) {
+           const auto reply = wire::decode_any<Reply>(bytes);
+           const auto* saved = reply ? std::get_if<Saved>(&*reply) : nullptr;
+           done_ = saved != nullptr && !saved->changed;
+         });
+  }
+
+  bool done_ = false;
 };
 
 }  // namespace
@@ -63,6 +85,7 @@ outbox::Sources job_sources() {
   outbox::Sources sources;
   sources.push_back(std::make_unique<AccountJobs>());
   sources.push_back(deletion_jobs());
+  sources.push_back(std::make_unique<AddressCheckJobs>());
   return sources;
 }
 

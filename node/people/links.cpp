@@ -4,11 +4,20 @@
 #include <variant>
 
 #include "common/text/link_keys.hpp"
+#include "common/text/person_details.hpp"
+#include "common/wire/people/notices.hpp"
 
 namespace gavel::people {
 namespace {
 
 LinkOutcome invalid_link() { return {LinkVerdict::link_invalid, std::string(kLinkInvalid)}; }
+
+/// Most providers deliver ann+anything@example.org to ann@example.org, so the two share a limit.
+Bytes mailbox_hash(std::string email) {
+  const std::size_t plus = email.find('+');
+  if (const std::size_t at = email.find('@'); plus < at) email.erase(plus, at - plus);
+  return address_hash(email);
+}
 
 }  // namespace
 
@@ -20,7 +29,9 @@ Links::Links(SQLite::Database& database, shop::RowSum& sum, Records& records, ma
              "CREATE INDEX IF NOT EXISTS links_by_account ON links (account);"
              "CREATE INDEX IF NOT EXISTS links_by_end ON links (until);"),
       requests_(database, sum, "CREATE INDEX IF NOT EXISTS link_requests_by_end ON link_requests (until);"),
+      changes_(database, sum),
       verified_(database, "WHERE address = ? AND verified ORDER BY account"),
+      unverified_(database, "WHERE address = ? AND NOT verified ORDER BY account LIMIT ?"),
       links_of_(database, "WHERE account = ? ORDER BY hash"),
       first_links_(database, "ORDER BY until, hash LIMIT ?"),
       first_requests_(database, "ORDER BY until, subject LIMIT ?") {}
@@ -36,7 +47,7 @@ std::optional<Bytes> Links::query(BytesView question) const {
   if (!wire::claims_to_be<LinkQuestion>(question)) return {};
   const auto decoded = wire::decode_any<LinkQuestion>(question);
   if (!decoded) return {};
-  return wire::encode_any(LinkAnswer(std::visit([this](const auto& one) { return on(one); }, *decoded)));
+  return wire::encode_any(std::visit([this](const auto& one) { return LinkAnswer(on(one)); }, *decoded));
 }
 
 LinkOutcome Links::on(const Context& context, const RequestVerification& request) {
@@ -46,36 +57,62 @@ LinkOutcome Links::on(const Context& context, const RequestVerification& request
   const SignInAddress address{address_hash(person->details.email)};
   const auto before = addresses_.find(request.account);
   const bool is_known = before && before->address == address;
-  if (is_known && before->verified) return {LinkVerdict::already_verified, "your e-mail address is already verified"};
+  const auto change = changes_.find(request.account);
+  if (!change && is_known && before->verified)
+    return {LinkVerdict::already_verified, "your e-mail address is already verified"};
   if (!allows(context.time, token_hash("account " + request.account)))
     return {LinkVerdict::wait, "you have requested too many links. Use one that you have received, or wait an hour"};
-  if (!is_known) {
+  if (!change && !is_known) {
     forget(request.account);
     addresses_.insert({request.account, address, false});
   }
-  // This limit is silent, because it would show that other accounts have the address. An account's first link is
-  // exempt, so that another account cannot suppress it.
-  if (allows(context.time, "verify " + address.bytes) || !is_known)
+  if (has(context.level, Feature::account_safeguards))
+    send_verification(context.time, person->id, change ? change->email : person->details.email);
+  else if (allows(context.time, "verify " + address.bytes) || !is_known)
     mail_.add(context.time, {.kind = mail::Kind::verify, .person = person->id});
   return {};
+}
+
+void Links::send_verification(WallTime now, PersonId person, const std::string& email) {
+  if (allows(now, "verify " + mailbox_hash(email))) mail_.add_for_address(now, person, email);
+}
+
+std::string Links::address_to_verify(const std::string& account) const {
+  if (const auto change = changes_.find(account)) return change->email;
+  const auto row = addresses_.find(account);
+  const auto person = row && !row->verified ? person_at(*row) : std::nullopt;
+  return person ? person->details.email : std::string();
 }
 
 LinkOutcome Links::on(const Context& context, const VerifyAddress& verify) {
   const auto link = links_.find(verify.token);
   if (!link || link->purpose != LinkPurpose::verify || link->until <= context.time) return invalid_link();
-  if (link->account != verify.account)
+  const std::string email = address_to_verify(verify.account);
+  // Other accounts can use up the links of an address. Each of those links still proves who reads the mailbox.
+  const bool is_same_address = has(context.level, Feature::account_safeguards) && !email.empty() &&
+                               email_key(email) == email_key(address_to_verify(link->account));
+  if (link->account != verify.account && !is_same_address)
     return {LinkVerdict::no_address, "another account requested this link. Log in to that account, then open the link"};
-  const auto row = addresses_.find(link->account);
-  auto person = row ? person_at(*row) : std::nullopt;
-  if (!row || !person) return invalid_link();
-  if (verified_owner(row->address))
+  auto person = records_.of_account(verify.account);
+  if (email.empty() || !person) return invalid_link();
+  const SignInAddress address{address_hash(email)};
+  if (verified_owner(address))
     return {LinkVerdict::address_taken,
             "another account already uses this address. Log in with the address, or reset that account's password"};
-  addresses_.remove(*row);
-  addresses_.insert({row->account, row->address, true});
-  remove_links(row->account);
+  links_.remove(*link);
+  forget(verify.account);
+  person->details.email = email;
   person->email_verified = true;
   records_.save(context, *person);
+  addresses_.insert({verify.account, address, true});
+  return {};
+}
+
+LinkOutcome Links::on(const Context& /*context*/, const CancelAddressChange& cancel) {
+  if (const auto change = changes_.find(cancel.account)) {
+    changes_.remove(*change);
+    remove_verification_links(cancel.account);
+  }
   return {};
 }
 
@@ -84,6 +121,10 @@ LinkOutcome Links::on(const Context& context, const RequestReset& request) {
   const auto owner = verified_owner(request.email);
   if (owner && allows(context.time, "reset " + request.email.bytes))
     mail_.add(context.time, {.kind = mail::Kind::reset, .person = owner->id});
+  if (owner || !has(context.level, Feature::account_safeguards)) return {};
+  // The address may be a typing error, so its reader gets only a link that needs the password.
+  for (const AddressRow& row : unverified_.all(request.email, kMaxRequests))
+    if (const auto person = person_at(row)) send_verification(context.time, person->id, person->details.email);
   return {};
 }
 
@@ -91,11 +132,14 @@ LinkOutcome Links::on(const Context& context, const IssueLink& issue) {
   const auto person = records_.find(issue.person);
   const auto row = person ? addresses_.find(person->account) : std::nullopt;
   const bool resets = issue.purpose == LinkPurpose::reset;
-  if (!row || row->address != issue.email || !person_at(*row) || (resets && !row->verified))
-    return {LinkVerdict::no_address, "the person no longer has this address"};
-  if (!resets && row->verified) return {LinkVerdict::already_verified, "the address is already verified"};
+  const auto change = person && !resets ? changes_.find(person->account) : std::nullopt;
+  const bool has_address = change ? address_hash(change->email) == issue.email.bytes
+                                  : row && row->address == issue.email && person_at(*row) && (!resets || row->verified);
+  if (!person || !has_address) return {LinkVerdict::no_address, "the person no longer has this address"};
+  if (!resets && !change && row && row->verified)
+    return {LinkVerdict::already_verified, "the address is already verified"};
   if (!links_.find(issue.token))
-    links_.insert({issue.token, issue.purpose, row->account, context.time,
+    links_.insert({issue.token, issue.purpose, person->account, context.time,
                    context.time + (resets ? kResetLinkLifetime : kVerifyLinkLifetime)});
   return {};
 }
@@ -113,15 +157,36 @@ LinkOwner Links::on(const AskResetLink& ask) const {
   return {link->account, link->issued};
 }
 
-void Links::on_saved_by_owner(const Context& context, const Person& before, const Person& after) {
-  if (address_hash(before.details.email) != address_hash(after.details.email))
-    on(context, RequestVerification{after.account});
+/// The gateway decides whether the link has expired.
+LinkOwner Links::on(const AskVerifyLink& ask) const {
+  const auto link = links_.find(ask.token);
+  if (!link || link->purpose != LinkPurpose::verify) return {};
+  return {link->account, link->issued};
 }
 
-void Links::on_change(const Context& /*context*/, const Person& before, const Person& after) {
-  const bool same = after.state != State::deleted && before.account == after.account &&
-                    address_hash(before.details.email) == address_hash(after.details.email);
-  if (!same) forget(before.account);
+AddressChange Links::on(const AskAddressChange& ask) const {
+  return {changes_.find(ask.account).value_or(ChangeRow{}).email};
+}
+
+void Links::on_address_entered(const Context& context, const Person& person, const std::string& email) {
+  const auto change = changes_.find(person.account);
+  if (email != person.details.email && (!change || email_key(change->email) != email_key(email))) {
+    if (change) changes_.remove(*change);
+    remove_verification_links(person.account);
+    changes_.insert({person.account, email});
+    // Entering an address costs no password check, so these notices have the same limit as links.
+    if (allows(context.time, "notice " + address_hash(person.details.email)))
+      mail_.add_for_address(context.time, person.id, person.details.email, words_for(mail::Notice::address_requested));
+  }
+  on(context, RequestVerification{person.account});
+}
+
+void Links::on_change(const Context& context, const Person& before, const Person& after) {
+  const bool deleted = after.state == State::deleted;
+  const bool same_address = address_hash(before.details.email) == address_hash(after.details.email);
+  if (deleted || before.account != after.account || !same_address) forget(before.account);
+  if (!deleted && !same_address && before.email_verified && has(context.level, Feature::account_safeguards))
+    mail_.add_for_address(context.time, after.id, before.details.email, words_for(mail::Notice::address_changed));
 }
 
 std::optional<Person> Links::person_at(const AddressRow& row) const {
@@ -150,13 +215,15 @@ bool Links::allows(WallTime now, const Bytes& subject) {
   return true;
 }
 
-void Links::remove_links(const std::string& account) {
-  for (const auto& link : links_of_.all(account)) links_.remove(link);
+void Links::remove_verification_links(const std::string& account) {
+  for (const auto& link : links_of_.all(account))
+    if (link.purpose == LinkPurpose::verify) links_.remove(link);
 }
 
 void Links::forget(const std::string& account) {
   if (const auto row = addresses_.find(account)) addresses_.remove(*row);
-  remove_links(account);
+  if (const auto change = changes_.find(account)) changes_.remove(*change);
+  for (const auto& link : links_of_.all(account)) links_.remove(link);
 }
 
 std::optional<WallTime> Links::next_deadline() const {

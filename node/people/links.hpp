@@ -1,6 +1,7 @@
 // The addresses with which accounts log in, and the links that verify an address or reset a password. An address counts
 // for an account only if the account's owner asked to verify it. Otherwise staff could put their own address on another
-// person's record, and reset that person's password.
+// person's record, and reset that person's password. A verified address stays in use until the owner has verified its
+// replacement.
 #pragma once
 
 #include <cstdint>
@@ -26,10 +27,12 @@ class Links final : public Part {
   std::optional<Bytes> apply(const Context& context, BytesView command) override;
   std::optional<Bytes> query(BytesView question) const override;
   void on_change(const Context& context, const Person& before, const Person& after) override;
-  void on_saved_by_owner(const Context& context, const Person& before, const Person& after) override;
+  void on_address_entered(const Context& context, const Person& person, const std::string& email) override;
   std::optional<WallTime> next_deadline() const override;
   void sweep(const Context& context) override;
-  std::uint64_t count() const override { return addresses_.count() + links_.count() + requests_.count(); }
+  std::uint64_t count() const override {
+    return addresses_.count() + links_.count() + requests_.count() + changes_.count();
+  }
 
  private:
   struct AddressRow {
@@ -40,6 +43,15 @@ class Links final : public Part {
     SignInAddress address = {};
     bool verified = false;
     GAVEL_FIELDS(account, address, verified);
+  };
+  /// The address that is to replace an account's verified one.
+  struct ChangeRow {
+    static constexpr std::string_view kTable = "address_changes";
+    static constexpr std::size_t kKeys = 1;
+    static constexpr std::size_t kFixed = 1;
+    std::string account = {};
+    std::string email = {};
+    GAVEL_FIELDS(account, email);
   };
   struct LinkRow {
     static constexpr std::string_view kTable = "links";
@@ -66,15 +78,24 @@ class Links final : public Part {
   LinkOutcome on(const Context& context, const VerifyAddress& verify);
   LinkOutcome on(const Context& context, const RequestReset& request);
   LinkOutcome on(const Context& context, const IssueLink& issue);
+  LinkOutcome on(const Context& context, const CancelAddressChange& cancel);
   LinkOwner on(const AskAddressOwner& ask) const;
   LinkOwner on(const AskResetLink& ask) const;
+  LinkOwner on(const AskVerifyLink& ask) const;
+  AddressChange on(const AskAddressChange& ask) const;
+
+  /// The address that the account's verification links are for. It is empty if there is none.
+  std::string address_to_verify(const std::string& account) const;
+  /// Does nothing if the recipient has had too many links. That is silent, because it would show that other accounts
+  /// have entered the address.
+  void send_verification(WallTime now, PersonId person, const std::string& email);
 
   /// The account's person, if the person still has the row's address.
   std::optional<Person> person_at(const AddressRow& row) const;
   std::optional<Person> verified_owner(const SignInAddress& address) const;
   /// Counts a request, and returns false if the subject has used up its requests.
   bool allows(WallTime now, const Bytes& subject);
-  void remove_links(const std::string& account);
+  void remove_verification_links(const std::string& account);
   void forget(const std::string& account);
 
   Records& records_;
@@ -82,7 +103,9 @@ class Links final : public Part {
   shop::Table<AddressRow> addresses_;
   shop::Table<LinkRow> links_;
   shop::Table<RequestsRow> requests_;
+  shop::Table<ChangeRow> changes_;
   shop::Selection<AddressRow> verified_;
+  shop::Selection<AddressRow> unverified_;
   shop::Selection<LinkRow> links_of_;
   shop::Selection<LinkRow> first_links_;
   shop::Selection<RequestsRow> first_requests_;

@@ -2,12 +2,16 @@
 
 #include <utility>
 
+#include "common/base/features.hpp"
+
 namespace gavel::mail {
 namespace {
 
 struct StoredLots {
   std::vector<LotId> lots = {};
-  GAVEL_FIELDS(lots);
+  std::string address = {};
+  GAVEL_FIELDS(lots, address);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::account_safeguards) ? 2 : 1; }
 };
 
 std::uint8_t priority_of(const JobRow& row) {
@@ -27,6 +31,14 @@ std::vector<LotId> lots_in(const JobRow& row) {
 }
 
 void set_lots(JobRow& row, std::vector<LotId> lots) { row.lots.bytes = wire::encode(StoredLots{std::move(lots)}); }
+
+std::string fixed_address_in(const JobRow& row) {
+  return wire::decode<StoredLots>(row.lots.bytes).value_or(StoredLots{}).address;
+}
+
+void fix_address(JobRow& row, std::string address) {
+  row.lots.bytes = wire::encode(StoredLots{{}, std::move(address)});
+}
 
 Job job_from(const JobRow& row) {
   return {row.id, row.kind, row.person, lots_in(row), row.document, row.queued, row.state, row.attempts, row.due};

@@ -22,7 +22,7 @@ struct JobRow {
   std::uint64_t id = 0;
   Kind kind = Kind::verify;
   std::uint64_t person = 0;
-  shop::Blob lots = {};  ///< An encoded list of LotId.
+  shop::Blob lots = {};  ///< An encoded list of LotId, and the address if it is fixed.
   std::string document = {};
   WallTime queued = {};
   WallTime started = {};  ///< When it was queued, or when staff last retried it.
@@ -60,6 +60,10 @@ struct KeyRow {
 
 std::vector<LotId> lots_in(const JobRow& row);
 void set_lots(JobRow& row, std::vector<LotId> lots);
+/// Empty if the message goes to whichever address its person has when it is sent.
+std::string fixed_address_in(const JobRow& row);
+/// For a message without lots.
+void fix_address(JobRow& row, std::string address);
 Job job_from(const JobRow& row);
 
 class JobTable {

@@ -6,6 +6,7 @@
 #include "common/base/plain_text.hpp"
 #include "common/sale/proof.hpp"
 #include "common/text/person_details.hpp"
+#include "common/wire/people/notices.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel::mail {
@@ -16,6 +17,11 @@ constexpr Duration kClockSlack = std::chrono::minutes(1);
 
 MailDone no_such_job(std::uint64_t job) {
   return {Verdict::unknown, "there is no message " + std::to_string(job) + " in the mail queue"};
+}
+
+std::string address_for(const JobRow& row, const people::Person& person) {
+  const std::string fixed = fixed_address_in(row);
+  return fixed.empty() ? person.details.email : fixed;
 }
 
 MailDone no_such_person() {
@@ -49,6 +55,9 @@ bool Queue::add(WallTime now, const Request& request) {
   // A sale hands over all its notices when the people group first opens. An import must not mail those.
   if (happened + kClockSlack < person->created) return false;
   if (!request.key.empty() && !jobs_.record_key(now, person->id, request.key)) return false;
+  // Only nodes at level 4 request notices. An unverified address may be a stranger's, so it gets none.
+  if (is_notice(request))
+    return person->email_verified && add_for_address(now, person->id, person->details.email, request.document);
 
   const LotId lot{request.sale, request.lot, request.kind == Kind::closing ? "" : request.account};
   const auto open = request.document.empty() ? jobs_.unattempted(person->id, request.kind) : std::nullopt;
@@ -69,6 +78,23 @@ bool Queue::add(WallTime now, const Request& request) {
   set_lots(row, lot.lot.empty() ? std::vector<LotId>() : std::vector{lot});
   row.due = lot.lot.empty() ? now : happened + kBurst;
   if (request.kind == Kind::outbid) row.due = std::max(row.due, choices_.last_outbid(person->id) + kOutbidGap);
+  jobs_.add(std::move(row));
+  return true;
+}
+
+bool Queue::add_for_address(WallTime now, people::PersonId person, const std::string& address,
+                            std::string_view notice) {
+  JobRow row{.kind = Kind::verify,
+             .person = person,
+             .document = std::string(notice),
+             .queued = now,
+             .started = now,
+             .due = now};
+  fix_address(row, address);
+  // A repeat replaces the waiting message, so that the last notice to arrive describes the current state.
+  for (const JobRow& other : jobs_.of_person(person))
+    if (other.attempts == 0 && other.document == notice && fixed_address_in(other) == address) jobs_.remove(other);
+  if (jobs_.totals().waiting >= kMaxWaiting) return false;
   jobs_.add(std::move(row));
   return true;
 }
@@ -306,7 +332,7 @@ Answer Queue::on(const AskMailJobs& ask) const {
   if (page.more) rows.pop_back();
   for (const JobRow& row : rows)
     page.jobs.push_back(
-        {job_from(row), records_.find(row.person).value_or(people::Person{}).details.email, row.reason});
+        {job_from(row), address_for(row, records_.find(row.person).value_or(people::Person{})), row.reason});
   return page;
 }
 
@@ -320,10 +346,11 @@ Answer Queue::on(const AskMailRecipient& ask) const {
   const auto row = jobs_.find(ask.job);
   if (!row) return MailRecipient{};
   const auto person = records_.find(row->person);
-  if (!person || !receives(person, row->kind)) return MailRecipient{};
+  if (!person || (fixed_address_in(*row).empty() && !receives(person, row->kind))) return MailRecipient{};
   const people::Details& details = person->details;
-  return MailRecipient{Recipient{person->id, details.email, details.name.empty() ? details.company : details.name,
-                                 details.language, person->account}};
+  return MailRecipient{Recipient{person->id, address_for(*row, *person),
+                                 details.name.empty() ? details.company : details.name, details.language,
+                                 person->account}};
 }
 
 }  // namespace gavel::mail

@@ -21,8 +21,9 @@ class Part {
   /// Called after any change of a person. `before.id` is 0 for a new person. If `after.state` is `deleted`, the part
   /// must remove all that it stores about the person.
   virtual void on_change(const Context& /*context*/, const Person& /*before*/, const Person& /*after*/) {}
-  /// Called after `on_change` if the person has saved their own details. Staff never cause this call.
-  virtual void on_saved_by_owner(const Context& /*context*/, const Person& /*before*/, const Person& /*after*/) {}
+  /// Called after `on_change` if the person has entered another e-mail address. If `person` does not have that address,
+  /// it has to be verified first. Staff never cause this call.
+  virtual void on_address_entered(const Context& /*context*/, const Person& /*person*/, const std::string& /*email*/) {}
   virtual void on_merge(const Context& /*context*/, PersonId /*duplicate*/, PersonId /*into*/) {}
 
   /// The leader calls `sweep` through the log once this time has passed.

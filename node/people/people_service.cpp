@@ -190,16 +190,22 @@ Reply PeopleService::on(const Context& context, const PutOwnDetails& put) {
   if (!before) return unusable_account(put.account);
   Details details = put.details;
   details.tax_exemption = before->details.tax_exemption;
-  if (put.keeps_email && email_key(details.email) != email_key(before->details.email))
+  const bool is_new_email = email_key(details.email) != email_key(before->details.email);
+  if (put.keeps_email && is_new_email)
     return Refused{Refusal::bad_field, "changing your e-mail address needs a recent login. Log in again, then retry",
                    "login"};
   if (auto refused = check(details)) return *std::move(refused);
+  // A typing error must not cost the address with which the owner logs in.
+  if (is_new_email && before->email_verified && !details.email.empty() &&
+      has(context.level, Feature::account_safeguards))
+    details.email = before->details.email;
   Person after = *before;
   set_details(after, details);
   const bool changed = before->id == 0 || after != *before;
   if (changed) after = records_.save(context, after);
-  for (const auto& part : parts_) part->on_saved_by_owner(context, *before, after);
-  return Saved{{after.id}, changed};
+  if (is_new_email)
+    for (const auto& part : parts_) part->on_address_entered(context, after, put.details.email);
+  return Saved{{after.id}, changed || is_new_email};
 }
 
 Reply PeopleService::on(const Context& context, const DeleteOwnAccount& request) {
@@ -217,6 +223,8 @@ Reply PeopleService::on(const Context& /*context*/, const LookUpPeople& look_up)
 
 Reply PeopleService::on(const Context& context, const AccountUpdated& updated) {
   if (!records_.finish_update(updated.name, updated.version)) return Saved{};
+  if (const auto admin = updated.last_admin ? records_.of_account(updated.name) : std::nullopt)
+    request_deletion(context, *admin, true);
   if (auto person = updated.unknown ? records_.of_account(updated.name) : std::nullopt) {
     person->account.clear();
     records_.save(context, *std::move(person));
@@ -239,6 +247,10 @@ Reply PeopleService::on(const Context& context, const DeletionChecked& checked) 
 Reply PeopleService::on(const Context& context, const Sweep& /*sweep*/) {
   for (const auto& part : parts_) part->sweep(context);
   return Saved{};
+}
+
+Reply PeopleService::on(const Context& context, const RecheckAddresses& /*recheck*/) {
+  return Saved{{}, records_.recheck_addresses(context)};
 }
 
 std::optional<WallTime> PeopleService::next_deadline() const {

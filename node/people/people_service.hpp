@@ -43,6 +43,7 @@ class PeopleService {
   Reply on(const Context& context, const AccountUpdated& updated);
   Reply on(const Context& context, const DeletionChecked& checked);
   Reply on(const Context& context, const Sweep& sweep);
+  Reply on(const Context& context, const RecheckAddresses& recheck);
 
   Answer on(const AskPeople& ask) const;
   Answer on(const AskListedPeople& ask) const;

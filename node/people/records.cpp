@@ -38,6 +38,15 @@ struct AccountUpdateRow {
   bool remove = false;
   GAVEL_FIELDS(account, version, remove);
 };
+/// How far RecheckAddresses has come. The table has at most one row.
+struct AddressCheckRow {
+  static constexpr std::string_view kTable = "address_check";
+  static constexpr std::size_t kKeys = 1;
+  static constexpr std::size_t kFixed = 1;
+  std::uint32_t id = 1;
+  PersonId last_checked = 0;
+  GAVEL_FIELDS(id, last_checked);
+};
 struct PeopleCountsRow {
   static constexpr std::string_view kTable = "people_counts";
   static constexpr std::size_t kKeys = 1;
@@ -84,9 +93,18 @@ void put_row(shop::Table<Row>& table, const std::optional<Row>& before, const Ro
     table.insert(row);
 }
 
-AccountUpdate update_for(const Person& person) {
-  return {person.account,  0,           person.id, person.email_verified, person.details.billing.is_complete(),
-          person.approved, person.state};
+bool has_nameless_address(const Details& details) {
+  return details.billing.is_complete() && details.name.empty() && details.company.empty();
+}
+
+AccountUpdate update_for(const Person& person, Level level = kLevel) {
+  return {.name = person.account,
+          .person = person.id,
+          .email_verified = person.email_verified,
+          .has_address = person.details.billing.is_complete(),
+          .approved = person.approved,
+          .state = person.state,
+          .nameless = has(level, Feature::account_safeguards) && has_nameless_address(person.details)};
 }
 
 }  // namespace
@@ -97,6 +115,7 @@ struct Records::Tables {
         merged_ids(database, sum),
         updates(database, sum),
         counts(database, sum),
+        address_check(database, sum),
         by_account(database, "WHERE account = ?"),
         by_email(database, "WHERE email_key = ? ORDER BY id"),
         by_state(database, "WHERE state = ? ORDER BY id"),
@@ -117,6 +136,7 @@ struct Records::Tables {
   shop::Table<MergedIdRow> merged_ids;
   shop::Table<AccountUpdateRow> updates;
   shop::Table<PeopleCountsRow> counts;
+  shop::Table<AddressCheckRow> address_check;
   shop::Selection<PersonRow> by_account;
   shop::Selection<PersonRow> by_email;
   shop::Selection<PersonRow> by_state;
@@ -171,7 +191,8 @@ Person Records::save(const Context& context, Person person) {
   const bool deleted = person.state == State::deleted;
   if (deleted) tables_->change_counts([](PeopleCountsRow& counts) { ++counts.deletions; });
   if (before.account != person.account) schedule_update(context, before.account, deleted);
-  if (update_for(before) != update_for(person)) schedule_update(context, person.account, false);
+  if (update_for(before, context.level) != update_for(person, context.level))
+    schedule_update(context, person.account, false);
   for (Part* part : parts_) part->on_change(context, before, person);
   return person;
 }
@@ -212,6 +233,16 @@ std::vector<AccountUpdate> Records::account_updates(std::size_t limit) const {
   return updates;
 }
 
+bool Records::recheck_addresses(const Context& context) {
+  const auto progress = tables_->address_check.find(AddressCheckRow{}.id);
+  const std::vector<Person> page = after(progress ? progress->last_checked : 0, kPage);
+  if (page.empty()) return false;
+  for (const Person& person : page)
+    if (has_nameless_address(person.details)) schedule_update(context, person.account, false);
+  put_row(tables_->address_check, progress, {.last_checked = page.back().id});
+  return true;
+}
+
 bool Records::has_update(const std::string& account) const { return tables_->updates.find(account).has_value(); }
 
 bool Records::is_being_removed(const std::string& account) const {
@@ -231,7 +262,8 @@ std::uint64_t Records::deletions() const {
 }
 
 std::uint64_t Records::count() const {
-  return tables_->people.count() + tables_->merged_ids.count() + tables_->updates.count() + tables_->counts.count();
+  return tables_->people.count() + tables_->merged_ids.count() + tables_->updates.count() + tables_->counts.count() +
+         tables_->address_check.count();
 }
 
 }  // namespace gavel::people

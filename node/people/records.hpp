@@ -37,6 +37,8 @@ class Records {
   void merge(const Context& context, const Person& duplicate, Person into);
 
   std::vector<AccountUpdate> account_updates(std::size_t limit) const;
+  /// See RecheckAddresses. Returns false if no person was left to check.
+  bool recheck_addresses(const Context& context);
   bool has_update(const std::string& account) const;
   bool is_being_removed(const std::string& account) const;
   /// Returns false if the account has changed again since that version.

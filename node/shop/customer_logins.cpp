@@ -52,6 +52,36 @@ customers::Reply CustomersService::on(const Context& context, const customers::B
 
 bool CustomersService::needs_setup() const { return counters_.get("had_staff") == 0 && !profiles_.has_admin(); }
 
+customers::LastAdmin CustomersService::last_admin() const {
+  customers::LastAdmin last;
+  for (const shop::ProfileRow& admin : profiles_.admins()) {
+    const customers::Eligibility owner = account_people_.eligibility_of(admin.account);
+    if (owner.leaving) continue;
+    if (!last.account.empty()) return {};
+    last = {admin.account, owner.person};
+  }
+  return last;
+}
+
+std::optional<customers::Refused> CustomersService::check_not_last_admin(const Context& context,
+                                                                         const std::string& account) const {
+  if (!has(context.level, Feature::account_safeguards) || last_admin().account != account) return {};
+  return customers::Refused{shop::Refusal::conflict, "cannot remove the last admin, " + gavel::quoted(account) +
+                                                         ". Make another account an admin first"};
+}
+
+void CustomersService::set_password(const Context& context, const shop::AccountRow& account,
+                                    const shop::PasswordHash& password) {
+  sessions_.set_password(context, account, password);
+  notify_owner(context, account.name, mail::Notice::password_changed);
+}
+
+void CustomersService::notify_owner(const Context& context, const std::string& account, mail::Notice notice) {
+  if (!has(context.level, Feature::account_safeguards)) return;
+  if (const auto person = account_people_.eligibility_of(account).person; person != 0)
+    notices_.add({person, notice, context.time});
+}
+
 /// Creating the first admin or clerk, by any command, permanently invalidates the setup token.
 void CustomersService::set_profile(const Context& context, const std::string& account, const shop::Profile& profile) {
   profiles_.set(account, profile);
@@ -73,7 +103,7 @@ customers::Reply CustomersService::on(const Context& context, const customers::S
   if (!sessions_.use(context, {set.proof.account, set.session})) return no_session();
   const auto [account, objection] = sessions_.check_password(context, set.proof);
   if (objection) return refusal_for(objection);
-  sessions_.set_password(context, *account, set.next);
+  set_password(context, *account, set.next);
   return end_logins(account->name, set.session);
 }
 
@@ -86,7 +116,7 @@ customers::Reply CustomersService::on(const Context& context, const customers::S
   // The link's time is that of another group, whose clock may be ahead.
   Context later = context;
   later.time = std::max(context.time, set.issued);
-  sessions_.set_password(later, *account, set.next);
+  set_password(later, *account, set.next);
   sessions_.trust(context, account->name, set.place);
   end_logins(account->name);
   return customers::AccountNow{told(*account)};
@@ -98,19 +128,22 @@ customers::Reply CustomersService::on(const Context& context, const customers::S
   if (objection) return refusal_for(objection);
   if (!set.secret.bytes.empty()) {
     if (const auto wrong = second_factors_.enable(context.time, account->name, set)) return refusal_for(wrong);
+    notify_owner(context, account->name, mail::Notice::second_factor_on);
     return end_logins(account->name, set.session);
   }
   if (const auto wrong = second_factors_.use(context.time, account->name, set.proof.code)) return refusal_for(wrong);
   if (!second_factors_.remove(account->name))
     return customers::Refused{shop::Refusal::conflict, "this account has no second factor"};
+  notify_owner(context, account->name, mail::Notice::second_factor_off);
   return customers::LoggedOut{};
 }
 
-customers::Reply CustomersService::on(const Context& /*context*/, const customers::ResetTotp& reset) {
+customers::Reply CustomersService::on(const Context& context, const customers::ResetTotp& reset) {
   const auto account = sessions_.account(reset.name);
   if (!account) return no_account(reset.name);
   if (!second_factors_.remove(account->name))
     return customers::Refused{shop::Refusal::conflict, gavel::quoted(account->name) + " has no second factor"};
+  notify_owner(context, account->name, mail::Notice::second_factor_off);
   return end_logins(account->name);
 }
 

@@ -53,7 +53,8 @@ CustomersService::CustomersService(SQLite::Database& database)
       policy_(database, sum_),
       account_people_(database, sum_),
       changes_(database, sum_),
-      counters_(database, sum_) {}
+      counters_(database, sum_),
+      notices_(database, sum_) {}
 
 Bytes CustomersService::apply(const Context& context, BytesView command, Events& /*events*/) {
   const WordingScope wording(context.level);
@@ -106,6 +107,8 @@ Reply CustomersService::on(const Context& context, const SetRights& set) {
     profile.role = set.clerk ? shop::AccountRole::bidder : *set.role;
     profile.clerk = set.clerk;
   }
+  if (profile.role != shop::AccountRole::house)
+    if (auto refusal = check_not_last_admin(context, account->name)) return *std::move(refusal);
   profile.limit = set.limit.value_or(profile.limit);
   set_profile(context, account->name, profile);
   return AccountNow{told(*account)};
@@ -114,13 +117,15 @@ Reply CustomersService::on(const Context& context, const SetRights& set) {
 Reply CustomersService::on(const Context& context, const ReplacePassword& replace) {
   const auto account = sessions_.account(replace.name);
   if (!account) return no_account(replace.name);
-  sessions_.set_password(context, *account, replace.password);
+  set_password(context, *account, replace.password);
   return end_logins(account->name);
 }
 
-Reply CustomersService::on(const Context& /*context*/, const SetPerson& set) {
+Reply CustomersService::on(const Context& context, const SetPerson& set) {
   const auto account = sessions_.account(set.name);
   if (!account || account->name != set.name) return no_account(set.name);
+  if (set.leaving || set.remove)
+    if (auto refusal = check_not_last_admin(context, set.name)) return *std::move(refusal);
   const bool changed = account_people_.update(set, profiles_);
   if (changed && set.remove) remove_account(set.name);
   return Done{changed};
@@ -161,7 +166,7 @@ Reply CustomersService::on(const Context& context, const LogIn& log_in) {
                    "this account has a second factor, which this client cannot send. Upgrade the client"};
   if (!log_in.next.bytes.empty()) {
     if (sessions_.is_taken(log_in.session)) return refused(shop::session_key_taken());
-    sessions_.set_password(context, *account, log_in.next);
+    set_password(context, *account, log_in.next);
     end_logins(account->name);
   }
   return reply_to(sessions_.begin(context, *account, login, log_in.place));
@@ -321,7 +326,7 @@ Digest CustomersService::digest() const { return shop::digest_from(sum_.stored()
 Digest CustomersService::count_digest() const {
   return shop::digest_from(sessions_.count() + profiles_.count() + carts_.count() + ratings_.count() + book_.count() +
                            watchlists_.count() + second_factors_.count() + policy_.count() + account_people_.count() +
-                           changes_.count() + counters_.count());
+                           changes_.count() + counters_.count() + notices_.count());
 }
 
 }  // namespace gavel

@@ -18,6 +18,7 @@
 #include "node/shop/purchase_book.hpp"
 #include "node/shop/ratings.hpp"
 #include "node/shop/second_factors.hpp"
+#include "node/shop/security_notices.hpp"
 #include "node/shop/sessions.hpp"
 #include "node/shop/watchlists.hpp"
 
@@ -84,6 +85,9 @@ class CustomersService {
   customers::Reply on(const Context& context, const customers::RecordChange& record) {
     return customers::Done{changes_.add(context.time, record)};
   }
+  customers::Reply on(const Context& /*context*/, const customers::SecurityNoticesQueued& queued) {
+    return customers::Done{notices_.finish(queued)};
+  }
   /// Those with a caller: the session is there.
   customers::Reply on(const shop::SessionRow& session, const customers::LogOut& log_out);
   customers::Reply on(const shop::SessionRow& session, const customers::Stay& stay);
@@ -108,6 +112,8 @@ class CustomersService {
   customers::Answer on(const customers::AskRegistrationRules& ask) const;
   customers::Answer on(const customers::AskChanges& ask) const { return changes_.page(ask); }
   customers::Answer on(const customers::AskSetup& /*ask*/) const { return customers::Setup{needs_setup()}; }
+  customers::Answer on(const customers::AskLastAdmin& /*ask*/) const { return last_admin(); }
+  customers::Answer on(const customers::AskSecurityNotices& /*ask*/) const { return notices_.oldest(); }
 
   // Remembered logins, the second factor and the policy (customer_logins.cpp).
   customers::Reply on(const Context& context, const customers::BeginLogin& begin);
@@ -123,6 +129,11 @@ class CustomersService {
   customers::Answer on(const customers::AskCredentials& ask) const;
   customers::SignInPolicy policy() const;
   bool needs_setup() const;
+  customers::LastAdmin last_admin() const;
+  /// Returns a refusal if the cluster would have no admin without this account.
+  std::optional<customers::Refused> check_not_last_admin(const Context& context, const std::string& account) const;
+  void set_password(const Context& context, const shop::AccountRow& account, const shop::PasswordHash& password);
+  void notify_owner(const Context& context, const std::string& account, mail::Notice notice);
   void set_profile(const Context& context, const std::string& account, const shop::Profile& profile);
   bool needs_totp(const shop::Profile& profile) const;
   customers::LoggedOut end_logins(const std::string& account, const shop::SessionKey& except = {});
@@ -149,6 +160,7 @@ class CustomersService {
   shop::AccountPeople account_people_;
   shop::ChangeLog changes_;
   shop::Counters counters_;
+  shop::DueNotices notices_;
 };
 
 }  // namespace gavel

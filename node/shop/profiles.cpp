@@ -15,7 +15,7 @@ Profiles::Profiles(SQLite::Database& database, RowSum& sum)
       likenesses_(database, sum),
       clerks_(database, sum),
       of_account_(database, "WHERE account = ? ORDER BY alias"),
-      with_role_(database, "WHERE role = ? LIMIT 1") {}
+      with_role_(database, "WHERE role = ? ORDER BY account") {}
 
 Profile Profiles::of(const std::string& account) const {
   auto row = profiles_.find(account);

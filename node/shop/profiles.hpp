@@ -58,6 +58,7 @@ class Profiles {
   Profile of(const std::string& account) const;
   void set(const std::string& account, const Profile& profile);
   bool has_admin() const { return with_role_.first(AccountRole::house).has_value(); }
+  std::vector<ProfileRow> admins() const { return with_role_.all(AccountRole::house); }
 
   std::optional<std::string> name_like(const Likeness& likeness) const;
   /// That no name was given out which looks like this one.

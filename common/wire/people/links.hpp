@@ -9,6 +9,7 @@
 #include <variant>
 
 #include "common/base/bytes.hpp"
+#include "common/base/features.hpp"
 #include "common/base/time.hpp"
 #include "common/wire/codec.hpp"
 
@@ -55,7 +56,8 @@ struct VerifyAddress {
   LinkToken token = {};
   GAVEL_FIELDS(account, token);
 };
-/// Sends a reset link if an account has verified this address. The reply is the same if none has.
+/// Sends a reset link if an account has verified this address. Otherwise, from level 4 on, it sends a new verification
+/// link for the accounts that have entered the address. The reply is always the same.
 struct RequestReset {
   static constexpr std::uint64_t kKind = 6652;
   static constexpr Level kSince = 3;
@@ -73,7 +75,14 @@ struct IssueLink {
   LinkToken token = {};
   GAVEL_FIELDS(purpose, person, email, token);
 };
-using LinkCommand = std::variant<RequestVerification, VerifyAddress, RequestReset, IssueLink>;
+/// Drops the address that waits for its verification. The account keeps its verified address.
+struct CancelAddressChange {
+  static constexpr std::uint64_t kKind = 6920;
+  static constexpr Level kSince = level_of(Feature::account_safeguards);
+  std::string account = {};
+  GAVEL_FIELDS(account);
+};
+using LinkCommand = std::variant<RequestVerification, VerifyAddress, RequestReset, IssueLink, CancelAddressChange>;
 
 enum class LinkVerdict : std::uint8_t {
   ok = 0,
@@ -114,9 +123,23 @@ struct AskResetLink {
   LinkToken token = {};
   GAVEL_FIELDS(token);
 };
-using LinkQuestion = std::variant<AskAddressOwner, AskResetLink>;
+/// For gateways: which account requested this verification link?
+struct AskVerifyLink {
+  static constexpr std::uint64_t kKind = 6921;
+  static constexpr Level kSince = level_of(Feature::account_safeguards);
+  LinkToken token = {};
+  GAVEL_FIELDS(token);
+};
+/// The answer is AddressChange.
+struct AskAddressChange {
+  static constexpr std::uint64_t kKind = 6922;
+  static constexpr Level kSince = level_of(Feature::account_safeguards);
+  std::string account = {};
+  GAVEL_FIELDS(account);
+};
+using LinkQuestion = std::variant<AskAddressOwner, AskResetLink, AskVerifyLink, AskAddressChange>;
 
-/// The answer to each LinkQuestion.
+/// The answer to the questions of gateways.
 struct LinkOwner {
   static constexpr std::uint64_t kKind = 6665;
   static constexpr Level kSince = 3;
@@ -124,7 +147,14 @@ struct LinkOwner {
   WallTime issued = {};      ///< Of a link.
   GAVEL_FIELDS(account, issued);
 };
+/// The address that will replace the account's verified address once it is verified too.
+struct AddressChange {
+  static constexpr std::uint64_t kKind = 6923;
+  static constexpr Level kSince = level_of(Feature::account_safeguards);
+  std::string email = {};  ///< Empty if there is none.
+  GAVEL_FIELDS(email);
+};
 
-using LinkAnswer = std::variant<LinkOwner>;
+using LinkAnswer = std::variant<LinkOwner, AddressChange>;
 
 }  // namespace gavel::people

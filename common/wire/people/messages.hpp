@@ -8,6 +8,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/people/person.hpp"
 
@@ -71,7 +72,8 @@ struct DeletePerson {
 
 // Commands of the person. If the account has no person yet, they create one.
 
-/// Replaces the details, except for the tax exemption. A new e-mail address is not verified.
+/// Replaces the details, except for the tax exemption. A new e-mail address is not verified. From level 4 on, a
+/// verified address stays in the record until the new one is verified (AskAddressChange).
 struct PutOwnDetails {
   static constexpr std::uint64_t kKind = 6510;
   static constexpr Level kSince = 3;
@@ -105,8 +107,10 @@ struct AccountUpdated {
   static constexpr Level kSince = 3;
   std::string name = {};
   std::uint64_t version = 0;
-  bool unknown = false;  ///< There is no such account, so the link is removed.
-  GAVEL_FIELDS(name, version, unknown);
+  bool unknown = false;     ///< There is no such account, so the link is removed.
+  bool last_admin = false;  ///< The account is the last admin, so its deletion is cancelled.
+  GAVEL_FIELDS(name, version, unknown, last_admin);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::account_safeguards) ? 4 : 3; }
 };
 /// The result of checking a deletion. If `waits_for` is empty, the person is deleted.
 struct DeletionChecked {
@@ -117,6 +121,13 @@ struct DeletionChecked {
   std::string waits_for = {};
   GAVEL_FIELDS(id, revision, waits_for);
 };
+/// Below level 4, a billing address counted as complete without a name. This updates the accounts of the next page of
+/// people. `changed` is false in the reply once all pages are done.
+struct RecheckAddresses {
+  static constexpr std::uint64_t kKind = 6924;
+  static constexpr Level kSince = level_of(Feature::account_safeguards);
+  GAVEL_FIELDS();
+};
 /// The leader proposes this when a deadline of the mail queue or of a link has passed.
 struct Sweep {
   static constexpr std::uint64_t kKind = 6523;
@@ -124,7 +135,7 @@ struct Sweep {
   GAVEL_FIELDS();
 };
 using Command = std::variant<PutPeople, LinkAccount, MergePeople, ApprovePerson, DeletePerson, PutOwnDetails,
-                             DeleteOwnAccount, LookUpPeople, AccountUpdated, DeletionChecked, Sweep>;
+                             DeleteOwnAccount, LookUpPeople, AccountUpdated, DeletionChecked, Sweep, RecheckAddresses>;
 
 // Replies.
 
@@ -198,7 +209,9 @@ struct AccountUpdate {
   bool has_address = false;
   bool approved = false;
   State state = State::active;
-  GAVEL_FIELDS(name, version, person, email_verified, has_address, approved, state);
+  bool nameless = false;  ///< The person has an address, but neither a name nor a company.
+  GAVEL_FIELDS(name, version, person, email_verified, has_address, approved, state, nameless);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::account_safeguards) ? 8 : 7; }
   bool operator==(const AccountUpdate&) const = default;
 };
 struct DueWork {

@@ -193,7 +193,7 @@ using Command =
     std::variant<CreateAccount, LogIn, LogOut, Stay, AddToCart, RemoveFromCart, SaveCart, ClearCart, GiveFeedback,
                  RecordPurchase, FeedbackCounted, Sweep, TakeAlias, SetRights, ReplacePassword, WatchLot, UnwatchLot,
                  RevokeLogin, SetSignInPolicy, ResetTotp, BeginLogin, OpenAccount, SetPassword, SetPasswordByLink,
-                 SetTotp, SetPerson, SetRegistrationRules, ListWatchers, RecordChange>;
+                 SetTotp, SetPerson, SetRegistrationRules, ListWatchers, RecordChange, SecurityNoticesQueued>;
 
 // Replies to commands.
 
@@ -314,9 +314,9 @@ struct AskWatchlist {
   Caller by = {};
   GAVEL_FIELDS(by);
 };
-using Question =
-    std::variant<AskSession, AskCart, AskHistory, AskRating, AskPassword, AskUncounted, AskAccounts, AskHolder,
-                 AskWatchlist, AskLogins, AskSignInPolicy, AskCredentials, AskRegistrationRules, AskChanges, AskSetup>;
+using Question = std::variant<AskSession, AskCart, AskHistory, AskRating, AskPassword, AskUncounted, AskAccounts,
+                              AskHolder, AskWatchlist, AskLogins, AskSignInPolicy, AskCredentials, AskRegistrationRules,
+                              AskChanges, AskSetup, AskLastAdmin, AskSecurityNotices>;
 
 // Answers; a question that was not understood, or asks for what is not there, is answered with Refused.
 
@@ -382,8 +382,9 @@ struct Watchlist {
   std::vector<WatchedLot> lots = {};
   GAVEL_FIELDS(lots);
 };
-using Answer = std::variant<Refused, SessionNow, CartNow, History, Rating, Password, Uncounted, Accounts, Holder,
-                            Watchlist, Logins, SignInPolicy, Credentials, RegistrationRules, Changes, Setup>;
+using Answer =
+    std::variant<Refused, SessionNow, CartNow, History, Rating, Password, Uncounted, Accounts, Holder, Watchlist,
+                 Logins, SignInPolicy, Credentials, RegistrationRules, Changes, Setup, LastAdmin, SecurityNotices>;
 
 }  // namespace gavel::customers
 

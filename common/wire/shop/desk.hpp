@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "common/base/bytes.hpp"
+#include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/shop/account.hpp"
 
@@ -124,7 +125,28 @@ struct DisableTotp {
   Password code = {};
   GAVEL_FIELDS(by, password, code);
 };
+/// Logs in to the account that requested a verification link. The link only identifies the account, so the password and
+/// the second factor are checked as for SignIn. The client then sends people::VerifyAddress. The reply is SessionNow.
+struct SignInByLink {
+  static constexpr std::uint64_t kKind = 5420;
+  static constexpr Level kSince = level_of(Feature::account_safeguards);
+  Password token = {};
+  Password password = {};
+  shop::SessionKey session = {};
+  bool remember = false;
+  std::string device = {};
+  Password code = {};
+  GAVEL_FIELDS(token, password, session, remember, device, code);
+};
+/// Checks a new password against the password rules, and changes nothing. The reply is Done.
+struct CheckPassword {
+  static constexpr std::uint64_t kKind = 5421;
+  static constexpr Level kSince = level_of(Feature::account_safeguards);
+  std::string name = {};
+  Password password = {};
+  GAVEL_FIELDS(name, password);
+};
 using Request = std::variant<Enrol, Enter, AddAccount, ResetPassword, SignUp, SignIn, ChangePassword, FinishReset,
-                             EnableTotp, DisableTotp>;
+                             EnableTotp, DisableTotp, SignInByLink, CheckPassword>;
 
 }  // namespace gavel::desk

@@ -7,8 +7,10 @@
 #include <string>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/base/time.hpp"
 #include "common/wire/codec.hpp"
+#include "common/wire/people/notices.hpp"
 #include "common/wire/shop/account.hpp"
 
 namespace gavel::customers {
@@ -203,6 +205,49 @@ struct Setup {
   static constexpr Level kSince = 3;
   bool needed = false;  ///< The cluster has never had an admin or a clerk.
   GAVEL_FIELDS(needed);
+};
+
+/// For gateways. The answer is LastAdmin.
+struct AskLastAdmin {
+  static constexpr std::uint64_t kKind = 4420;
+  static constexpr Level kSince = level_of(Feature::account_safeguards);
+  GAVEL_FIELDS();
+};
+/// The only admin whose account is not being deleted. It is empty if there are several, or none.
+struct LastAdmin {
+  static constexpr std::uint64_t kKind = 4421;
+  static constexpr Level kSince = level_of(Feature::account_safeguards);
+  std::string account = {};
+  std::uint64_t person = 0;
+  GAVEL_FIELDS(account, person);
+};
+
+// Messages of the group's own job, which passes security notices to the mail queue.
+
+struct SecurityNotice {
+  std::uint64_t person = 0;
+  mail::Notice notice = mail::Notice::password_changed;
+  WallTime time = {};
+  GAVEL_FIELDS(person, notice, time);
+};
+struct AskSecurityNotices {
+  static constexpr std::uint64_t kKind = 4422;
+  static constexpr Level kSince = level_of(Feature::account_safeguards);
+  GAVEL_FIELDS();
+};
+/// The oldest notices that are not in the mail queue yet.
+struct SecurityNotices {
+  static constexpr std::uint64_t kKind = 4423;
+  static constexpr Level kSince = level_of(Feature::account_safeguards);
+  std::vector<SecurityNotice> notices = {};
+  GAVEL_FIELDS(notices);
+};
+/// The reply is Done.
+struct SecurityNoticesQueued {
+  static constexpr std::uint64_t kKind = 4424;
+  static constexpr Level kSince = level_of(Feature::account_safeguards);
+  std::vector<SecurityNotice> notices = {};
+  GAVEL_FIELDS(notices);
 };
 
 }  // namespace gavel::customers

@@ -1,0 +1,38 @@
+// Security notices: the e-mails that report a change of an account's address, password or second factor.
+//
+// In the mail queue, a notice is a job of the kind `verify` whose `document` is the notice's name. Programs of version
+// 1.1.0 cannot decode a further kind, but they can list such a job, and their adapter drops it as obsolete.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string_view>
+
+namespace gavel::mail {
+
+enum class Notice : std::uint8_t {
+  address_requested = 0,
+  address_changed = 1,
+  password_changed = 2,
+  second_factor_on = 3,
+  second_factor_off = 4
+};
+constexpr bool is_known(Notice notice) { return notice <= Notice::second_factor_off; }
+/// These also name the templates.
+inline constexpr std::array<std::string_view, 5> kNoticeNames{
+    "address_requested", "address_changed", "password_changed", "second_factor_on", "second_factor_off"};
+constexpr std::string_view words_for(Notice notice) { return kNoticeNames[static_cast<std::size_t>(notice)]; }
+
+/// For a Request, a Job or a stored job.
+template <class Message>
+bool is_notice(const Message& message) {
+  return message.kind == decltype(message.kind)::verify && !message.document.empty();
+}
+
+/// The name of a message's template, which is also how lists and logs show its kind.
+template <class Message>
+std::string_view template_of(const Message& message) {
+  return is_notice(message) ? std::string_view(message.document) : words_for(message.kind);
+}
+
+}  // namespace gavel::mail
