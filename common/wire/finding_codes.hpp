@@ -70,6 +70,7 @@ inline constexpr const char* kMailPaused = "mail_paused";
 inline constexpr const char* kPaymentsPending = "payments_pending";
 inline constexpr const char* kNoPaymentService = "no_payment_service";
 inline constexpr const char* kRefundFailed = "refund_failed";
+inline constexpr const char* kPaymentProvider = "payment_provider";
 inline constexpr const char* kPaymentDisputed = "payment_disputed";
 inline constexpr const char* kPaymentFlagged = "payment_flagged";
 inline constexpr const char* kDocumentUnbalanced = "document_unbalanced";

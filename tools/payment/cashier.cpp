@@ -76,11 +76,12 @@ Answer Cashier::on(const Charge& asked, WallTime now) {
     journal_.add(entry, now);
     return answer_for(entry, now);
   }
-  if (known->amount && (known->amount != asked.amount || known->payer != asked.payer))
+  if (known->amount && (known->amount != asked.amount || (!known->payer.empty() && known->payer != asked.payer)))
     return Charged{asked.key, Verdict::other_charge, known->amount,
                    "this key was used for " + format(*known->amount) + " from " + known->payer + ", not for " +
                        format(asked.amount) + " from " + asked.payer};
   Entry entry = *known;
+  if (entry.amount) entry.payer = asked.payer;
   carry_out(*known, entry, now);
   if (entry.state == State::pending && asked.description.empty())
     return Charged{asked.key, Verdict::unavailable, entry.amount, "the payer has not finished the checkout"};
@@ -91,6 +92,7 @@ Entry Cashier::start(const Charge& asked, WallTime now) const {
   Entry entry{asked.key, State::pending, asked.payer, asked.amount};
   if (!method_.provider.checkout) {
     entry.state = approves(chances_, asked.key) ? State::approved : State::declined;
+    if (entry.state == State::approved) entry.details.description = asked.description;
     return entry;
   }
   Details& details = entry.details;
@@ -98,8 +100,8 @@ Entry Cashier::start(const Charge& asked, WallTime now) const {
   details.return_path = asked.return_path;
   details.created = now;
   details.open = true;
-  if (auto objection = method_.objection ? method_.objection(asked.amount) : ""; !objection.empty()) {
-    close_unpaid(entry, State::declined, std::move(objection));
+  if (const auto objection = method_.objection ? method_.objection(asked.amount) : ""; !objection.empty()) {
+    refuse_checkout(entry, objection);
   } else if (method_.remote) {
     wake(entry, now);
   } else {
@@ -145,6 +147,12 @@ Answer Cashier::on(const RefundPart& asked, WallTime now) {
   if (!is_key(asked.key)) return failed(key_rule());
   const auto known = journal_.find(asked.payment);
   const auto received = known ? received_for(*known) : std::nullopt;
+  // A failure is final, so it must not rest on a journal that is behind the provider.
+  const bool is_behind =
+      (method_.is_recovering && method_.is_recovering()) || (method_.remote && known && known->details.open);
+  if (!received && is_behind)
+    return PartRefunded{asked.key, RefundState::requested,
+                        "the payment service is still looking for this payment at the provider"};
   if (!known || !received) return failed("this payment service received no money under the payment's key");
   if (asked.amount.minor <= 0 || asked.amount.currency != received->currency)
     return failed("the amount must be more than 0, and in the payment's currency");
@@ -167,8 +175,17 @@ Answer Cashier::on(const RefundPart& asked, WallTime now) {
                       status.state == RefundState::requested ? entry.details.trouble : status.reason};
 }
 
-Answer Cashier::on(const AskUpdates& asked, WallTime /*now*/) {
+Answer Cashier::on(const AskUpdates& asked, WallTime now) {
   Updates updates{asked.key, journal_.id(), asked.after};
+  if (asked.receipts) {
+    for (const auto& [key, position] : journal_.receipts(asked.after, kMaxReceipts, now)) {
+      // A payment that has ended since has a refund, so it is among the updates.
+      if (const auto entry = journal_.find(key); entry && entry->state == State::approved && entry->amount)
+        updates.payments.push_back({key, entry->payer, entry->details.description, *entry->amount});
+      updates.position = position;
+    }
+    return updates;
+  }
   for (const auto& [key, position] : journal_.updates(asked.after, kMaxUpdates)) {
     const auto entry = journal_.find(key);
     if (auto status = entry ? status_of(*entry) : std::nullopt) updates.payments.push_back(*std::move(status));
@@ -177,8 +194,9 @@ Answer Cashier::on(const AskUpdates& asked, WallTime /*now*/) {
   return updates;
 }
 
-Answer Cashier::on(const AskProvider& /*asked*/, WallTime /*now*/) {
-  return Provider{method_.provider, journal_.id(), journal_.last_update()};
+Answer Cashier::on(const AskProvider& /*asked*/, WallTime now) {
+  return Provider{method_.provider, journal_.id(), journal_.last_update(), journal_.last_receipt(now),
+                  method_.trouble ? method_.trouble() : ""};
 }
 
 Answer Cashier::on(const Simulate& asked, WallTime now) {

@@ -24,6 +24,10 @@ struct Method {
   std::function<std::string(const std::string& key)> page = {};
   /// Why the provider cannot move this amount, or an empty string.
   std::function<std::string(Money)> objection = {};
+  /// What is wrong with the account at the provider, or an empty string.
+  std::function<std::string()> trouble = {};
+  /// Whether the journal may still lack payments that the provider has.
+  std::function<bool()> is_recovering = {};
 };
 
 class Cashier {

@@ -23,7 +23,7 @@ std::int64_t refundable(const Entry& entry) {
   for (const auto& refund : entry.details.refunds)
     if (refund.status.state != RefundState::failed) rest -= refund.status.amount;
   for (const auto& dispute : entry.details.disputes)
-    if (dispute.state != DisputeState::won) rest -= dispute.amount;
+    if (withholds_money(dispute.state, dispute.reason)) rest -= dispute.amount;
   return rest;
 }
 
@@ -53,6 +53,10 @@ void close_unpaid(Entry& entry, State state, std::string reason) {
   if (entry.state != State::pending) return;
   entry.state = state;
   entry.details.reason = std::move(reason);
+}
+
+void refuse_checkout(Entry& entry, const std::string& why) {
+  close_unpaid(entry, State::declined, std::string(kNoCheckout) + ": " + why);
 }
 
 void wake(Entry& entry, WallTime now) {

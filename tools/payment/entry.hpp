@@ -25,7 +25,7 @@ struct RefundEntry {
   bool operator==(const RefundEntry&) const = default;
 };
 
-/// A charge that the simulator decides immediately has none of this until it is refunded or disputed.
+/// A charge that the simulator decides immediately has at most a description until it is refunded or disputed.
 struct Details {
   std::string description = {};
   std::string return_path = {};
@@ -55,7 +55,7 @@ struct Details {
 struct Entry {
   std::string key;
   State state = State::approved;
-  std::string payer;
+  std::string payer;            ///< Can be empty if the entry was recovered from the provider.
   std::optional<Money> amount;  ///< Empty if the key was ended before a charge came.
   Details details = {};
   bool operator==(const Entry&) const = default;
@@ -63,7 +63,7 @@ struct Entry {
 
 /// The money that arrived under the key, whether or not it was refunded later.
 std::optional<Money> received_for(const Entry& entry);
-/// What arrived, without the refunds that have not failed and the disputes that are not won.
+/// What arrived, without the refunds that have not failed and the disputes that withhold money.
 std::int64_t refundable(const Entry& entry);
 RefundEntry* find_refund(Entry& entry, const std::string& key);
 
@@ -73,6 +73,8 @@ void receive(Entry& entry, Money amount);
 void end(Entry& entry);
 /// The checkout has closed without a payment. `state` is `declined` or `undone`.
 void close_unpaid(Entry& entry, State state, std::string reason = {});
+/// No checkout could be opened. The payer reads `why`.
+void refuse_checkout(Entry& entry, const std::string& why);
 /// Makes a remote provider look at the entry as soon as possible.
 void wake(Entry& entry, WallTime now);
 

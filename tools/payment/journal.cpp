@@ -37,7 +37,21 @@ constexpr const char* kTable =
     "CREATE INDEX IF NOT EXISTS details_by_intent ON details (intent);"
     "CREATE INDEX IF NOT EXISTS details_by_due ON details (due);"
     "CREATE INDEX IF NOT EXISTS details_by_position ON details (position);"
+    "CREATE TABLE IF NOT EXISTS receipts (position INTEGER PRIMARY KEY, key TEXT NOT NULL UNIQUE);"
     "CREATE TABLE IF NOT EXISTS settings (name TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID";
+
+/// Version 1.1.0 wrote no receipts.
+constexpr const char* kAddMissingReceipts =
+    "INSERT INTO receipts (key) SELECT key FROM charges JOIN details USING (key) WHERE state = 'approved'"
+    " AND key NOT IN (SELECT key FROM receipts) AND json_extract(json, '$.description') != '' ORDER BY charged";
+constexpr Duration kReceiptDelay = std::chrono::seconds(10);
+
+std::vector<std::pair<std::string, std::uint64_t>> keys_and_positions(SQLite::Statement& rows) {
+  std::vector<std::pair<std::string, std::uint64_t>> found;
+  while (rows.executeStep())
+    found.emplace_back(rows.getColumn(0).getString(), static_cast<std::uint64_t>(rows.getColumn(1).getInt64()));
+  return found;
+}
 
 constexpr std::array<std::string_view, 4> kStates{"approved", "declined", "undone", "pending"};
 
@@ -85,18 +99,24 @@ struct Journal::Open {
     database.exec("PRAGMA journal_mode = WAL");
     database.exec("PRAGMA synchronous = FULL");  // what is committed is on the disk
     database.exec(kTable);
+    database.exec(kAddMissingReceipts);
     if (format == 0) database.exec("PRAGMA user_version = 1");
     find.emplace(database,
                  "SELECT state, payer, minor, currency, json FROM charges LEFT JOIN details USING (key) WHERE key = ?");
     add.emplace(
         database,
         "INSERT INTO charges (key, state, payer, minor, currency, charged, undone) VALUES (?, ?, ?, ?, ?, ?, ?)");
+    put_details.emplace(database,
+                        "INSERT INTO details (key, json, session, intent, due) VALUES (?1, ?2, ?3, ?4, ?5) "
+                        "ON CONFLICT (key) DO UPDATE SET json = ?2, session = ?3, intent = ?4, due = ?5");
+    add_receipt.emplace(database,
+                        "INSERT OR IGNORE INTO receipts SELECT max(?, ifnull(max(position), 0) + 1), ? FROM receipts");
   }
 
   std::string file;
   WriterLock lock;
   SQLite::Database database;
-  std::optional<SQLite::Statement> find, add;
+  std::optional<SQLite::Statement> find, add, put_details, add_receipt;
   int format = 0;
   std::string id;
   std::mutex mutex;
@@ -188,6 +208,16 @@ void Journal::add(const Entry& entry, WallTime now) {
   row.exec();
   row.reset();
   if (entry.details != Details{}) write_details(entry);
+  add_receipt(entry, now);
+}
+
+void Journal::add_receipt(const Entry& entry, WallTime now) {
+  if (entry.state != State::approved || entry.details.description.empty()) return;
+  auto& row = *open_->add_receipt;
+  row.reset();
+  row.bind(1, now.micros);
+  row.bind(2, entry.key);
+  row.exec();
 }
 
 void Journal::update(const Entry& before, const Entry& entry, WallTime now) {
@@ -196,6 +226,15 @@ void Journal::update(const Entry& before, const Entry& entry, WallTime now) {
     row.bind(1, name_of(entry.state));
     if (entry.state == State::undone) row.bind(2, cli::iso(now));
     row.bind(3, entry.key);
+    row.exec();
+    add_receipt(entry, now);
+  }
+  if (entry.amount && (entry.amount != before.amount || entry.payer != before.payer)) {
+    SQLite::Statement row(open_->database, "UPDATE charges SET payer = ?, minor = ?, currency = ? WHERE key = ?");
+    row.bind(1, entry.payer);
+    row.bind(2, entry.amount->minor);
+    row.bind(3, std::string(entry.amount->currency.code()));
+    row.bind(4, entry.key);
     row.exec();
   }
   if (entry.details != before.details) write_details(entry);
@@ -210,9 +249,8 @@ void Journal::update(const Entry& before, const Entry& entry, WallTime now) {
 void Journal::write_details(const Entry& entry) {
   if (std::exchange(open_->format, kFormat) != kFormat)
     open_->database.exec("PRAGMA user_version = " + std::to_string(kFormat));
-  SQLite::Statement row(open_->database,
-                        "INSERT INTO details (key, json, session, intent, due) VALUES (?1, ?2, ?3, ?4, ?5) "
-                        "ON CONFLICT (key) DO UPDATE SET json = ?2, session = ?3, intent = ?4, due = ?5");
+  auto& row = *open_->put_details;
+  row.reset();
   row.bind(1, entry.key);
   row.bind(2, details_to_json(entry.details));
   row.bind(3, entry.details.session);
@@ -230,10 +268,25 @@ std::vector<std::pair<std::string, std::uint64_t>> Journal::updates(std::uint64_
                          "SELECT key, position FROM details WHERE position > ? ORDER BY position LIMIT ?");
   rows.bind(1, static_cast<std::int64_t>(std::min(after, last_update())));
   rows.bind(2, static_cast<std::int64_t>(limit));
-  std::vector<std::pair<std::string, std::uint64_t>> found;
-  while (rows.executeStep())
-    found.emplace_back(rows.getColumn(0).getString(), static_cast<std::uint64_t>(rows.getColumn(1).getInt64()));
-  return found;
+  return keys_and_positions(rows);
+}
+
+std::uint64_t Journal::last_receipt(WallTime now) {
+  SQLite::Statement row(open_->database, "SELECT max(position) FROM receipts WHERE position <= ?");
+  row.bind(1, now.micros - kReceiptDelay.count());
+  return row.executeStep() ? static_cast<std::uint64_t>(row.getColumn(0).getInt64()) : 0;
+}
+
+std::vector<std::pair<std::string, std::uint64_t>> Journal::receipts(std::uint64_t after, std::size_t limit,
+                                                                     WallTime now) {
+  const std::uint64_t last = last_receipt(now);
+  SQLite::Statement rows(
+      open_->database,
+      "SELECT key, position FROM receipts WHERE position > ? AND position <= ? ORDER BY position LIMIT ?");
+  rows.bind(1, static_cast<std::int64_t>(std::min(after, last)));
+  rows.bind(2, static_cast<std::int64_t>(last));
+  rows.bind(3, static_cast<std::int64_t>(limit));
+  return keys_and_positions(rows);
 }
 
 std::vector<std::pair<std::string, WallTime>> Journal::next_due(std::size_t limit) {

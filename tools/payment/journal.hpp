@@ -43,6 +43,10 @@ class Journal {
   std::uint64_t last_update();
   /// The keys of the first updates after a position, with their positions.
   std::vector<std::pair<std::string, std::uint64_t>> updates(std::uint64_t after, std::size_t limit);
+  /// The same for receipts, which an entry with a description gets when it is approved. Those that are too recent at
+  /// `now` are left out, so that the shop has time to report its own payments to the ledger.
+  std::uint64_t last_receipt(WallTime now);
+  std::vector<std::pair<std::string, std::uint64_t>> receipts(std::uint64_t after, std::size_t limit, WallTime now);
   /// The keys with the earliest Details::due.
   std::vector<std::pair<std::string, WallTime>> next_due(std::size_t limit);
   std::vector<std::string> paid_remotely();
@@ -55,6 +59,7 @@ class Journal {
   struct Open;
   explicit Journal(std::unique_ptr<Open> open);
   void write_details(const Entry& entry);
+  void add_receipt(const Entry& entry, WallTime now);
   void claim_for(const std::string& provider);
 
   std::unique_ptr<Open> open_;

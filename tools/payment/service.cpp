@@ -79,6 +79,8 @@ Service::Service(const Settings& settings, std::unique_ptr<Journal> journal, std
       provider_(method.provider),
       cashier_(*journal_, settings.chances, [&] {
         method.page = [this](const std::string& key) { return http_url() + checkout_path(key); };
+        method.trouble = [this] { return stripe_ ? stripe_->health().trouble() : std::string(); };
+        method.is_recovering = [this] { return stripe_ && !stripe_->recovery().is_done(); };
         return std::move(method);
       }()) {
   troubles_.set(settings.faults, bus::steady_now());

@@ -82,7 +82,10 @@ bool PaymentClient::send(const Call& call) {
     return true;
   }
   silent_since_ = std::min(silent_since_, now_);
-  return socket_.send(wire::seal({service_.cluster, {}, service_.self, {kLevel}}, call, level_));
+  // Receipts are requested only from a service that has reported some.
+  const auto* updates = std::get_if<payment::AskUpdates>(&call);
+  const Level level = updates && updates->receipts ? level_of(Feature::card_safeguards) : level_;
+  return socket_.send(wire::seal({service_.cluster, {}, service_.self, {kLevel}}, call, level));
 }
 
 void PaymentClient::probe() {
@@ -95,6 +98,7 @@ void PaymentClient::on_provider(payment::Provider provider, Level level) {
   hold_until_ = kLongAgo;
   if (std::exchange(level_, level) != level) calls_.send_all_again(now_);
   if (level < 3) probe_at_ = kNever;
+  provider_trouble_ = outbox::plain_reason(provider.trouble);
   outcomes_.emplace_back(std::move(provider));
 }
 

@@ -44,6 +44,8 @@ class PaymentClient final : private bus::ClientSink {
   bool waits() const { return calls_.under_way() > 0; }
   /// Why nothing is answered, for people; empty while nothing is wrong.
   const std::string& trouble() const { return trouble_; }
+  /// What the service last reported about the account at its provider.
+  const std::string& provider_trouble() const { return provider_trouble_; }
   const outbox::PaymentCalls& calls() const { return calls_; }
 
  private:
@@ -61,6 +63,7 @@ class PaymentClient final : private bus::ClientSink {
   outbox::PaymentCalls calls_;
   std::vector<Outcome> outcomes_;
   std::string trouble_;
+  std::string provider_trouble_;
   TimePoint now_ = kLongAgo;         ///< of the present turn
   TimePoint connect_at_ = kLongAgo;  ///< When to connect again. kNever: it is connected
   TimePoint silent_since_ = kNever;  ///< When the first request since the last answer was made.

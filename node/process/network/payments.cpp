@@ -66,6 +66,8 @@ void Payments::add_alarms(std::vector<wire::Alarm>& alarms, const host::Node& no
   if (!client_) return;
   if (client_->waits() && !client_->trouble().empty())
     alarms.push_back({wire::finding::kPaymentsPending, "payments are pending: " + client_->trouble()});
+  if (!client_->provider_trouble().empty())
+    alarms.push_back({wire::finding::kPaymentProvider, "card payments are failing: " + client_->provider_trouble()});
   client_->calls().add_alarms(alarms, [&](const std::string& key) { return node.subject_of_payment(key); });
 }
 

@@ -27,6 +27,8 @@ constexpr std::size_t kWorkers = 4;
 constexpr const char* kEventsTask = "poll events";
 /// The events are polled once in this many polling intervals.
 constexpr int kEventsEvery = 60;
+/// A failure that may pass is reported after this many polls in a row.
+constexpr int kFailedPollsToReport = 3;
 /// Each poll of the events reaches this far before the previous one, in case the clocks differ.
 constexpr Duration kEventsOverlap = 5min;
 /// Stripe keeps events for 30 days.
@@ -132,7 +134,7 @@ void Adapter::work() {
     if (key == kEventsTask) {
       poll_events(api);
     } else {
-      Reconciler(journal_, api, settings_, key).run();
+      Reconciler(journal_, api, settings_, recovery_, health_, key).run();
       on_reconciled_(key);
     }
     const std::lock_guard lock(mutex_);
@@ -164,6 +166,7 @@ std::string Adapter::next_key() {
 }
 
 void Adapter::poll_events(Api& api) try {
+  recovery_.complete(api);
   const WallTime now = bus::wall_now();
   WallTime polled;
   journal_.together_or_exit([&] { polled.micros = std::atoll(journal_.setting("events_polled").c_str()); });
@@ -186,9 +189,19 @@ void Adapter::poll_events(Api& api) try {
       }
     for (const json& event : events) wake_subject(journal_, event);
     mark();
+    recovery_.mark(now);
   });
+  failed_polls_ = 0;
+  health_.on_poll({});
 } catch (const std::exception& error) {
-  if (!stopping_) say(std::string("cannot poll for refunds and disputes: ") + error.what(), "warn");
+  if (stopping_) return;
+  if (failed_polls_ == 0) say(std::string("cannot poll Stripe: ") + error.what() + "; retrying", "warn");
+  failed_polls_ = std::min(failed_polls_ + 1, kFailedPollsToReport);
+  const auto* failure = dynamic_cast<const ApiError*>(&error);
+  if (failed_polls_ == kFailedPollsToReport || (failure && failure->code == ApiError::kKeyRejected))
+    health_.on_poll(error.what());
+  const std::lock_guard lock(mutex_);
+  poll_events_at_ = bus::steady_now() + settings_.poll * failed_polls_;
 }
 
 }  // namespace gavel::payment::stripe

@@ -15,10 +15,10 @@
 #include "tools/payment/cashier.hpp"
 #include "tools/payment/http_server.hpp"
 #include "tools/payment/settings.hpp"
+#include "tools/payment/stripe/account_health.hpp"
+#include "tools/payment/stripe/recovery.hpp"
 
 namespace gavel::payment::stripe {
-
-class Api;
 
 struct Secrets {
   std::string key;
@@ -40,6 +40,8 @@ class Adapter {
   /// Call it after an entry may have become due.
   void notify();
   HttpResponse serve_webhook(const HttpRequest& request);
+  const Recovery& recovery() const { return recovery_; }
+  const AccountHealth& health() const { return health_; }
 
  private:
   void work();
@@ -51,6 +53,9 @@ class Adapter {
   const Settings& settings_;
   const Secrets secrets_;
   const std::function<void(const std::string&)> on_reconciled_;
+  Recovery recovery_{journal_, settings_};
+  AccountHealth health_;
+  int failed_polls_ = 0;  ///< In a row. Only the worker that polls uses it.
   std::atomic<bool> stopping_ = false;
   std::atomic<std::int64_t> warned_at_ = 0;  ///< When a rejected webhook was last logged, in microseconds.
   std::mutex mutex_;                         ///< For the three members below.

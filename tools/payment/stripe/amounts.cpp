@@ -5,8 +5,9 @@
 namespace gavel::payment::stripe {
 namespace {
 
-/// Stripe accepts eight digits.
+/// Stripe accepts eight digits, and twelve for IDR.
 constexpr std::int64_t kMaxAmount = 99'999'999;
+constexpr std::int64_t kMaxRupiah = 999'999'999'999;
 
 /// Stripe's minor units in one major unit.
 std::int64_t scale_of(Currency currency) {
@@ -20,7 +21,7 @@ std::int64_t scale_of(Currency currency) {
 Result<std::int64_t> to_stripe(Money amount) {
   const std::int64_t ours = amount.currency.scale();
   const std::int64_t theirs = scale_of(amount.currency);
-  const Money most = from_stripe(kMaxAmount, amount.currency);
+  const Money most = from_stripe(amount.currency.code() == "IDR" ? kMaxRupiah : kMaxAmount, amount.currency);
   if (amount.minor > most.minor) return fail("a card payment can be at most " + format(most));
   // With three decimals, Stripe requires the last one to be 0.
   const std::int64_t step = ours / (theirs == 1000 ? 100 : theirs);

@@ -3,11 +3,13 @@
 #include <curl/curl.h>
 
 #include <algorithm>
+#include <cctype>
 #include <memory>
 
 #include "common/base/check.hpp"
 #include "common/base/version.hpp"
 #include "tools/payment/http_server.hpp"
+#include "tools/payment/stripe/amounts.hpp"
 
 namespace gavel::payment::stripe {
 namespace {
@@ -34,12 +36,13 @@ ApiError error_of(long status, const json& response, bool should_retry) {
   const json error = response.is_object() ? response.value("error", json::object()) : json::object();
   const std::string message = text_in(error, "message");
   if (status == 401 || status == 403)
-    return {"Stripe rejected the API key (HTTP " + std::to_string(status) + "). Check --stripe-key", false};
+    return {"Stripe rejected the API key (HTTP " + std::to_string(status) + "). Check --stripe-key", false,
+            ApiError::kKeyRejected};
   // After an idempotency error, an earlier request with this key may have succeeded.
   const std::string type = text_in(error, "type");
   const bool is_about_request =
       (status == 400 || status == 402 || status == 404) && (type == "invalid_request_error" || type == "card_error");
-  if (is_about_request && !should_retry) return {message, true};
+  if (is_about_request && !should_retry) return {message, true, text_in(error, "code")};
   return {"Stripe responded with HTTP " + std::to_string(status) + (message.empty() ? "" : ": " + message), false};
 }
 
@@ -57,6 +60,19 @@ std::string text_in(const json& object, const char* name) {
   return found != object.end() && found->is_string() ? found->get<std::string>() : std::string();
 }
 
+std::string metadata_in(const json& object, const char* name) {
+  const auto metadata = object.find("metadata");
+  return metadata == object.end() ? std::string() : text_in(*metadata, name);
+}
+
+Money amount_in(const json& object, const char* name) {
+  std::string code = text_in(object, "currency");
+  for (char& letter : code) letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
+  const auto currency = Currency::parse(code);
+  if (!currency) throw ApiError("Stripe sent an unknown currency", false);
+  return from_stripe(object.at(name).get<std::int64_t>(), *currency);
+}
+
 Api::Api(std::string url, std::string key, const std::atomic<bool>& stopping)
     : url_(std::move(url)), key_(std::move(key)), stopping_(stopping), curl_(curl_easy_init()) {
   GAVEL_CHECK(curl_ != nullptr, "libcurl creates a handle");
@@ -71,17 +87,22 @@ json Api::post(const std::string& path, const std::string& body, const std::stri
 
 std::vector<json> Api::list(const std::string& path, const Form& query) {
   std::vector<json> all;
-  for (bool more = true; more;) {
-    Form page_query = query;
-    page_query.emplace_back("limit", "100");
-    if (!all.empty()) page_query.emplace_back("starting_after", text_in(all.back(), "id"));
-    const json page = get(path, page_query);
-    const json& data = page.at("data");
-    all.insert(all.end(), data.begin(), data.end());
-    more = page.at("has_more").get<bool>() && !data.empty();
-  }
+  each_page(path, query, [&all](const json& data) { all.insert(all.end(), data.begin(), data.end()); });
   std::ranges::reverse(all);
   return all;
+}
+
+void Api::each_page(const std::string& path, const Form& query, const std::function<void(const json&)>& visit) {
+  for (std::string last;;) {
+    Form page_query = query;
+    page_query.emplace_back("limit", "100");
+    if (!last.empty()) page_query.emplace_back("starting_after", last);
+    const json page = get(path, page_query);
+    const json& data = page.at("data");
+    visit(data);
+    if (!page.at("has_more").get<bool>() || data.empty()) return;
+    last = data.back().at("id").get<std::string>();
+  }
 }
 
 json Api::send(const std::string& target, const std::string* body, const std::string& idempotency_key) {

@@ -2,11 +2,14 @@
 #pragma once
 
 #include <atomic>
+#include <functional>
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 #include <string>
 #include <utility>
 #include <vector>
+
+#include "common/base/money.hpp"
 
 namespace gavel::payment::stripe {
 
@@ -15,9 +18,13 @@ std::string encoded(const Form& form);
 
 class ApiError : public std::runtime_error {
  public:
-  ApiError(const std::string& message, bool is_refusal) : std::runtime_error(message), refused(is_refusal) {}
+  ApiError(const std::string& message, bool is_refusal, std::string error_code = {})
+      : std::runtime_error(message), refused(is_refusal), code(std::move(error_code)) {}
   /// Stripe did nothing, and will never accept this request. After any other error, the outcome is unknown.
   bool refused;
+  std::string code;  ///< Stripe's code for a refusal, or kKeyRejected.
+
+  static constexpr const char* kKeyRejected = "key rejected";
 };
 
 /// Every call throws ApiError if it fails.
@@ -33,6 +40,8 @@ class Api {
   nlohmann::json post(const std::string& path, const std::string& body, const std::string& idempotency_key);
   /// The objects of all pages, the oldest first.
   std::vector<nlohmann::json> list(const std::string& path, const Form& query);
+  /// Visits the same objects one page at a time, the newest first.
+  void each_page(const std::string& path, const Form& query, const std::function<void(const nlohmann::json&)>& visit);
 
  private:
   nlohmann::json send(const std::string& target, const std::string* body, const std::string& idempotency_key);
@@ -45,5 +54,9 @@ class Api {
 
 /// Empty if the member is missing, null or not a string.
 std::string text_in(const nlohmann::json& object, const char* name);
+/// The same for a member of the object's metadata.
+std::string metadata_in(const nlohmann::json& object, const char* name);
+/// A member that is an amount in the object's currency. Throws if it is missing.
+Money amount_in(const nlohmann::json& object, const char* name);
 
 }  // namespace gavel::payment::stripe

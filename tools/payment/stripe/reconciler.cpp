@@ -1,7 +1,6 @@
 #include "tools/payment/stripe/reconciler.hpp"
 
 #include <algorithm>
-#include <cctype>
 
 #include "common/base/random.hpp"
 #include "common/bus/clock.hpp"
@@ -22,14 +21,6 @@ std::string words_of(std::string code) {
   return code;
 }
 
-Money amount_in(const json& object, const char* name) {
-  std::string code = text_in(object, "currency");
-  for (char& letter : code) letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
-  const auto currency = Currency::parse(code);
-  if (!currency) throw ApiError("Stripe sent an unknown currency", false);
-  return from_stripe(object.at(name).get<std::int64_t>(), *currency);
-}
-
 std::string stripe_amount(Money amount) {
   const auto converted = to_stripe(amount);
   if (!converted) throw ApiError(converted.error().message, true);
@@ -39,9 +30,15 @@ std::string stripe_amount(Money amount) {
 /// Records a refund as Stripe describes it. One that was made in the dashboard gets Stripe's ID as its key.
 void record_refund(Entry& entry, const json& refund) {
   const std::string id = text_in(refund, "id");
-  auto* known = find_refund(entry, text_in(refund.value("metadata", json::object()), "gavel_refund"));
-  if (!known || (!known->id.empty() && known->id != id)) known = find_refund(entry, id);
-  if (!known) known = &entry.details.refunds.emplace_back(RefundEntry{{id, amount_in(refund, "amount").minor}});
+  std::string key = metadata_in(refund, "gavel_refund");
+  auto* known = find_refund(entry, key);
+  if (key.empty() || find_refund(entry, id) || (known && !known->id.empty() && known->id != id)) {
+    key = id;
+    known = find_refund(entry, id);
+  }
+  // A restored journal can lack a refund that the ledger has booked. Under its own key, it is not booked again.
+  if (!known) known = &entry.details.refunds.emplace_back(RefundEntry{{key, amount_in(refund, "amount").minor}});
+  if (key == whole_refund_key(entry.key)) entry.state = State::undone;
   known->id = id;
   const std::string status = text_in(refund, "status");
   RefundState state = status == "succeeded" ? RefundState::succeeded : RefundState::pending;
@@ -53,8 +50,29 @@ void record_refund(Entry& entry, const json& refund) {
   known->status.state = std::max(known->status.state, state);
 }
 
+/// A dispute is prevented either by blocking it, or by a resolution that returns the money to the buyer.
+bool was_resolved_with_money(const json& dispute) {
+  const json::json_pointer case_type("/payment_method_details/card/case_type");
+  if (dispute.contains(case_type) && dispute.at(case_type) == "resolution") return true;
+  std::int64_t moved = 0;
+  for (const json& one : dispute.value("balance_transactions", json::array()))
+    moved += one.at("amount").get<std::int64_t>();
+  return moved < 0;
+}
+
+std::string dispute_reason(const json& dispute) {
+  const std::string status = text_in(dispute, "status");
+  const std::string reason = words_of(text_in(dispute, "reason"));
+  const std::string_view prefix = status.starts_with("warning_") ? kInquiry
+                                  : status == "prevented"        ? "prevented: "
+                                                                 : "";
+  return std::string(prefix) + (reason.empty() ? "general" : reason);
+}
+
 /// A status that this version does not know counts as open, so that staff look at it.
-DisputeState dispute_state(const std::string& status) {
+DisputeState dispute_state(const json& dispute) {
+  const std::string status = text_in(dispute, "status");
+  if (status == "prevented") return was_resolved_with_money(dispute) ? DisputeState::lost : DisputeState::won;
   if (status == "won" || status == "warning_closed") return DisputeState::won;
   return status == "lost" ? DisputeState::lost : DisputeState::open;
 }
@@ -90,10 +108,12 @@ void Reconciler::run() {
   const std::uint64_t wakes = entry_.details.wakes;
   std::string trouble;
   try {
+    recovery_.complete(api_);
+    change([](Entry&) {});  // The recovery may have found the entry's session.
     if (entry_.details.open) entry_.details.session.empty() ? create_session() : read_session();
     if (!entry_.details.intent.empty() && received_for(entry_)) {
-      read_refunds();
       read_disputes();
+      read_refunds();
       send_refunds();  // It comes last, because a refund can keep failing for a day.
     }
   } catch (const ApiError& error) {
@@ -120,15 +140,16 @@ std::string Reconciler::session_request(WallTime now) const {
   const std::string back = settings_.site_url + entry_.details.return_path;
   // Stripe requires 30 minutes to 24 hours, counted from the moment at which the request arrives.
   const WallTime expires = now + std::min<Duration>(settings_.checkout_time + 2 * kRequestLife, kMaxCheckout - 5min);
-  return encoded({{"mode", "payment"},
+  return encoded(recovery_.metadata_for(entry_)) + "&" +
+         encoded({{"mode", "payment"},
                   {"line_items[0][quantity]", "1"},
                   {"line_items[0][price_data][currency]", stripe_code(amount.currency)},
                   {"line_items[0][price_data][unit_amount]", stripe_amount(amount)},
                   {"line_items[0][price_data][product_data][name]", entry_.details.description},
                   {"allowed_payment_method_types[0]", "card"},
                   {"adaptive_pricing[enabled]", "false"},
+                  {"managed_payments[enabled]", "false"},
                   {"client_reference_id", entry_.key},
-                  {"metadata[gavel_payment]", entry_.key},
                   {"payment_intent_data[description]", entry_.details.description},
                   {"payment_intent_data[metadata][gavel_payment]", entry_.key},
                   {"success_url", back},
@@ -157,10 +178,17 @@ void Reconciler::create_session() {
       entry.details.expires = expires;
       entry.details.request.clear();
     });
+    health_.on_checkout({});
   } catch (const ApiError& error) {
     if (!error.refused) throw;
-    say("payment " + entry_.key + ": Stripe refused to open a checkout: " + error.what(), "warn");
-    change([&error](Entry& entry) { close_unpaid(entry, State::declined, error.what()); });
+    const std::string refusal = std::string("Stripe refused to open a checkout: ") + error.what();
+    say("payment " + entry_.key + ": " + refusal, "warn");
+    // Any other refusal is about the house's account, which the buyer can neither fix nor needs to know about.
+    const bool is_about_amount = error.code == "amount_too_small" || error.code == "amount_too_large";
+    if (!is_about_amount) health_.on_checkout(refusal);
+    change([&](Entry& entry) {
+      refuse_checkout(entry, is_about_amount ? error.what() : "the auction house cannot accept cards at the moment");
+    });
   }
 }
 
@@ -228,7 +256,7 @@ void Reconciler::read_disputes() {
     const Money amount = amount_in(dispute, "amount");
     disputes.push_back({text_in(dispute, "id"),
                         amount.currency == received.currency ? std::min(amount.minor, received.minor) : received.minor,
-                        dispute_state(text_in(dispute, "status")), words_of(text_in(dispute, "reason"))});
+                        dispute_state(dispute), dispute_reason(dispute)});
   }
   change([&disputes](Entry& entry) { entry.details.disputes = disputes; });
 }
