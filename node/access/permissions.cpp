@@ -100,9 +100,9 @@ constexpr PermissionTable all_permissions() {
   table.allow<house, sale::CancelSale, ledger::WriteOff, ledger::AskLastBooked>("keeping the books");
   table.allow<nodes, ledger::AskUnbalanced>("an internal message");
   table.allow<everybody, ledger::AskTaxTable>("reading");
-  table.allow<house, ledger::PutSettings, ledger::AddExtra, ledger::RemoveExtra, ledger::PutAgreement,
-              ledger::CorrectDocument, ledger::MarkLots, ledger::AskSettings, ledger::AskSaleEntries>(
-      "keeping the books");
+  table.allow<house, ledger::PutSettings, ledger::SetAccountNumbers, ledger::AskAccountNumbers, ledger::AddExtra,
+              ledger::RemoveExtra, ledger::PutAgreement, ledger::CorrectDocument, ledger::MarkLots, ledger::AskSettings,
+              ledger::AskSaleEntries>("keeping the books");
 
   table.allow<everybody, directory::AskPlacement>("reading");
   table.allow<house, directory::SetSaleReplicas>("running a sale");
@@ -112,7 +112,8 @@ constexpr PermissionTable all_permissions() {
   table.allow<everybody, products::AskShopProvider, cards::AskCardProvider>("reading");
   table.allow_own<guest, &products::AskCheckouts::by, &products::CancelCheckout::by, &cards::AskMyCheckouts::account>(
       "using an account");
-  table.allow<house, cards::RefundCard, cards::ClearCardFlag, cards::AskCardPayments>("managing card payments");
+  table.allow<house, cards::RefundCard, cards::ClearCardFlag, cards::AssignCardPayment, cards::AskCardPayments>(
+      "managing card payments");
   table.allow<nodes, products::CheckoutOpened, products::SetShopProvider, cards::CardCheckoutOpened, cards::CardEnded,
               cards::CardRefundChanged, cards::RecordCardUpdates, cards::SetCardProvider, cards::AskCardWork>(
       "an internal message");

@@ -5,6 +5,7 @@
 
 #include "common/base/check.hpp"
 #include "common/base/plain_text.hpp"
+#include "common/ledger/account_numbers.hpp"
 #include "common/ledger/checks.hpp"
 #include "common/ledger/pickup.hpp"
 
@@ -99,7 +100,7 @@ Office::Office(SQLite::Database& database, shop::RowSum& sum, Store& store)
 Office::~Office() = default;
 
 Bytes Office::apply(const Context& context, BytesView command) {
-  const auto decoded = wire::decode_any<OfficeCommand>(command);
+  const auto decoded = wire::decode_any<OfficeCommand>(command, context.level);
   if (!decoded) return wire::encode_any(OfficeReply(refusal(decoded.error())));
   return wire::encode_any(std::visit([&](const auto& one) { return on(context, one); }, *decoded));
 }
@@ -203,6 +204,17 @@ OfficeReply Office::on(const Context& context, const MarkLots& mark) {
     done.lots.push_back(row.lot);
   }
   return done;
+}
+
+OfficeReply Office::on(const Context& /*context*/, const SetAccountNumbers& set) {
+  auto numbers = with_account_numbers(std::get<AccountNumbers>(on(AskAccountNumbers{})).numbers, set.numbers);
+  if (!numbers) return refusal(numbers.error());
+  tables_->put({"settings", "", "account numbers", {wire::encode(AccountNumbers{*std::move(numbers)})}});
+  return OfficeDone{};
+}
+
+OfficeAnswer Office::on(const AskAccountNumbers& /*ask*/) const {
+  return tables_->find<AccountNumbers>("settings", "", "account numbers").value_or(AccountNumbers());
 }
 
 OfficeAnswer Office::on(const AskSettings& /*ask*/) const { return SettingsNow{settings()}; }

@@ -55,6 +55,10 @@ void add_bookkeeping(OperationTable& table) {
   table.add<MarkLots, OfficeDone>(command, "/deliveries", "Mark lots as collected or shipped (admins only)");
   table.add<filing::SendDocuments, filing::DocumentsSent>(command, "/send",
                                                           "E-mail documents or reminders (admins only)");
+  table.add<AskAccountNumbers, AccountNumbers>(ask, "/accounts", "List the journal's account numbers (admins only)");
+  table.add<SetAccountNumbers, OfficeDone>(command, "/accounts", "Set account numbers for the journal (admins only)");
+  table.add<cards::AssignCardPayment, cards::CardNow>(command, "/assignments",
+                                                      "Book an unmatched card payment on an invoice (admins only)");
   table.add<cards::RefundCard, cards::CardNow>(command, "/refunds", "Return money to a card (admins only)");
 }
 

@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/ledger/records.hpp"
 
@@ -77,7 +78,23 @@ struct MarkLots {
   GAVEL_FIELDS(sale, lots, paddle, state, note, allow_unpaid, force);
   static constexpr std::size_t fields_at(Level level) { return has(level, Feature::ledger_corrections) ? 7 : 6; }
 };
-using OfficeCommand = std::variant<PutSettings, AddExtra, RemoveExtra, PutAgreement, CorrectDocument, MarkLots>;
+/// The number of one of the journal's accounts in the house's chart of accounts.
+struct AccountNumber {
+  std::string account = {};  ///< Such as "premium".
+  std::string tax_code =
+      {};  ///< Only rows with this tax code, such as "output-19", or "output" for any rate. Empty: all.
+  std::string number = {};
+  GAVEL_FIELDS(account, tax_code, number);
+};
+/// Sets these numbers and keeps all others. An empty `number` removes one.
+struct SetAccountNumbers {
+  static constexpr std::uint64_t kKind = 7390;
+  static constexpr Level kSince = level_of(Feature::journal_accounts);
+  std::vector<AccountNumber> numbers = {};
+  GAVEL_FIELDS(numbers);
+};
+using OfficeCommand =
+    std::variant<PutSettings, AddExtra, RemoveExtra, PutAgreement, CorrectDocument, MarkLots, SetAccountNumbers>;
 
 // Replies.
 
@@ -117,7 +134,12 @@ struct AskSaleEntries {
   std::uint32_t from = 0;  ///< Skips this many elements of each list.
   GAVEL_FIELDS(sale, from);
 };
-using OfficeQuestion = std::variant<AskSettings, AskTaxTable, AskSaleEntries>;
+struct AskAccountNumbers {
+  static constexpr std::uint64_t kKind = 7391;
+  static constexpr Level kSince = level_of(Feature::journal_accounts);
+  GAVEL_FIELDS();
+};
+using OfficeQuestion = std::variant<AskSettings, AskTaxTable, AskSaleEntries, AskAccountNumbers>;
 
 // Responses.
 
@@ -143,7 +165,13 @@ struct SaleEntries {
   std::uint32_t next = 0;  ///< The `from` of the next page, or 0 if this is the last one.
   GAVEL_FIELDS(extras, agreements, deliveries, next);
 };
-using OfficeAnswer = std::variant<OfficeRefused, SettingsNow, TaxTableNow, SaleEntries>;
+struct AccountNumbers {
+  static constexpr std::uint64_t kKind = 7392;
+  static constexpr Level kSince = level_of(Feature::journal_accounts);
+  std::vector<AccountNumber> numbers = {};
+  GAVEL_FIELDS(numbers);
+};
+using OfficeAnswer = std::variant<OfficeRefused, SettingsNow, TaxTableNow, SaleEntries, AccountNumbers>;
 
 }  // namespace gavel::ledger
 
