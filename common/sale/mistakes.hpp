@@ -42,9 +42,15 @@ namespace gavel::sale {
   X(drops_reductions, "a reissued invoice loses its reductions")                  \
   X(ignores_idempotency_key, "a command is booked again although it has the same idempotency key")
 
+#define GAVEL_HANDOVER_MISTAKES(X)                                                      \
+  X(moved_lot_stays, "a moved lot stays for sale at its source")                        \
+  X(recall_needs_no_reply, "a recall frees a lot before the target has withdrawn it")   \
+  X(restore_forgets_moves, "a restored sale offers lots that left it after its backup") \
+  X(shop_keeps_proceeds, "the shop's proceeds go to the house")
+
 enum class Mistake {
 #define X(name, text) name,
-  GAVEL_SALE_MISTAKES(X) GAVEL_BILLING_MISTAKES(X) GAVEL_CORRECTION_MISTAKES(X)
+  GAVEL_SALE_MISTAKES(X) GAVEL_BILLING_MISTAKES(X) GAVEL_HANDOVER_MISTAKES(X) GAVEL_CORRECTION_MISTAKES(X)
 #undef X
       none
 };

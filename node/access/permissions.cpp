@@ -182,6 +182,16 @@ constexpr PermissionTable all_permissions() {
   table.allow<managers, customers::AskChanges>("reading the staff log");
   table.allow<nodes, products::IndexItems, products::AskUnindexed, products::ForgetRecipients, customers::RecordChange>(
       "an internal message");
+  // Lots that move, and what the shop sells for others.
+  table.allow<house, handover::MoveLots, handover::RecallLot, handover::AskMoves>("moving lots");
+  table.allow<house, consigned::SettleShop, consigned::AskShopProceeds>("keeping the books");
+  table.allow<managers, products::AskSalesForOthers>("keeping the books");
+  table.allow_own<guest, &products::AskManagedItems::by>("using an account");
+  table.allow<nodes, handover::TakeLot, handover::TakePhotos, handover::GiveUpLot, handover::TargetReplied,
+              handover::MovesRecorded, handover::RecoverMoves, handover::ClaimLot, consigned::IssueShopSettlements,
+              consigned::RecordShopSales, consigned::ReturnReported, consigned::RecordMoves, consigned::ReadMoves,
+              consigned::AskProceedsWork, consigned::AssignOwners, consigned::ClaimEnded, consigned::LotReturned,
+              consigned::AskOwnerWork, consigned::AskGoodsOwners, consigned::AskConsignedItem>("an internal message");
   return table;
 }
 

@@ -159,6 +159,9 @@ Desk::Seen Desk::check(Now now, const wire::Call& call, shop::Caller& by, host::
   auto objection = access::objection_to(permission, {.log_in = session}, placement_.directory()->state().rules);
   if (!objection.empty()) return {refused<products::Refused>(call, Refusal::forbidden, std::move(objection))};
   by.session = {};
+  if (session->profile.role == shop::AccountRole::house &&
+      has(replicas_.find(kDirectoryGroup)->replica->level(), Feature::lot_handover))
+    by.session.bytes = products::kAdminSession;
   return {};
 }
 

@@ -4,6 +4,7 @@
 
 #include "common/text/text.hpp"
 #include "common/wire/ledger/cards.hpp"
+#include "common/wire/ledger/consigned.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
 #include "common/wire/people/messages.hpp"
@@ -111,6 +112,11 @@ Logged logged(const customers::ResetTotp& reset) { return did("reset_second_fact
 Logged logged(const customers::SetSignInPolicy& /*set*/) { return did("change_settings"); }
 Logged logged(const customers::SetRegistrationRules& /*set*/) { return did("change_settings"); }
 Logged logged(const products::ListLot& list) { return did("list_in_shop", list.lot, list.sale); }
+Logged logged(const handover::MoveLots& move) {
+  return did(move.to.sale.empty() ? "list_in_shop" : "move_lots", only_one(move.lots));
+}
+Logged logged(const handover::RecallLot& recall) { return did("recall_lot", recall.lot); }
+Logged logged(const consigned::SettleShop& /*settle*/) { return did("issue_settlements"); }
 
 template <class... Family>
 Logged logged_in_one_of(BytesView body) {
@@ -128,8 +134,8 @@ Logged logged_in_one_of(BytesView body) {
 
 std::optional<customers::Change> change_made_by(BytesView command) {
   return logged_in_one_of<directory::Command, sale::Command, ledger::Command, ledger::OfficeCommand, cards::Command,
-                          filing::Command, people::Command, desk::Request, customers::Command, products::Command>(
-      command);
+                          filing::Command, people::Command, desk::Request, customers::Command, products::Command,
+                          handover::Command, consigned::Command>(command);
 }
 
 }  // namespace gavel::gateway

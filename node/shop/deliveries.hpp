@@ -4,11 +4,13 @@
 #include <chrono>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
 #include "common/wire/shop/products.hpp"
 #include "node/shop/counters.hpp"
+#include "node/shop/item_owners.hpp"
 #include "node/shop/purchase_book.hpp"
 #include "node/shop/text.hpp"
 
@@ -21,13 +23,14 @@ class DeliveryBook {
   /// The deletion of an account waits this long after a purchase for its shipment.
   static constexpr Duration kShipmentWait = std::chrono::hours(24 * 30);
 
-  DeliveryBook(SQLite::Database& database, RowSum& sum, const PurchaseBook& purchases, Counters& counters);
+  DeliveryBook(SQLite::Database& database, RowSum& sum, const PurchaseBook& purchases, const ItemOwners& owners,
+               Counters& counters);
 
   void add(const Purchase& purchase, const products::Recipient& recipient);
-  products::Reply mark_shipped(WallTime now, const products::MarkShipped& mark);
+  products::Reply mark_shipped(WallTime now, const products::MarkShipped& mark, bool as_admin);
   products::Reply forget(WallTime now, const std::string& buyer);
   /// Returns nothing if the account may not see this purchase.
-  std::optional<products::Delivery> seen_by(const std::string& account, std::uint64_t number) const;
+  std::optional<products::Delivery> seen_by(const Caller& by, std::uint64_t number) const;
 
   /// How often addresses were erased.
   std::uint64_t erasures() const { return counters_.get("erasures"); }
@@ -60,9 +63,13 @@ class DeliveryBook {
     GAVEL_FIELDS(purchase, seller, shipped, tracking);
   };
 
+  bool has_seller(const Purchase& purchase, const std::string& account) const;
+  std::set<std::string> shipping_sellers(const Purchase& purchase, const products::MarkShipped& mark,
+                                         bool as_admin) const;
   bool awaits_shipment(WallTime now, std::uint64_t number) const;
 
   const PurchaseBook& purchases_;
+  const ItemOwners& owners_;
   Counters& counters_;
   Table<RecipientRow> recipients_;
   Table<ShipmentRow> shipments_;

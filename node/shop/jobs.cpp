@@ -12,6 +12,7 @@
 #include "node/outbox/sequence.hpp"
 #include "node/services/mistakes.hpp"
 #include "node/shop/ledger_jobs.hpp"
+#include "node/shop/owner_jobs.hpp"
 
 namespace gavel::shop {
 namespace {
@@ -289,6 +290,7 @@ outbox::Sources job_sources(LikenessOf likeness_of) {
   sources.push_back(ledger_jobs());
   sources.push_back(std::make_unique<ProviderJobs>());
   sources.push_back(std::make_unique<IndexJobs>());
+  sources.push_back(owner_jobs());
   return sources;
 }
 

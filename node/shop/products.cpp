@@ -53,14 +53,24 @@ Objection check_item(const RegisterItem& add, Level level) {
   return check_number("units", add.units, 1, shop::kMaxUnits);
 }
 
-/// The item if it is there, and that account's; else why not.
+bool acts_as_admin(const Context& context, const Caller& by) {
+  return has(context.level, Feature::lot_handover) && is_admin(by);
+}
+
+/// The item if it exists and the caller may change it, and otherwise the refusal.
 struct Owned {
   std::optional<ShopItem> item;
   Refused refusal;
 };
-Owned owned(const shop::Shelf& shelf, const Caller& by, std::uint64_t id) {
+Owned owned(const Context& context, const shop::Shelf& shelf, const shop::ItemOwners& owners, const Caller& by,
+            std::uint64_t id) {
   auto item = shelf.find(id);
   if (!item) return {{}, unknown_item(id)};
+  if (acts_as_admin(context, by)) return {std::move(item), {}};
+  if (owners.is_of_house(id))
+    return {{},
+            {Refusal::not_yours,
+             "cannot change item " + std::to_string(id) + ": it belongs to the auction house. Ask an admin"}};
   if (item->seller == by.account) return {std::move(item), {}};
   return {{},
           {Refusal::not_yours,
@@ -81,6 +91,26 @@ Purchases page_of(std::vector<Purchase> purchases) {
   return page;
 }
 
+/// One page of all purchases, newest first.
+Purchases purchases_before(const shop::PurchaseBook& book, std::uint64_t before) {
+  std::vector<Purchase> purchases;
+  std::uint64_t number = before == 0 ? book.next_number() : std::min(before, book.next_number());
+  while (--number > 0 && purchases.size() <= kPage)
+    if (auto purchase = book.find(number)) purchases.push_back(*std::move(purchase));
+  return page_of(std::move(purchases));
+}
+
+/// Removes these lines, and the purchases that have no other. The page can be empty and still have a next one.
+template <class Hidden>
+void hide_lines(Purchases& page, const Hidden& is_hidden) {
+  for (Purchase& purchase : page.purchases) {
+    std::erase_if(purchase.lines, is_hidden);
+    purchase.total.minor = 0;
+    for (const shop::Line& line : purchase.lines) purchase.total.minor += line.price.minor * line.units;
+  }
+  std::erase_if(page.purchases, [](const Purchase& purchase) { return purchase.lines.empty(); });
+}
+
 }  // namespace
 
 ProductsService::ProductsService(SQLite::Database& database)
@@ -90,15 +120,17 @@ ProductsService::ProductsService(SQLite::Database& database)
       book_(database, sum_, shop::PurchaseBook::SellerIndex::yes),
       declines_(database, sum_),
       checkouts_(database, sum_),
-      purchasing_(shelf_, book_, declines_, checkouts_),
       galleries_(database, sum_),
       unrecorded_(database, sum_),
-      deliveries_(database, sum_, book_, counters_) {}
+      owners_(database, sum_, {shelf_, book_, galleries_, counters_, unrecorded_}),
+      purchasing_(shelf_, book_, declines_, checkouts_, owners_),
+      deliveries_(database, sum_, book_, owners_, counters_) {}
 
 Bytes ProductsService::apply(const Context& context, BytesView command, Events& events) {
   const WordingScope wording(context.level);
   sum_.load();
-  Bytes reply = wire::encode_any(execute(context, command, events));
+  auto handed_over = owners_.apply(context, command);
+  Bytes reply = handed_over ? *std::move(handed_over) : wire::encode_any(execute(context, command, events));
   sum_.store();
   return reply;
 }
@@ -122,6 +154,7 @@ Reply ProductsService::add_item(const Context& context, const RegisterItem& add,
   ShopItem item{0, add.by.account, add.name, add.category, add.keywords, add.condition, add.price, add.units, 0, 0};
   shelf_.add(item, {0, add.description, lot});
   if (context.level >= 3) shelf_.index_more(1);
+  if (has(context.level, Feature::lot_handover)) owners_.add(item.id, is_admin(add.by), lot);
   return ItemNow{std::move(item)};
 }
 
@@ -133,13 +166,13 @@ Reply ProductsService::on(const Context& context, const ListLot& list, Events& /
   if (!is_item_id(list.sale)) return Refused{Refusal::bad_field, gavel::quoted(list.sale) + " is not a valid sale ID"};
   if (const auto wrong = check_word("lot", list.lot, kMaxLongKeyword)) return refused(wrong);
   const std::string lot = list.sale + '/' + list.lot;
-  if (auto known = shelf_.find_lot(lot)) return ItemNow{*std::move(known)};
+  if (auto known = owners_.find_lot(lot)) return ItemNow{*std::move(known)};
   return add_item(context, {list.by, list.name, list.category, {}, Condition::used, list.price, 1, list.description},
                   lot);
 }
 
 Reply ProductsService::on(const Context& context, const EditItem& edit, Events& /*events*/) {
-  const auto [item, refusal] = owned(shelf_, edit.by, edit.item);
+  const auto [item, refusal] = owned(context, shelf_, owners_, edit.by, edit.item);
   if (!item) return refusal;
   const RegisterItem texts{.by = {},
                            .name = edit.name.value_or(item->name),
@@ -148,6 +181,8 @@ Reply ProductsService::on(const Context& context, const EditItem& edit, Events& 
                            .price = {},
                            .description = edit.description.value_or("")};
   if (const auto wrong = check_texts(texts, context.level)) return refused(wrong);
+  if (edit.listed.value_or(false))
+    if (const auto wrong = owners_.check_restock(*item, 0)) return refused(wrong);
   return ItemNow{shelf_.edit(*item, edit)};
 }
 
@@ -157,16 +192,16 @@ Reply ProductsService::on(const Context& /*context*/, const IndexItems& /*index*
 }
 
 Reply ProductsService::on(const Context& context, const MarkShipped& mark, Events& /*events*/) {
-  return deliveries_.mark_shipped(context.time, mark);
+  return deliveries_.mark_shipped(context.time, mark, acts_as_admin(context, mark.by));
 }
 
 Reply ProductsService::on(const Context& context, const ForgetRecipients& forget, Events& /*events*/) {
   return deliveries_.forget(context.time, forget.buyer);
 }
 
-Reply ProductsService::on(const Context& /*context*/, const ChangePrice& change, Events& /*events*/) {
+Reply ProductsService::on(const Context& context, const ChangePrice& change, Events& /*events*/) {
   if (const auto wrong = check_price(change.price)) return refused(wrong);
-  const auto [item, refusal] = owned(shelf_, change.by, change.item);
+  const auto [item, refusal] = owned(context, shelf_, owners_, change.by, change.item);
   if (!item) return refusal;
   ShopItem now = *item;
   now.price = change.price;
@@ -174,8 +209,8 @@ Reply ProductsService::on(const Context& /*context*/, const ChangePrice& change,
   return ItemNow{std::move(now)};
 }
 
-Reply ProductsService::on(const Context& /*context*/, const ChangeUnits& change, Events& /*events*/) {
-  const auto [item, refusal] = owned(shelf_, change.by, change.item);
+Reply ProductsService::on(const Context& context, const ChangeUnits& change, Events& /*events*/) {
+  const auto [item, refusal] = owned(context, shelf_, owners_, change.by, change.item);
   if (!item) return refusal;
   if (shelf_.listing_of(item->id).delisted)
     return Refused{Refusal::conflict, "cannot change the stock of item " + std::to_string(item->id) +
@@ -188,6 +223,9 @@ Reply ProductsService::on(const Context& /*context*/, const ChangeUnits& change,
         worded(released::kInvalidStockChange,
                "units: cannot change the stock of item {0} by {3}; it has {1}, and the result must be 0 to {2}",
                {item->id, units, kMost, change.difference})};
+  if (change.difference > 0)
+    if (const auto wrong = owners_.check_restock(*item, static_cast<std::uint64_t>(change.difference)))
+      return refused(wrong);
   ShopItem now = *item;
   now.units = static_cast<std::uint64_t>(units + change.difference);
   shelf_.update(*item, now);
@@ -195,7 +233,7 @@ Reply ProductsService::on(const Context& /*context*/, const ChangeUnits& change,
 }
 
 Reply ProductsService::on(const Context& context, const SetItemPhotos& set, Events& /*events*/) {
-  const auto [item, refusal] = owned(shelf_, set.by, set.item);
+  const auto [item, refusal] = owned(context, shelf_, owners_, set.by, set.item);
   if (!item) return refusal;
   const Photos before = galleries_.of(set.item);
   const auto after = changed_photos(before, set.photos, set.append, context.level, set.order);
@@ -230,7 +268,8 @@ Reply ProductsService::on(const Context& context, const Charged& charged, Events
 Reply ProductsService::on(const Context& context, const Recorded& recorded, Events& events) {
   Reply reply = purchasing_.recorded(recorded, events);
   const auto* done = std::get_if<Done>(&reply);
-  if (done && done->changed && context.level >= 3) unrecorded_.add(recorded.purchase);
+  if (done && done->changed && context.level >= 3)
+    unrecorded_.add(recorded.purchase, has(context.level, Feature::lot_handover));
   return reply;
 }
 Reply ProductsService::on(const Context& context, const Expire& /*expire*/, Events& events) {
@@ -253,6 +292,7 @@ Reply ProductsService::on(const Context& /*context*/, const CountFeedback& count
 }
 
 Bytes ProductsService::query(BytesView question) const {
+  if (auto answer = owners_.query(question)) return *std::move(answer);
   if (wire::claims_to_be<ledger::ShopQuestion>(question)) {
     Purchases page;
     for (const std::uint64_t number : unrecorded_.oldest())
@@ -291,6 +331,30 @@ Answer ProductsService::on(const AskItemsOf& ask) const {
   return page;
 }
 
+Answer ProductsService::on(const AskManagedItems& ask) const {
+  if (!is_admin(ask.by)) {
+    Items page = std::get<Items>(on(AskItemsOf{ask.by.account, ask.from}));
+    std::erase_if(page.items, [this](const ShopItem& item) { return owners_.is_of_house(item.id); });
+    return page;
+  }
+  Items page;
+  auto item = shelf_.find(std::max<std::uint64_t>(ask.from, 1));
+  for (; item && page.items.size() < kPage; item = shelf_.find(item->id + 1)) page.items.push_back(*item);
+  if (item) page.next = item->id;
+  return page;
+}
+
+Answer ProductsService::on(const AskSalesForOthers& ask) const {
+  Purchases page = purchases_before(book_, ask.before);
+  std::erase_if(page.purchases, [](const Purchase& one) { return one.state != shop::PurchaseState::done; });
+  for (Purchase& purchase : page.purchases) {
+    purchase.key.clear();
+    for (shop::Line& line : purchase.lines) line.seller = owners_.third_party(line).value_or("");
+  }
+  hide_lines(page, [](const shop::Line& line) { return line.seller.empty(); });
+  return page;
+}
+
 Answer ProductsService::on(const Search& ask) const {
   if (const auto wrong = check_text("category", ask.category, 1, kMaxCategory)) return refused(wrong);
   if (const auto wrong = check_words(ask.keywords, kMaxKeywords, kMaxLongKeyword)) return refused(wrong);
@@ -323,7 +387,7 @@ Answer ProductsService::on(const AskDeliveries& ask) const {
   if (const auto wrong = check_number("purchases", ask.purchases.size(), 0, kPage)) return refused(wrong);
   Deliveries found;
   for (const auto number : ask.purchases)
-    if (auto delivery = deliveries_.seen_by(ask.by.account, number)) found.deliveries.push_back(*std::move(delivery));
+    if (auto delivery = deliveries_.seen_by(ask.by, number)) found.deliveries.push_back(*std::move(delivery));
   return found;
 }
 
@@ -341,7 +405,9 @@ Answer ProductsService::on(const AskPurchases& ask) const {
 }
 
 Answer ProductsService::on(const AskSales& ask) const {
-  auto page = page_of(book_.of_seller(ask.by.account, ask.before, kPage + 1));
+  auto page = is_admin(ask.by) ? purchases_before(book_, ask.before)
+                               : page_of(book_.of_seller(ask.by.account, ask.before, kPage + 1));
+  if (!is_admin(ask.by)) hide_lines(page, [this](const shop::Line& line) { return owners_.is_of_house(line.item); });
   // Whoever knows a purchase's key may follow it; that is for the buyer. An auction's is known to all.
   for (auto& sale : page.purchases)
     if (!sale.key.starts_with(shop::kAuctionKey)) sale.key.clear();
@@ -406,7 +472,8 @@ Digest ProductsService::digest() const { return shop::digest_from(sum_.stored())
 
 Digest ProductsService::count_digest() const {
   return shop::digest_from(unrecorded_.count() + shelf_.count() + book_.count() + declines_.count() +
-                           checkouts_.count() + galleries_.count() + deliveries_.count() + counters_.count());
+                           checkouts_.count() + galleries_.count() + deliveries_.count() + counters_.count() +
+                           owners_.count());
 }
 
 }  // namespace gavel

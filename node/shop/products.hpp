@@ -100,6 +100,8 @@ class ProductsService {
   products::Answer on(const products::AskUnindexed& ask) const;
   products::Answer on(const products::AskListings& ask) const;
   products::Answer on(const products::AskDeliveries& ask) const;
+  products::Answer on(const products::AskManagedItems& ask) const;
+  products::Answer on(const products::AskSalesForOthers& ask) const;
 
   shop::RowSum sum_;
   shop::Counters counters_;
@@ -107,9 +109,10 @@ class ProductsService {
   shop::PurchaseBook book_;
   shop::Declines declines_;
   shop::CheckoutBook checkouts_;
-  shop::Purchasing purchasing_;
   shop::ItemGalleries galleries_;
   shop::Unrecorded unrecorded_;
+  shop::ItemOwners owners_;
+  shop::Purchasing purchasing_;
   shop::DeliveryBook deliveries_;
 };
 

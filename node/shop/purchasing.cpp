@@ -55,7 +55,8 @@ Objection Purchasing::add_line(Draft& draft, const products::Wanted& wanted) con
   auto item = shelf_.find(wanted.item);
   if (!item) return Reason{Refusal::unknown_item, "there is no " + the_item(wanted.item)};
   const std::string name = the_item(wanted.item) + " (" + item->name + ")";
-  if (item->seller == draft.purchase.buyer)
+  if (auto wrong = owners_.check_purchase(item->id)) return wrong;
+  if (item->seller == draft.purchase.buyer && !owners_.is_of_house(item->id))
     return Reason{Refusal::own_item, worded(released::kOwnItem, "cannot buy {0}: it is your own item", {name})};
   if (item->units == 0 && shelf_.listing_of(item->id).delisted)
     return Reason{Refusal::not_enough, "cannot buy " + name + ": it is no longer for sale"};

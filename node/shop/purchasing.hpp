@@ -20,6 +20,7 @@
 #include "node/services/service.hpp"
 #include "node/shop/checkouts.hpp"
 #include "node/shop/declines.hpp"
+#include "node/shop/item_owners.hpp"
 #include "node/shop/purchase_book.hpp"
 #include "node/shop/shelf.hpp"
 #include "node/shop/text.hpp"
@@ -28,8 +29,8 @@ namespace gavel::shop {
 
 class Purchasing {
  public:
-  Purchasing(Shelf& shelf, PurchaseBook& book, Declines& declines, CheckoutBook& checkouts)
-      : shelf_(shelf), book_(book), declines_(declines), checkouts_(checkouts) {}
+  Purchasing(Shelf& shelf, PurchaseBook& book, Declines& declines, CheckoutBook& checkouts, const ItemOwners& owners)
+      : shelf_(shelf), book_(book), declines_(declines), checkouts_(checkouts), owners_(owners) {}
 
   products::Reply buy(const Context& context, const products::Buy& buy, Events& events);
   products::Reply pay(const Context& context, const products::Pay& pay, Events& events);
@@ -58,6 +59,7 @@ class Purchasing {
   PurchaseBook& book_;
   Declines& declines_;
   CheckoutBook& checkouts_;
+  const ItemOwners& owners_;
 };
 
 }  // namespace gavel::shop

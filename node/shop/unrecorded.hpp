@@ -14,7 +14,10 @@ class Unrecorded {
   Unrecorded(SQLite::Database& database, RowSum& sum)
       : rows_(database, sum), oldest_(database, "ORDER BY purchase LIMIT 100") {}
 
-  void add(std::uint64_t purchase) { rows_.insert_if_new({purchase}); }
+  void add(std::uint64_t purchase, bool with_sellers) { rows_.insert_if_new({purchase, with_sellers}); }
+  bool contains(std::uint64_t purchase) const { return rows_.find(purchase).has_value(); }
+  /// False for a purchase from before feature level 4, whose sellers the house may have paid by hand.
+  bool pays_sellers(std::uint64_t purchase) const { return rows_.find(purchase).value_or(Row{}).unused; }
   void remove(std::uint64_t purchase) {
     if (const auto row = rows_.find(purchase)) rows_.remove(*row);
   }
@@ -32,7 +35,7 @@ class Unrecorded {
     static constexpr std::size_t kKeys = 1;
     static constexpr std::size_t kFixed = 1;
     std::uint64_t purchase = 0;
-    bool unused = false;  ///< A Table needs a column besides its key.
+    bool unused = false;  ///< See pays_sellers(). Released databases fix the column's name.
     GAVEL_FIELDS(purchase, unused);
   };
 

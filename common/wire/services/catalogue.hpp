@@ -9,6 +9,7 @@
 #include "common/wire/client_messages.hpp"
 #include "common/wire/file_messages.hpp"
 #include "common/wire/ledger/cards.hpp"
+#include "common/wire/ledger/consigned.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "common/wire/ledger/office.hpp"
 #include "common/wire/order_messages.hpp"
@@ -124,6 +125,16 @@ void for_each_family(Visit&& visit) {
   visit("ledger-filing-reply", Form::service, std::type_identity<filing::Reply>{});
   visit("ledger-filing-question", Form::service, std::type_identity<filing::Question>{});
   visit("ledger-filing-answer", Form::service, std::type_identity<filing::Answer>{});
+  visit("sale-handover-command", Form::service, std::type_identity<handover::Command>{});
+  visit("sale-handover-reply", Form::service, std::type_identity<handover::Reply>{});
+  visit("sale-handover-question", Form::service, std::type_identity<handover::Question>{});
+  visit("sale-handover-answer", Form::service, std::type_identity<handover::Answer>{});
+  visit("ledger-consigned-command", Form::service, std::type_identity<consigned::Command>{});
+  visit("ledger-consigned-question", Form::service, std::type_identity<consigned::Question>{});
+  visit("ledger-consigned-answer", Form::service, std::type_identity<consigned::Answer>{});
+  visit("products-consigned-command", Form::service, std::type_identity<consigned::ShopCommand>{});
+  visit("products-consigned-question", Form::service, std::type_identity<consigned::ShopQuestion>{});
+  visit("products-consigned-answer", Form::service, std::type_identity<consigned::ShopAnswer>{});
   visit("products-ledger-command", Form::service, std::type_identity<ledger::ShopCommand>{});
   visit("products-ledger-question", Form::service, std::type_identity<ledger::ShopQuestion>{});
 }

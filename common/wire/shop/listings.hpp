@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "common/base/features.hpp"
 #include "common/wire/codec.hpp"
 #include "common/wire/people/person.hpp"
 #include "common/wire/services/money_field.hpp"
@@ -24,7 +25,12 @@ inline constexpr std::size_t kMaxSearchBytes = 200;
 inline constexpr std::size_t kMaxSearchWords = 16;
 inline constexpr std::size_t kMaxTrackingBytes = 200;
 
-/// Where a purchase goes. Only its buyer and, once it is paid, its sellers see this.
+/// The gateway checks a caller's login, and then replaces its session. It writes this for an admin, and nothing
+/// otherwise.
+inline constexpr BytesView kAdminSession = "admin";
+inline bool is_admin(const shop::Caller& by) { return by.session.bytes == kAdminSession; }
+
+/// Where a purchase goes. Only its buyer and, once it is paid, its sellers and admins see this.
 struct Recipient {
   std::string name = {};
   people::Address address = {};
@@ -68,7 +74,10 @@ struct MarkShipped {
   shop::Caller by = {};
   std::uint64_t purchase = 0;
   std::string tracking = {};  ///< The carrier and the tracking number, for the buyer.
-  GAVEL_FIELDS(by, purchase, tracking);
+  /// For admins: whose items were shipped. Empty: the house's, or all items if the house has none in the purchase.
+  std::string seller = {};
+  GAVEL_FIELDS(by, purchase, tracking, seller);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::lot_handover) ? 4 : 3; }
 };
 /// From the leader: adds the next items from before feature level 3 to the text index. The reply is Done.
 struct IndexItems {
@@ -116,6 +125,22 @@ struct AskDeliveries {
   shop::Caller by = {};
   std::vector<std::uint64_t> purchases = {};
   GAVEL_FIELDS(by, purchases);
+};
+/// The items that the caller may change, which for an admin are all items. The answer is Items.
+struct AskManagedItems {
+  static constexpr std::uint64_t kKind = 3875;
+  static constexpr Level kSince = level_of(Feature::lot_handover);
+  shop::Caller by = {};
+  std::uint64_t from = 0;
+  GAVEL_FIELDS(by, from);
+};
+/// For staff: the completed purchases, newest first, without the house's own stock. The answer
+/// is Purchases. A lot's line has "SALE/LOT" as its seller.
+struct AskSalesForOthers {
+  static constexpr std::uint64_t kKind = 3876;
+  static constexpr Level kSince = level_of(Feature::lot_handover);
+  std::uint64_t before = 0;
+  GAVEL_FIELDS(before);
 };
 
 struct Listing {

@@ -343,7 +343,7 @@ struct AskShopProvider {
 };
 using Question = std::variant<AskItem, AskItems, AskItemsOf, Search, AskCategories, AskPurchase, AskPurchases, AskSales,
                               AskDue, AskDeclines, AskItemPhotos, AskCheckouts, AskShopProvider, FindItems,
-                              AskUnindexed, AskListings, AskDeliveries>;
+                              AskUnindexed, AskListings, AskDeliveries, AskManagedItems, AskSalesForOthers>;
 
 // Answers; a question that was not understood, or asks for what is not there, is answered with Refused.
 
