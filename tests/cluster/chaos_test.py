@@ -6,6 +6,7 @@ import os
 
 from chaos import OPTIONS, Chaos
 from harness import ClusterTest
+from processes import wait_until
 
 SEED = int(os.environ.get("GAVEL_CHAOS_SEED", "1"))
 SECONDS = float(os.environ.get("GAVEL_CHAOS_SECONDS", "15"))
@@ -22,3 +23,20 @@ class RandomFaults(ClusterTest):
         clean = chaos.run(SECONDS)
         self.say(chaos.report())
         self.assertTrue(clean, chaos.account.violations)
+
+
+class SecondFault(ClusterTest):
+    LANE = "patient"
+    NODES = 4  # No spare node can replace the dead one.
+    OPTIONS = OPTIONS
+
+    def test_no_false_alarm(self) -> None:
+        """chaos expects no failover when it kills a leader while another of the four replicas is dead"""
+        chaos = Chaos(self.cluster, SEED, self.say, lanes=0)
+        self.addCleanup(chaos.trade.abandon)
+        auction = self.auction()
+        wait_until("the auction has all its voters", lambda: chaos.is_complete(auction), 15)
+        self.kill(self.followers(auction)[0])
+        chaos.some_group = lambda: ("a running sale", auction)
+        chaos.time_failover = lambda *_: self.fail("chaos waits for a bid without a quorum")
+        wait_until("the leader is killed", lambda: chaos.kill_leader() or chaos.wrong, 15)

@@ -8,6 +8,7 @@ import contextlib
 import random
 import socket
 
+from local_cluster import LocalCluster
 from processes import Failure
 
 PORTS = 6  # Ports per node: client, peer and subscriber, each plain and encrypted.
@@ -22,3 +23,10 @@ def free_ports(count: int, *hosts: str) -> int:
                     probes.enter_context(socket.socket()).bind((host, port))
             return first
     raise Failure(f"there are no {count} consecutive free ports between 10000 and 20000")
+
+
+def pin_addresses(cluster: LocalCluster, nodes: int) -> None:
+    """Makes the first nodes of a cluster return at the same addresses, even after they lose their data."""
+    first = free_ports(nodes * PORTS, "127.0.0.1")
+    addresses = {f"n{i + 1}": f"127.0.0.1:{first + i * PORTS}" for i in range(nodes)}
+    setattr(cluster, "listen_address", lambda node: addresses.get(node.name, "127.0.0.1"))

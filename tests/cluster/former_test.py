@@ -7,6 +7,7 @@ import shutil
 import sys
 import threading
 
+from fixed_ports import pin_addresses
 from harness import DIRECTORY, ClusterTest
 from local_cluster import LocalCluster, Node
 from processes import Process, wait_until
@@ -16,28 +17,29 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "released")
 import released  # noqa: E402
 
 
-class SamePlaces(LocalCluster):
-    """Its nodes stay at their addresses, whatever becomes of their disks."""
+class EitherVersion(LocalCluster):
+    """Runs the released programs while `released` is set."""
 
     def __init__(self, *arguments: object, **options: object) -> None:
         super().__init__(*arguments, **options)
-        self.places: dict[str, str] = {}
         self.released: pathlib.Path | None = None
 
     def program_of(self, node: Node) -> pathlib.Path:
         return self.released / "gavel-node" if self.released else super().program_of(node)
 
-    def listen_address(self, node: Node) -> str:
-        return self.places.get(node.name) or super().listen_address(node)
-
 
 class Former(ClusterTest):
+    LANE = "idle"
     NODES = 3
     RECORDS = False  # a sniffer takes the slots of the second cluster for the first one's
     OPTIONS = ("--hold-down", "1000", "--replace-after", "1")
 
     def make_cluster(self) -> LocalCluster:
-        return SamePlaces(self.directory, tied=True, options=self.OPTIONS)
+        return EitherVersion(self.directory, tied=True, options=self.OPTIONS)
+
+    def start_nodes(self) -> None:
+        pin_addresses(self.cluster, self.NODES)
+        super().start_nodes()
 
     def gavel(self, *arguments: object, code: int = 0) -> str:
         got, output, message = self.client.run(*arguments)
@@ -61,7 +63,6 @@ class Former(ClusterTest):
     def found_again(self, file: pathlib.Path) -> tuple[Node, Node, Node]:
         """All nodes die; the first two lose their disks, and are the cluster from the backup on. The third is down."""
         cluster = self.cluster
-        cluster.places = {node.name: node.address() for node in cluster.nodes}
         first, second, old = cluster.nodes
         self.kill(*cluster.nodes)
         for node in (first, second):

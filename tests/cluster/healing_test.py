@@ -6,6 +6,7 @@ import shutil
 import time
 
 import faults
+from fixed_ports import pin_addresses
 from harness import DIRECTORY, ClusterTest
 from processes import wait_until
 
@@ -130,18 +131,20 @@ class NobodyFree(ClusterTest):
 
 
 class NewDisk(ClusterTest):
-    LANE = "patient"
+    LANE = "idle"
     NODES = 3
+
+    def start_nodes(self) -> None:
+        pin_addresses(self.cluster, self.NODES)
+        super().start_nodes()
 
     def test_back_at_once(self):
         """a node that is back at once with an empty disk takes its own former seat, and another may die"""
         auction = self.auction()
         load = self.load(auction)
         emptied = next(node for node in self.followers(auction) if node.number != 1)
-        address = emptied.address()
         self.kill(emptied)
         shutil.rmtree(emptied.data)
-        self.cluster.listen_address = lambda _node: address
         self.restart(emptied)
         for group in (DIRECTORY, auction):
             wait_until(f"the new one votes in {group}", lambda group=group: self.client.members(group).get(emptied.name, {}).get("role")

@@ -5,6 +5,7 @@
 #include <iostream>
 
 #include "common/base/random.hpp"
+#include "tests/unit/instruction_count.hpp"
 #include "tests/unit/sale_driver.hpp"
 
 namespace gavel::sale {
@@ -14,13 +15,13 @@ constexpr int kBids = 50'000;
 
 /// A sale with so many lots, all of them open, and 500 bidders.
 struct Crowd {
-  explicit Crowd(int lots) {
+  explicit Crowd(int lots, int count = kBids) {
     for (int i = 0; i < 500; ++i) room.done(Register{"bidder-" + std::to_string(i), 0});
     for (int i = 0; i < lots; ++i) room.done(PutLot{lot_from(std::to_string(i + 1), 1), {}});
     room.done(Schedule{room.now, room.now + std::chrono::hours(10), {}});
     room.pass({});
     Random random(7);
-    for (int i = 0; i < kBids; ++i) {
+    for (int i = 0; i < count; ++i) {
       const auto lot = random.between(1, lots);
       const Money amount{1'000'000 + 20'000 * static_cast<Amount>(i), {}};
       bids.push_back(wire::encode_any(Command{
@@ -49,9 +50,26 @@ double least_of(int runs, int lots) {
   return least;
 }
 
+/// Counts the instructions of one bid, after a few others have filled the buffers.
+std::optional<std::uint64_t> instructions_of_a_bid(int lots) {
+  Crowd crowd(lots, 22);
+  const Bytes last = crowd.bids.back();
+  crowd.bids.pop_back();
+  crowd.play();
+  crowd.bids = {last};
+  return count_instructions([&crowd] { crowd.play(); });
+}
+
 }  // namespace
 
-TEST_CASE("a bid looks at its own lot alone, however many a sale has") { CHECK(least_of(3, 500) < 4 * least_of(3, 1)); }
+TEST_CASE("a bid looks at its own lot alone, however many a sale has") {
+  const auto in_small_sale = instructions_of_a_bid(1);
+  if (!in_small_sale) {
+    WARN("skipped, because this system forbids ptrace");
+    return;
+  }
+  CHECK(instructions_of_a_bid(5'000).value() < 2 * *in_small_sale);
+}
 
 TEST_CASE("prints what a bid costs", "[.cost]") {
   for (const int lots : {1, 500, 5'000})

@@ -122,6 +122,14 @@ class Chaos:
         name = self.cluster.client(sound).leader(group) if sound else None
         return next((node for node in sound if node.name == name), None)
 
+    def is_complete(self, group: str) -> bool:
+        """Whether all voters of the group are running. Otherwise one more fault may cost the quorum, and no failover is due."""
+        if self.wrong or self.gone or self.forgetful is not None:
+            return False
+        members = self.cluster.client().members(group)
+        return any(row["role"] == "leader" and len(row["voters"]) >= 3 and set(row["voters"]) <= set(members)
+                   for row in members.values())
+
     def some_group(self):
         sales = self.trade.now_running()
         sale = self.chance.choice(sales) if sales and self.chance.random() < 0.7 else None
@@ -144,7 +152,7 @@ class Chaos:
         node = self.victim(group)
         if node is None:
             return
-        alone = not self.wrong
+        alone = self.is_complete(group)
         strike = node.process.kill()
         self.say(f"SIGKILL to {node.name}, which leads {group}")
         if sale and alone:
@@ -181,7 +189,7 @@ class Chaos:
         node = self.victim(group if leading else None)
         if node is None:
             return
-        alone, before = not self.wrong, time.monotonic()
+        alone, before = leading and self.is_complete(group), time.monotonic()
         node.process.send(signal.SIGSTOP)
         wait_until("the process is stopped", node.process.stopped, 5, 0.001)
         stopped = time.monotonic()
