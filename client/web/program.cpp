@@ -10,6 +10,7 @@
 #include "client/web/api/json.hpp"
 #include "client/web/http/server.hpp"
 #include "client/web/site.hpp"
+#include "common/base/quick_build.hpp"
 #include "common/bus/clock.hpp"
 #include "common/bus/standard_streams.hpp"
 #include "common/keys/key_text.hpp"
@@ -90,6 +91,7 @@ void run(WebOptions options) {
   std::cout << (options.settings.format == cli::Format::table ? "gavel-web serves " + url + (live ? "" : "/house")
                                                               : text_of({{"url", url}}))
             << std::endl;
+  if (kIsQuickBuild) std::cerr << "gavel-web: " << kQuickBuildNotice << '\n';
   loop.run();
   std::_Exit(0);  // it keeps nothing, and visitors go on elsewhere
 }

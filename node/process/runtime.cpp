@@ -8,6 +8,7 @@
 
 #include "common/base/check.hpp"
 #include "common/base/print.hpp"
+#include "common/base/quick_build.hpp"
 #include "common/base/version.hpp"
 #include "common/bus/interfaces.hpp"
 #include "common/text/link_keys.hpp"
@@ -172,7 +173,7 @@ host::NodeSetup Runtime::setup() const {
   out.cluster = settings_.cluster;
   out.name = name_;
   out.failure_domain = settings_.failure_domain;
-  out.version = kVersion;
+  out.version = std::string(kVersion) + (kIsQuickBuild ? kQuickVersionSuffix : "");
   out.self = {directory_.identity.uid(), directory_.identity.incarnation()};
   out.lives = directory_.life.took_part;
   const auto& at = bus_->endpoints();
@@ -260,6 +261,7 @@ Result<void> Runtime::publish_card() const {
             settings_.cluster + (settings_.durable ? "" : ", durability memory") +
             (metrics.empty() ? "" : ", metrics at " + metrics) +
             (settings_.keys.empty() ? "" : ", key " + keys::fingerprint(settings_.keys.front().open)));
+  if (kIsQuickBuild) log_.info(kQuickBuildNotice);
   if (is_open_to_all()) log_.info("this node runs without a cluster key: " + std::string(wire::kOpenWords));
   return {};
 }

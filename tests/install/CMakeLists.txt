@@ -9,6 +9,12 @@ endfunction()
 
 gavel_add_install_test("install: projects elsewhere build on the installed library" install_and_consume install)
 gavel_add_install_test("install: a project elsewhere fetches the library alone, for a shared library of its own" fetch toolchain)
+if(GAVEL_MUTANTS)
+  gavel_add_install_test("install: a build with injected bugs cannot be installed" refuse_mutants install)
+endif()
+if(GAVEL_RELATIVE_PATHS)
+  gavel_add_install_test("install: the release programs contain no build path and no injected bug" release_programs toolchain)
+endif()
 
 add_test(NAME "install: the example's store outlives the death of its leader"
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/kv_test.py

@@ -2,6 +2,7 @@
 #include <iostream>
 
 #include "client/print/advice.hpp"
+#include "common/base/quick_build.hpp"
 #include "common/bus/standard_streams.hpp"
 #include "tools/mail/adapter.hpp"
 
@@ -43,6 +44,7 @@ void run(const Options& options) {
   output.line({{"destination", destination}},
               (uses_smtp ? "gavel-mail sends through " : "gavel-mail writes messages to the folder ") + destination);
   std::cout.flush();
+  if (kIsQuickBuild) std::cerr << "gavel-mail: " << kQuickBuildNotice << '\n';
   Adapter(options, cluster, templates, *transport).run();
 }
 

@@ -8,6 +8,7 @@
 #include <iostream>
 
 #include "common/base/check.hpp"
+#include "common/base/quick_build.hpp"
 #include "common/bus/standard_streams.hpp"
 #include "common/store/file.hpp"
 #include "tools/payment/log.hpp"
@@ -48,6 +49,7 @@ Result<void> run(const Settings& settings) {
   if (auto written = write_card(settings.data_directory, **service); !written) return written;
   (*service)->stop_at(end);
   say("serving cluster '" + settings.cluster + "' at " + (*service)->endpoint() + ", " + (*service)->description());
+  if (kIsQuickBuild) say(kQuickBuildNotice);
   while (!(*service)->stopped())
     if (auto turned = (*service)->turn(kNever); !turned) return turned;
   say("stopped");

@@ -20,6 +20,7 @@
 #include "common/base/random.hpp"
 #include "common/bus/clock.hpp"
 #include "common/keys/key_file.hpp"
+#include "tools/bench/cluster/build_warning.hpp"
 
 namespace gavel::bench {
 namespace {
@@ -222,6 +223,7 @@ void OwnCluster::wait_joined() {
     const auto report = outcome.kind == client::OutcomeKind::ok ? wire::decode<wire::StatusReport>(outcome.body)
                                                                 : Result<wire::StatusReport>(fail(outcome.message));
     if (!report) return false;
+    warn_of_quick_build(report->version);
     for (const auto& group : report->groups)
       if (group.group == kDirectoryGroup) return group.config.voters.size() == std::min<std::size_t>(nodes_.size(), 7);
     return false;

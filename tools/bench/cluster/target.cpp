@@ -5,6 +5,7 @@
 
 #include "client/remote/connection.hpp"
 #include "common/bus/clock.hpp"
+#include "tools/bench/cluster/build_warning.hpp"
 
 namespace gavel::bench {
 namespace {
@@ -36,6 +37,9 @@ Target::Target(const TargetOptions& options)
     settings_ = own_->settings(settings_);
   }
   cluster_ = std::make_unique<cli::Cluster>(cli::need(cli::Cluster::at(settings_)));
+  if (options.given)
+    for (const auto& node : cli::need(cluster_->nodes_now()))
+      if (node.life == directory::Life::up) warn_of_quick_build(node.version);
 }
 
 std::vector<pid_t> Target::pids() const { return own_ ? own_->pids() : pids_; }
