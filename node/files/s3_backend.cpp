@@ -11,7 +11,9 @@
 #include <ctime>
 #include <map>
 #include <pugixml.hpp>
+#include <random>
 #include <sstream>
+#include <thread>
 #include <utility>
 
 #include "common/base/check.hpp"
@@ -26,6 +28,12 @@ constexpr long kUploadSeconds = 300;
 /// Far below the time for which uploads respect the marker of a removal.
 constexpr long kRequestSeconds = 30;
 constexpr std::size_t kMaxResponseBytes = 4U << 20U;
+/// The pause before a repeated request doubles from this value. No attempt begins later than kRetryWindow after the
+/// first, so a removal still ends long before its marker expires.
+constexpr std::chrono::milliseconds kFirstBackoff{200};
+constexpr std::chrono::seconds kRetryWindow{20};
+/// A listing follows continuation tokens for at most this long.
+constexpr std::chrono::seconds kListingWindow{60};
 
 std::string trimmed(const std::string& text) {
   const auto first = text.find_first_not_of(" \t\r\n\"");
@@ -103,6 +111,18 @@ int on_s3_progress(void* context, curl_off_t /*a*/, curl_off_t /*b*/, curl_off_t
   return *static_cast<Exchange*>(context)->stop ? 1 : 0;
 }
 
+/// Only such words of an error are shown. The rest of it can repeat the access key and the signed request.
+std::string s3_word(std::string text) {
+  std::erase_if(text,
+                [](char letter) { return std::isalnum(static_cast<unsigned char>(letter)) == 0 && letter != '-'; });
+  return text.substr(0, 64);
+}
+
+bool is_temporary_s3_error(const Exchange& done) {
+  return done.status == 408 || done.status == 429 || (done.status >= 500 && done.status != 501 && done.status != 507) ||
+         (done.status == 400 && done.body.find("<Code>RequestTimeout</Code>") != Bytes::npos);
+}
+
 class S3Backend final : public Backend {
  public:
   S3Backend(const Location& location, std::string credentials_file, const std::atomic<bool>& stop)
@@ -144,25 +164,19 @@ class S3Backend final : public Backend {
     return FilePiece{size, std::move(got->body)};
   }
 
+  /// A page may be short or empty although more objects follow, so this reads pages until it has `limit` objects.
   Result<Listing> list(const std::string& prefix, const std::string& after, std::size_t limit) override {
-    // The parameters are in alphabetical order, as the signature requires.
-    std::string url = bucket_ + "?list-type=2&max-keys=" + std::to_string(limit);
-    if (!prefix_.empty() || !prefix.empty()) url += "&prefix=" + query_value(prefix_ + prefix);
-    if (!after.empty()) url += "&start-after=" + query_value(prefix_ + after);
-    auto got = request("GET", url);
-    if (!got) return failed(got.error());
-    pugi::xml_document document;
-    const bool parsed = document.load_buffer(got->body.data(), got->body.size());
-    const auto result = document.child("ListBucketResult");
-    const auto now = curl_getdate(got->headers["DATE"].c_str(), nullptr);
-    if (!parsed || !result || now < 0) return not_s3("something other than a dated list of objects");
-    Listing listing{{}, result.child("IsTruncated").text().as_bool(), {now * 1'000'000}};
-    for (const auto& object : result.children("Contents")) {
-      const std::string key = object.child_value("Key");
-      const auto written = parse_timestamp(object.child_value("LastModified"));
-      if (!written || !key.starts_with(prefix_ + prefix)) return not_s3("an invalid list of objects");
-      listing.objects.push_back({key.substr(prefix_.size()), object.child("Size").text().as_ullong(), *written});
+    const auto deadline = std::chrono::steady_clock::now() + kListingWindow;
+    Listing listing;
+    for (std::string token;;) {
+      auto next = add_page(prefix, after, token, limit - listing.objects.size(), listing);
+      if (!next) return failed(next.error());
+      if (!listing.more || listing.objects.size() >= limit) return listing;
+      if (next->empty() || *next == token || std::chrono::steady_clock::now() >= deadline) break;
+      token = *std::move(next);
     }
+    // Callers would take an empty listing to mean that there is no such object.
+    if (listing.objects.empty()) return not_s3("an incomplete list of objects");
     return listing;
   }
 
@@ -179,21 +193,71 @@ class S3Backend final : public Backend {
     return fail(ErrorCode::io, bucket_ + " responded with " + what + "; check that it is the URL of an S3 bucket");
   }
 
-  /// Repeats a request once after a server error, as S3 asks its clients to.
+  /// Returns the continuation token for the next page.
+  Result<std::string> add_page(const std::string& prefix, const std::string& after, const std::string& token,
+                               std::size_t limit, Listing& listing) {
+    // The parameters are in alphabetical order, as the signature requires.
+    std::string url = bucket_ + "?" + (token.empty() ? "" : "continuation-token=" + query_value(token) + "&") +
+                      "list-type=2&max-keys=" + std::to_string(limit);
+    if (!prefix_.empty() || !prefix.empty()) url += "&prefix=" + query_value(prefix_ + prefix);
+    if (token.empty() && !after.empty()) url += "&start-after=" + query_value(prefix_ + after);
+    auto got = request("GET", url);
+    if (!got) return failed(got.error());
+    pugi::xml_document document;
+    const bool parsed = document.load_buffer(got->body.data(), got->body.size());
+    const auto result = document.child("ListBucketResult");
+    const auto now = curl_getdate(got->headers["DATE"].c_str(), nullptr);
+    if (!parsed || !result || now < 0) return not_s3("something other than a dated list of objects");
+    listing.more = result.child("IsTruncated").text().as_bool();
+    listing.now = {now * 1'000'000};
+    for (const auto& object : result.children("Contents")) {
+      const std::string key = object.child_value("Key");
+      const auto written = parse_timestamp(object.child_value("LastModified"));
+      if (!written || !key.starts_with(prefix_ + prefix)) return not_s3("an invalid list of objects");
+      listing.objects.push_back({key.substr(prefix_.size()), object.child("Size").text().as_ullong(), *written});
+    }
+    return result.child_value("NextContinuationToken");
+  }
+
+  /// Repeats a request after a temporary error, with exponential backoff. Jitter keeps the workers from retrying
+  /// together.
   Result<Exchange> request(const char* method, const std::string& url, const Contents* upload = nullptr,
                            const std::string& range = {}) {
+    using Clock = std::chrono::steady_clock;
     auto done = perform(method, url, upload, range);
-    if (done && done->status >= 500) done = perform(method, url, upload, range);
+    const auto deadline = Clock::now() + kRetryWindow;
+    for (auto backoff = kFirstBackoff; done && is_temporary_s3_error(*done) && !stop_; backoff *= 2) {
+      const std::chrono::seconds asked(
+          std::clamp(std::strtol(done->headers["RETRY-AFTER"].c_str(), nullptr, 10), 0L, 3600L));
+      const auto again = Clock::now() + asked + backoff * std::uniform_int_distribution(75, 125)(jitter_) / 100;
+      if (again > deadline) break;
+      while (!stop_ && Clock::now() < again) std::this_thread::sleep_for(std::chrono::milliseconds(20));
+      done = perform(method, url, upload, range);
+    }
     if (!done || done->status / 100 == 2) return done;
+    return error_in(*done);
+  }
+
+  tl::unexpected<Error> error_in(Exchange& done) const {
     pugi::xml_document document;
-    document.load_buffer(done->body.data(), done->body.size());
-    // Only the code is shown. The rest of an error can repeat the access key and the signed request.
-    std::string code = std::string(document.child("Error").child_value("Code")).substr(0, 64);
-    std::erase_if(code, [](char letter) { return std::isalnum(static_cast<unsigned char>(letter)) == 0; });
-    const bool denied = done->status == 401 || done->status == 403;
-    return fail(done->status == 404 ? ErrorCode::not_found : ErrorCode::io,
-                bucket_ + " responded with HTTP " + std::to_string(done->status) + (code.empty() ? "" : " " + code) +
-                    (denied ? "; check the node's S3 credentials, the region and the machine's clock" : ""));
+    document.load_buffer(done.body.data(), done.body.size());
+    const std::string code = s3_word(document.child("Error").child_value("Code"));
+    std::string region = s3_word(done.headers["X-AMZ-BUCKET-REGION"]);
+    if (region.empty()) region = s3_word(document.child("Error").child_value("Region"));
+    const bool redirects = done.status / 100 == 3;
+    std::string advice;
+    if (is_temporary_s3_error(done))
+      advice = "; the service is busy or unavailable, so try again later";
+    else if (!region.empty() && (region != region_ || redirects) && done.status != 404)
+      advice =
+          "; the bucket is in the region " + region + ", so use --region " + region + " and that region's endpoint";
+    else if (redirects)
+      advice = "; check the endpoint in the URL, and the region";
+    else if (done.status == 401 || done.status == 403)
+      advice = "; check the node's S3 credentials, the region and the machine's clock";
+    return fail(
+        done.status == 404 ? ErrorCode::not_found : ErrorCode::io,
+        bucket_ + " responded with HTTP " + std::to_string(done.status) + (code.empty() ? "" : " " + code) + advice);
   }
 
   Result<Exchange> perform(const char* method, const std::string& url, const Contents* upload,
@@ -252,6 +316,7 @@ class S3Backend final : public Backend {
   std::string region_;
   std::string credentials_file_;
   const std::atomic<bool>& stop_;
+  std::minstd_rand jitter_{std::random_device()()};
   std::unique_ptr<CURL, decltype(&curl_easy_cleanup)> curl_{nullptr, curl_easy_cleanup};
 };
 
