@@ -6,10 +6,12 @@
 #include <array>
 #include <csignal>
 #include <filesystem>
+#include <iostream>
 #include <system_error>
 #include <utility>
 
 #include "client/pdf/protocol.hpp"
+#include "client/print/output.hpp"
 #include "common/wire/codec.hpp"
 
 namespace gavel::documents {
@@ -89,7 +91,10 @@ Result<Bytes> Renderer::render_parts(std::string title, const office::Parts<offi
     if (const auto started = is_new ? start() : Result<void>(); !started) return tl::unexpected(started.error());
     const auto message = send() ? pdf::receive_message(socket_) : std::nullopt;
     auto response = wire::decode<pdf::Response>(message ? BytesView(*message) : BytesView());
-    if (response && response->error.empty()) return std::move(response->file);
+    if (response && response->error.empty() && (is_new || response->warning.empty())) {
+      if (!response->warning.empty()) std::cerr << "gavel-pdf: " + cli::harmless(response->warning) + "\n";
+      return std::move(response->file);
+    }
     stop();
     if (!is_new) continue;
     if (response) return fail(std::move(response->error));

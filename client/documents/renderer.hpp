@@ -22,7 +22,8 @@ class Renderer {
   Renderer& operator=(const Renderer&) = delete;
 
   /// Blocks, and returns one PDF file with all the documents. The error's code is `not_found` if gavel-pdf is not
-  /// installed, `io` if it failed, and `unspecified` if only these documents cannot be printed.
+  /// installed, `io` if it failed, and `unspecified` if only these documents cannot be printed. A character that no
+  /// font has becomes U+FFFD, with a warning on standard error.
   Result<Bytes> render(std::string title, std::vector<office::Document> documents);
   Result<Bytes> render_parts(std::string title, const office::Parts<office::Document>& documents);
 

@@ -147,25 +147,31 @@ std::shared_ptr<PangoLayout> Typesetter::layout_of(const std::string& text, Text
   pango_attr_list_unref(attributes);
   pango_layout_set_wrap(layout.get(), PANGO_WRAP_WORD_CHAR);
   pango_layout_set_text(layout.get(), printable(text).c_str(), -1);
+  replace_missing_characters(layout.get());
   return layout;
 }
 
-void Typesetter::note_missing_character(PangoLayout* layout) {
-  if (missing_ != 0 || pango_layout_get_unknown_glyphs_count(layout) == 0) return;
+void Typesetter::replace_missing_characters(PangoLayout* layout) {
+  if (pango_layout_get_unknown_glyphs_count(layout) == 0) return;
   for (const GSList* line = pango_layout_get_lines_readonly(layout); line; line = line->next)
     for (const GSList* run = static_cast<PangoLayoutLine*>(line->data)->runs; run; run = run->next) {
       const PangoGlyphString& glyphs = *static_cast<PangoGlyphItem*>(run->data)->glyphs;
-      for (int i = 0; i < glyphs.num_glyphs && missing_ == 0; ++i)
+      for (int i = 0; i < glyphs.num_glyphs; ++i)
         if ((glyphs.glyphs[i].glyph & PANGO_GLYPH_UNKNOWN_FLAG) != 0)
-          missing_ = glyphs.glyphs[i].glyph & ~PANGO_GLYPH_UNKNOWN_FLAG;
+          missing_.insert(glyphs.glyphs[i].glyph & ~PANGO_GLYPH_UNKNOWN_FLAG);
     }
+  std::string text;
+  for (const char* at = pango_layout_get_text(layout); *at != '\0'; at = g_utf8_next_char(at)) {
+    const std::string_view character(at, static_cast<std::size_t>(g_utf8_next_char(at) - at));
+    text += missing_.contains(g_utf8_get_char(at)) ? "\ufffd" : character;
+  }
+  pango_layout_set_text(layout, text.c_str(), -1);
 }
 
 Block Typesetter::text(const std::string& text, TextStyle style, double width, Align align) {
   Block block;
   if (text.empty()) return block;
   const auto layout = layout_of(text, style, measure(text, style) <= width ? -1 : pango_units_from_double(width));
-  note_missing_character(layout.get());
   for (const GSList* each = pango_layout_get_lines_readonly(layout.get()); each; each = each->next) {
     auto* line = static_cast<PangoLayoutLine*>(each->data);
     PangoRectangle box{};

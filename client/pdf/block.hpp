@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -71,20 +72,20 @@ class Typesetter {
   /// Scales a JPEG or PNG file to fit into a box. The block is empty for any other file.
   Block picture(const Bytes& file, double width, double height);
 
-  /// The first character for which no font is installed, or 0.
-  gunichar missing_character() const { return missing_; }
+  /// The characters for which no font is installed. Each was printed as U+FFFD.
+  const std::set<gunichar>& missing_characters() const { return missing_; }
 
  private:
   /// `width` is in Pango's units. With -1, the text does not wrap.
   std::shared_ptr<PangoLayout> layout_of(const std::string& text, TextStyle style, int width = -1);
-  void note_missing_character(PangoLayout* layout);
+  void replace_missing_characters(PangoLayout* layout);
 
   std::string language_ = "en";
   /// By text, face, size and width. Most cells of a long table repeat, and shaping them is the main cost.
   std::map<std::tuple<std::string, Face, double, int>, std::shared_ptr<PangoLayout>> layouts_;
   std::map<Bytes, std::shared_ptr<cairo_surface_t>>
       pictures_;  ///< Cairo embeds a surface once, however often it is used.
-  gunichar missing_ = 0;
+  std::set<gunichar> missing_;
 };
 
 }  // namespace gavel::pdf

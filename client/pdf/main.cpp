@@ -40,13 +40,17 @@ std::string font_package_for(gunichar character) {
   }
 }
 
-std::string missing_font_error(const office::Document& document, gunichar character) {
-  std::array<char, 8> letter{};
-  g_unichar_to_utf8(character, letter.data());
+std::string missing_font_warning(const std::string& first_document, const std::set<gunichar>& characters) {
   std::array<char, 16> code{};
-  std::snprintf(code.data(), code.size(), "U+%04X", character);
-  return "cannot print \"" + document.title() + "\": no installed font has the character " + letter.data() + " (" +
-         code.data() + "). Install one, for example with: sudo apt install " + font_package_for(character);
+  std::snprintf(code.data(), code.size(), "U+%04X", *characters.begin());
+  std::string text = std::string("no installed font has the character ") + code.data();
+  if (characters.size() > 1) text += " and " + std::to_string(characters.size() - 1) + " more";
+  text += ", so the PDF shows \ufffd instead, first in \"" + first_document +
+          "\". Install a font, for example with: sudo apt install";
+  std::set<std::string> packages;
+  for (const gunichar character : characters) packages.insert(font_package_for(character));
+  for (const std::string& package : packages) text.append(" ").append(package);
+  return text;
 }
 
 /// With a fixed date, the same documents and fonts give the same bytes.
@@ -70,6 +74,7 @@ Response render(const Request& request) {
     return CAIRO_STATUS_SUCCESS;
   };
   Typesetter typesetter;
+  std::optional<std::string> first_incomplete;
   cairo_surface_t* surface = cairo_pdf_surface_create_for_stream(write, &response.file, 1, 1);
   cairo_status_t status = CAIRO_STATUS_SUCCESS;
   for (std::uint64_t index = 0; index < request.documents; ++index) {
@@ -80,10 +85,7 @@ Response render(const Request& request) {
     if (!response.error.empty()) continue;  // The parent reads the response only after it has sent everything.
     if (index == 0) set_metadata(surface, request, document->created);
     const Pages pages = set_pages(typesetter, *document);
-    if (typesetter.missing_character() != 0) {
-      response.error = missing_font_error(*document, typesetter.missing_character());
-      continue;
-    }
+    if (!first_incomplete && !typesetter.missing_characters().empty()) first_incomplete = document->title();
     cairo_pdf_surface_set_size(surface, pages.width, pages.height);
     cairo_t* cairo = cairo_create(surface);
     for (const Block& page : pages.contents) {
@@ -93,6 +95,11 @@ Response render(const Request& request) {
     if (status == CAIRO_STATUS_SUCCESS) status = cairo_status(cairo);
     cairo_destroy(cairo);
   }
+  if (first_incomplete) response.warning = missing_font_warning(*first_incomplete, typesetter.missing_characters());
+  // Without any font, the pages would be unreadable, and an issued document would be stored that way.
+  if (typesetter.missing_characters().contains('e'))
+    response.error =
+        "cannot write the PDF file: no font is installed. Run: sudo apt install fonts-liberation fonts-dejavu-core";
   cairo_surface_finish(surface);
   if (status == CAIRO_STATUS_SUCCESS) status = cairo_surface_status(surface);
   cairo_surface_destroy(surface);

@@ -26,11 +26,12 @@ struct Request {
   GAVEL_FIELDS(title, documents);
 };
 
-/// Exactly one member is set.
+/// Either `file` or `error` is set.
 struct Response {
   Bytes file = {};
   std::string error = {};
-  GAVEL_FIELDS(file, error);
+  std::string warning = {};  ///< Names the characters that no font has.
+  GAVEL_FIELDS(file, error, warning);
 };
 
 /// Returns false if the other side has closed the socket.
