@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/photo/colour_spaces.hpp"
 #include "client/photo/limited_process.hpp"
 
 namespace gavel::photo {
@@ -19,20 +20,23 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr const char* kFormats = "JPEG, PNG, GIF, WebP, TIFF or HEIC";
+constexpr const char* kFormats = "JPEG, PNG, GIF, WebP, TIFF, HEIC or AVIF";
 /// The name under which vips sees the original. It would read a name such as "a.jpg[page=2]" as options.
 constexpr const char* kOriginal = "original";
+/// The metadata of a picture lies within this many bytes of its start.
+constexpr std::size_t kHeadBytes = std::size_t{128} << 10U;
 
 /// libvips chooses its decoder by content and has many more, so everything else is refused before it runs.
 bool has_known_signature(std::string_view head) {
   using namespace std::string_view_literals;
   constexpr std::array kStarts{
       "\xff\xd8\xff"sv, "\x89PNG\r\n\x1a\n"sv, "GIF87a"sv, "GIF89a"sv, "II*\0"sv, "MM\0*"sv, "II+\0"sv, "MM\0+"sv};
-  constexpr std::array kHeicBrands{"heic"sv, "heix"sv, "heim"sv, "heis"sv, "hevc"sv, "hevx"sv, "mif1"sv, "msf1"sv};
+  constexpr std::array kHeifBrands{"avif"sv, "avis"sv, "heic"sv, "heix"sv, "heim"sv,
+                                   "heis"sv, "hevc"sv, "hevx"sv, "mif1"sv, "msf1"sv};
   if (std::ranges::any_of(kStarts, [head](std::string_view start) { return head.starts_with(start); })) return true;
   if (head.size() < 12) return false;
   if (head.starts_with("RIFF")) return head.substr(8, 4) == "WEBP";
-  return head.substr(4, 4) == "ftyp" && std::ranges::count(kHeicBrands, head.substr(8, 4)) > 0;
+  return head.substr(4, 4) == "ftyp" && std::ranges::count(kHeifBrands, head.substr(8, 4)) > 0;
 }
 
 /// The first line in which a program of libvips reports an error, without the name of the function that found it.
@@ -47,9 +51,28 @@ std::string reason_in(const std::string& output) {
   return {};
 }
 
+/// Why this machine cannot read a HEIC or AVIF file that may well be intact. Empty if nothing suggests that.
+std::string heif_obstacle(BytesView head, const std::string& output) {
+  const auto reports = [&output](const char* text) { return output.find(text) != std::string::npos; };
+  if (reports("Unsupported codec") || reports("decoding plugin"))
+    return "this machine's libheif has no decoder for the picture. Install libheif-plugin-libde265 for HEIC or "
+           "libheif-plugin-dav1d for AVIF, or export the picture as JPEG";
+  // Since iOS 18, an HDR photograph has an item of the type "tmap".
+  if (head.substr(0, head.find("mdat")).find("tmap") != BytesView::npos ||
+      reports("Too many auxiliary image references") || reports("Metadata not correctly assigned"))
+    return "this machine's libheif cannot read HDR pictures such as those of iOS 18 and later. Export the picture as "
+           "JPEG, or install libheif 1.18 or later (on Debian 12, from bookworm-backports)";
+  return {};
+}
+
 struct Dimensions {
   std::uint32_t width = 0;
   std::uint32_t height = 0;
+};
+
+struct OriginalHeader {
+  Dimensions size = {};
+  bool is_cmyk = false;
 };
 
 /// Reads the header of a PNG or JPEG file that vips has written. The width is 0 for any other file.
@@ -79,12 +102,12 @@ class Scaler {
 
   Result<Scaled> scale(const fs::path& file) {
     if (auto prepared = prepare(file); !prepared) return tl::unexpected(prepared.error());
-    std::string head(8, '\0');
-    std::ifstream(file, std::ios::binary).read(head.data(), std::ssize(head));
-    needs_modules_ = head.ends_with("ftyp");
+    head_.resize(kHeadBytes);
+    std::ifstream(file, std::ios::binary).read(head_.data(), std::ssize(head_));
+    needs_modules_ = head_.substr(4, 4) == "ftyp";
     const auto original = measure_original();
     if (!original) return tl::unexpected(original.error());
-    const auto [width, height] = *original;
+    const auto [width, height] = original->size;
     if (std::uint64_t{width} * height > kMaxPixels)
       return problem(ErrorCode::too_large, "the picture has " + std::to_string(width) + " x " + std::to_string(height) +
                                                " pixels, but the limit is 100 megapixels; scale it down");
@@ -96,9 +119,10 @@ class Scaler {
         copies.push_back(copies.front());
         continue;
       }
-      const std::string source = copies.empty() ? kOriginal : copies.front();
       copies.push_back(std::to_string(edge) + (options_.keep_transparency ? ".png" : ".jpg"));
-      if (auto made = shrink(source, copies.back(), edge); !made) return tl::unexpected(made.error());
+      const auto made =
+          edge == kLargeEdge ? shrink_original(*original, copies.back()) : shrink(copies.front(), copies.back(), edge);
+      if (!made) return tl::unexpected(made.error());
       needs_modules_ = false;
     }
     return read_copies(copies);
@@ -142,6 +166,8 @@ class Scaler {
       return problem(ErrorCode::too_large, "scaling the picture took too long; save it as a smaller JPEG");
     if (result->output.find("No space left") != std::string::npos)
       return problem(ErrorCode::io, "the disk of the temporary directory is full; free some space, or set TMPDIR");
+    if (const std::string obstacle = needs_modules_ ? heif_obstacle(head_, result->output) : ""; !obstacle.empty())
+      return problem(ErrorCode::corrupt, obstacle);
     if (result->end == ProcessEnd::crashed || result->output.find("memory") != std::string::npos)
       return problem(ErrorCode::too_large, "the picture is corrupt, or needs more than " +
                                                std::to_string(options_.memory_bytes >> 20U) +
@@ -151,7 +177,7 @@ class Scaler {
   }
 
   /// vipsheader prints a line such as "original: 6000x4000 uchar, 3 bands, srgb, jpegload".
-  Result<Dimensions> measure_original() const {
+  Result<OriginalHeader> measure_original() const {
     const auto output = run("vipsheader", {kOriginal});
     if (!output) return tl::unexpected(output.error());
     const std::string lines = "\n" + *output;
@@ -162,14 +188,42 @@ class Scaler {
     char times = 0;
     if (!(line >> size.width >> times >> size.height) || size.width == 0 || size.height == 0)
       return problem(ErrorCode::corrupt, "cannot read the picture's size; export it again");
-    return size;
+    return OriginalHeader{size, lines.find(" bands, cmyk", at) != std::string::npos};
   }
 
-  Result<std::string> shrink(const std::string& from, const std::string& to, std::uint32_t edge) const {
+  /// Makes the large copy, in sRGB. Only a picture with a profile may get --export-profile: libvips 8.14 shifts the
+  /// colours of any other.
+  Result<std::string> shrink_original(const OriginalHeader& header, const std::string& to) const {
+    const auto embedded = run("vipsheader", {"-f", "icc-profile-data", kOriginal});
+    if (!embedded && embedded.error().code != ErrorCode::corrupt) return tl::unexpected(embedded.error());
+    const auto named = profile_named_in(head_);
+    Result<std::string> made;
+    if (header.is_cmyk) {
+      // The thumbnail operation ignores a CMYK file's own profile.
+      made = run("vips", {"icc_transform", std::string(kOriginal) + "[fail_on=truncated]", "srgb.v", "srgb",
+                          "--embedded", "--input-profile", "cmyk"});
+      if (made) made = shrink("srgb.v", to, kLargeEdge);
+    } else if (embedded) {
+      made = shrink(kOriginal, to, kLargeEdge, {"--export-profile", "srgb"});
+    } else if (named) {
+      if (!(std::ofstream(directory_ / "named.icc", std::ios::binary) << *named << std::flush))
+        return problem(ErrorCode::io, "cannot write to the temporary directory; free some space, or set TMPDIR");
+      made = shrink(kOriginal, to, kLargeEdge, {"--import-profile", "named.icc", "--export-profile", "srgb"});
+    } else {
+      return shrink(kOriginal, to, kLargeEdge);
+    }
+    // Browsers ignore a profile that is corrupt or does not fit the picture, and so does this.
+    if (!made && made.error().code == ErrorCode::corrupt) return shrink(kOriginal, to, kLargeEdge);
+    return made;
+  }
+
+  Result<std::string> shrink(const std::string& from, const std::string& to, std::uint32_t edge,
+                             std::vector<std::string> arguments = {}) const {
     const char* const format = options_.keep_transparency ? "[strip]" : "[Q=82,strip,optimize_coding,background=255]";
     // Without --fail-on, vips fills the missing part of a truncated file with grey, and succeeds.
-    return run("vips", {"thumbnail", from, to + format, std::to_string(edge), "--size", "down", "--export-profile",
-                        "srgb", "--fail-on", "truncated"});
+    arguments.insert(arguments.begin(), {"thumbnail", from, to + format, std::to_string(edge), "--size", "down",
+                                         "--fail-on", "truncated"});
+    return run("vips", std::move(arguments));
   }
 
   /// `files`: the large, the medium and the small copy.
@@ -190,7 +244,8 @@ class Scaler {
   std::string name_;
   ScaleOptions options_;
   fs::path directory_;
-  bool needs_modules_ = false;  ///< Of the accepted formats, only HEIC has its decoder in a module.
+  Bytes head_;
+  bool needs_modules_ = false;  ///< Of the accepted formats, only HEIC and AVIF have their decoder in a module.
 };
 
 }  // namespace

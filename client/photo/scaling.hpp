@@ -53,7 +53,7 @@ bool can_scale();
 inline constexpr std::string_view kNeedsVips =
     "the program vips is not installed. Install it (on Debian: apt install libvips-tools)";
 
-/// Accepts JPEG, PNG, GIF, WebP, TIFF and HEIC, which it recognizes by content. It blocks, and may be called from
+/// Accepts JPEG, PNG, GIF, WebP, TIFF, HEIC and AVIF, which it recognizes by content. It blocks, and may be called from
 /// several threads. The error message begins with `name`. Its code is not_found for a missing file, and too_large for
 /// a file above a limit.
 Result<Scaled> scale(const std::filesystem::path& file, const std::string& name, const ScaleOptions& options = {});

@@ -23,7 +23,7 @@ inline std::string label_for(std::string_view path) {
 /// Appends a receipt for each file to `receipts`. The command that adds the photograph must carry them.
 inline cli::ClusterResult<Photo> store(cli::FileClient& files, const Scaled& scaled, std::string_view name,
                                        std::vector<files::Receipt>& receipts) {
-  Photo photo{scaled.original_hash, label_for(name), scaled.type};
+  Photo photo{photo_id(scaled.original_hash), label_for(name), scaled.type};
   const std::array sizes{std::pair(&scaled.large, &photo.large), std::pair(&scaled.medium, &photo.medium),
                          std::pair(&scaled.small, &photo.small)};
   for (const auto& [copy, file] : sizes) {

@@ -89,7 +89,7 @@ class PictureFolder {
          !error && at != std::filesystem::directory_iterator(); at.increment(error)) {
       const std::filesystem::path name = at->path().filename();
       const std::string extension = sheet::bare_word(name.extension().string());
-      if (!sheet::is_among(extension, "jpg jpeg jpe jfif png gif webp tif tiff heic heif")) continue;
+      if (!sheet::is_among(extension, "jpg jpeg jpe jfif png gif webp tif tiff heic heif avif")) continue;
       names_.emplace(folded_name(name.string()), name.string());
       names_.emplace(folded_name(name.stem().string()), name.string());
     }
@@ -345,9 +345,11 @@ void put_lot(Context& context, const TypedWords& typed, bool adds) {
     const bool drops_first = !had_picture && !present.empty();
     if (!photos && drops_first) photos = sale::SetPhotos{lot.number};
     if (photos) {
-      photos->photos.insert(photos->photos.end(), present.begin() + (drops_first ? 1 : 0), present.end());
-      photos->reason = adds ? "" : typed["--reason"];
-      need(opened.calls.tell(*photos));
+      Photos wanted = photos->photos;
+      for (auto kept = present.begin() + (drops_first ? 1 : 0); kept != present.end(); ++kept)
+        if (photos->photos.empty() || !is_same_original(kept->hash, wanted.front().hash)) wanted.push_back(*kept);
+      need(save_lot_photos(opened.calls, lot.number, photo_changes(present, wanted, photos->receipts),
+                           adds ? "" : typed["--reason"]));
     }
   }
   context.output().record(lot_row(opened.id(), now, lot.title).row,

@@ -16,7 +16,7 @@ namespace fs = std::filesystem;
 std::string with_skip_reason(const std::string& name, const std::vector<std::string>& lots) {
   const std::string stem = name.substr(0, name.rfind('.'));
   const std::string format = name.substr(name.rfind('.') + 1);
-  if (!sheet::is_among(sheet::bare_word(format), "jpg jpeg jpe jfif png gif webp tif tiff heic heif"))
+  if (!sheet::is_among(sheet::bare_word(format), "jpg jpeg jpe jfif png gif webp tif tiff heic heif avif"))
     return name + " (the format " + format + " is not supported)";
   const std::string number = stem.substr(0, stem.find_first_of("-_ ("));
   if (number.find_first_of("0123456789") != 0 || !sale::is_lot_number(number)) return name;

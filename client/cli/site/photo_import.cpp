@@ -108,7 +108,8 @@ class PhotoWorkers {
     const auto hash = photo::hash_of_original(task.file, name);
     if (!hash) return unreadable(hash.error());
     if (*hash == task.lot->terms.picture_hash) return {Kind::in_terms};
-    if (const auto known = std::ranges::find(task.lot->photos, *hash, &Photo::hash); known != task.lot->photos.end())
+    if (const auto known = std::ranges::find(task.lot->photos, photo_id(*hash), &Photo::hash);
+        known != task.lot->photos.end())
       return {Kind::known, *known};
     if (!recent.contains(*hash)) {
       auto scaled = photo::scale(task.file, name, {.cancelled = &stopped_});
@@ -168,15 +169,20 @@ class PhotoProgress {
 
 class PhotoImport {
  public:
-  PhotoImport(const Settings& settings, OpenedSale& opened, std::vector<FileTask> tasks, std::string reason)
-      : opened_(opened), reason_(std::move(reason)), progress_(tasks.size()), workers_(settings, std::move(tasks)) {
+  PhotoImport(const Settings& settings, OpenedSale& opened, std::vector<FileTask> tasks, std::string reason,
+              std::size_t limit)
+      : opened_(opened),
+        reason_(std::move(reason)),
+        limit_(limit),
+        progress_(tasks.size()),
+        workers_(settings, std::move(tasks)) {
     progress_.show(0);
   }
 
   /// Takes the results of the lot's files, which are the next ones, and saves the lot.
   void add(const sale::LotEntry& lot, const LotFiles& wanted) {
     using Kind = FileResult::Kind;
-    sale::SetPhotos set{lot.terms.number};
+    std::vector<files::Receipt> receipts;
     Photos named = wanted.append ? lot.photos : Photos();
     bool keeps_picture = !wanted.replace_picture || lot.terms.picture.empty();
     for (const fs::path& file : wanted.files) {
@@ -188,44 +194,60 @@ class PhotoImport {
       else if (result.kind == Kind::in_terms)
         ++counts_.unchanged;
       else if (has_room(lot, named, result.photo))
-        take(std::move(result), named, set.receipts);
+        take(result, named, receipts);
       else
-        reject(file.string() + ": lot " + set.lot + " has reached its limit of 50 photographs", 1);
+        reject(
+            file.string() + ": lot " + lot.terms.number + " has reached its limit of " + plural(limit_, "photograph"),
+            1);
       progress_.show(++done_);
     }
-    if (save(lot, office::merged_photos(lot.photos, named), std::move(set)) && !keeps_picture)
+    if (save(lot, office::merged_photos(lot.photos, named), receipts) && !keeps_picture)
       remove_picture(lot.terms.number);
   }
 
   const PhotoCounts& counts() const { return counts_; }
 
  private:
-  static bool has_room(const sale::LotEntry& lot, Photos named, const Photo& photo) {
-    named.push_back(photo);
-    return office::merged_photos(lot.photos, named).size() <= kMaxPhotos;
+  /// New copies of an original take the place of its outdated ones.
+  static void place(Photos& named, const Photo& photo) {
+    const auto outdated = std::ranges::find(named, photo.hash, [](const Photo& one) { return photo_id(one.hash); });
+    if (outdated == named.end())
+      named.push_back(photo);
+    else
+      *outdated = photo;
   }
 
-  void take(FileResult result, Photos& named, std::vector<files::Receipt>& receipts) {
+  bool has_room(const sale::LotEntry& lot, Photos named, const Photo& photo) const {
+    if (lot.photos.size() + named.size() < limit_ || std::ranges::count(lot.photos, photo) > 0) return true;
+    place(named, photo);
+    return office::merged_photos(lot.photos, named).size() <= limit_;
+  }
+
+  void take(const FileResult& result, Photos& named, std::vector<files::Receipt>& receipts) {
     const bool is_repeated = std::ranges::count(named, result.photo.hash, &Photo::hash) > 0;
     if (is_repeated || result.kind == FileResult::Kind::known) ++counts_.unchanged;
     if (is_repeated) return;
-    named.push_back(std::move(result.photo));
+    place(named, result.photo);
     receipts.insert(receipts.end(), result.receipts.begin(), result.receipts.end());
   }
 
   /// Returns whether the lot has these photographs now.
-  bool save(const sale::LotEntry& lot, const Photos& photos, sale::SetPhotos set) {
-    if (photos == lot.photos) return true;
-    const auto added = static_cast<std::size_t>(std::ranges::count_if(
-        photos, [&](const Photo& photo) { return std::ranges::count(lot.photos, photo.hash, &Photo::hash) == 0; }));
-    // Appending keeps what somebody else has uploaded since the catalogue was read.
-    set.append = photos.size() > lot.photos.size() && std::equal(lot.photos.begin(), lot.photos.end(), photos.begin());
-    set.photos = photos;
-    if (photos.size() - added < lot.photos.size()) set.reason = reason_;
-    if (set.append) set.photos.erase(set.photos.begin(), set.photos.begin() + std::ssize(lot.photos));
-    const bool saved = went_through(opened_.calls.tell(set), added);
-    if (saved) counts_.added += added;
-    return saved;
+  bool save(const sale::LotEntry& lot, const Photos& photos, const std::vector<files::Receipt>& receipts) {
+    std::size_t added = 0;
+    std::size_t renewed = 0;
+    for (const Photo& photo : photos) {
+      if (std::ranges::count(lot.photos, photo.hash, &Photo::hash) > 0) continue;
+      ++added;
+      if (std::ranges::any_of(lot.photos, [&](const Photo& one) { return is_same_original(one.hash, photo.hash); }))
+        ++renewed;
+    }
+    const bool removes = photos.size() - added < lot.photos.size();
+    const auto changes = photo_changes(lot.photos, photos, receipts);
+    if (!went_through(save_lot_photos(opened_.calls, lot.terms.number, changes, removes ? reason_ : ""), added))
+      return false;
+    counts_.added += added;
+    counts_.renewed += renewed;
+    return true;
   }
 
   void remove_picture(const std::string& number) {
@@ -264,6 +286,7 @@ class PhotoImport {
 
   OpenedSale& opened_;
   std::string reason_;
+  std::size_t limit_;
   PhotoCounts counts_;
   std::size_t done_ = 0;
   PhotoProgress progress_;
@@ -273,8 +296,9 @@ class PhotoImport {
 }  // namespace
 
 std::string PhotoCounts::summary() const {
-  return "photographs: " + std::to_string(added) + " added, " + std::to_string(unchanged) + " unchanged" +
-         (failed == 0 ? "" : ", " + std::to_string(failed) + " failed");
+  return "photographs: " + std::to_string(added) + " added" +
+         (renewed == 0 ? "" : " (" + std::to_string(renewed) + " in place of outdated copies)") + ", " +
+         std::to_string(unchanged) + " unchanged" + (failed == 0 ? "" : ", " + std::to_string(failed) + " failed");
 }
 
 void PhotoCounts::require_success() const {
@@ -294,7 +318,7 @@ PhotoCounts import_photos(Context& context, OpenedSale& opened, const std::vecto
   std::vector<FileTask> tasks;
   for (const LotFiles& one : wanted)
     for (const fs::path& file : one.files) tasks.push_back({file, lots.at(sale::lot_key(one.lot))});
-  PhotoImport import(context.cluster().settings(), opened, std::move(tasks), reason);
+  PhotoImport import(context.cluster().settings(), opened, std::move(tasks), reason, photo_limit(context));
   for (const LotFiles& one : wanted) import.add(*lots.at(sale::lot_key(one.lot)), one);
   return import.counts();
 }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "client/cli/sale/command.hpp"
+#include "common/text/photo_rules.hpp"
 
 namespace gavel::cli {
 
@@ -21,6 +22,7 @@ struct LotFiles {
 
 struct PhotoCounts {
   std::size_t added = 0;
+  std::size_t renewed = 0;  ///< Those of `added` that replaced copies made by release 1.1.0.
   std::size_t unchanged = 0;
   std::size_t failed = 0;
 
@@ -36,6 +38,14 @@ void require_upgraded_cluster(Context& context);
 std::string obstacle_to_photos(Context& context);
 /// Throws Failure{rejected} if there is an obstacle.
 void require_photos(Context& context);
+
+/// How many photographs a lot can have in this cluster.
+std::size_t photo_limit(Context& context);
+
+/// Sends the changes in order, and stops at the first that fails. The reason goes with each that removes a photograph,
+/// and with the last.
+ClusterResult<sale::Done> save_lot_photos(SaleCalls& sale, const std::string& lot,
+                                          const std::vector<PhotoChange>& changes, const std::string& reason);
 
 /// Appends the files of `folder` that are named after one of `lots` to `wanted`, and warns about the other pictures.
 void add_files_by_name(const std::filesystem::path& folder, const std::vector<std::string>& lots,

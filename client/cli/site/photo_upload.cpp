@@ -9,14 +9,29 @@
 namespace gavel::cli {
 namespace {
 
-bool is_upgraded(Context& context) {
+Level metadata_level(Context& context) {
   const wire::StatusReport report = need(report_of(context.cluster().connection()));
-  return std::ranges::any_of(report.groups, [](const wire::GroupStatus& status) {
-    return status.group == kDirectoryGroup && status.level >= sale::SetPhotos::kSince;
-  });
+  const auto found = std::ranges::find(report.groups, kDirectoryGroup, &wire::GroupStatus::group);
+  return found == report.groups.end() ? kFirstLevel : found->level;
 }
 
+bool is_upgraded(Context& context) { return metadata_level(context) >= sale::SetPhotos::kSince; }
+
 }  // namespace
+
+std::size_t photo_limit(Context& context) { return max_photos(metadata_level(context)); }
+
+ClusterResult<sale::Done> save_lot_photos(SaleCalls& sale, const std::string& lot,
+                                          const std::vector<PhotoChange>& changes, const std::string& reason) {
+  ClusterResult<sale::Done> done;
+  for (const PhotoChange& change : changes) {
+    const bool has_reason = change.removes || &change == &changes.back();
+    done = sale.tell(
+        sale::SetPhotos{lot, change.photos, change.append, has_reason ? reason : "", change.receipts, change.order});
+    if (!done) break;
+  }
+  return done;
+}
 
 void require_upgraded_cluster(Context& context) {
   if (!is_upgraded(context)) fail_with(Exit::rejected, std::string("the cluster cannot do this yet: ") + kNotUpgraded);

@@ -53,7 +53,7 @@ void change_lot_photos(Context& context, const TypedWords& typed) {
   if (typed.has("FILE")) require_photos(context);
   if (after.size() < before.photos.size() && !typed.has("--reason") && before.view.state != sale::State::planned)
     fail_with(Exit::usage, "the lot has opened, so removing a photograph requires --reason; the reason is public");
-  if (after != before.photos) need(opened.calls.tell(sale::SetPhotos{address.lot, after, false, typed["--reason"]}));
+  need(save_lot_photos(opened.calls, address.lot, photo_changes(before.photos, after, {}), typed["--reason"]));
   PhotoCounts counts;
   if (const auto files = sheet::split_at(typed["FILE"], "\n"); !files.empty())
     counts = import_photos(context, opened,
@@ -105,7 +105,8 @@ void change_item_photos(Context& context, const TypedWords& typed) {
   const auto read = [&] { return need(shopping.calls().photos_of(item.id)); };
   const auto send = [&](const products::SetItemPhotos& set) { shopping.done(shopping.calls().set_photos(set)); };
   const Photos before = read();
-  if (const Photos after = rearranged(before, typed); after != before) send({shopping.by(), item.id, after});
+  for (const PhotoChange& change : photo_changes(before, rearranged(before, typed), {}))
+    send({shopping.by(), item.id, change.photos, change.append, {}, change.order});
   PhotoCounts counts;
   for (const std::string& file : sheet::split_at(typed["FILE"], "\n")) {
     products::SetItemPhotos set{shopping.by(), item.id, {}, true};
@@ -122,7 +123,7 @@ void change_item_photos(Context& context, const TypedWords& typed) {
 }
 
 SaleCommand& takes_photo_changes(SaleCommand& command) {
-  return command.takes_many("FILE", "Add these JPEG, PNG, GIF, WebP, TIFF or HEIC files, of up to 50 MB each")
+  return command.takes_many("FILE", "Add these JPEG, PNG, GIF, WebP, TIFF, HEIC or AVIF files, of up to 50 MB each")
       .takes("--first NUMBERS", "Move these photographs to the front, in this order, such as 3,1")
       .takes("--remove NUMBERS", "Remove these photographs, such as 2,4");
 }

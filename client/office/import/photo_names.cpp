@@ -43,7 +43,7 @@ MatchedFiles match_files(const std::vector<std::string>& names, const std::vecto
     if (name.starts_with('.') || dot == std::string::npos) continue;
     const std::string extension = sheet::bare_word(name.substr(dot));
     const auto place = place_named(name.substr(0, dot), by_key);
-    const bool is_picture = sheet::is_among(extension, "jpg jpeg jpe jfif png gif webp tif tiff heic heif");
+    const bool is_picture = sheet::is_among(extension, "jpg jpeg jpe jfif png gif webp tif tiff heic heif avif");
     if (place && is_picture)
       placed.emplace_back(place->position, name, place->lot);
     else if (place || is_picture)
@@ -64,6 +64,10 @@ Photos merged_photos(const Photos& present, const Photos& named) {
     if (!has(merged, photo)) merged.push_back(photo);
   };
   for (const Photo& photo : present) {
+    if (const auto renewed = std::ranges::find(named, photo_id(photo.hash), &Photo::hash); renewed != named.end()) {
+      add(*renewed);
+      continue;
+    }
     const auto newer = std::ranges::find(named, photo.name, &Photo::name);
     add(has(named, photo) || photo.name.empty() || newer == named.end() ? photo : *newer);
   }

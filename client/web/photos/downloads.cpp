@@ -48,7 +48,7 @@ class Downloads {
       if (const auto found = answer_in<products::ItemPhotos, products::Answer>(outcome))
         for (const products::ItemGallery& gallery : found->items)
           for (const Photo& photo : gallery.photos)
-            if (photo.hash == hash) return photo;
+            if (photo.hash == hash || photo.hash == photo_id(hash)) return photo;
       return {};
     };
     const std::uint64_t item = number_in(named.at("item")).value_or(0);
@@ -57,7 +57,8 @@ class Downloads {
   }
 
   void of_house(const std::optional<Photo>& logo, const Fields& named, const Visit& visit) {
-    if (!logo || logo->hash != hash_in(named)) return visit->answer(photo_not_found());
+    if (!logo || (logo->hash != hash_in(named) && logo->hash != photo_id(hash_in(named))))
+      return visit->answer(photo_not_found());
     serve(*logo, named.at("size"), {kDirectoryGroup}, {}, visit);
   }
 

@@ -8,7 +8,9 @@ import { act, h } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Api } from '../all/words.js' */
 
-const pictureTypes = 'image/*,.heic,.heif,.tif,.tiff';
+const pictureTypes = 'image/*,.heic,.heif,.avif,.tif,.tiff';
+/** More photographs do not fit into one command, so they are reordered by their hashes. */
+const mostInCommand = 50;
 
 /** @param {string} label @param {(files: File[]) => unknown} take @param {{multiple?: boolean, accept?: string}} [options] */
 export const pickFiles = (label, take, { multiple = false, accept = pictureTypes } = {}) => h('label', null, h('b', null, label),
@@ -91,7 +93,10 @@ export function arrangePhotos(sale, lot) {
   }, async ({ photos, files, reason }) => {
     if (photos !== lot.photos) {
       const [now] = (await gavel.get(`${sale.api}/catalogue`, { lot: number, alone: true })).lots;
-      await gavel.command(`${sale.lotApi(number)}/photo-order`, { photos: merged(lot, { photos }, now).photos, reason });
+      /** @type {Api['Photo'][]} */
+      const kept = merged(lot, { photos }, now).photos;
+      const change = kept.length > mostInCommand ? { append: true, order: kept.map(({ hash }) => ({ hash })) } : { photos: kept };
+      await gavel.command(`${sale.lotApi(number)}/photo-order`, { ...change, reason });
     }
     if (files.length) await upload(sale, [[number, files]]);
   });

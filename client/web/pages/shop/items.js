@@ -30,10 +30,11 @@ function factsOf(item) {
 export const rowOf = (item, action) =>
   set(el('li.row', el('span.serif', item.name), el('span.fig', money(item.price)), el('span.small.quiet', factsOf(item)), action), { 'data-item': item.id });
 
-/** Returns the photographs of each item. A cluster that is not upgraded has none. @param {Api['ShopItem'][]} items */
-export async function photosOf(items) {
+/** Returns at least the first photograph of each item. An older cluster returns all or none. @param {Api['ShopItem'][]} items */
+export async function photosOf(items, firstOnly = true) {
+  const ask = (options = {}) => gavel.get('/api/shop/photos', { items: items.map(item => item.id), ...options });
   /** @type {{items?: {item: number, photos: {hash: string}[]}[]}} */
-  const found = items.length ? await gavel.get('/api/shop/photos', { items: items.map(item => item.id) }).catch(() => ({})) : {};
+  const found = items.length ? await ask({ first_only: firstOnly }).catch(() => ask()).catch(() => ({})) : {};
   return new Map(found.items?.map(({ item, photos }) => [item, photos]));
 }
 
@@ -53,8 +54,9 @@ export async function listingsOf(items) {
 export function cardOf(item, photos, description, action) {
   const pictures = photosAt(`/api/shop/items/${item.id}`, photos);
   const image = show(set(el('img'), { alt: '', loading: 'lazy' }), pictures[0], '(min-width: 900px) 300px, 45vw');
+  const showAll = async () => zoom(item.name, photosAt(`/api/shop/items/${item.id}`, (await photosOf([item], false)).get(item.id) ?? photos), 0);
   const stage = pictures.length ? set(el('button.stage', image), {
-    type: 'button', 'aria-label': t('Pictures of {0}', item.name), 'aria-haspopup': 'dialog', onclick: () => zoom(item.name, pictures, 0),
+    type: 'button', 'aria-label': t('Pictures of {0}', item.name), 'aria-haspopup': 'dialog', onclick: showAll,
   }) : image;
   return set(el('li.card.item', stage, el('h3', item.name), el('div.cap', factsOf(item), description && el('details', el('summary', t('Description')), el('p.lines', description))),
     el('div.state', el('span.price.fig', money(item.price)), action)),
