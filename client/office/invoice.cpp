@@ -8,6 +8,7 @@
 
 #include "client/print/zones.hpp"
 #include "common/ledger/released.hpp"
+#include "common/ledger/standing_lines.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/sale/charges.hpp"
 
@@ -191,13 +192,13 @@ class Layout {
 
   static bool has_two_rates(const ledger::Line& line) {
     const ledger::Treatment& tax = line.treatment;
-    return !tax.included && line.premium != 0 && tax.hammer_rate != tax.premium_rate;
+    return !tax.included && line.premium != 0 && tax.hammer_tax() != tax.premium_tax();
   }
 
   std::string note_of(const ledger::Line& line) const {
     const std::string quantity = std::to_string(line.quantity);
     std::string note;
-    if (line.kind == LineKind::unsold || line.kind == LineKind::royalty || line.kind == LineKind::allowance)
+    if (line.kind == LineKind::unsold || line.kind == LineKind::royalty || ledger::is_reduction(line))
       return line.description.empty() ? "" : say("line_" + std::string(words_for(line.kind)));
     if (line.kind == LineKind::goods && line.quantity > 0) {
       const Amount units = line.quantity;
@@ -213,8 +214,8 @@ class Layout {
 
   std::string rate_of(const ledger::Line& line) {
     const ledger::Treatment& tax = line.treatment;
-    std::string rate = tax.included ? say("margin") : words_.percent(tax.hammer_rate);
-    if (has_two_rates(line)) rate += " / " + words_.percent(tax.premium_rate);
+    std::string rate = tax.included ? say("margin") : words_.percent(tax.hammer_tax());
+    if (has_two_rates(line)) rate += " / " + words_.percent(tax.premium_tax());
     return rate + footnote(tax.wording, tax.included);
   }
 
@@ -277,6 +278,7 @@ class Layout {
   }
 
   std::string label_of(const ledger::Payment& payment) const {
+    if (payment.is_write_off()) return say("write_off", {date(payment.time)});
     const bool is_back = payment.amount < 0;
     if (payment.method == ledger::Method::offset || payment.method == ledger::Method::netting) {
       const std::string label = say(words_for(payment.method), {date(payment.time)});

@@ -18,6 +18,7 @@ struct Books {
   std::vector<Extra> extras = {};
   std::vector<Agreement> agreements = {};
   std::vector<Statement> statements = {};  ///< Documents of every kind, in the order of issue.
+  Level level = kLevel;                    ///< The feature level whose rules apply.
 };
 
 /// Compares IDs if both parties have one, and names otherwise.
@@ -26,7 +27,13 @@ bool is_same_party(const Party& one, const Party& other);
 /// Credit notes for lines that no longer match the results, and then invoices for what is not billed, in the order of
 /// the paddles. `only` selects one buyer, or all if it is 0. Storing only the first few is safe: the next call returns
 /// the rest. Fails if a lot names a treatment that the tax table lacks.
-Result<std::vector<Document>> invoices_due(const Books& books, Paddle only, WallTime now);
+/// A changed rate or ownership corrects an invoice only with `reissue`.
+Result<std::vector<Document>> invoices_due(const Books& books, Paddle only, WallTime now, bool reissue = false);
+/// Whether the lot of this line is still sold at that hammer price and, for an invoice, to that buyer.
+bool matches_result(const Books& books, const Document& document, const Line& line);
+/// The credit notes and settlement corrections for a lot whose sale was cancelled.
+std::vector<Document> corrections_for_lot(const Books& books, const std::string& lot, const std::string& reason,
+                                          WallTime now);
 /// Whether the next invoices_due() would credit a line of this invoice. Such an invoice must not be charged to a card.
 bool is_outdated(const Books& books, DocumentId invoice);
 

@@ -45,7 +45,10 @@ Result<void> check_reference(const TaxTable& table, const std::string& name) {
 
 Result<void> check_treatment(const Treatment& one) {
   if (auto valid = check_name(one.name); !valid) return valid;
-  if (std::max({one.hammer_rate, one.premium_rate, one.commission_rate, one.payout_rate}) > sale::kWhole)
+  if (!TaxRate::is_valid(one.hammer_rate, one.hammer_tenths) ||
+      !TaxRate::is_valid(one.premium_rate, one.premium_tenths) ||
+      !TaxRate::is_valid(one.commission_rate, one.commission_tenths) ||
+      !TaxRate::is_valid(one.payout_rate, one.payout_tenths))
     return fail("treatment " + one.name + ": rates must be 0 to 100 %");
   if (one.translations.size() > kMaxTranslations)
     return fail("treatment " + one.name + ": use at most " + std::to_string(kMaxTranslations) + " translations");

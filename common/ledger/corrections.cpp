@@ -4,85 +4,88 @@
 #include "common/base/plain_text.hpp"
 #include "common/ledger/drafts.hpp"
 #include "common/ledger/lines.hpp"
+#include "common/ledger/reductions.hpp"
+#include "common/ledger/tax_rounding.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/sale/lot_number.hpp"
+#include "common/sale/mistakes.hpp"
 
 namespace gavel::ledger {
 namespace {
 
-/// An allowance remembers the line that it reduces by that line's `lot` and `extra`.
-bool reduces(const Line& allowance, const Line& line) {
-  return allowance.kind == LineKind::allowance && (line.kind == LineKind::lot || line.lot.empty()) &&
-         allowance.lot == line.lot && allowance.extra == line.extra;
-}
-
-/// The sum of the allowances on one line, as one line. It is zero or negative.
-Line allowances_on(const Books& books, const Document& invoice, const Line& line) {
-  Line sum{.kind = LineKind::allowance, .lot = line.lot, .treatment = line.treatment, .extra = line.extra};
-  for (const Statement& statement : books.statements) {
-    if (statement.document.corrects != invoice.id) continue;
-    for (const Line& one : statement.document.lines) {
-      if (!reduces(one, line)) continue;
-      sum.amount += one.amount;
-      sum.premium += one.premium;
-      sum.amount_tax += one.amount_tax;
-      sum.premium_tax += one.premium_tax;
-    }
-  }
-  return sum;
-}
-
-Amount scaled(Amount amount, Amount numerator, Amount denominator) {
-  __extension__ using Wide = __int128;
-  return denominator == 0 ? 0
-                          : static_cast<Amount>((Wide{amount} * numerator * 2 + denominator) / (Wide{denominator} * 2));
-}
-
-/// Spreads the amount over what is left of the lines, in proportion, so that each rate of tax falls by its share.
-/// The house bears an allowance: it changes neither a royalty nor what the consignor receives.
-Result<std::vector<Line>> allowance_of(const Books& books, const Document& invoice,
-                                       const std::vector<const Line*>& lines, Amount amount) {
-  std::vector<Line> rests;
-  Amount rest_total = 0;
-  for (const Line* line : lines) {
-    if (line->kind == LineKind::royalty || line->total() <= 0) continue;
-    Line rest = allowances_on(books, invoice, *line);
-    rest.description = line->description;
-    rest.amount += line->amount;
-    rest.premium += line->premium;
-    rest.amount_tax += line->amount_tax;
-    rest.premium_tax += line->premium_tax;
-    rest_total += rest.total();
-    rests.push_back(std::move(rest));
-  }
-  if (amount > rest_total)
-    return fail("the amount exceeds the " + format({rest_total, invoice.currency}) + " that can still be credited");
-  std::vector<Line> shares;
-  for (Line& share : rests) {
-    // Each part takes its share of what remains, so the parts add up to the amount exactly.
-    for (Amount* part : {&share.amount, &share.amount_tax, &share.premium, &share.premium_tax}) {
-      const Amount whole = std::exchange(*part, scaled(*part, amount, rest_total));
-      amount -= *part;
-      rest_total -= whole;
-    }
-    if (share.total() != 0) shares.push_back(negated(std::move(share)));
-  }
-  return shares;
+/// The discounts that stand as lines of their own, and that the invoice's other lines no longer cover after `draft`.
+std::vector<Line> uncovered_discounts(const Books& books, const Document& invoice, const Document& draft) {
+  std::map<Item, Line> discounts;
+  for (const Line& line : invoice.lines)
+    if (line.kind == LineKind::discount && !is_reduction(line)) discounts[item_of(line)] = line;
+  if (discounts.empty() || invoice.kind != DocumentKind::invoice) return {};
+  Document left = draft;
+  for (const Statement& one : books.statements)
+    if (one.document.corrects == invoice.id)
+      left.lines.insert(left.lines.end(), one.document.lines.begin(), one.document.lines.end());
+  for (const Line& line : left.lines) discounts.erase(item_of(line));
+  left.lines.insert(left.lines.end(), invoice.lines.begin(), invoice.lines.end());
+  std::vector<Line> uncovered;
+  if (std::ranges::any_of(totals_of(left).by_rate, [](const TaxTotal& row) { return row.net < 0; }))
+    for (auto& [item, line] : discounts) uncovered.push_back(std::move(line));
+  return uncovered;
 }
 
 }  // namespace
 
 Document cancelling(const Books& books, const Statement& original, std::vector<const Line*> lines,
                     const std::string& reason, WallTime now) {
+  const bool is_current = has(books.level, Feature::ledger_corrections);
   Document draft = draft_correction(original.document, reason, now);
+  const Reductions granted(original.document, books.statements);
   std::ranges::sort(lines);  // They point into one document, so this is their order in it.
   for (const Line* line : lines) {
     draft.lines.push_back(negated(*line));
-    if (original.credited == 0) continue;
-    if (Line granted = allowances_on(books, original.document, *line); granted.total() != 0)
-      draft.lines.push_back(negated(std::move(granted)));
+    if (!is_current && original.credited == 0) continue;
+    for (const Line& reduction : granted.on(*line)) draft.lines.push_back(negated(reduction));
   }
+  if (!is_current) return draft;
+  for (const Line& discount : uncovered_discounts(books, original.document, draft))
+    draft.lines.push_back(negated(discount));
+  round_tax(draft, books.statements);
   return draft;
+}
+
+bool matches_result(const Books& books, const Document& document, const Line& line) {
+  const auto lot = std::ranges::find(books.results, line.lot, &LotResult::lot);
+  if (lot == books.results.end() || lot->state != sale::State::sold || lot->hammer != line.amount) return false;
+  return is_for_consignor(document.kind) ||
+         (document.paddle == lot->paddle && is_same_buyer(document.party, lot->buyer));
+}
+
+std::vector<Document> corrections_for_lot(const Books& books, const std::string& lot, const std::string& reason,
+                                          WallTime now) {
+  std::vector<Document> drafts;
+  for (const DocumentKind kind : {DocumentKind::invoice, DocumentKind::settlement}) {
+    const StandingLines standing = standing_lines(books.statements, kind);
+    const auto sold = standing.find({LineKind::lot, lot, 0});
+    if (sold == standing.end()) continue;
+    const Document& document = sold->second.statement->document;
+    // The lot may have been sold again while the request waited.
+    if (matches_result(books, document, *sold->second.line) && !sale::broken(sale::Mistake::bills_cancelled_lot))
+      continue;
+    const auto is_buyers = [&](const StandingLine& one, LineKind wanted) {
+      return kind == DocumentKind::invoice && one.statement->document.paddle == document.paddle &&
+             one.line->kind == wanted;
+    };
+    const bool is_last =
+        std::ranges::count_if(standing, [&](const auto& one) { return is_buyers(one.second, LineKind::lot); }) == 1;
+    std::map<const Statement*, std::vector<const Line*>> to_cancel;
+    for (const auto& [item, one] : standing) {
+      // Below level 4, a late discount became an invoice with a negative total. It lapses with the buyer's last lot.
+      const bool lapses = is_last && is_buyers(one, LineKind::discount) && total_of(one.statement->document) < 0;
+      if (lapses || (one.line->lot == lot && one.line->kind != LineKind::unsold))
+        to_cancel[one.statement].push_back(one.line);
+    }
+    for (const auto& [statement, lines] : to_cancel)
+      drafts.push_back(cancelling(books, *statement, lines, reason, now));
+  }
+  return drafts;
 }
 
 Result<Document> correction_of(const Books& books, DocumentId document, const CreditOptions& options, WallTime now) {
@@ -116,13 +119,14 @@ Result<Document> correction_of(const Books& books, DocumentId document, const Cr
   if (options.amount == 0) return cancelling(books, *found, std::move(lines), options.reason, now);
 
   std::ranges::sort(lines);
-  if (const Amount left = total_of(original) - found->credited; options.amount > left)
-    return fail("the amount exceeds the " + format({std::max<Amount>(left, 0), original.currency}) +
-                " that can still be credited");
-  auto shares = allowance_of(books, original, lines, options.amount);
-  if (!shares) return fail(shares.error().message);
+  const Reductions granted(original, books.statements);
+  for (const Amount left : {total_of(original) - found->credited, granted.room_for(LineKind::allowance, lines)})
+    if (options.amount > left)
+      return fail("the amount exceeds the " + format({std::max<Amount>(left, 0), original.currency}) +
+                  " that can still be credited");
   Document draft = draft_correction(original, options.reason, now);
-  draft.lines = *std::move(shares);
+  draft.lines = granted.spread({.kind = LineKind::allowance, .amount = options.amount}, lines);
+  if (has(books.level, Feature::ledger_corrections)) round_tax(draft, books.statements);
   return draft;
 }
 

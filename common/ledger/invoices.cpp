@@ -6,6 +6,7 @@
 #include "common/ledger/checks.hpp"
 #include "common/ledger/drafts.hpp"
 #include "common/ledger/lines.hpp"
+#include "common/ledger/reductions.hpp"
 #include "common/sale/mistakes.hpp"
 
 namespace gavel::ledger {
@@ -83,16 +84,32 @@ Result<std::vector<Charge>> charges_of(const Books& books, const StandingLines& 
   return charges;
 }
 
-/// A later change to a treatment's rates or to the royalty scale does not correct an invoice.
-bool still_holds(const StandingLine& billed, const Charge& charge) {
+bool has_same_premium(const Line& was, const Line& is) {
+  return was.premium == is.premium || was.premium + was.premium_tax == is.premium + is.premium_tax;
+}
+
+/// A line changes with its price and its tax treatment. Rates and ownership count only if staff ask for a reissue.
+bool is_unchanged(const Line& was, const Line& is, bool reissue) {
+  if (was.kind == LineKind::discount) return true;
+  if (was.kind == LineKind::royalty && was.extra == 0 && !reissue) return true;
+  if (was.amount != is.amount || was.treatment.name != is.treatment.name) return false;
+  if (!reissue && !sale::broken(sale::Mistake::rate_reissues)) return true;
+  const auto rates_of = [](const Line& line) {
+    return std::tuple(line.treatment.hammer_tax(), line.treatment.premium_tax(), line.treatment.included);
+  };
+  return was.ownership == is.ownership && rates_of(was) == rates_of(is) && has_same_premium(was, is);
+}
+
+bool still_holds(const Books& books, const StandingLine& billed, const Charge& charge, bool reissue) {
   const Line& was = *billed.line;
   const Line& is = charge.as_billed;
   const Document& invoice = billed.statement->document;
   if (invoice.paddle != charge.paddle || !is_same_buyer(invoice.party, *charge.buyer)) return false;
+  if (has(books.level, Feature::ledger_corrections)) return is_unchanged(was, is, reissue);
   if (was.kind == LineKind::royalty && was.extra == 0) return true;
   if (was.amount != is.amount || was.ownership != is.ownership || was.treatment.name != is.treatment.name) return false;
   if (was.treatment.name.empty()) return was.premium == is.premium && was.tax() == is.tax();
-  return was.premium == is.premium || was.premium + was.premium_tax == is.premium + is.premium_tax;
+  return has_same_premium(was, is);
 }
 
 struct Differences {
@@ -100,7 +117,7 @@ struct Differences {
   std::vector<Charge> unbilled = {};
 };
 
-Result<Differences> differences_of(const Books& books) {
+Result<Differences> differences_of(const Books& books, bool reissue = false) {
   StandingLines standing = standing_lines(books.statements, DocumentKind::invoice);
   auto charges = charges_of(books, standing);
   if (!charges) return fail(charges.error().message);
@@ -111,7 +128,7 @@ Result<Differences> differences_of(const Books& books) {
     const bool is_lot = charge.line.kind == LineKind::lot;
     // A royalty follows its lot's line, and is issued again with it.
     const bool follows_change = !is_lot && !charge.line.lot.empty() && charge.line.lot == changed_lot;
-    if (billed != standing.end() && !follows_change && still_holds(billed->second, charge)) {
+    if (billed != standing.end() && !follows_change && still_holds(books, billed->second, charge, reissue)) {
       standing.erase(billed);
       continue;
     }
@@ -124,8 +141,8 @@ Result<Differences> differences_of(const Books& books) {
 
 }  // namespace
 
-Result<std::vector<Document>> invoices_due(const Books& books, Paddle only, WallTime now) {
-  auto differences = differences_of(books);
+Result<std::vector<Document>> invoices_due(const Books& books, Paddle only, WallTime now, bool reissue) {
+  auto differences = differences_of(books, reissue);
   if (!differences) return fail(differences.error().message);
   std::map<Paddle, std::vector<const Charge*>> to_bill;
   std::set<Item> rebilled;
@@ -154,6 +171,7 @@ Result<std::vector<Document>> invoices_due(const Books& books, Paddle only, Wall
     if (head.supplied == WallTime{}) head.supplied = now;
     append_drafts(drafts, head, lines);
   }
+  if (has(books.level, Feature::ledger_corrections)) return with_reductions(books, std::move(drafts), only, now);
   return drafts;
 }
 
@@ -179,7 +197,7 @@ Line shop_line(const Settings& settings, const Party& buyer, const std::string& 
   Line line{.kind = LineKind::goods, .description = item, .quantity = quantity};
   if (const Treatment* treatment = find_treatment(settings.tax, settings.tax.shop))
     line.treatment = in_language(*treatment, language_of(buyer, settings));
-  line.amount_tax = tax_within(price, line.treatment.hammer_rate);
+  line.amount_tax = tax_within(price, line.treatment.hammer_tax());
   line.amount = price - line.amount_tax;
   return line;
 }

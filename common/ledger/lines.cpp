@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "common/ledger/released.hpp"
+#include "common/ledger/tax_rounding.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/sale/charges.hpp"
 
@@ -11,7 +12,12 @@ namespace {
 
 using sale::share_by;
 
-Amount tax_on(Amount net, Rate rate) { return share_by({{0, rate}}, net); }
+/// The treatment for a sale without a tax table.
+Treatment single_rate(TaxRate on_amount, TaxRate on_premium, TaxRate on_commission) {
+  Treatment treatment{.commission_rate = on_commission.rate(), .commission_tenths = on_commission.tenths()};
+  treatment.set_line_rates(on_amount, on_premium);
+  return treatment;
+}
 
 Line line_of_lot(LineKind kind, const LotResult& lot) {
   return {.kind = kind, .lot = lot.lot, .description = lot.title, .quantity = lot.quantity};
@@ -22,11 +28,6 @@ Line line_of_lot(LineKind kind, const LotResult& lot) {
 const Treatment* find_treatment(const TaxTable& table, const std::string& name) {
   const auto found = std::ranges::find(table.treatments, name, &Treatment::name);
   return found == table.treatments.end() ? nullptr : &*found;
-}
-
-Amount tax_within(Amount gross, Rate rate) {
-  const Amount whole = Amount{sale::kWhole} + rate;
-  return gross / whole * rate + (gross % whole * rate * 2 + whole) / (2 * whole);
 }
 
 Amount royalty_on(Amount hammer, const RoyaltyScale& scale) {
@@ -67,9 +68,8 @@ Result<Treatment> Pricing::treatment_for(const std::string& name, Treatment othe
 
 Result<Treatment> Pricing::treatment_of(const LotResult& lot) const {
   auto treatment = treatment_for(lot.billing.tax_treatment.empty() ? terms_.tax_treatment : lot.billing.tax_treatment,
-                                 {.hammer_rate = lot.taxed == sale::Taxed::both ? terms_.tax : 0,
-                                  .premium_rate = terms_.tax,
-                                  .commission_rate = terms_.tax});
+                                 single_rate(lot.taxed == sale::Taxed::both ? terms_.tax_rate() : TaxRate(),
+                                             terms_.tax_rate(), terms_.tax_rate()));
   if (!treatment) return fail("lot " + lot.lot + ": " + treatment.error().message);
   return treatment;
 }
@@ -82,20 +82,20 @@ Result<Line> Pricing::purchase(const LotResult& lot) const {
   line.fair_value = lot.fair_value;
   line.ownership = lot.billing.ownership;
   line.amount = lot.hammer;
-  line.amount_tax = tax_on(line.amount, line.treatment.hammer_rate);
+  line.amount_tax = tax_on(line.amount, line.treatment.hammer_tax());
   line.premium = share_by(lot.billing.premium.value_or(terms_.premium), lot.hammer);
-  line.premium_tax = tax_on(line.premium, line.treatment.premium_rate);
+  line.premium_tax = tax_on(line.premium, line.treatment.premium_tax());
   // The lot's own treatment determines how its premium is quoted. An exempt buyer pays that premium less its tax.
   if (const auto quoted = Pricing(table_, terms_).treatment_of(lot); quoted && quoted->gross_premium) {
-    const Amount contained = tax_within(line.premium, quoted->premium_rate);
+    const Amount contained = tax_within(line.premium, quoted->premium_tax());
     line.premium -= contained;
-    line.premium_tax = quoted->premium_rate == line.treatment.premium_rate
+    line.premium_tax = quoted->premium_tax() == line.treatment.premium_tax()
                            ? contained
-                           : tax_on(line.premium, line.treatment.premium_rate);
+                           : tax_on(line.premium, line.treatment.premium_tax());
   }
   // A sale's single rate is rounded once, on the sum of the hammer price and the premium.
   if (line.treatment.name.empty() && lot.taxed == sale::Taxed::both)
-    line.amount_tax = tax_on(line.amount + line.premium, terms_.tax) - line.premium_tax;
+    line.amount_tax = tax_on(line.amount + line.premium, terms_.tax_rate()) - line.premium_tax;
   return line;
 }
 
@@ -104,12 +104,12 @@ Result<Line> Pricing::proceeds(const LotResult& lot, const Bands& commission) co
   if (!treatment) return fail(treatment.error().message);
   Line line = line_of_lot(LineKind::lot, lot);
   line.treatment = *std::move(treatment);
-  line.treatment.hammer_rate = lot.consignor.vat_id.empty() ? 0 : line.treatment.payout_rate;
-  line.treatment.premium_rate = line.treatment.commission_rate;
+  line.treatment.set_line_rates(lot.consignor.vat_id.empty() ? TaxRate() : line.treatment.payout_tax(),
+                                line.treatment.commission_tax());
   line.amount = lot.hammer;
-  line.amount_tax = tax_on(lot.hammer, line.treatment.hammer_rate);
+  line.amount_tax = tax_on(lot.hammer, line.treatment.hammer_tax());
   line.premium = -share_by(commission, lot.hammer);
-  line.premium_tax = -tax_on(-line.premium, line.treatment.premium_rate);
+  line.premium_tax = -tax_on(-line.premium, line.treatment.premium_tax());
   return line;
 }
 
@@ -124,12 +124,12 @@ Result<Line> Pricing::extra(const Extra& extra) const {
   Line line{.kind = extra.kind, .description = extra.description, .amount = extra.amount, .extra = extra.id};
   if (!extra.treatment.empty() || (extra.kind != LineKind::donation && extra.kind != LineKind::royalty)) {
     auto treatment = treatment_for(extra.treatment.empty() ? table_.services : extra.treatment,
-                                   {.hammer_rate = terms_.tax, .premium_rate = terms_.tax});
+                                   single_rate(terms_.tax_rate(), terms_.tax_rate(), {}));
     if (!treatment) return fail("extra line " + std::to_string(extra.id) + ": " + treatment.error().message);
     line.treatment = *std::move(treatment);
     // An extra line is a service of the house, so it is taxed like the premium.
-    line.treatment.hammer_rate = line.treatment.premium_rate;
-    line.amount_tax = tax_on(line.amount, line.treatment.hammer_rate);
+    line.treatment.set_line_rates(line.treatment.premium_tax(), line.treatment.premium_tax());
+    line.amount_tax = tax_on(line.amount, line.treatment.hammer_tax());
   }
   return extra.kind == LineKind::discount ? negated(std::move(line)) : line;
 }
@@ -140,6 +140,9 @@ Result<Line> quote_for(Amount hammer, const sale::LotTerms& lot, const sale::Ter
   const Pricing pricing(table, sale_terms);
   auto line = pricing.purchase(result);
   if (!line) return line;
+  Document invoice{.lines = {*std::move(line)}};
+  round_tax(invoice);
+  line = std::move(invoice.lines.front());
   if (lot.billing.resale_right == ResaleRight::buyer) {
     auto royalty = pricing.royalty(result);
     if (!royalty) return royalty;

@@ -1,17 +1,18 @@
-// Prices one line of an invoice or a settlement. Each amount is rounded half up for each line, and then added.
+// Prices one line of an invoice or a settlement. tax_rounding.hpp then rounds the tax of the whole document.
 #pragma once
 
 #include <string>
 
 #include "common/base/result.hpp"
+#include "common/sale/charges.hpp"
 #include "common/wire/ledger/records.hpp"
 
 namespace gavel::ledger {
 
 /// Returns null if the table has no such row.
 const Treatment* find_treatment(const TaxTable& table, const std::string& name);
-/// The tax in an amount that includes it. The amount must not be negative.
-Amount tax_within(Amount gross, Rate rate);
+using sale::tax_on;
+using sale::tax_within;
 Amount royalty_on(Amount hammer, const RoyaltyScale& scale);
 
 /// Prices the lines of one party in one sale. It keeps references to its arguments.

@@ -27,8 +27,8 @@ sale::Method released_method(Method method) {
 }  // namespace
 
 SaleTerms terms_of(const sale::Terms& terms) {
-  return {terms.sale,       terms.title, terms.limit.currency, terms.zone, terms.letterhead, terms.premium,
-          terms.commission, terms.tax,   terms.tax_treatment};
+  return {terms.sale,       terms.title, terms.limit.currency, terms.zone,      terms.letterhead, terms.premium,
+          terms.commission, terms.tax,   terms.tax_treatment,  terms.tax_tenths};
 }
 
 LotResult result_of(const sale::LotTerms& lot, sale::State state, Paddle paddle, Amount hammer, WallTime ended) {

@@ -4,6 +4,8 @@
 
 #include "common/ledger/drafts.hpp"
 #include "common/ledger/lines.hpp"
+#include "common/ledger/reductions.hpp"
+#include "common/ledger/tax_rounding.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::ledger {
@@ -62,6 +64,11 @@ class Settler {
       Document head = draft_for(books_, DocumentKind::settlement, *party, now);
       head.supplied = supplied == WallTime{} ? now : supplied;
       append_drafts(drafts, head, lines);
+    }
+    for (Document& draft : drafts) {
+      if (draft.corrects != 0 || !has(books_.level, Feature::ledger_corrections)) continue;
+      tax_discounts_as_commission(books_, draft);
+      round_tax(draft);
     }
     return drafts;
   }
@@ -130,7 +137,8 @@ class Settler {
     if (billed == invoiced_.end()) return false;
     const auto& [invoice, line] = billed->second;
     return line->amount == lot.hammer && invoice->document.paddle == lot.paddle &&
-           is_same_buyer(invoice->document.party, lot.buyer) && line->ownership == Ownership::consigned &&
+           is_same_buyer(invoice->document.party, lot.buyer) &&
+           (line->ownership == Ownership::consigned || has(books_.level, Feature::ledger_corrections)) &&
            (!options_.paid_only || balance_of(*invoice) <= 0);
   }
 

@@ -15,6 +15,11 @@ namespace gavel::ledger {
 using Item = std::tuple<LineKind, std::string, std::uint64_t>;
 inline Item item_of(const Line& line) { return {line.kind, line.lot, line.extra}; }
 
+/// An allowance, or a lot's share of a discount (reductions.hpp).
+inline bool is_reduction(const Line& line) {
+  return line.kind == LineKind::allowance || (line.kind == LineKind::discount && !line.lot.empty());
+}
+
 /// Points into the statements that it was found in.
 struct StandingLine {
   const Statement* statement = nullptr;
@@ -22,7 +27,7 @@ struct StandingLine {
 };
 using StandingLines = std::map<Item, StandingLine>;
 
-/// `kind` is `invoice` or `settlement`. The statements are those of one sale, in the order of issue. Allowances are
+/// `kind` is `invoice` or `settlement`. The statements are those of one sale, in the order of issue. Reductions are
 /// not items.
 StandingLines standing_lines(const std::vector<Statement>& statements, DocumentKind kind);
 

@@ -7,9 +7,9 @@
 namespace gavel::ledger {
 namespace {
 
-void add_to(std::vector<TaxTotal>& rows, const Treatment& treatment, Rate rate, Amount net, Amount tax) {
+void add_to(std::vector<TaxTotal>& rows, const Treatment& treatment, TaxRate rate, Amount net, Amount tax) {
   if (net == 0 && tax == 0) return;
-  if (treatment.included) rate = 0;
+  if (treatment.included) rate = {};
   auto row = std::ranges::find_if(rows, [&](const TaxTotal& one) {
     return one.rate == rate && one.included == treatment.included && one.wording == treatment.wording;
   });
@@ -24,8 +24,7 @@ Line as_printed(Line line) {
   if (!line.treatment.included) return line;
   line.amount += std::exchange(line.amount_tax, 0);
   line.premium += std::exchange(line.premium_tax, 0);
-  line.treatment.hammer_rate = 0;
-  line.treatment.premium_rate = 0;
+  line.treatment.set_line_rates({}, {});
   return line;
 }
 
@@ -43,8 +42,8 @@ Totals totals_of(const Document& document) {
     const Line line = as_printed(stored);
     totals.subtotal += line.amount + line.premium;
     totals.tax += line.tax();
-    add_to(totals.by_rate, line.treatment, line.treatment.hammer_rate, line.amount, line.amount_tax);
-    add_to(totals.by_rate, line.treatment, line.treatment.premium_rate, line.premium, line.premium_tax);
+    add_to(totals.by_rate, line.treatment, line.treatment.hammer_tax(), line.amount, line.amount_tax);
+    add_to(totals.by_rate, line.treatment, line.treatment.premium_tax(), line.premium, line.premium_tax);
   }
   totals.total = totals.subtotal + totals.tax;
   std::ranges::stable_sort(totals.by_rate, [](const TaxTotal& one, const TaxTotal& other) {
@@ -81,14 +80,21 @@ CharityReceipt charity_receipt_of(const Document& document) {
 Amount paid_of(const Statement& statement) {
   Amount paid = 0;
   for (const Payment& payment : statement.payments)
-    if (payment.state == PaymentState::made) paid += payment.amount;
+    if (payment.state == PaymentState::made && !payment.is_write_off()) paid += payment.amount;
   return paid;
+}
+
+Amount written_off_of(const Statement& statement) {
+  Amount sum = 0;
+  for (const Payment& payment : statement.payments)
+    if (payment.is_write_off()) sum += payment.amount;
+  return sum;
 }
 
 Amount balance_of(const Statement& statement) {
   const DocumentKind kind = statement.document.kind;
   if (kind == DocumentKind::credit_note || kind == DocumentKind::settlement_correction) return 0;
-  return total_of(statement.document) - statement.credited - paid_of(statement);
+  return total_of(statement.document) - statement.credited - paid_of(statement) - written_off_of(statement);
 }
 
 bool is_being_paid(const Statement& statement) {

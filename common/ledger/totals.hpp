@@ -16,7 +16,7 @@ Document for_recipient(Document document);
 
 /// One row of a tax summary. Lines whose tax is included have a row for each wording, with no rate and no tax.
 struct TaxTotal {
-  Rate rate = 0;
+  TaxRate rate = {};
   bool included = false;
   std::string wording = {};
   Amount net = 0;
@@ -39,7 +39,9 @@ struct CharityReceipt {
 };
 CharityReceipt charity_receipt_of(const Document& document);
 
+/// Does not include what was written off.
 Amount paid_of(const Statement& statement);
+Amount written_off_of(const Statement& statement);
 /// What the buyer still owes, or the consignor is still owed. Negative: too much was paid. A correction has none.
 Amount balance_of(const Statement& statement);
 bool is_being_paid(const Statement& statement);

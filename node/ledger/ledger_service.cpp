@@ -3,10 +3,12 @@
 #include <utility>
 
 #include "common/ledger/totals.hpp"
+#include "common/ledger/write_offs.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/kind_ranges.hpp"
 #include "node/ledger/card_jobs.hpp"
+#include "node/ledger/holds.hpp"
 #include "node/ledger/obligations.hpp"
 
 namespace gavel::ledger {
@@ -18,6 +20,7 @@ constexpr wire::KindRange kOfficeKinds{7350, 7450};
 
 LedgerService::LedgerService(SQLite::Database& database)
     : sum_(database),
+      booked_(database, sum_),
       store_(database, sum_),
       office_(database, sum_, store_),
       sales_(store_, [this](Books& books) { office_.complete(books); }),
@@ -26,7 +29,7 @@ LedgerService::LedgerService(SQLite::Database& database)
 Bytes LedgerService::apply(const Context& context, BytesView command, Events& events) {
   sum_.load();
   store_.numbering().observe(context);
-  Bytes reply = dispatch(context, command, events);
+  Bytes reply = booked_.apply_once(context, command, [&] { return dispatch(context, command, events); });
   sum_.store();
   return reply;
 }
@@ -45,6 +48,7 @@ Reply LedgerService::execute(const Context& context, BytesView bytes) {
   const wire::Decoded<Command> command(bytes, context.level);
   if (!command) return Refused{"invalid ledger command: " + command.error().message};
   if (const auto* payment = command.get_if<RecordPayment>()) return record_payment(context, *payment);
+  if (const auto* write = command.get_if<WriteOff>()) return write_off(context, *write);
   if (context.session) return Refused{"only a node can send this command to the ledger"};
   if (const auto* offer = command.get_if<OfferResults>()) {
     if (offer->restored_cluster) store_.numbering().on_restored_cluster(context);
@@ -62,11 +66,35 @@ Reply LedgerService::execute(const Context& context, BytesView bytes) {
 Reply LedgerService::record_payment(const Context& context, const RecordPayment& payment) {
   const auto statement = store_.find(payment.document);
   if (!statement) return Refused{"there is no invoice or settlement " + gavel::quoted(payment.document), true};
-  const auto checked =
-      payment_for(*statement, {payment.amount, payment.refund, payment.method, payment.reference, payment.allow_excess},
-                  context.time);
+  const Document& document = statement->document;
+  const auto time = booking_time(document, payment.date, context.time);
+  if (!time) return Refused{time.error().message};
+  const auto checked = payment_for(
+      *statement, {payment.amount, payment.refund, payment.method, payment.reference, payment.allow_excess}, *time);
   if (!checked) return Refused{checked.error().message};
+  const bool is_current = has(context.level, Feature::ledger_corrections);
+  if (is_current && document.kind == DocumentKind::settlement && !payment.refund && !payment.force)
+    if (auto why = hold_on(context, document); !why.empty()) return Refused{std::move(why)};
   store_.add_payment(*checked);
+  store_.reverse_write_off(context, document.number);
+  if (is_current && payment.allow_excess && !payment.refund && !document.sale.empty())
+    store_.offset(context, document.sale);
+  return Done{};
+}
+
+std::string LedgerService::hold_on(const Context& context, const Document& settlement) const {
+  auto books = store_.books_of(settlement.sale, context.level);
+  if (!books) return {};
+  office_.complete(*books);
+  return hold_on_payout(*books, store_.cards(), settlement);
+}
+
+Reply LedgerService::write_off(const Context& context, const WriteOff& command) {
+  const auto statement = store_.find(command.document);
+  if (!statement) return Refused{"there is no invoice or settlement " + gavel::quoted(command.document), true};
+  const auto entry = write_off_for(*statement, command, context.time);
+  if (!entry) return Refused{entry.error().message};
+  store_.add_payment(*entry);
   return Done{};
 }
 
@@ -78,6 +106,9 @@ Bytes LedgerService::query(BytesView question) const {
   const wire::Decoded<Question> asked(question);
   if (!asked) return wire::encode_as<Answer>(Refused{"invalid ledger query: " + asked.error().message});
   if (const auto* invoices = asked.get_if<AskSaleInvoices>()) return sales_.on(*invoices);
+  if (const auto* last = asked.get_if<AskLastBooked>())
+    return wire::encode_as<Answer>(LastBooked{booked_.last_booked(last->command)});
+  if (asked.get_if<AskUnbalanced>() != nullptr) return wire::encode_as<Answer>(store_.balance_guard().refusals());
   if (const auto* own = asked.get_if<AskOwnDocuments>()) return wire::encode_as<Answer>(own_documents(*own));
   return wire::encode_as<Answer>(store_.page_of(store_.documents().select(std::get<AskDocuments>(*asked))));
 }
@@ -99,6 +130,7 @@ outbox::Sources job_sources() {
   outbox::Sources sources;
   sources.push_back(cards::job_source());
   sources.push_back(document_mail_jobs());
+  sources.push_back(balance_alarms());
   return sources;
 }
 

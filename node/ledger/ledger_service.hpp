@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "node/ledger/booked_commands.hpp"
 #include "node/ledger/office.hpp"
 #include "node/ledger/sale_requests.hpp"
 #include "node/ledger/shop_invoices.hpp"
@@ -29,7 +30,9 @@ class LedgerService {
 
   Digest digest() const { return shop::digest_from(sum_.stored()); }
   /// The same digest, computed from all rows.
-  Digest count_digest() const { return shop::digest_from(store_.count() + office_.count() + shop_.count()); }
+  Digest count_digest() const {
+    return shop::digest_from(store_.count() + office_.count() + shop_.count() + booked_.count());
+  }
 
   bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const {
     return store_.files().shows_file(key, hash, staff);
@@ -42,9 +45,12 @@ class LedgerService {
   Bytes dispatch(const Context& context, BytesView command, Events& events);
   Reply execute(const Context& context, BytesView bytes);
   Reply record_payment(const Context& context, const RecordPayment& payment);
+  Reply write_off(const Context& context, const WriteOff& command);
+  std::string hold_on(const Context& context, const Document& settlement) const;
   Documents own_documents(const AskOwnDocuments& ask) const;
 
   shop::RowSum sum_;
+  BookedCommands booked_;
   Store store_;
   Office office_;
   SaleRequests sales_;

@@ -8,6 +8,7 @@
 #include "common/ledger/account_numbers.hpp"
 #include "common/ledger/checks.hpp"
 #include "common/ledger/pickup.hpp"
+#include "node/ledger/holds.hpp"
 
 namespace gavel::ledger {
 
@@ -170,7 +171,7 @@ OfficeReply Office::on(const Context& context, const CorrectDocument& correct) {
   const std::string& sale = original->document.sale;
   if (sale.empty())
     return OfficeRefused{"a shop invoice is credited when its purchase is refunded. Use gavel ledger card refund"};
-  const auto books = store_.books_of(sale);
+  const auto books = store_.books_of(sale, context.level);
   if (!books) return OfficeRefused{"the ledger does not have this sale's results yet; try again"};
   if (const auto state = store_.results().sale(sale); state && state->closed && correct.amount == 0)
     return OfficeRefused{
@@ -179,19 +180,24 @@ OfficeReply Office::on(const Context& context, const CorrectDocument& correct) {
   auto correction =
       correction_of(*books, original->document.id, {correct.lots, correct.amount, correct.reason}, context.time);
   if (!correction) return refusal(correction.error());
-  const Document issued = store_.issue(context, *std::move(correction));
+  const auto issued = store_.issue(context, *std::move(correction));
+  if (!issued) return refusal(issued.error());
   store_.offset(context, sale);
-  return OfficeDone{.document = issued.number};
+  return OfficeDone{.document = issued->number};
 }
 
 OfficeReply Office::on(const Context& context, const MarkLots& mark) {
-  const auto books = store_.books_of(mark.sale);
+  auto books = store_.books_of(mark.sale, context.level);
   const std::vector<PickupRow> rows =
       books ? pickup_list(books->statements, tables_->all<Delivery>("delivery", mark.sale)) : std::vector<PickupRow>();
   const auto selected = lots_to_mark(rows, mark.lots, mark.paddle, mark.state, mark.allow_unpaid);
   if (!selected) return refusal(selected.error());
   if (auto valid = check_delivery({.lot = selected->front().lot, .note = mark.note}); !valid)
     return refusal(valid.error());
+  if (books && has(context.level, Feature::ledger_corrections) && mark.state != Handover::waiting && !mark.force) {
+    complete(*books);
+    if (auto why = hold_on_lots(*books, store_.cards(), *selected); !why.empty()) return OfficeRefused{std::move(why)};
+  }
   OfficeDone done;
   for (const PickupRow& row : *selected) {
     if (mark.state == Handover::waiting)

@@ -12,6 +12,7 @@
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/people/person.hpp"
+#include "node/ledger/holds.hpp"
 #include "node/services/records.hpp"
 
 namespace gavel::ledger {
@@ -61,8 +62,8 @@ class KnownParties {
 
 }  // namespace
 
-Books SaleRequests::books_of(const std::string& id, Paddle only) const {
-  Books books = store_.books_of(id, only).value_or(Books{});
+Books SaleRequests::books_of(const std::string& id, Level level, Paddle only) const {
+  Books books = store_.books_of(id, level, only).value_or(Books{});
   complete_(books);
   return books;
 }
@@ -88,7 +89,12 @@ Reply SaleRequests::execute(const Context& context, const RunSaleRequest& run, S
   const wire::Decoded<sale::Command> command(run.command, context.level);
   if (const auto* bill = command.get_if<sale::IssueInvoices>())
     return issue(
-        context, run, bill->limit, [&](const Books& books) { return invoices_due(books, run.paddle, context.time); },
+        context, run, bill->limit,
+        [&](const Books& books) { return invoices_due(books, run.paddle, context.time, bill->reissue); }, state);
+  if (const auto* cancel = command.get_if<sale::CancelSale>())
+    return issue(
+        context, run, 0,
+        [&](const Books& books) { return corrections_for_lot(books, cancel->lot, cancel->reason, context.time); },
         state);
   if (const auto* settlements = command.get_if<sale::IssueSettlements>())
     return settle(context, run, *settlements, state);
@@ -108,7 +114,7 @@ Reply SaleRequests::execute(const Context& context, const RunSaleRequest& run, S
 Reply SaleRequests::issue(const Context& context, const RunSaleRequest& run, std::uint32_t limit, const Due& due,
                           SaleState& state) {
   const std::string& id = state.terms.sale;
-  Books books = books_of(id);
+  Books books = books_of(id, context.level);
   const KnownParties known(run.parties);
   known.fill_in(books);
   auto documents = due(books);
@@ -122,9 +128,13 @@ Reply SaleRequests::issue(const Context& context, const RunSaleRequest& run, std
   std::size_t next = 0;
   for (; next < std::min(wanted, kDocumentsPerCommand) && known.suffice_for((*documents)[next]); ++next) {
     const bool is_namesake = without_account.contains((*documents)[next].paddle);
-    const Document issued = store_.issue(context, std::move((*documents)[next]), is_namesake);
+    const auto issued = store_.issue(context, std::move((*documents)[next]), is_namesake);
+    if (!issued) {
+      store_.offset(context, id);
+      return Finished{issued.error().message};
+    }
     if (state.issued++ == 0)
-      state.outcome.first = is_for_consignor(issued.kind) ? static_cast<std::uint32_t>(issued.id) : issued.position;
+      state.outcome.first = is_for_consignor(issued->kind) ? static_cast<std::uint32_t>(issued->id) : issued->position;
   }
   if (next < wanted) {
     PartiesNeeded needed;
@@ -145,15 +155,17 @@ Reply SaleRequests::settle(const Context& context, const RunSaleRequest& run, co
       context, run, command.limit, [&](const Books& books) { return settlements_due(books, options, context.time); },
       state);
   const auto* outcome = std::get_if<Finished>(&reply);
-  if (command.net && outcome != nullptr && outcome->refusal.empty())
-    for (const Payment& payment : nettings_due(store_.documents().of_sale(run.stamp.sale), options.only, context.time))
-      store_.add_payment(payment);
+  if (!command.net || outcome == nullptr || !outcome->refusal.empty()) return reply;
+  std::vector<Statement> statements = store_.documents().of_sale(run.stamp.sale);
+  if (has(context.level, Feature::ledger_corrections))
+    statements = without_disputed_settlements(statements, store_.cards());
+  for (const Payment& payment : nettings_due(statements, options.only, context.time)) store_.add_payment(payment);
   return reply;
 }
 
 Result<void> SaleRequests::check_archive(const Context& context, const SaleState& state,
                                          const sale::Archive& archive) const {
-  const Books books = books_of(state.terms.sale);
+  const Books books = books_of(state.terms.sale, context.level);
   if (std::ranges::any_of(books.statements, is_being_paid))
     return fail("cannot archive the sale: a payment is pending; try again after the payment service responds");
   if (archive.unsettled) return {};
@@ -206,7 +218,7 @@ Result<void> SaleRequests::pay(const Context& context, const SaleState& state, c
     return fail("the invoice does not belong to " + gavel::quoted(command.bidder) + "; check the invoice number");
   if (is_being_paid(*invoice) && !sale::broken(sale::Mistake::charges_twice)) return {};
   if (balance_of(*invoice) <= 0) return fail("the invoice has no balance due, so there is nothing to pay");
-  if (is_outdated(books_of(document.sale, document.paddle), document.id))
+  if (is_outdated(books_of(document.sale, context.level, document.paddle), document.id))
     return fail(
         "the invoice is out of date because a result or the terms changed; pay after the auction house has corrected "
         "it");

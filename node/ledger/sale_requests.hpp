@@ -30,7 +30,7 @@ class SaleRequests {
   Result<void> pay(const Context& context, const SaleState& state, const sale::Pay& command, std::uint64_t person);
   Result<void> check_archive(const Context& context, const SaleState& state, const sale::Archive& archive) const;
   Result<Statement> payable(const std::string& id, std::uint32_t position) const;
-  Books books_of(const std::string& id, Paddle only = 0) const;
+  Books books_of(const std::string& id, Level level, Paddle only = 0) const;
 
   Store& store_;
   std::function<void(Books&)> complete_;

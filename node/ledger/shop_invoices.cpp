@@ -42,12 +42,14 @@ Reply ShopInvoices::on(const Context& context, const RecordPurchases& record, co
       }
       invoice = invoice_for(purchase, *buyer, settings, context.time);
       invoice.zone = record.zone;
-      invoice = store_.issue(context, std::move(invoice));
-      store_.add_payment({.document = invoice.id,
-                          .time = context.time,
-                          .amount = purchase.total.minor,
-                          .method = Method::service,
-                          .reference = key});
+      // If the invoice is refused, the payment is still recorded, so that it can be refunded.
+      invoice = store_.issue(context, std::move(invoice)).value_or(Document());
+      if (invoice.id != 0)
+        store_.add_payment({.document = invoice.id,
+                            .time = context.time,
+                            .amount = purchase.total.minor,
+                            .method = Method::service,
+                            .reference = key});
     }
     recorded_.insert({key, invoice.id});
     Events unused;

@@ -2,7 +2,9 @@
 
 #include <utility>
 
+#include "common/ledger/tax_rounding.hpp"
 #include "common/ledger/totals.hpp"
+#include "common/ledger/write_offs.hpp"
 #include "common/sale/mistakes.hpp"
 #include "node/ledger/card_invoices.hpp"
 
@@ -47,18 +49,20 @@ std::optional<Payment> unpaid_attempt(const std::vector<Payment>& payments, cons
 Store::Store(SQLite::Database& database, shop::RowSum& sum)
     : numbering_(database, sum),
       documents_(database, sum),
+      balance_guard_(database, sum),
       results_(database, sum),
       cards_(database, sum, *this),
       files_(database, sum, [this](const std::string& number) { return find(number); }) {}
 
 std::uint64_t Store::count() const {
-  return numbering_.count() + documents_.count() + results_.count() + cards_.count() + files_.count();
+  return numbering_.count() + documents_.count() + balance_guard_.count() + results_.count() + cards_.count() +
+         files_.count();
 }
 
-std::optional<Books> Store::books_of(const std::string& sale, Paddle only) const {
+std::optional<Books> Store::books_of(const std::string& sale, Level level, Paddle only) const {
   auto state = results_.sale(sale);
   if (!state) return {};
-  Books books{.terms = std::move(state->terms), .statements = documents_.of_sale(sale, only)};
+  Books books{.terms = std::move(state->terms), .statements = documents_.of_sale(sale, only), .level = level};
   for (PassedLot& lot : results_.lots_of(sale)) books.results.push_back(std::move(lot.result));
   if (sale::broken(sale::Mistake::rewrites_invoices))
     for (Statement& one : books.statements) one.document.letterhead = books.terms.letterhead;
@@ -79,7 +83,12 @@ Documents Store::page_of(const std::vector<DocumentRow>& rows) const {
   return page;
 }
 
-Document Store::issue(const Context& context, Document document, bool without_account) {
+Result<Document> Store::issue(const Context& context, Document document, bool without_account) {
+  if (has(context.level, Feature::ledger_corrections)) {
+    if (document.sale.empty() && document.corrects == 0) round_tax(document);
+    if (const auto admitted = balance_guard_.admit(document, documents_); !admitted)
+      return fail(admitted.error().message);
+  }
   // A seller's name is free text, so a consignor reads a settlement only as the person that it names.
   bool for_account = !without_account && !is_for_consignor(document.kind);
   if (const auto corrected = documents_.row(document.corrects)) {
@@ -87,6 +96,7 @@ Document Store::issue(const Context& context, Document document, bool without_ac
     for_account = corrected->for_account;
     if (!sale::broken(sale::Mistake::loses_credit)) documents_.credit(corrected->id, -total_of(document));
     cancel_card_payment(corrected->id);
+    reverse_write_off(context, corrected->number);
   }
   const auto state = results_.sale(document.sale);
   document.number = numbering_.next(document, state ? state->series : std::string());
@@ -113,6 +123,11 @@ void Store::adopt(const Context& context, Statement statement, bool without_acco
 void Store::add_payment(const Payment& payment) {
   cancel_card_payment(payment.document);
   documents_.put(payment);
+}
+
+void Store::reverse_write_off(const Context& context, const std::string& number) {
+  if (const auto statement = find(number))
+    if (const auto reversal = write_off_reversal(*statement, context.time)) documents_.put(*reversal);
 }
 
 void Store::offset(const Context& context, const std::string& sale) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "common/ledger/books.hpp"
+#include "node/ledger/balance_guard.hpp"
 #include "node/ledger/card_payments.hpp"
 #include "node/ledger/document_table.hpp"
 #include "node/ledger/files.hpp"
@@ -23,16 +24,19 @@ class Store final : private cards::Invoices {
   /// Nothing if the sale has not passed its results yet. The caller adds settings, extras and agreements. The parties
   /// of the results have no details.
   /// With `only`, the statements are those of that buyer.
-  std::optional<Books> books_of(const std::string& sale, Paddle only = 0) const;
+  std::optional<Books> books_of(const std::string& sale, Level level, Paddle only = 0) const;
   /// Case is ignored.
   std::optional<Statement> find(const std::string& number) const { return documents_.find(number); }
 
   /// Numbers and stores a new document, and returns it. A correction also reduces the balance of the document that it
   /// corrects, and cancels that document's pending card payment. With `without_account`, the account that has the
   /// buyer's name may not read the document.
-  Document issue(const Context& context, Document document, bool without_account = false);
+  /// Fails if the document does not balance.
+  Result<Document> issue(const Context& context, Document document, bool without_account = false);
   /// Stores a payment that does not come from the payment service, and cancels the document's pending card payment.
   void add_payment(const Payment& payment);
+  /// Reverses a write-off that a later credit or payment has made unnecessary.
+  void reverse_write_off(const Context& context, const std::string& number);
   /// Moves what a party has paid in excess to its open documents. Call it after issuing the documents of a sale.
   void offset(const Context& context, const std::string& sale);
 
@@ -48,6 +52,7 @@ class Store final : private cards::Invoices {
   DocumentTable& documents() { return documents_; }
   const Results& results() const { return results_; }
   Results& results() { return results_; }
+  const BalanceGuard& balance_guard() const { return balance_guard_; }
   Numbering& numbering() { return numbering_; }
   const cards::Cards& cards() const { return cards_; }
   cards::Cards& cards() { return cards_; }
@@ -67,6 +72,7 @@ class Store final : private cards::Invoices {
 
   Numbering numbering_;
   DocumentTable documents_;
+  BalanceGuard balance_guard_;
   Results results_;
   cards::Cards cards_;
   DocumentFiles files_;

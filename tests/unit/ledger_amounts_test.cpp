@@ -99,7 +99,7 @@ TEST_CASE("a margin-scheme lot shows a gross premium and no tax, and its margin 
   CHECK(totals_of(house.last()).tax == 0);
   CHECK(house.summary().income + house.summary().tax == 587'63);
   CHECK(house.summary().tax == 93'82);
-  CHECK(tax_within(587'63, 19'000) == 93'82);
+  CHECK(tax_within(587'63, TaxRate::of(19'000)) == 93'82);
 }
 
 TEST_CASE("an export buyer pays a banded premium and the resale royalty, and no tax") {
@@ -204,7 +204,7 @@ TEST_CASE("an invoice with three treatments and extra lines has totals by rate")
   house.bill();
   Amounts figures;
   for (const TaxTotal& row : totals_of(house.last()).by_rate)
-    figures.insert(figures.end(), {row.rate, row.net, row.tax});
+    figures.insert(figures.end(), {row.rate.rate(), row.net, row.tax});
   CHECK(figures == Amounts{19'000, 882'00, 167'59, 7'000, 525'00, 36'75, 0, 2'335'50, 0});
 }
 

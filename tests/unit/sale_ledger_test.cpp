@@ -198,7 +198,7 @@ TEST_CASE("a correction reaches the ledger without another command") {
   room.done(IssueInvoices{});
   room.done(VoidBid{"1", 1, "a slip"});
   room.run_jobs();
-  CHECK(room.ledger->store().books_of("winter").value().results.at(0).state == State::passed);
+  CHECK(room.ledger->store().books_of("winter", kLevel).value().results.at(0).state == State::passed);
 }
 
 TEST_CASE("an archived sale has its documents, even if a result changed while they were copied") {

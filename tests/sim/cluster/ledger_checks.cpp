@@ -82,7 +82,7 @@ void check_pending_charges(const SQLite::Database& ledger) {
 
 void check_ledger(const ledger::LedgerService& service, const sale::SaleBook& book,
                   const PaymentHouse::Journal& journal, std::optional<sale::Amount> cash) {
-  const auto books = service.store().books_of(book.terms().sale);
+  const auto books = service.store().books_of(book.terms().sale, kLevel);
   if (!books) throw Violation(Invariant::durability, "the ledger does not know a sale that was billed");
   check_documents(books->statements);
   check_results(books->statements, book);
