@@ -51,6 +51,12 @@ ClusterResult<cards::CardNow> CardCalls::refund(const cards::RefundCard& refund)
   return tell(wire::encode_as<cards::Command>(refund));
 }
 
+ClusterResult<cards::CardNow> CardCalls::assign(const cards::AssignCardPayment& assignment) {
+  if (!has(cluster_.connection().client().level(), Feature::card_safeguards))
+    return fail(ErrorKind::rejected, "assigning a card payment requires feature level 4. Upgrade every node first");
+  return tell(wire::encode_as<cards::Command>(assignment));
+}
+
 ClusterResult<cards::CardNow> CardCalls::clear_flag(const cards::ClearCardFlag& clear) {
   return tell(wire::encode_as<cards::Command>(clear));
 }

@@ -17,6 +17,7 @@ class CardCalls {
   /// For staff. It reads all pages.
   ClusterResult<std::vector<cards::CardPayment>> payments(cards::AskCardPayments filter);
   ClusterResult<cards::CardNow> refund(const cards::RefundCard& refund);
+  ClusterResult<cards::CardNow> assign(const cards::AssignCardPayment& assignment);
   ClusterResult<cards::CardNow> clear_flag(const cards::ClearCardFlag& clear);
   /// The invoice's payment, if it has an open checkout that this user may see.
   std::optional<cards::CardPayment> checkout_of(const std::string& invoice);

@@ -63,6 +63,13 @@ ClusterResult<client::Outcome> LedgerCalls::command(const Bytes& command) {
   return fail(open.error());
 }
 
+ClusterResult<std::vector<ledger::AccountNumber>> LedgerCalls::account_numbers() {
+  if (!has(cluster_.connection().client().level(), Feature::journal_accounts)) return {};
+  return ask<ledger::AccountNumbers, ledger::OfficeAnswer>(
+             wire::encode_as<ledger::OfficeQuestion>(ledger::AskAccountNumbers{}))
+      .map([](auto now) { return std::move(now.numbers); });
+}
+
 ClusterResult<ledger::TaxTable> LedgerCalls::tax_table() {
   return ask<ledger::TaxTableNow, ledger::OfficeAnswer>(wire::encode_as<ledger::OfficeQuestion>(ledger::AskTaxTable{}))
       .map([](auto now) { return std::move(now.table); });

@@ -27,6 +27,8 @@ class LedgerCalls {
 
   // For staff.
   ClusterResult<ledger::Settings> settings();
+  /// Empty below feature level 4.
+  ClusterResult<std::vector<ledger::AccountNumber>> account_numbers();
   ClusterResult<ledger::SaleEntries> entries(const std::string& sale);
   ClusterResult<std::vector<ledger::Statement>> statements(ledger::AskDocuments filter);
   /// Fails with ErrorKind::not_found if there is no such document.

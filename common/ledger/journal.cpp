@@ -29,7 +29,8 @@ Account account_of(const Line& line) {
     case LineKind::goods:
       break;
   }
-  return Account::shop;
+  // The shop owes what it sells for a seller or a consignor.
+  return line.extra != 0 && line.ownership == Ownership::consigned ? Account::unsettled : Account::shop;
 }
 
 Account account_of(Method method) {
@@ -39,11 +40,13 @@ Account account_of(Method method) {
   return kByMethod[static_cast<std::size_t>(method)];
 }
 
-void post(std::vector<JournalRow>& rows, JournalRow row, Account account, Amount amount, Rate rate = 0) {
+void post(std::vector<JournalRow>& rows, JournalRow row, Account account, Amount amount, TaxRate rate = {},
+          TaxSide side = TaxSide::output) {
   if (amount == 0) return;
   row.account = account;
   row.amount = amount;
   row.tax_rate = rate;
+  row.tax_side = side;
   rows.push_back(std::move(row));
 }
 
@@ -52,7 +55,8 @@ void post_statement(std::vector<JournalRow>& rows, const Statement& statement) {
   const bool is_consignors = is_for_consignor(document.kind);
   const Account personal = is_consignors ? Account::consignors : Account::buyers;
   const Amount debit = is_consignors ? -1 : 1;  // The sign of the party's own account.
-  const JournalRow head{.time = document.issued,
+  const JournalRow head{.transaction = document.number,
+                        .time = document.issued,
                         .zone = document.zone,
                         .document = document.number,
                         .entry = std::string(words_for(document.kind)),
@@ -67,26 +71,34 @@ void post_statement(std::vector<JournalRow>& rows, const Statement& statement) {
     row.lot = line.lot;
     row.description = line.description;
     row.treatment = line.treatment.name;
-    const Account premium = line.kind == LineKind::allowance ? Account::discounts
-                            : is_consignors                  ? Account::commission
-                                                             : Account::premium;
-    post(rows, row, account_of(line), -debit * line.amount, line.treatment.hammer_rate);
-    post(rows, row, Account::tax, -debit * line.amount_tax, line.treatment.hammer_rate);
-    post(rows, row, premium, -debit * line.premium, line.treatment.premium_rate);
-    post(rows, row, Account::tax, -debit * line.premium_tax, line.treatment.premium_rate);
+    const bool is_bought = is_consignors && (line.kind == LineKind::lot || line.kind == LineKind::goods);
+    const TaxSide side = is_bought ? TaxSide::input : TaxSide::output;
+    const Account premium = line.kind == LineKind::allowance || line.kind == LineKind::discount ? Account::discounts
+                            : is_consignors                                                     ? Account::commission
+                                                                                                : Account::premium;
+    post(rows, row, account_of(line), -debit * line.amount, line.treatment.hammer_tax(), side);
+    post(rows, row, Account::tax, -debit * line.amount_tax, line.treatment.hammer_tax(), side);
+    post(rows, row, premium, -debit * line.premium, line.treatment.premium_tax());
+    post(rows, row, Account::tax, -debit * line.premium_tax, line.treatment.premium_tax());
   }
+  std::size_t position = 0;
   for (const Payment& payment : statement.payments) {
+    ++position;
     if (payment.state != PaymentState::made) continue;
     JournalRow row = head;
     row.time = payment.time;
-    row.description = payment.reference;
-    if (account_of(payment.method) == Account::transfers)
+    row.transaction += "/" + std::to_string(position);
+    row.description = payment.is_write_off() ? payment.reason : payment.reference;
+    const Account account = payment.is_write_off() ? Account::write_offs : account_of(payment.method);
+    if (account == Account::write_offs)
+      row.entry = kWriteOff;
+    else if (account == Account::transfers)
       row.entry = words_for(payment.method);
     else if (is_consignors)
       row.entry = payment.amount < 0 ? "repayment" : "payout";
     else
       row.entry = payment.amount < 0 ? "refund" : "payment";
-    post(rows, row, account_of(payment.method), debit * payment.amount);
+    post(rows, row, account, debit * payment.amount);
     post(rows, row, personal, -debit * payment.amount);
   }
 }
@@ -95,10 +107,10 @@ void post_statement(std::vector<JournalRow>& rows, const Statement& statement) {
 
 std::string_view words_for(Account account) {
   constexpr std::array<std::string_view, kAccounts> kNames{
-      "buyers",   "consignors",  "unsettled lots", "tax",          "resale royalties",
-      "premium",  "commission",  "own lots",       "donated lots", "shop",
-      "shipping", "fees",        "discounts",      "donations",    "bank",
-      "cash",     "card online", "card terminal",  "cheques",      "transfers"};
+      "buyers",     "consignors", "unsettled lots", "tax",  "resale royalties", "premium",
+      "commission", "own lots",   "donated lots",   "shop", "shipping",         "fees",
+      "discounts",  "donations",  "bank",           "cash", "card online",      "card terminal",
+      "cheques",    "transfers",  "write-offs"};
   return kNames[static_cast<std::size_t>(account)];
 }
 

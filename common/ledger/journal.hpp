@@ -30,19 +30,27 @@ enum class Account : std::uint8_t {
   card_online,
   card_terminal,
   cheques,
-  transfers  ///< Offsets and netting, which add up to zero.
+  transfers,  ///< Offsets and netting, which add up to zero.
+  write_offs  ///< Balances that were cleared without a payment.
 };
-inline constexpr std::size_t kAccounts = static_cast<std::size_t>(Account::transfers) + 1;
+inline constexpr std::size_t kAccounts = static_cast<std::size_t>(Account::write_offs) + 1;
 std::string_view words_for(Account account);
 constexpr bool is_income(Account account) { return account >= Account::premium && account <= Account::donations; }
 
+/// The house charges output tax on what it sells, and pays input tax on what a consignor sells to it.
+enum class TaxSide : std::uint8_t { output, input };
+
 struct JournalRow {
+  /// The same for all rows that balance each other, and in every export: "winter-0001" for a document, and
+  /// "winter-0001/2" for its second payment.
+  std::string transaction = {};
   WallTime time = {};
   std::string zone = {};
   std::string document = {};  ///< Its number.
-  std::string entry = {};     ///< The kind of document, or "payment", "refund", "payout" or "repayment".
+  std::string entry = {};     ///< The kind of document, or "payment", "refund", "payout", "write-off" and so on.
   std::string sale = {};
   std::string party = {};
+  std::string party_id = {};
   std::string vat_id = {};
   std::string lot = {};
   std::string description = {};
@@ -50,7 +58,8 @@ struct JournalRow {
   Amount amount = 0;  ///< Positive: debit. Negative: credit.
   Currency currency = {};
   std::string treatment = {};
-  Rate tax_rate = 0;
+  TaxRate tax_rate = {};
+  TaxSide tax_side = TaxSide::output;
 };
 /// In the order of time.
 std::vector<JournalRow> journal_of(const std::vector<Statement>& statements);

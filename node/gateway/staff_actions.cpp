@@ -87,6 +87,8 @@ Logged logged(const ledger::PutAgreement& put) { return did("change_agreement", 
 Logged logged(const ledger::CorrectDocument& correct) { return did("issue_credit_note", correct.document); }
 Logged logged(const ledger::MarkLots& mark) { return did("mark_lots", only_one(mark.lots), mark.sale); }
 Logged logged(const cards::RefundCard& refund) { return did("refund_card", refund.payment); }
+Logged logged(const ledger::SetAccountNumbers& /*set*/) { return did("change_invoice_settings"); }
+Logged logged(const cards::AssignCardPayment& assign) { return did("record_payment", assign.document); }
 Logged logged(const cards::ClearCardFlag& clear) { return did("clear_card_flag", clear.payment); }
 Logged logged(const filing::SendDocuments& send) {
   return did(send.reminders ? "send_reminders" : "send_documents", only_one(send.numbers));

@@ -392,6 +392,12 @@ class Cards::State {
                                            .started = context.time});
     change(context, before, events, [&](Change& one) {
       if (!has_money(before.state)) receive(one, status);
+      if (one.safeguards && status.ended && one.row.reason == kWithoutInvoice) {
+        // The shop has cancelled the purchase since its receipt, and the provider is returning the money.
+        one.row.state = CardState::returned;
+        one.row.flags &= ~bit_of(Flag::unmatched);
+        one.row.reason.clear();
+      }
       const auto is_valid = [&status](const auto& part) {
         return part.amount > 0 && part.amount <= status.amount.minor;
       };

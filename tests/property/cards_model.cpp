@@ -1,6 +1,9 @@
 // Card payments under a seeded schedule. The ledger's card payments, the shop, their outboxes and the payment simulator
 // are the real ones. Messages between them are lost, repeated and reordered, leaders change, and buyers, staff and
-// banks act at any moment. At the end, the books must agree with the provider's journal.
+// banks act at any moment. The ledger may be restored from a backup. At the end, the books must agree with the
+// provider's journal.
+#include <SQLiteCpp/Backup.h>
+
 #include <catch2/catch.hpp>
 #include <deque>
 #include <map>
@@ -29,9 +32,11 @@ void expect(bool holds, const std::string& text) {
   if (!holds) throw Violation{text};
 }
 
+using Sums = std::map<std::string, std::int64_t>;
+
 class World final : private Invoices {
  public:
-  explicit World(std::uint64_t seed) : random_(seed) {
+  explicit World(std::uint64_t seed) : random_(seed), restores_(seed % 3 == 0) {
     payment::Method method{{"simulator", true, true}, false, kCheckoutTime};
     method.page = [](const std::string& key) { return "https://pay.example/" + key; };
     cashier_.emplace(*journal_, payment::Chances{}, method);
@@ -41,10 +46,14 @@ class World final : private Invoices {
 
   void run() {
     for (int step = 0; step < 120; ++step) {
+      if (restores_ && step == 10) back_up();
+      if (restores_ && step == 70) restore();
       act();
       turn(random_.chance(0.05) ? Duration(100s) : Duration(1s), 0.25);
     }
     for (int step = 0; step < 14; ++step) turn(step == 2 ? Duration(10min) : Duration(3s), 0);
+    record_purchases();
+    assign_found_payments();
     check_invoices();
     check_shop();
     expect(cards_.count() == sum_.stored(), "the stored digest differs from the rows");
@@ -55,12 +64,64 @@ class World final : private Invoices {
     expect(entries_.emplace(entry.kind, entry.reference).second || entry.kind >= Entry::Kind::chargeback,
            entry.reference + " is booked twice");
     by_card_[entry.document] += entry.amount;
+    just_booked_ += entry.amount;
   }
-  std::int64_t balance_of(const std::string& document) const override {
-    const auto card = by_card_.find(document);
-    return (in_cash_.contains(document) ? 0 : kPrice) - (card == by_card_.end() ? 0 : card->second);
+  std::int64_t paid_on(const std::string& document) const {
+    const auto in = [&document](const Sums& sums) { return sums.contains(document) ? sums.at(document) : 0; };
+    return in(by_card_) + in(by_hand_);
   }
-  void on_card_changed(const Context& /*context*/, const CardPayment& /*payment*/, Events& /*events*/) override {}
+  std::int64_t balance_of(const std::string& document) const override { return kPrice - paid_on(document); }
+  std::vector<InvoiceFunds> linked_to(const std::string& document) const override {
+    return {{document, {}, paid_on(document), balance_of(document)}};
+  }
+  /// The backup has the first two invoices. The others are issued again, so staff must assign their payments.
+  std::string invoice_for(const payment::Status& payment) const override {
+    const auto found = invoice_of_.find(payment.key);
+    return found != invoice_of_.end() && found->second < "winter-2" ? found->second : "";
+  }
+  void on_card_changed(const Context& /*context*/, const CardPayment& payment, Events& /*events*/) override {
+    if (std::exchange(just_booked_, 0) < 0 && paid_on(payment.document) < 0)
+      expect(payment.flag != Flag::none && !payment.reason.empty(), "the excess of " + payment.key + " is not flagged");
+  }
+
+  void back_up() {
+    SQLite::Backup(backup_, ledger_database_).executeStep();
+    backed_up_ = {by_card_, by_hand_, entries_};
+  }
+  void restore() {
+    SQLite::Backup(ledger_database_, backup_).executeStep();
+    std::tie(by_card_, by_hand_, entries_) = backed_up_;
+    proposals_.clear();
+    applied_.clear();
+    change_leader();
+  }
+
+  void check_payback(const std::string& invoice) const {
+    std::int64_t left = paid_on(invoice);
+    for (const auto& payment : cards_.of_document(invoice))
+      for (const auto& refund : payment.refunds)
+        if (refund.state == payment::RefundState::requested) left -= refund.amount;
+    expect(left >= 0, "staff paid back more than the buyer of " + invoice + " paid");
+  }
+
+  void record_purchases() {
+    sum_.load();
+    for (const auto& one : purchases())
+      if (one.state == shop::PurchaseState::paid)
+        cards_.adopt(context(), {.key = charge_key(one), .payer = "ann", .amount = one.total, .state = CardState::paid},
+                     events_);
+    sum_.store();
+  }
+
+  void assign_found_payments() {
+    for (const auto& [key, invoice] : invoice_of_) {
+      if (held_under(key).first == 0 || std::ranges::count(cards_.of_document(invoice), key, &CardPayment::key) > 0)
+        continue;
+      expect(is_flagged(key), key + " is neither booked nor flagged");
+      for (int times = 0; times < 2; ++times)
+        apply(ServiceKind::ledger, wire::encode_any(Command(AssignCardPayment{key, invoice})));
+    }
+  }
 
   Context context() const { return {{}, time_, {}, {}}; }
   std::size_t below(std::size_t count) { return static_cast<std::size_t>(random_.next() % count); }
@@ -94,16 +155,22 @@ class World final : private Invoices {
     sum_.load();
     if (what < 15 && balance_of(invoice) > 0 && !cards_.under_way(invoice)) {
       const std::string& key = keys_.emplace_back("key-" + std::to_string(keys_.size()));
+      invoice_of_[key] = invoice;
       cards_.begin(context(), {.key = key, .document = invoice, .payer = "ann", .amount = {balance_of(invoice), {}}});
     } else if (what >= 15 && what < 18) {
-      in_cash_.insert(invoice);
+      by_hand_[invoice] += std::max<std::int64_t>(balance_of(invoice), 0);
       cards_.cancel(invoice);
+    } else if (const std::int64_t left = cards_.left_to_pay_back(invoice); left > 0 && random_.chance(0.08)) {
+      by_hand_[invoice] -= left;
+      cards_.cancel(invoice);
+      check_payback(invoice);
     }
     sum_.store();
     const std::string purchase = "purchase-" + std::to_string(below(8));
     if (what >= 18 && what < 30) {
       const auto amount = static_cast<std::int64_t>(below(3)) * 1'500;
-      apply(ServiceKind::ledger, wire::encode_any(Command(RefundCard{invoice, amount})));
+      const Bytes reply = apply(ServiceKind::ledger, wire::encode_any(Command(RefundCard{invoice, amount})));
+      if (std::holds_alternative<CardNow>(*wire::decode_any<Reply>(reply))) check_payback(invoice);
     } else if (what >= 30 && what < 37) {
       shop(products::Buy{{"ann", {}}, purchase, {{1, 1, {kPrice, {}}}}});
       keys_.push_back(purchase + "#1");
@@ -229,6 +296,7 @@ class World final : private Invoices {
   }
 
   Random random_;
+  const bool restores_;
   WallTime time_{1'700'000'000'000'000};
   TimePoint now_{};
   store::Directory directory_;
@@ -251,9 +319,13 @@ class World final : private Invoices {
   std::vector<outbox::Turn::Proposal> applied_;
 
   std::vector<std::string> keys_;
-  std::map<std::string, std::int64_t> by_card_;
-  std::set<std::string> in_cash_;
+  std::map<std::string, std::string> invoice_of_;  ///< By payment key.
+  Sums by_card_;
+  Sums by_hand_;
+  std::int64_t just_booked_ = 0;
   std::set<std::pair<Entry::Kind, std::string>> entries_;
+  SQLite::Database backup_{":memory:", SQLite::OPEN_READWRITE};
+  std::tuple<Sums, Sums, decltype(entries_)> backed_up_;
 };
 
 /// Empty if the seed keeps every invariant.

@@ -10,6 +10,10 @@ namespace {
 struct Ledger final : Invoices {
   void book(const Context& /*context*/, const Entry& entry, Events& /*events*/) override { paid += entry.amount; }
   std::int64_t balance_of(const std::string& /*document*/) const override { return 100 - paid; }
+  std::vector<InvoiceFunds> linked_to(const std::string& document) const override {
+    return {{document, {}, paid, 100 - paid}};
+  }
+  std::string invoice_for(const payment::Status& /*payment*/) const override { return {}; }
   void on_card_changed(const Context& /*context*/, const CardPayment& payment, Events& /*events*/) override {
     state = payment.state;
   }

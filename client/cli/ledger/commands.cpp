@@ -109,6 +109,7 @@ void add_ledger_commands(args::Command& app, Context& context) {
     add(ledger, context);
   add_ledger_cards(ledger, context);
   add_document_commands(ledger, context);
+  add_ledger_accounts(ledger, context);
 }
 
 }  // namespace gavel::cli

@@ -1,4 +1,4 @@
-// ledger card list, refund, resolve.
+// ledger card list, refund, assign, resolve.
 #include <algorithm>
 
 #include "client/cli/ledger/commands.hpp"
@@ -58,6 +58,16 @@ void refund_card_payment(Context& context, const TypedWords& typed) {
                 check);
 }
 
+void assign_card_payment(Context& context, const TypedWords& typed) {
+  CardCalls calls(context.cluster());
+  card_payments_named(calls, typed["KEY"], false);
+  const std::string invoice = need(LedgerCalls(context.cluster()).statement(typed["INVOICE"])).document.number;
+  const cards::CardPayment payment = need(calls.assign({typed["KEY"], invoice})).payment;
+  context.output().record(office::card_row(payment),
+                          "the payment of " + format(payment.amount) + " is booked on " + harmless(invoice) +
+                              (cards::is_excess(payment) ? ", but " + harmless(payment.reason) : ""));
+}
+
 void resolve_card_payment(Context& context, const TypedWords& typed) {
   CardCalls calls(context.cluster());
   card_payments_named(calls, typed["PAYMENT"], false);
@@ -80,6 +90,10 @@ void add_ledger_cards(args::Command& ledger, Context& context) {
               "ledger card refund winter-0007\nledger card refund winter-0007 25")
       .needs("PAYMENT", kPayment)
       .takes("AMOUNT", "The amount to refund (default: the amount by which the invoice is overpaid)");
+  SaleCommand(card, context, assign_card_payment, "assign", "Book an unmatched card payment on an invoice",
+              "ledger card assign sale-5f0c2a91d3b7e648-7-1 winter-0007")
+      .needs("KEY", "The payment key, from gavel ledger card list --flagged")
+      .needs("INVOICE", "The invoice that the buyer meant to pay");
   SaleCommand(card, context, resolve_card_payment, "resolve", "Clear the flag of a payment that you have dealt with",
               "ledger card resolve winter-0007 --note 'refunded by bank transfer'")
       .needs("PAYMENT", kPayment)

@@ -127,7 +127,7 @@ void export_journal(Context& context, const TypedWords& typed) {
   if (!period.to.empty() && period.to < period.from) fail_with(Exit::usage, "--until must not be before --from");
   confirm_replacing(context, typed["TO"]);
   LedgerDocuments source(context);
-  const office::Book book = office::journal_book(source.of_sale({}, false), period);
+  const office::Book book = office::journal_book(source.of_sale({}, false), period, source.account_numbers());
   file.write(context, book, {}, "Journal",
              [&] { return Documents{source.on_house_paper(office::printed_journal(book, bus::wall_now()))}; });
 }

@@ -50,6 +50,13 @@ const ledger::Issuer& LedgerDocuments::issuer() {
   return issuer_.emplace(need(std::move(settings)).issuer);
 }
 
+std::vector<ledger::AccountNumber> LedgerDocuments::account_numbers() {
+  if (!group_) return {};
+  auto numbers = LedgerCalls(context_.cluster()).account_numbers();
+  if (!numbers && numbers.error().kind == ErrorKind::not_allowed) return {};
+  return need(std::move(numbers));
+}
+
 office::Brand LedgerDocuments::brand() { return artwork_ ? need(artwork_->brand()) : office::Brand(); }
 
 office::PrintOptions LedgerDocuments::options_for(const ledger::Document& document) {

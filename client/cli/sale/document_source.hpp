@@ -23,6 +23,7 @@ class LedgerDocuments {
   std::vector<ledger::Delivery> deliveries(const std::string& sale);
   /// Empty for a user who is not staff.
   const ledger::Issuer& issuer();
+  std::vector<ledger::AccountNumber> account_numbers();
 
   office::Brand brand();
   office::PrintOptions options_for(const ledger::Document& document);

@@ -126,7 +126,7 @@ void export_ledger_book(Context& context, OpenedSale& opened, const TypedWords& 
     file.write(context, book, opened.currency(), opened.view.terms.title + ": " + what, lay_out);
   };
   if (what == "journal") {
-    const office::Book book = office::journal_book(statements);
+    const office::Book book = office::journal_book(statements, {}, source.account_numbers());
     return write(book, [&] { return Documents{source.on_house_paper(office::printed_journal(book, now))}; });
   }
   if (what == "pickup") {

@@ -197,6 +197,9 @@ void enter_payment(Context& context, const TypedWords& typed) {
 }
 
 std::string why_unpaid(const sale::Payment& payment, bool had_checkout) {
+  if (payment.reason.starts_with(gavel::payment::kNoCheckout))
+    return harmless(payment.reason.substr(0, payment.reason.find_last_not_of('.') + 1)) +
+           ". You were not charged. Pay in another way, or try again later";
   if (payment.state != sale::PaymentState::declined && had_checkout)
     return "the checkout has expired, or the invoice has changed. Any payment is refunded. To pay, rerun the command";
   if (payment.state != sale::PaymentState::declined)

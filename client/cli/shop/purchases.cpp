@@ -186,9 +186,11 @@ void tell(Context& context, Shopping& shopping, const Followed& followed) {
     fail_with(Exit::rejected,
               "the checkout of " + number +
                   " has expired or was cancelled. Any payment is refunded. To try again, rerun the command");
-  const std::string declined = "the payment was declined" +
-                               (reasons.empty() ? "" : " (" + harmless(reasons.begin()->second) + ")") +
-                               ": nothing was charged. ";
+  const std::string reason = reasons.empty() ? "" : harmless(reasons.begin()->second);
+  const std::string declined =
+      reason.starts_with(payment::kNoCheckout)
+          ? reason + (reason.ends_with('.') ? "" : ".") + " Nothing was charged. "
+          : "the payment was declined" + (reason.empty() ? "" : " (" + reason + ")") + ": nothing was charged. ";
   if (purchase.state == shop::PurchaseState::due)
     fail_with(Exit::rejected, declined + "You can pay for " + number + " until " + moment(purchase.due));
   if (purchase.state == shop::PurchaseState::declined)
@@ -295,8 +297,10 @@ void list_purchases(Context& context) {
       context.output().text("pay for purchase " + std::to_string(one.number) + " at " + harmless(addresses[one.key]));
   for (const auto& one : purchases)
     if (const auto reason = reasons.find(one.key); reason != reasons.end())
-      context.output().text("the payment for purchase " + std::to_string(one.number) +
-                            " was declined: " + harmless(reason->second));
+      context.output().text(
+          "the payment for purchase " + std::to_string(one.number) +
+          (reason->second.starts_with(payment::kNoCheckout) ? " did not start: " : " was declined: ") +
+          harmless(reason->second));
 }
 
 void cancel_purchase(Context& context, std::uint64_t number) {

@@ -40,7 +40,7 @@ cli::Row card_row(const cards::CardPayment& payment) {
                      .money("amount", payment.amount.minor)
                      .money_if_any("refunded", refunded)
                      .text("state", words_for(payment.state))
-                     .text("flag", words_for(payment.flag))
+                     .text("flag", cards::is_excess(payment) ? "excess" : words_for(payment.flag))
                      .text("details", details)
                      .text("note", payment.note)
                      .text("url", payment.url)

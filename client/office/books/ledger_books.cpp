@@ -7,6 +7,7 @@
 #include "client/office/books/printed_books.hpp"
 #include "client/office/language.hpp"
 #include "client/print/zones.hpp"
+#include "common/ledger/account_numbers.hpp"
 #include "common/ledger/journal.hpp"
 #include "common/ledger/totals.hpp"
 
@@ -14,6 +15,13 @@ namespace gavel::office {
 namespace {
 
 std::string day_of(WallTime time, const std::string& zone) { return cli::moment_at(time, zone).substr(0, 10); }
+
+/// Such as "output-19". Empty for a row without tax.
+std::string tax_code_of(const ledger::JournalRow& row) {
+  if (row.tax_rate == sale::TaxRate{}) return {};
+  const std::string rate = print_rate(row.tax_rate);
+  return (row.tax_side == ledger::TaxSide::input ? "input-" : "output-") + rate.substr(0, rate.find('%'));
+}
 
 SaleRow invoice_summary_row(const ledger::Document& invoice) {
   SaleRow row(invoice.currency);
@@ -26,35 +34,43 @@ SaleRow invoice_summary_row(const ledger::Document& invoice) {
 
 }  // namespace
 
-Book journal_book(const Statements& statements, const Period& period) {
+Book journal_book(const Statements& statements, const Period& period,
+                  const std::vector<ledger::AccountNumber>& numbers) {
   Book book{"journal",
-            "date document entry account debit credit currency sale lot description party vat_id treatment tax_rate",
+            "date document entry account debit credit currency sale lot description party vat_id treatment tax_rate "
+            "transaction party_id account_number tax_code",
             "the journal has no entries"};
   for (const ledger::JournalRow& row : ledger::journal_of(statements)) {
     const std::string date = day_of(row.time, row.zone);
     if (date < period.from || (!period.to.empty() && date > period.to)) continue;
-    book.rows.push_back(SaleRow(row.currency)
-                            .text("date", date)
-                            .text("document", row.document)
-                            .text("entry", row.entry)
-                            .text("account", words_for(row.account))
-                            .money_if_any("debit", std::max<sale::Amount>(row.amount, 0))
-                            .money_if_any("credit", std::max<sale::Amount>(-row.amount, 0))
-                            .text("currency", row.currency.code())
-                            .text("sale", row.sale)
-                            .text("lot", row.lot)
-                            .text("description", row.description)
-                            .text("party", row.party)
-                            .text("vat_id", row.vat_id)
-                            .text("treatment", row.treatment)
-                            .text("tax_rate", row.tax_rate == 0 ? "" : print_rate(row.tax_rate))
-                            .row);
+    const std::string tax_code = tax_code_of(row);
+    book.rows.push_back(
+        SaleRow(row.currency)
+            .text("date", date)
+            .text("document", row.document)
+            .text("entry", row.entry)
+            .text("account", words_for(row.account))
+            .money_if_any("debit", std::max<sale::Amount>(row.amount, 0))
+            .money_if_any("credit", std::max<sale::Amount>(-row.amount, 0))
+            .text("currency", row.currency.code())
+            .text("sale", row.sale)
+            .text("lot", row.lot)
+            .text("description", row.description)
+            .text("party", row.party)
+            .text("vat_id", row.vat_id)
+            .text("treatment", row.treatment)
+            .text("tax_rate", tax_code.empty() ? "" : print_rate(row.tax_rate))
+            .text("transaction", row.transaction)
+            .text("party_id", row.party_id)
+            .text("account_number", ledger::account_number_for(numbers, words_for(row.account), tax_code))
+            .text("tax_code", tax_code)
+            .row);
   }
   return book;
 }
 
 Document printed_journal(Book journal, WallTime now) {
-  journal.columns = "date document entry account debit credit currency lot party tax_rate";
+  journal.columns = "date transaction entry account debit credit currency lot party tax_code";
   return printed_list(journal, {}, "Journal", now);
 }
 

@@ -7,6 +7,7 @@
 #include "client/office/books/books.hpp"
 #include "client/office/document.hpp"
 #include "common/ledger/pickup.hpp"
+#include "common/wire/ledger/office.hpp"
 
 namespace gavel::office {
 
@@ -18,7 +19,8 @@ struct Period {
   std::string to = {};
 };
 /// The rows may be in different currencies.
-Book journal_book(const Statements& statements, const Period& period = {});
+Book journal_book(const Statements& statements, const Period& period = {},
+                  const std::vector<ledger::AccountNumber>& numbers = {});
 Document printed_journal(Book journal, WallTime now);
 
 Book pickup_book(const std::vector<ledger::PickupRow>& rows, Currency currency);

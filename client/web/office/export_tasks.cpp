@@ -33,7 +33,7 @@ Export ledger_export(TaskCall& call, const office::SaleRecords& records, const s
   cli::LedgerCalls ledger(call.cluster);
   const office::Statements statements = must(ledger.statements({.sale = records.view.terms.sale}));
   if (name == "journal") {
-    const office::Book book = office::journal_book(statements);
+    const office::Book book = office::journal_book(statements, {}, must(ledger.account_numbers()));
     return short_export(book, {office::printed_journal(book, now)});
   }
   const auto rows = ledger::pickup_list(statements, must(ledger.entries(records.view.terms.sale)).deliveries);

@@ -59,6 +59,7 @@ void add_bookkeeping(OperationTable& table) {
   table.add<SetAccountNumbers, OfficeDone>(command, "/accounts", "Set account numbers for the journal (admins only)");
   table.add<cards::AssignCardPayment, cards::CardNow>(command, "/assignments",
                                                       "Book an unmatched card payment on an invoice (admins only)");
+  table.add<cards::AskCardPayments, cards::CardPayments>(ask, "/cards", "List card payments (admins only)");
   table.add<cards::RefundCard, cards::CardNow>(command, "/refunds", "Return money to a card (admins only)");
 }
 

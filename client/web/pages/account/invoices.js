@@ -1,7 +1,7 @@
 // The visitor's invoices, credit notes and settlements, and paying an invoice. The account page and a sale's results page show them.
 import { url } from '../all/config.js';
 import { $, button, el, fill, link } from '../all/dom.js';
-import { goToCheckout, isBackFromCheckout, showProvider, testNotice } from '../all/payment.js';
+import { goToCheckout, hadNoCheckout, isBackFromCheckout, showProvider, testNotice } from '../all/payment.js';
 import { ifThere } from '../all/person.js';
 import { account, complain, confirmed, gavel, notice, whole } from '../all/site.js';
 import { day, language, money, t } from '../all/words.js';
@@ -127,6 +127,7 @@ function articleOf(one, isFirstDue) {
     el('div', el('p.spread.small', link('a.tap', one.isPdf ? `${titleOf(one)} (PDF)` : titleOf(one), address), statusOf(one)),
       el('p.price.fig', amountIn(one, one.total)), el('p.small.quiet', facts.filter(Boolean).join(' '))),
     last?.state === 'declined' && last.reason && isPayable(one) && el('p.wrong.small', t('Reason: {0}', last.reason)),
+    last && hadNoCheckout(last.reason) && isPayable(one) && el('p.wrong.small', `${t('Card payment unavailable')}. ${t('Reason: {0}', last.reason)}`),
     isBackFromCheckout && isUnderWay(one) && el('p.small', t('If you have paid, the confirmation will appear here. Do not pay again.')),
     actionFor(one, isFirstDue));
 }

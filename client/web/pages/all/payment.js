@@ -27,3 +27,6 @@ export function goToCheckout(address) {
 /** Whether the visitor has just come back from the provider's page. A reload does not count again. */
 export const isBackFromCheckout = new URLSearchParams(location.search).has('checkout');
 if (isBackFromCheckout) history.replaceState(null, '', location.pathname + location.hash);
+
+/** Whether a payment failed before the buyer's card was tried. The payment protocol fixes these words. @param {string} [reason] */
+export const hadNoCheckout = reason => Boolean(reason?.startsWith('the checkout could not be opened'));

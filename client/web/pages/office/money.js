@@ -25,9 +25,18 @@ function stateOf(one) {
   return isOverdue(one) ? status('out', t('Overdue')) : status('watch', t('Unpaid'));
 }
 
+/** A reissued invoice has its card payment through an offset, which the ledger follows. @param {Issued} one */
+async function isPaidByCard({ number, payments }) {
+  if (payments.some(one => one.method === 'service' && one.state === 'made')) return true;
+  if (!payments.some(one => one.method === 'offset')) return false;
+  /** @type {Api['CardPayments'] | undefined} */
+  const found = await gavel.get('/api/ledger/cards', { payment: number }).catch(() => undefined);
+  return Boolean(found?.payments.some(one => one.state === 'paid'));
+}
+
 /** @param {Issued} one @param {string} title @param {boolean} refund */
-function recordPayment(one, title, refund) {
-  const byCard = refund && one.payments.some(payment => payment.method === 'service' && payment.state === 'made');
+async function recordPayment(one, title, refund) {
+  const byCard = refund && await isPaidByCard(one);
   /** @type {[string, string][]} */
   const methods = [['bank', t('Bank transfer')], ['cash', t('Cash')], ['terminal', t('Card terminal')], ['cheque', t('Cheque')]];
   if (byCard) methods.unshift(['service', t('Back to the buyer’s card')]);

@@ -2,7 +2,7 @@
 import { $, button, el, fill, input, set } from '../all/dom.js';
 import { setTitle, startPage } from '../all/frame.js';
 import { loggedIn } from '../all/login.js';
-import { goToCheckout, showProvider, testNotice } from '../all/payment.js';
+import { goToCheckout, hadNoCheckout, showProvider, testNotice } from '../all/payment.js';
 import { account, complain, confirmed, gavel, notice } from '../all/site.js';
 import { date, money, t } from '../all/words.js';
 import { deliveriesOf, deliveryLines, recipientForm } from './delivery.js';
@@ -120,11 +120,14 @@ async function buy(wanted, recipient) {
   }
 }
 
-/** @param {Api['Purchase']} purchase @returns {['lead' | 'out' | 'watch', string]} */
-function stateOf({ state }) {
+/** @param {string} [reason] */
+const failureOf = reason => hadNoCheckout(reason) ? t('Card payment unavailable') : t('Payment declined');
+
+/** @param {Api['Purchase']} purchase @param {string} [reason] @returns {['lead' | 'out' | 'watch', string]} */
+function stateOf({ state }, reason) {
   if (state === 'paid' || state === 'done') return ['lead', t('Paid')];
   if (state === 'reserved' || state === 'cancelling') return ['watch', t('Payment in progress')];
-  return ['out', { due: t('Payment due'), declined: t('Payment declined'), expired: t('Expired') }[state]];
+  return ['out', { due: t('Payment due'), declined: failureOf(reason), expired: t('Expired') }[state]];
 }
 
 /** Returns the addresses of the open checkouts, by purchase key. @param {Api['Purchase'][]} purchases */
@@ -160,7 +163,7 @@ async function settle({ purchase }) {
   } finally {
     followed.delete(key);
   }
-  const [shape, word] = stateOf(purchase);
+  const [shape, word] = stateOf(purchase, (await declinesOf([purchase])).get(key));
   notice(shape === 'out' ? 'out' : 'lead', word, money(purchase.total, true));
   await Promise.all([drawOwn(), drawShelves()]);
   return shape === 'lead';
@@ -176,7 +179,7 @@ async function declinesOf(purchases) {
 
 /** @param {Api['Purchase']} purchase @param {string} [reason] why its payment was declined @param {string} [checkout] where the buyer can pay @param {Api['Delivery']} [delivery] */
 function purchaseOf(purchase, reason, checkout, delivery) {
-  const [shape, word] = stateOf(purchase);
+  const [shape, word] = stateOf(purchase, reason);
   const path = `/api/shop/purchases/${encodeURIComponent(purchase.key)}`;
   const pay = () => {
     awaited = purchase.key;
@@ -195,7 +198,7 @@ function purchaseOf(purchase, reason, checkout, delivery) {
     ...shape === 'lead' ? deliveryLines(delivery) : [],
     checkout && el('span.line', button('button', t('Continue to payment'), () => goToCheckout(checkout)),
       button('button', t('Cancel payment'), attempt(cancel))),
-    reason && el('span.wrong.small', `${t('Payment declined')}. ${t('Reason: {0}', reason)}`));
+    reason && el('span.wrong.small', `${failureOf(reason)}. ${t('Reason: {0}', reason)}`));
 }
 
 async function drawOwn() {
