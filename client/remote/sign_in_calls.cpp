@@ -55,6 +55,11 @@ ClusterResult<void> SignInCalls::check_upgraded() {
   return fail(ErrorKind::rejected, "some nodes run an older version that cannot do this. Upgrade all nodes first");
 }
 
+ClusterResult<bool> SignInCalls::has_safeguards() {
+  if (const auto open = cluster_.open_standing(kAccountsGroup); !open) return fail(open.error());
+  return has(cluster_.connection().client().level(), Feature::account_safeguards);
+}
+
 ClusterResult<client::Outcome> SignInCalls::command(Bytes body, bool is_new) {
   if (is_new)
     if (const auto upgraded = check_upgraded(); !upgraded) return fail(upgraded.error());
@@ -92,6 +97,32 @@ ClusterResult<SignInCalls::Login> SignInCalls::log_in(const std::string& name, c
   auto session = read_as<customers::SessionNow>(outcome, {Remedy::see_login, harmless(name)});
   if (!session) return fail(session.error());
   return Login{{std::move(session->account), std::move(request.session)}, session->until};
+}
+
+ClusterResult<shop::Caller> SignInCalls::log_in_by_link(const std::string& token, const desk::Password& password,
+                                                        const std::function<desk::Password()>& ask_code) {
+  desk::SignInByLink request{{token}, password, {bus::random_bytes(shop::kSessionKeyBytes)}, false, device_label()};
+  auto outcome = command(wire::encode_any(desk::Request(request)));
+  if (is_refusal(outcome, shop::Refusal::code_needed)) {
+    request.code = ask_code();
+    outcome = command(wire::encode_any(desk::Request(request)));
+  }
+  if (is_refusal(outcome, shop::Refusal::wrong_password))
+    return fail(ErrorKind::not_allowed, "that is not the password of the account that requested this link");
+  return read_as<customers::SessionNow>(outcome).map([&request](const auto& begun) {
+    return shop::Caller{begun.account, request.session};
+  });
+}
+
+ClusterResult<std::string> SignInCalls::weakness_of(const std::string& name, const desk::Password& password) {
+  const auto outcome = command(wire::encode_any(desk::Request(desk::CheckPassword{name, password})));
+  if (!outcome) return fail(outcome.error());
+  if (auto error = error_in(*outcome, {})) return fail(*error);
+  // Any other refusal is left to the request that sets the password.
+  if (!is_refusal(outcome, shop::Refusal::password_too_short) &&
+      !is_refusal(outcome, shop::Refusal::password_too_common))
+    return std::string();
+  return read_as<customers::Done>(outcome).error().message;
 }
 
 ClusterResult<shop::Caller> SignInCalls::change_password(const shop::Caller& by, const desk::Password& password,
@@ -135,6 +166,19 @@ ClusterResult<customers::SignInPolicy> SignInCalls::policy() {
 
 ClusterResult<customers::SignInPolicy> SignInCalls::set(const customers::SetSignInPolicy& change) {
   return read_as<customers::SignInPolicy>(command(wire::encode_any(customers::Command(change))));
+}
+
+ClusterResult<std::string> SignInCalls::new_address() {
+  const auto open = cluster_.open_standing("house/people");
+  if (!open) return fail(open.error());
+  if (!has(cluster_.connection().client().level(), Feature::account_safeguards)) return std::string();
+  const auto outcome =
+      cluster_.connection().query(open->group, wire::encode_any(people::LinkQuestion(people::AskAddressChange{})));
+  if (auto error = error_in(outcome, {})) return fail(*error);
+  const auto answer = wire::decode_any<people::LinkAnswer>(outcome.body);
+  const auto* change = answer ? std::get_if<people::AddressChange>(&*answer) : nullptr;
+  if (change == nullptr) return fail(ErrorKind::internal, unexpected_response(outcome.gateway_name));
+  return change->email;
 }
 
 ClusterResult<people::LinkVerdict> SignInCalls::send(const people::LinkCommand& link) {

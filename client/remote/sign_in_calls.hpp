@@ -26,6 +26,11 @@ class SignInCalls {
   /// nothing new uses the request of version 1.0.0, so it works with every cluster.
   ClusterResult<Login> log_in(const std::string& name, const desk::Password& password, bool remember,
                               const std::function<desk::Password()>& ask_code);
+  /// Logs in to the account that requested a verification link.
+  ClusterResult<shop::Caller> log_in_by_link(const std::string& token, const desk::Password& password,
+                                             const std::function<desk::Password()>& ask_code);
+  /// Returns which password rule a new password breaks. The result is empty if it breaks none.
+  ClusterResult<std::string> weakness_of(const std::string& name, const desk::Password& password);
   /// Returns the login to continue with, which may be a new one.
   ClusterResult<shop::Caller> change_password(const shop::Caller& by, const desk::Password& password,
                                               const desk::Password& next);
@@ -44,6 +49,11 @@ class SignInCalls {
   /// Every verdict other than `ok` and `already_verified` is an error.
   ClusterResult<people::LinkVerdict> send(const people::LinkCommand& link);
 
+  /// The address that waits for its verification before it replaces the verified one. It is empty if there is none.
+  ClusterResult<std::string> new_address();
+
+  /// Whether the cluster supports `log_in_by_link`, `weakness_of` and CancelAddressChange.
+  ClusterResult<bool> has_safeguards();
   /// Fails unless the cluster has these features.
   ClusterResult<void> check_upgraded();
 

@@ -10,6 +10,11 @@
 namespace gavel::web {
 namespace {
 
+/// An address may send one password for this many of its other requests, because a hash takes a node long.
+constexpr std::uint32_t kWeightOfPassword = 100;
+/// A sign-up guesses no password, so an address may use a minute's worth at once. That is 300 at the default rate.
+constexpr Duration kSignUpBurst = 60s;
+
 std::string unmapped(std::string_view address) {
   constexpr std::string_view kMapped = "::ffff:";
   return std::string(address.substr(address.starts_with(kMapped) ? kMapped.size() : 0));
@@ -38,7 +43,9 @@ Door::Place& Door::place_of(TimePoint now, const std::string& address) {
   if (now >= sweep_at_) {
     sweep_at_ = now + 10s;
     std::erase_if(places_, [now](const auto& each) {
-      return each.second.seat.use_count() == 1 && each.second.allowance.is_whole(now);
+      const Place& place = each.second;
+      return place.seat.use_count() == 1 && place.allowance.is_whole(now) && place.passwords.is_whole(now) &&
+             place.sign_ups_paid_until <= now;
     });
   }
   return places_[address];
@@ -72,6 +79,25 @@ std::optional<Response> Door::charge(TimePoint now, const Request& request, std:
                    "rate limit exceeded: your address is limited to " + std::to_string(options_.rate) +
                        " requests per second; retry in a moment");
   allowance.spend(now, std::min<std::size_t>(weight, options_.rate), options_.rate);
+  return {};
+}
+
+std::optional<Response> Door::charge_password(TimePoint now, const Request& request) {
+  if (bus::is_loopback(request.address)) return {};
+  Allowance& allowance = place_of(now, request.address).passwords;
+  if (allowance.is_spent(now))
+    return refusal(429, "busy",
+                   "rate limit exceeded: your address has sent too many passwords or links; retry in a moment");
+  allowance.spend(now, std::min(kWeightOfPassword, options_.rate), options_.rate);
+  return {};
+}
+
+std::optional<Response> Door::charge_sign_up(TimePoint now, const Request& request) {
+  if (bus::is_loopback(request.address)) return {};
+  TimePoint& paid_until = place_of(now, request.address).sign_ups_paid_until;
+  if (paid_until >= now + kSignUpBurst)
+    return refusal(429, "busy", "rate limit exceeded: your address has created too many accounts; retry in a minute");
+  paid_until = std::max(paid_until, now) + Duration(1s) * std::min(kWeightOfPassword, options_.rate) / options_.rate;
   return {};
 }
 

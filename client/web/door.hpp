@@ -20,11 +20,16 @@ class Door {
   std::optional<Response> check(TimePoint now, Exchange& exchange);
   /// As so many calls.
   std::optional<Response> charge(TimePoint now, const Request& request, std::size_t weight);
+  /// Passwords and sign-ups have limits of their own, so that they cannot keep an address from loading pages.
+  std::optional<Response> charge_password(TimePoint now, const Request& request);
+  std::optional<Response> charge_sign_up(TimePoint now, const Request& request);
 
  private:
   struct Place {
     Seat seat = std::make_shared<int>();  ///< has one more holder for each connection
     Allowance allowance;
+    Allowance passwords;
+    TimePoint sign_ups_paid_until = kLongAgo;  ///< As in Allowance, but with a longer burst.
   };
 
   Place& place_of(TimePoint now, const std::string& address);

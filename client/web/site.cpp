@@ -9,12 +9,17 @@
 #include "client/web/photos/photo_routes.hpp"
 #include "client/web/storefront/routes.hpp"
 #include "common/bus/clock.hpp"
+#include "common/wire/shop/desk.hpp"
 
 namespace gavel::web {
 namespace {
 
-/// A password takes a node long to hash.
-constexpr std::size_t kWeightOfPassword = 100;
+/// A setup token can be guessed, so a sign-up that has one is limited like a login.
+bool is_plain_sign_up(const Operation& operation, const Request& request) {
+  if (operation.kind != desk::SignUp::kKind && operation.kind != desk::Enrol::kKind) return false;
+  const auto body = body_of(request);
+  return body && !body->contains("setup_token");
+}
 
 /// The fields that a lot's page lists as its details.
 std::string lot_details_json() {
@@ -37,7 +42,8 @@ Site::Site(const WebOptions& options, Loop& loop, Door& door, Link* link, House*
       base_(options.base_path),
       files_(options.pages),
       profile_(loop, link),
-      pages_(loop, link, files_, profile_) {
+      pages_(loop, link, files_, profile_),
+      sign_ups_(loop) {
   routes_.push_back({"GET", "/api/openapi.json",
                      [document = compressed(kJson, share(openapi_document(base_)))](const Fields&, const Visit& visit) {
                        visit->answer({200, document});
@@ -81,15 +87,22 @@ void Site::add_cluster(const WebOptions& options, Loop& loop, Link& link) {
                        kWeightOfBoard});
   for (const auto* table : {&operations(), &office_operations()})
     for (const Operation& operation : *table)
-      routes_.push_back(
-          {operation.method(), operation.path,
-           [&](const Fields& named, const Visit& visit) {
-             const auto serve = operation.scope.path == kLikesScope.path       ? like_lot
-                                : operation.kind == customers::WatchLot::kKind ? watch_lot
-                                                                               : carry_out;
-             serve(link, operation, named, visit);
-           },
-           operation.manner == Manner::password || operation.has_field("password") ? kWeightOfPassword : 1});
+      routes_.push_back({operation.method(), operation.path,
+                         [&](const Fields& named, const Visit& visit) { serve(link, operation, named, visit); }});
+}
+
+void Site::serve(Link& link, const Operation& operation, const Fields& named, const Visit& visit) {
+  if (is_plain_sign_up(operation, visit->request)) {
+    if (auto refused = door_.charge_sign_up(bus::steady_now(), visit->request))
+      return visit->answer(*std::move(refused));
+    return sign_ups_.add(visit, [&link, &operation](const Visit& turn) { carry_out(link, operation, {}, turn); });
+  }
+  if (operation.manner == Manner::password || operation.has_field("password"))
+    if (auto refused = door_.charge_password(bus::steady_now(), visit->request))
+      return visit->answer(*std::move(refused));
+  if (operation.scope.path == kLikesScope.path) return like_lot(link, operation, named, visit);
+  if (operation.kind == customers::WatchLot::kKind) return watch_lot(link, operation, named, visit);
+  carry_out(link, operation, named, visit);
 }
 
 void Site::add_house(House* house, Link* of_staff) {

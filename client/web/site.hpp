@@ -4,9 +4,12 @@
 #include "client/web/door.hpp"
 #include "client/web/feed/sales.hpp"
 #include "client/web/house/house.hpp"
+#include "client/web/sign_up_queue.hpp"
 #include "client/web/storefront/pages.hpp"
 
 namespace gavel::web {
+
+struct Operation;
 
 class Site {
  public:
@@ -19,6 +22,7 @@ class Site {
  private:
   std::vector<std::string> without_base(std::vector<std::string> path) const;
   void add_cluster(const WebOptions& options, Loop& loop, Link& link);
+  void serve(Link& link, const Operation& operation, const Fields& named, const Visit& visit);
   void add_house(House* house, Link* of_staff);
 
   Door& door_;
@@ -26,6 +30,7 @@ class Site {
   PageFiles files_;
   ProfileCache profile_;
   Pages pages_;
+  SignUpQueue sign_ups_;
   std::optional<Sales> sales_;
   Routes routes_;
 };

@@ -5,6 +5,7 @@ import email
 import email.policy
 import hmac
 import json
+import os
 import re
 import struct
 import subprocess
@@ -28,11 +29,11 @@ def totp_code(secret: str, steps_ahead: int = 0) -> str:
 class SignIn(keys_test.KeyedClusterTest):
     LANE = "patient"
 
-    def start(self, who: str, line: str) -> subprocess.Popen[str]:
+    def start(self, who: str, line: str, stdin: int = subprocess.PIPE) -> subprocess.Popen[str]:
         """Each `who` is a machine with its own state directory."""
         command = self.with_key("ops.key" if who == "ops" else "house.pub").command("--timeout", "30", *line.split())
         self.say(f"{who}$ gavel {line}")
-        return subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
+        return subprocess.Popen(command, stdin=stdin, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
                                 env={**plain_environment(), "XDG_STATE_HOME": str(self.path("people") / who)})
 
     def typed(self, who: str, line: str, *stdin: str, code: int = 0) -> str:
@@ -69,6 +70,7 @@ class SignIn(keys_test.KeyedClusterTest):
         self.typed("office", "login office --remember", PASSWORD)
         self.typed("office", "cluster settings --accounts required")
         self.check_links_and_logins()
+        self.check_admin()
         self.check_clerk()
         self.check_second_factor()
 
@@ -83,7 +85,12 @@ class SignIn(keys_test.KeyedClusterTest):
         self.typed("phone", "account details --email Lukasz@example.org --as łukasz")
         self.typed("laptop", "login lukasz@example.org", PASSWORD, code=NOT_AUTHORISED)
         verify = self.link("verify")
-        self.typed("phone", f"account verify {verify}")
+        self.typed("tablet", f"account verify {verify}", NEXT_PASSWORD, code=NOT_AUTHORISED)
+        self.assertIn("address of Łukasz", self.typed("tablet", f"account verify {verify}", PASSWORD))
+        self.typed("tablet", "logout")
+        details = self.data("phone", "account details --email typo@example.org")
+        self.assertEqual((details["email"], details["new_email"]), ("Lukasz@example.org", "typo@example.org"))
+        self.assertTrue(self.data("phone", "account verify --cancel")["cancelled"])
         self.typed("phone", f"account verify {verify}", code=REJECTED)
         self.typed("laptop", "login lukasz@example.org", PASSWORD)
 
@@ -106,6 +113,27 @@ class SignIn(keys_test.KeyedClusterTest):
         for file, content in contents_under(self.directory).items():
             if self.path("mail") not in file.parents:
                 self.assertEqual([secret for secret in secrets if secret.encode() in content], [], file)
+
+    def check_admin(self) -> None:
+        self.assertEqual(self.data("office", "account export")["account"]["role"], "house")
+        for line in ("account set office --role clerk", "account delete --yes"):
+            self.assertIn("last admin", self.typed("office", line, code=REJECTED))
+
+        keyboard, terminal = os.openpty()
+        self.addCleanup(os.close, keyboard)
+        self.addCleanup(os.close, terminal)
+        for who, line, keys in (("office", "account add boss --role house", "password\n"), ("ops", "account reset OFFICE", "password\n"),
+                                ("office", "account password", f"{PASSWORD}\npassword\n")):
+            os.write(keyboard, keys.encode())
+            with self.start(who, line + " --yes", terminal) as process:
+                try:
+                    self.assertIn("at least 15 characters", process.communicate(timeout=60)[1])
+                finally:
+                    process.kill()
+            self.assertEqual(process.returncode, USAGE)
+        with self.start("office", "account add script --role house") as process:
+            self.assertIn("warning: weak password", process.communicate("password\n", timeout=90)[1])
+        self.assertEqual(process.returncode, 0)
 
     def check_clerk(self) -> None:
         self.typed("office", "account add carl --role clerk", PASSWORD)

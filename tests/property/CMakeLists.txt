@@ -26,6 +26,6 @@ gavel_add_test(property_recovery LABEL mutants LIBRARIES gavel_small_world
 gavel_add_test(property_people LABEL property SOURCES people_model.cpp LIBRARIES gavel_people gavel_sale_service gavel_directory)
 # Passwords, links and second factors, with bugs that can be injected.
 gavel_add_test(property_sign_in LABEL property LIBRARIES gavel_small_world gavel_people gavel_totp gavel_totp_codes gavel_unicode sodium
-               SOURCES sign_in_cases.cpp sign_in_state.cpp)
+               SOURCES sign_in_cases.cpp sign_in_safeguards.cpp sign_in_state.cpp)
 # Every cent balances on the ledger service, with a bug that can be injected.
 gavel_add_test(property_ledger LABEL property SOURCES ledger_balance.cpp LIBRARIES gavel_ledger)

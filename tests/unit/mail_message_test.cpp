@@ -4,6 +4,7 @@
 #include <fstream>
 
 #include "tests/unit/files_folder.hpp"
+#include "common/wire/people/notices.hpp"
 #include "tools/mail/content.hpp"
 #include "tools/mail/templates.hpp"
 
@@ -37,7 +38,9 @@ struct OwnTemplates {
 
 TEST_CASE("every kind of message has an English and a German template that shows the house's name") {
   const auto templates = Templates::load({}, "en").value();
-  for (const std::string_view kind : kKindNames) {
+  std::vector<std::string_view> kinds(kKindNames.begin(), kKindNames.end());
+  kinds.insert(kinds.end(), kNoticeNames.begin(), kNoticeNames.end());
+  for (const std::string_view kind : kinds) {
     const std::string name(kind);
     const Message english = rendered(templates, name, "en", one_lot("A lamp"));
     const Message german = rendered(templates, name, "de-AT", one_lot("A lamp"));

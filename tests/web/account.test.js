@@ -40,7 +40,14 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
       await shows(page, 'dialog .wrong', problem);
     }
     await logIn(page, 'Łucja');
+    await shows(page, '#needs', 'Add your name');
     await shows(page, '#needs', 'Add your billing address');
+  });
+
+  await claim('an account without details can download its data', async () => {
+    const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download')]);
+    const { account, person } = JSON.parse(readFileSync(await download.path()));
+    assert.deepEqual([account.account, person], ['Łucja', null]);
   });
 
   await claim('an invalid detail is marked, and valid details are saved as text', async () => {
@@ -121,6 +128,41 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(page, 'Save');
     await shows(page, '#notice', 'Password changed');
     await elsewhere.signIn({ name: email, password: newPassword });
+    assert.match((await nextMail(email, /^Your password/)).text, /your account Łucja was changed/);
+  });
+
+  await claim('a mistyped new address leaves the verified one in use, and the change can be cancelled', async () => {
+    await fillIn({ email: 'typo@example.org' });
+    await press(page, 'Save details');
+    await shows(page, '#verified', 'Your address changes to typo@example.org');
+    assert.equal(await page.inputValue('[name=email]'), email);
+    await look(page, 'new-address');
+    await nextMail(email, /^A new e-mail address/);
+    await elsewhere.signIn({ name: email, password: newPassword });
+    await press(page, 'Cancel the change');
+    await shows(page, '#verified', /^Verified$/);
+  });
+
+  await claim('a guest who gave only an address gets in from another browser, with the link and the password', async () => {
+    const first = new Gavel(url);
+    const { account } = await first.signUp({ password });
+    await first.command('/api/person', { details: { email: 'guest@example.org' } });
+    const mail = await nextMail('guest@example.org', /^Verify/);
+    assert.ok(mail.text.includes(account));
+    const other = await open(`${url}/account/settings`, phone);
+    await other.click('#enter');
+    await logIn(other, 'guest@example.org');
+    await shows(other, 'dialog .wrong', 'not verified yet');
+    await other.goto(linkIn(mail, '/account/verify'));
+    await press(other, 'Verify my address');
+    await other.fill('dialog [name=password]', newPassword);
+    await press(other, 'Confirm');
+    await shows(other, 'dialog .wrong', 'Incorrect password');
+    await look(other, 'verify-elsewhere');
+    await other.fill('dialog [name=password]', password);
+    await press(other, 'Confirm');
+    await shows(other, 'h1', 'Your address is verified');
+    assert.equal((await first.signIn({ name: 'guest@example.org', password })).account, account);
   });
 
   let recoveryCode;

@@ -149,6 +149,19 @@ await inHouse({}, async (house, claim) => {
     await refused(send(`${one.url}/api/house`), 404, /--house/);
   });
 
+  await claim('a crowd behind one address signs up while pages load, and guessing stays limited', async () => {
+    const { url } = await house.web('--proxy', '127.0.0.1', '--rate', '100');
+    const statusOf = async (path, body) => (await send(url + path, body, { 'x-forwarded-for': '192.0.2.9' })).status;
+    const burst = (count, path, body) => Promise.all(Array.from({ length: count }, () => statusOf(`/api/account/${path}`, body)));
+    const crowd = burst(12, 'sign-up', { password });
+    assert.equal(await statusOf('/sales/winter'), 200);
+    assert.deepEqual(await crowd, Array(12).fill(200));
+    for (const [count, path, body] of [[12, 'sign-up', { password, setup_token: 'guess' }], [12, 'sign-in', { name: 'nobody', password }], [90, 'sign-up', {}]]) {
+      assert.ok((await burst(count, path, body)).includes(429), path);
+      assert.equal(await statusOf('/sales/winter'), 200);
+    }
+  });
+
   await claim('limits count for each address', async () => {
     const from = address => ({ 'x-forwarded-for': address });
     await socket(other, winter, { headers: from('192.0.2.3') });

@@ -41,8 +41,15 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
 
   await claim('the routes without a login are the known ones', () => {
     const posts = Object.keys(paths).filter(path => paths[path].post?.security?.length === 0);
-    assert.deepEqual(posts.sort(), ['account/create', 'account/login', 'account/password/reset', 'account/sign-in', 'account/sign-up', 'person/reset', 'person/unsubscribe']
+    assert.deepEqual(posts.sort(), ['account/create', 'account/login', 'account/password/reset', 'account/sign-in', 'account/sign-in/link', 'account/sign-up',
+      'person/reset', 'person/unsubscribe']
       .map(path => `/api/${path}`).concat('/unsubscribe'));
+  });
+
+  await claim('the back office refuses a weak password, and keeps the last admin', async () => {
+    await assert.rejects(admin.command('/api/accounts', { name: 'boss', password: 'password', role: 'house' }), { verdict: 'password_too_short' });
+    await assert.rejects(admin.command('/api/accounts/rights', { name: 'office', role: 'bidder' }), /last admin/);
+    await assert.rejects(admin.command('/api/person/delete'), /last admin/);
   });
 
   await claim('bad files and fields get a clear error, and import nothing', async () => {

@@ -10,6 +10,7 @@
 #include "common/bus/clock.hpp"
 #include "common/sale/proof.hpp"
 #include "common/wire/people/links.hpp"
+#include "common/wire/people/notices.hpp"
 #include "tools/mail/documents.hpp"
 
 namespace gavel::mail {
@@ -95,6 +96,14 @@ ClusterResult<void> add_lots(const Gathering& from, Content& content) {
   return {};
 }
 
+/// Whether the name has the form that a sign-up without a name gets. It cannot carry a message to a stranger.
+bool is_generated_name(std::string_view account) {
+  constexpr std::string_view kPrefix = "bidder-";
+  constexpr std::size_t kDigits = 9;
+  return account.starts_with(kPrefix) && account.size() == kPrefix.size() + kDigits &&
+         account.find_first_not_of("0123456789", kPrefix.size()) == std::string_view::npos;
+}
+
 ClusterResult<void> add_account_link(const Gathering& from, Content& content) {
   const bool verifies = from.job.kind == Kind::verify;
   const std::string token = new_token();
@@ -109,6 +118,7 @@ ClusterResult<void> add_account_link(const Gathering& from, Content& content) {
   const auto* issued = reply.get_if<people::LinkOutcome>();
   if (!issued) return cli::fail(cli::ErrorKind::internal, cli::unexpected_response(outcome.gateway_name));
   content.obsolete = issued->verdict != people::LinkVerdict::ok;
+  if (is_generated_name(from.recipient.account)) content.values.fields["account"] = from.recipient.account;
   const Duration lifetime = verifies ? people::kVerifyLinkLifetime : people::kResetLinkLifetime;
   content.values.fields["link_url"] = from.site + (verifies ? "/account/verify" : "/account/reset") + "?token=" + token;
   content.values.fields["link_hours"] = std::to_string(lifetime / std::chrono::hours(1));
@@ -167,6 +177,10 @@ std::string money_text(Money money, const std::string& language) {
 
 ClusterResult<void> gather(const Gathering& from, Content& content) {
   const Kind kind = from.job.kind;
+  if (is_notice(from.job)) {
+    content.values.fields["account_url"] = from.site + "/account/settings";
+    return {};
+  }
   if (kind == Kind::verify || kind == Kind::reset) return add_account_link(from, content);
   if (!is_optional(kind)) return add_document(from, content);
   if (kind != Kind::approved)

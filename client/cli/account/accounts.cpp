@@ -1,4 +1,6 @@
 // One's own account: create, login, logout, show, alias, password; the first three of seller and buyer, too.
+#include "client/cli/account/accounts.hpp"
+
 #include <pwd.h>
 #include <unistd.h>
 
@@ -94,6 +96,8 @@ void go_on_as(Context& context, const shop::Caller& caller) {
   context.cluster().set_name(context.settings.as);
 }
 
+}  // namespace
+
 void keep_log_in(Context& context, Shopping& shopping, const shop::Caller& session) {
   if (const auto kept = shopping.memory().keep(session, bus::wall_now()); !kept) {
     need(shopping.calls().log_out(session, false));
@@ -102,6 +106,8 @@ void keep_log_in(Context& context, Shopping& shopping, const shop::Caller& sessi
   if (session.account != context.settings.account) leave_rooms_of_account(context);
   go_on_as(context, session);
 }
+
+namespace {
 
 void create_account(Context& context, const std::string& name) {
   Shopping shopping(context);
@@ -171,8 +177,11 @@ void change_password(Context& context) {
   Shopping shopping(context);
   const std::string name = shopping.by().account;
   const auto present = ask_password(context, "current password for " + harmless(name) + ": ");
-  const auto next = ask_new_password(context, name);
-  need(check_password(next));
+  // The current password is enough for a change, so an expired login is no error here.
+  const auto login = shopping.calls().stay(shopping.by());
+  shop::Profile profile = login ? login->profile : shop::Profile{};
+  profile.clerk = profile.clerk || (login && login->totp_missing);  // The profile hides the staff role then.
+  const auto next = ask_new_password(context, name, profile);
   keep_log_in(context, shopping, need(SignInCalls(context.cluster()).change_password(shopping.by(), present, next)));
   context.output().record({{"account", name}},
                           "changed the password of " + harmless(name) + " and ended the account's other sessions");

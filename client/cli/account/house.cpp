@@ -6,6 +6,7 @@
 #include "client/remote/placement.hpp"
 #include "client/remote/shop_rows.hpp"
 #include "client/remote/sign_in_calls.hpp"
+#include "common/unicode/unicode.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -90,8 +91,8 @@ Row account_row(const customers::Account& account, const directory::HouseRules& 
 void add_account(Context& context, const HouseOptions& options) {
   const auto role = typed_role(options.role).value();
   const bool clerk = is_clerk(context, options);
-  need(ShopCalls(context.cluster())
-           .add(desk::AddAccount{options.name, ask_new_password(context, options.name), role, clerk}));
+  const auto password = ask_new_password(context, options.name, {.role = role, .clerk = clerk});
+  need(ShopCalls(context.cluster()).add(desk::AddAccount{options.name, password, role, clerk}));
   const std::string name = harmless(options.name);
   context.output().record(
       {{"account", options.name}, {"role", options.role}},
@@ -126,8 +127,19 @@ void list_accounts(Context& context, const HouseOptions& options) {
   context.output().list(section);
 }
 
+/// If the account does not exist or the user lacks the right, the reset itself reports that.
+shop::Profile profile_of_account(ShopCalls& calls, const std::string& name) {
+  auto accounts = calls.accounts();
+  if (!accounts && accounts.error().kind == ErrorKind::not_allowed) return {};
+  for (const customers::Account& account : need(std::move(accounts)))
+    if (unicode::folded(account.name) == unicode::folded(name)) return account.profile;
+  return {};
+}
+
 void reset_password(Context& context, const HouseOptions& options) {
-  const auto ended = need(ShopCalls(context.cluster()).reset({options.name, ask_new_password(context, options.name)}));
+  ShopCalls calls(context.cluster());
+  const auto password = ask_new_password(context, options.name, profile_of_account(calls, options.name));
+  const auto ended = need(calls.reset({options.name, password}));
   context.output().record({{"account", options.name}, {"sessions", ended}},
                           "reset the password of " + harmless(options.name) + " and ended the account's sessions");
 }

@@ -3,7 +3,7 @@
 
 #include <iostream>
 
-#include "client/cli/shop/shopping.hpp"
+#include "client/cli/account/accounts.hpp"
 #include "client/cli/terminal/password.hpp"
 #include "client/print/times.hpp"
 #include "client/remote/sign_in_calls.hpp"
@@ -43,12 +43,36 @@ void revoke_login(Context& context, const std::string& login) {
   context.output().record({{"login", login}}, "revoked login " + harmless(login));
 }
 
-void verify_address(Context& context, const std::string& link) {
+void redeem_verification_link(Context& context, const std::string& token) {
   SignInCalls calls(context.cluster());
-  if (!link.empty()) {
-    need(calls.send(people::VerifyAddress{Shopping(context).by().account, {token_in(link)}}));
-    return context.output().record({{"verified", true}}, "verified your e-mail address; you can now log in with it");
+  Shopping shopping(context);
+  const auto verify = [&] { return calls.send(people::VerifyAddress{context.settings.account, {token}}); };
+  auto verified = verify();
+  if (!verified && verified.error().kind == ErrorKind::not_allowed && need(calls.has_safeguards())) {
+    const auto password = ask_password(context, "password of the account that requested the link: ");
+    keep_log_in(context, shopping,
+                need(calls.log_in_by_link(token, password, [&context] { return ask_code(context); })));
+    verified = verify();
   }
+  need(std::move(verified));
+  context.output().record(
+      {{"verified", true}, {"account", context.settings.account}},
+      "verified the e-mail address of " + harmless(context.settings.account) + "; you can now log in with it");
+}
+
+void cancel_address_change(Context& context) {
+  SignInCalls calls(context.cluster());
+  const std::string account = Shopping(context).by().account;
+  const std::string email = need(calls.new_address());
+  if (!email.empty()) need(calls.send(people::CancelAddressChange{account}));
+  context.output().record({{"cancelled", !email.empty()}},
+                          email.empty() ? "no new e-mail address waits for its verification"
+                                        : "cancelled the change of your e-mail address to " + harmless(email));
+}
+
+void verify_address(Context& context, const std::string& link) {
+  if (!link.empty()) return redeem_verification_link(context, token_in(link));
+  SignInCalls calls(context.cluster());
   const bool verified =
       need(calls.send(people::RequestVerification{Shopping(context).by().account})) != people::LinkVerdict::ok;
   context.output().record({{"verified", verified}},
@@ -185,14 +209,22 @@ void add_totp_commands(args::Command& account, Context& context) {
 }
 
 void add_link_commands(args::Command& account, Context& context) {
-  auto* verify = account.add_subcommand("verify",
-                                        "Request or redeem a link that verifies your e-mail address\n\n"
-                                        "Examples:\n"
-                                        "  gavel account verify\n"
-                                        "  gavel account verify 'https://example.org/account/verify?token=9f2c'");
+  auto* verify = account.add_subcommand(
+      "verify",
+      "Request or redeem a link that verifies your e-mail address\n\n"
+      "Examples:\n"
+      "  gavel account verify\n"
+      "  gavel account verify 'https://example.org/account/verify?token=9f2c'\n"
+      "  gavel account verify --cancel\n\n"
+      "If you redeem a link while you are logged out, Gavel prompts for your password and logs you in.");
   auto* link = verify->keep<std::string>();
-  verify->add_option("LINK", *link, "The link from the e-mail. Without it, Gavel sends a new link")->check(given);
-  verify->callback(context.deferred([&context, link] { verify_address(context, *link); }));
+  auto* link_option =
+      verify->add_option("LINK", *link, "The link from the e-mail. Without it, Gavel sends a new link")->check(given);
+  auto* cancel = verify->keep<bool>(false);
+  verify->add_flag("--cancel", *cancel, "Cancel a change of address, and keep your verified one")
+      ->excludes(link_option);
+  verify->callback(context.deferred(
+      [&context, link, cancel] { *cancel ? cancel_address_change(context) : verify_address(context, *link); }));
 
   auto* recover = account.add_subcommand("recover",
                                          "Reset a forgotten password by e-mail\n\n"

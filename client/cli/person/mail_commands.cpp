@@ -5,6 +5,7 @@
 #include "client/cli/commands.hpp"
 #include "client/print/times.hpp"
 #include "client/remote/mail_calls.hpp"
+#include "common/wire/people/notices.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -49,7 +50,7 @@ void list_mail(Context& context, bool only_failed, std::uint32_t limit) {
     std::vector<std::string> lots;
     for (const mail::LotId& lot : job.lots) lots.push_back(lot.sale + "/" + lot.lot);
     section.rows.push_back({{"id", job.id},
-                            {"kind", words_for(job.kind)},
+                            {"kind", template_of(job)},
                             {"person", job.person},
                             {"to", email},
                             {"about", job.document.empty() ? joined(lots) : job.document},

@@ -3,6 +3,7 @@
 #include "client/cli/shop/shopping.hpp"
 #include "client/cli/terminal/question.hpp"
 #include "client/office/people/person_json.hpp"
+#include "client/remote/sign_in_calls.hpp"
 #include "common/text/person_details.hpp"
 
 namespace gavel::cli {
@@ -24,7 +25,7 @@ void own_details(Context& context, const TypedWords& typed) {
       std::cerr << "gavel: to verify the address, follow the link that is being sent to it\n";
     person = need(calls.own());
   }
-  show_person(context, person);
+  show_person(context, person, need(SignInCalls(context.cluster()).new_address()));
 }
 
 void export_own(Context& context, const TypedWords& typed) {

@@ -234,7 +234,7 @@ void add_person_commands(args::Command& app, Context& context) {
               "person requirements\nperson requirements --email required --address required")
       .takes("--email RULE", "Set whether a verified e-mail address is needed (admin)")
       .one_of({"required", "optional"})
-      .takes("--address RULE", "Set whether a billing address is needed (admin)")
+      .takes("--address RULE", "Set whether a name and a billing address are needed (admin)")
       .one_of({"required", "optional"})
       .takes("--approval RULE", "Set whether staff must approve the person (admin)")
       .one_of({"required", "optional"});

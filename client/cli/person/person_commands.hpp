@@ -10,7 +10,8 @@ void takes_details(SaleCommand command, bool for_staff);
 /// Applies those options. Returns false if none was given.
 bool read_details(const TypedWords& typed, bool for_staff, people::Put& put);
 
-void show_person(Context& context, const people::Person& person);
+/// `new_email` is the address that waits for its verification.
+void show_person(Context& context, const people::Person& person, const std::string& new_email = {});
 /// "person 17 (John Smith)".
 std::string describe_person(const people::Person& person);
 /// Writes the data download to a file, or to stdout if `file` is empty. `own`: the caller is that person.

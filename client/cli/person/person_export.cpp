@@ -100,7 +100,7 @@ void add_documents(const std::vector<ledger::Statement>& statements, Row& data) 
 }
 
 /// Only the account itself can read these.
-void add_account(Context& context, Row& data) {
+void add_account(Context& context, const people::Person& person, Row& data) {
   Cluster& cluster = context.cluster();
   Shopping shopping(context);
   const shop::Caller& by = shopping.by();
@@ -126,6 +126,10 @@ void add_account(Context& context, Row& data) {
       data["purchases"].back().update(row(deliveries[purchase.number]));
     }
   }
+  data["notifications"] = Row::object();
+  if (person.id == 0) return;  // An account without details has nothing in the people group.
+  if (const std::string email = need(SignInCalls(cluster).new_address()); !email.empty())
+    data["person"]["new_email"] = email;
   const auto choices = need(
       MailCalls(cluster, need(PeopleCalls(cluster).group())).ask<mail::MailPreferences>(mail::AskMailPreferences{}));
   for (const mail::Kind kind : choices.on) data["notifications"][std::string(words_for(kind))] = true;
@@ -139,7 +143,7 @@ void export_person(Context& context, const people::Person& person, bool own, con
   data["person"] = office::person_json(person);
   add_sales(context, person, own, data);
   add_documents(own ? own_documents(context.cluster()) : documents_of(context.cluster(), person), data);
-  if (own) add_account(context, data);
+  if (own) add_account(context, person, data);
   const std::string json = data.dump(2, ' ', false, Row::error_handler_t::replace) + '\n';
   if (file.empty()) {
     std::cout << json;

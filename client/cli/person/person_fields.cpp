@@ -78,7 +78,7 @@ std::string describe_person(const people::Person& person) {
   return name == id ? id : id + " (" + name + ")";
 }
 
-void show_person(Context& context, const people::Person& person) {
+void show_person(Context& context, const people::Person& person, const std::string& new_email) {
   constexpr std::size_t kLabelWidth = 15;
   const people::Details& details = person.details;
   std::string text;
@@ -97,6 +97,7 @@ void show_person(Context& context, const people::Person& person) {
   line("company", details.company);
   line("e-mail",
        details.email.empty() ? "" : details.email + (person.email_verified ? " (verified)" : " (not verified)"));
+  line("new e-mail", new_email.empty() ? "" : new_email + " (takes effect once verified)");
   line("phone", details.phone);
   line("billing", one_line(details.billing));
   line("delivery", one_line(details.delivery));
@@ -111,7 +112,9 @@ void show_person(Context& context, const people::Person& person) {
     line("state", person.state == people::State::deleted ? "deleted"
                   : person.waits_for.empty()             ? "being deleted"
                                                          : "being deleted; waiting for " + person.waits_for);
-  context.output().record(office::person_json(person), text);
+  Row data = office::person_json(person);
+  if (!new_email.empty()) data["new_email"] = new_email;
+  context.output().record(data, text);
 }
 
 }  // namespace gavel::cli

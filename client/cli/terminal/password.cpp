@@ -7,6 +7,7 @@
 
 #include "client/cli/terminal/piped_line.hpp"
 #include "client/remote/shop_calls.hpp"
+#include "client/remote/sign_in_calls.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -71,17 +72,27 @@ desk::Password ask_code(Context& context) {
 
 namespace {
 
+bool types_passwords(const Context& context) { return !context.next_line && ::isatty(STDIN_FILENO) != 0; }
+
+void check_staff_password(Context& context, const std::string& name, const desk::Password& password) {
+  SignInCalls calls(context.cluster());
+  const std::string weakness = need(calls.has_safeguards()) ? need(calls.weakness_of(name, password)) : "";
+  if (weakness.empty()) return;
+  if (types_passwords(context)) fail_with(Exit::usage, weakness);
+  std::cerr << "gavel: warning: weak password for a staff account: " << weakness << '\n';
+}
+
 void confirm_password(Context& context, const desk::Password& password) {
-  const bool is_typed = !context.next_line && ::isatty(STDIN_FILENO) != 0;
-  if (is_typed && ask_password(context, "repeat the password: ").bytes != password.bytes)
+  if (types_passwords(context) && ask_password(context, "repeat the password: ").bytes != password.bytes)
     fail_with(Exit::usage, "the passwords do not match; nothing was changed");
 }
 
 }  // namespace
 
-desk::Password ask_new_password(Context& context, const std::string& name) {
+desk::Password ask_new_password(Context& context, const std::string& name, const shop::Profile& profile) {
   auto password = ask_password(context, "new password for " + harmless(name) + ": ");
   need(check_password(password));
+  if (profile.role == shop::AccountRole::house || profile.clerk) check_staff_password(context, name, password);
   confirm_password(context, password);
   return password;
 }

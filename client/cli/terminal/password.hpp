@@ -13,8 +13,9 @@ namespace gavel::cli {
 desk::Password ask_password(Context& context, const std::string& prompt, const std::string& what = "password");
 /// Asks for a TOTP code or a recovery code.
 desk::Password ask_code(Context& context);
-/// For a new account: at a terminal twice, since nobody sees what was typed.
-desk::Password ask_new_password(Context& context, const std::string& name);
+/// Asks twice at a terminal. If `profile` is an admin's or a clerk's, the password must follow the password rules.
+/// A script gets only a warning, so that existing scripts keep working.
+desk::Password ask_new_password(Context& context, const std::string& name, const shop::Profile& profile = {});
 /// The same, but it leaves all checks to the cluster.
 desk::Password ask_repeated_password(Context& context, const std::string& name);
 

@@ -122,12 +122,21 @@ export class Gavel {
   }
 
   /**
-   * Creates an account and logs in. The request is sent once.
+   * Logs in to the account that requested a verification link. Then send the token to `/api/person/verify`.
+   * @param {{token: string, password: string, code?: string, remember?: boolean, device?: string}} fields
+   * @returns {Promise<Api['LoggedIn']>}
+   */
+  async signInByLink(fields) {
+    return this.#adopt(await this.#call('/api/account/sign-in/link', fields, this.#tokenRequest()));
+  }
+
+  /**
+   * Creates an account and logs in. The request is sent once. In a crowd, it can take up to a minute.
    * @param {{name?: string, password: string, remember?: boolean, device?: string}} fields without `name`, the cluster generates one
    * @returns {Promise<Api['LoggedIn']>}
    */
   async signUp(fields) {
-    return this.#adopt(await this.#once(server => this.#attempt(server, '/api/account/sign-up', fields, this.#tokenRequest())));
+    return this.#adopt(await this.#once(server => this.#attempt(server, '/api/account/sign-up', fields, this.#tokenRequest(), 60000)));
   }
 
   async logOut() {

@@ -53,6 +53,8 @@ void add_accounts(OperationTable& table) {
   table.add<desk::SignUp, SessionNow>(password, "/sign-up", "Create an account with a strong password, and log in");
   table.add<desk::SignIn, SessionNow>(password, "/sign-in",
                                       "Log in by name or e-mail address; with `remember`, for 30 days");
+  table.add<desk::SignInByLink, SessionNow>(password, "/sign-in/link",
+                                            "Log in with the token from a verification link, and the password");
   table.add<LogOut, LoggedOut>(command, "/logout", "Log out");
   table.add<AskLogins, Logins>(ask, "/logins", "List your logins, and get the state of your second factor");
   table.add<RevokeLogin, LoggedOut>(command, "/logins/revoke", "End one of your logins");
@@ -110,7 +112,11 @@ void add_people(OperationTable& table) {
   using enum Manner;
   table.scope = kPersonScope;
   table.add<AskOwnPerson, People>(ask, "", "Get your details; the ID is 0 if you have none");
-  table.add<PutOwnDetails, Saved>(command, "", "Replace your details; a new e-mail address is not verified");
+  table.add<PutOwnDetails, Saved>(
+      command, "", "Replace your details; a verified e-mail address stays until the new one is verified");
+  table.add<AskAddressChange, AddressChange>(ask, "/new-email",
+                                             "Get the new e-mail address that waits for its verification");
+  table.add<CancelAddressChange, LinkOutcome>(command, "/new-email/cancel", "Cancel the change of your e-mail address");
   table.add<DeleteOwnAccount, Saved>(command, "/delete", "Request the deletion of your account, or cancel the request");
   table.add<RequestVerification, LinkOutcome>(command, "/verify/send", "Send a link that verifies your e-mail address");
   table.add<VerifyAddress, LinkOutcome>(command, "/verify", "Verify your e-mail address with the token from its link");
@@ -139,7 +145,8 @@ void OperationTable::add_row(Manner manner, std::string_view path, std::string_v
 }
 
 bool Operation::logs_in() const {
-  return kind == desk::Enter::kKind || kind == desk::SignIn::kKind || kind == desk::SignUp::kKind;
+  return kind == desk::Enter::kKind || kind == desk::SignIn::kKind || kind == desk::SignUp::kKind ||
+         kind == desk::SignInByLink::kKind;
 }
 
 bool Operation::has_field(std::string_view field) const {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 
 #include "client/print/output.hpp"
 #include "client/web/http/exchange.hpp"
@@ -43,6 +44,16 @@ Result<void> write_string(const Shape& shape, const Json& json, wire::Writer& ou
   return {};
 }
 
+bool has_initial_value(const Shape& part, const Json& record) {
+  const auto found = record.find(std::string(part.field));
+  if (found == record.end()) return true;
+  Bytes given;
+  Bytes initial;
+  wire::Writer given_writer(given);
+  wire::Writer initial_writer(initial);
+  return write_as(part, *found, given_writer) && write_as(part, Json(), initial_writer) && given == initial;
+}
+
 Result<void> write_record(const Shape& shape, const Json& json, wire::Writer& out) {
   const auto is_field = [&](const auto& given) {
     return std::ranges::count(shape.parts, given.key(), &Shape::field) > 0;
@@ -54,8 +65,11 @@ Result<void> write_record(const Shape& shape, const Json& json, wire::Writer& ou
     return expects(shape, "an object with only these keys: " + cli::joined(fields));
   }
   static const Json kAbsent;
-  out.array(shape.parts.size());
-  for (const Shape& part : shape.parts) {
+  // Unused new fields are left out, because a cluster refuses them until all its nodes are upgraded.
+  std::size_t count = shape.parts.size();
+  while (count > shape.parts.size() - shape.new_parts && has_initial_value(shape.parts[count - 1], json)) --count;
+  out.array(count);
+  for (const Shape& part : std::span(shape.parts).first(count)) {
     const auto found = json.find(std::string(part.field));
     if (auto written = write_as(part, found == json.end() ? kAbsent : *found, out); !written) return written;
   }

@@ -37,6 +37,8 @@ struct Shape {
   std::int64_t most = kMaxExact;
   std::int64_t initial = 0;  ///< where it is not given
   std::string_view initial_text = {};
+  /// How many fields at the end of a record the previous feature level does not have.
+  std::size_t new_parts = 0;
 
   static constexpr std::int64_t kMaxExact = (std::int64_t{1} << 53) - 1;
 };
@@ -48,6 +50,7 @@ Shape shape_from(const cli::Schema& schema, std::string_view field, std::string_
 template <class T>
 void set_initial(const T& value, Shape& shape) {
   constexpr cli::FieldType kType = cli::kSchema<T>.type;
+  if constexpr (wire::Grown<T>) shape.new_parts = T::fields_at(kLevel) - T::fields_at(kLevel - 1);
   if constexpr (kType == cli::FieldType::record)
     value.visit_fields([next = shape.parts.data()](const auto&... part) mutable {
       static_cast<void>(next);

@@ -56,6 +56,8 @@ constexpr Listing kListings[]{
     {"customers::BeginLogin", ""}, {"customers::OpenAccount", ""}, {"customers::SetPassword", ""},
     {"customers::SetPasswordByLink", ""}, {"customers::SetTotp", ""}, {"customers::AskCredentials", ""},
     {"people::RequestVerification", ""}, {"people::VerifyAddress", ""}, {"people::RequestReset", ""},
+    {"desk::SignInByLink", "remember"}, {"desk::CheckPassword", ""}, {"people::CancelAddressChange", ""},
+    {"people::AskVerifyLink", ""}, {"people::AskAddressChange", ""}, {"customers::SecurityNoticesQueued", ""},
     {"people::IssueLink", "purpose"}, {"people::AskAddressOwner", ""}, {"people::AskResetLink", ""},
     // A checkout's address and a payment's key are secret.
     {"products::CancelCheckout", ""}, {"products::CheckoutOpened", "purchase attempt"}, {"products::AskCheckouts", ""},

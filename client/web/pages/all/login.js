@@ -1,6 +1,6 @@
 // The dialogs for logging in, creating an account and requesting a password reset.
 import { Refusal } from '../../../../client/js/src/gavel.js';
-import { button, checkbox, el, field, set } from './dom.js';
+import { button, checkbox, el, field, fill, set } from './dom.js';
 import { tellLinkSent } from './person.js';
 import { account, ask, become, complain, gavel, hasLogin, inform, verdictOf } from './site.js';
 import { language, t } from './words.js';
@@ -9,7 +9,7 @@ import { language, t } from './words.js';
 
 const verbatim = { autocapitalize: 'none', spellcheck: 'false' };
 const emailField = (/** @type {boolean} */ required) => field(t('E-mail address'),
-  { name: 'email', inputmode: 'email', autocomplete: 'email', pattern: '\\s*[^@\\s]+@[^@\\s]+\\s*', ...verbatim, required: required && '' });
+  { name: 'email', inputmode: 'email', autocomplete: 'email', pattern: '\\s*[^@\\s]+@[^@\\s]+\\.[^@\\s]+\\s*', ...verbatim, required: required && '' });
 const rememberBox = () => checkbox(t('Stay logged in for 30 days'), { name: 'remember', checked: '' });
 
 export const passwordField = (label = t('Password')) => field(label, { name: 'password', type: 'password', autocomplete: 'current-password' });
@@ -62,6 +62,13 @@ export async function commandWithRecentLogin(path, fields) {
   return true;
 }
 
+/** @param {HTMLElement} place @param {unknown} error */
+function showCodeIfNeeded(place, error) {
+  if (verdictOf(error) !== 'code_needed' || !place.hidden) return;
+  set(place, { hidden: false }).append(codeField());
+  place.querySelector('input')?.focus();
+}
+
 /** @param {(label: string, step: Step) => HTMLElement} goTo @param {string} name */
 function askForLogin(goTo, name) {
   const nameField = field(t('E-mail address or user name'), { name: 'name', value: name, autocomplete: 'username', ...verbatim });
@@ -73,21 +80,50 @@ function askForLogin(goTo, name) {
       const request = gavel.signIn({ name: name.trim(), password, code: code.trim(), remember: Boolean(remember), device: device() });
       await become(await orOlder(request, () => gavel.logIn(name.trim(), password)));
     } catch (error) {
-      if (verdictOf(error) === 'code_needed' && secondFactor.hidden) {
-        set(secondFactor, { hidden: false }).append(codeField());
-        secondFactor.querySelector('input')?.focus();
-      }
-      throw error;
+      showCodeIfNeeded(secondFactor, error);
+      if (verdictOf(error) !== 'wrong_password' || !name.includes('@')) throw error;
+      throw new Error(t('Incorrect address or password, or the address is not verified yet. To verify it, open the link in our e-mail. For a new link, select “Forgot your password?”.'), { cause: error });
     }
   });
+}
+
+/**
+ * Asks for the password of the account that requested a verification link, and logs in to it.
+ * @param {string} token @returns {Promise<boolean>} false if the visitor cancels
+ */
+export async function logInByLink(token) {
+  const secondFactor = set(el('div'), { hidden: '' });
+  /** @type {unknown} A refusal that another password cannot fix. */
+  let refusal;
+  const isDone = await ask(t('Confirm your password'), [el('p', t('Enter the password of the account that requested this link.')), passwordField(), secondFactor, rememberBox()],
+    t('Confirm'), async ({ password, code = '', remember }) => {
+      try {
+        await become(await gavel.signInByLink({ token, password, code: code.trim(), remember: Boolean(remember), device: device() }));
+      } catch (error) {
+        showCodeIfNeeded(secondFactor, error);
+        if (verdictOf(error) === 'wrong_password') throw new Error(t('Incorrect password. If you have forgotten the password of a new account, sign up again with this address.'), { cause: error });
+        if (!['link_invalid', 'needs_upgrade'].includes(verdictOf(error))) throw error;
+        refusal = error;
+      }
+    });
+  return refusal ? orOlder(Promise.reject(refusal), logIn) : isDone;
 }
 
 /** @param {(label: string, step: Step) => HTMLElement} goTo */
 function askForAccount(goTo) {
   let isCreated = false;
+  const progress = set(el('p.small'), { role: 'status', hidden: '' });
+  /** When many guests sign up at once, they wait their turn. @param {Promise<any>} request */
+  const withProgress = request => {
+    const timer = setTimeout(() => fill(set(progress, { hidden: false }), t('Creating your account. This can take up to a minute, so keep this page open.')), 2000);
+    return request.finally(() => {
+      clearTimeout(timer);
+      progress.hidden = true;
+    });
+  };
   return ask(t('Create an account'), [emailField(false),
     field(t('User name (optional)'), { name: 'name', autocomplete: 'username', ...verbatim, required: false }),
-    newPasswordField(t('Password'), 'password'), rememberBox(), el('p', goTo(t('I already have an account'), 'login')),
+    newPasswordField(t('Password'), 'password'), rememberBox(), el('p', goTo(t('I already have an account'), 'login')), progress,
   ], t('Sign up'), async values => {
     const [name, email, { password }] = [values.name.trim(), values.email.trim(), values];
     if (!name && !email) throw new Error(t('Enter an e-mail address or a user name.'));
@@ -97,7 +133,7 @@ function askForAccount(goTo) {
       return gavel.logIn(name, password);
     };
     // If the address is refused, the next attempt must not create a second account.
-    if (!isCreated) await become(await orOlder(gavel.signUp({ name, password, remember: Boolean(values.remember), device: device() }), older));
+    if (!isCreated) await become(await orOlder(withProgress(gavel.signUp({ name, password, remember: Boolean(values.remember), device: device() })), older));
     isCreated = true;
     if (!email) return;
     if (await orOlder(gavel.command('/api/person', { details: { email, language } }), async () => false)) tellLinkSent(email);
@@ -106,7 +142,7 @@ function askForAccount(goTo) {
 }
 
 export async function askForReset() {
-  const isSent = await ask(t('Reset your password'), [el('p', t('Enter the address that you verified for your account.')), emailField(true)], t('Send link'),
+  const isSent = await ask(t('Reset your password'), [el('p', t('Enter your account’s address. If it is not verified yet, you get a new verification link instead.')), emailField(true)], t('Send link'),
     ({ email }) => gavel.post('/api/person/reset', { email: email.trim() }).catch(error => verdictOf(error) === 'not_open' || Promise.reject(error)));
   if (isSent) inform(t('Check your e-mail'), [el('p', t('If this address belongs to an account, we have sent it a link. The link works for one hour.'))]);
 }

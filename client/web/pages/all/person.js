@@ -15,6 +15,9 @@ export async function readPerson(query = {}) {
   return person?.id ? person : undefined;
 }
 
+/** @returns {Promise<string>} the address that replaces the verified one once it is verified too, or '' */
+export const readNewEmail = async () => (await ifThere(gavel.get('/api/person/new-email')))?.email ?? '';
+
 /** The cluster sends the link by itself when an account saves a new address. @param {string} email */
 export const tellLinkSent = email => notice('watch', t('Check your e-mail'), t('We sent a link to {0}. Open it to verify your address.', email));
 
@@ -29,11 +32,12 @@ export async function missingFor() {
   const rules = await gavel.get('/api/registration');
   if (!rules.email && !rules.address && !rules.approval) return [];
   const [person, { profile }] = await Promise.all([readPerson(), gavel.get('/api/account')]);
-  const { email = '', billing } = person?.details ?? {};
+  const { name, company, email = '', billing } = person?.details ?? {};
   const settings = (/** @type {string} */ label) => link('a', label, url('/account/settings#details'));
   return [
     rules.email && !email && el('li', settings(t('Add your e-mail address'))),
     rules.email && email && !person?.email_verified && el('li', t('Verify your e-mail address with the link that we sent to {0}.', email), ' ', resendButton(email)),
+    rules.address && !name && !company && el('li', settings(t('Add your name'))),
     rules.address && !(billing?.street && billing.city && billing.country) && el('li', settings(t('Add your billing address'))),
     rules.approval && ['usual', 'guest'].includes(profile.role) && !person?.approved && el('li', t('Wait for the auction house to approve your account.')),
   ].filter(item => item instanceof HTMLElement);

@@ -161,6 +161,7 @@ export function wordsFor(error) {
     address_taken: t('Another account already uses this address. Log in to that account, or reset its password.'),
     needs_upgrade: t('This feature is not available yet. Contact the auction house.'),
     ...error.body?.field === 'email' && { bad_field: t('Enter a valid e-mail address, such as name@example.org.') },
+    ...error.body?.field === 'role' && { conflict: t('You are the last admin. Make another account an admin first.') },
     ...error.message?.includes('needs the role') && { forbidden: t('Your account is not approved for this. Contact the auction house.') },
     ...error.message?.includes('no payment service') && { forbidden: t('Online payment is not available. Pay by bank transfer or in cash.') },
     ...error.message?.includes('has corrected it') && { refused: t('This invoice must be corrected before you can pay it. Contact the auction house.') },

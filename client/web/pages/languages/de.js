@@ -19,6 +19,7 @@ export default {
   'Accept': 'Annehmen',
   'Account': 'Konto',
   'Actions': 'Aktionen',
+  'Add your name': 'Geben Sie Ihren Namen an',
   'Add': 'Hinzufügen',
   'Add a charge': 'Posten hinzufügen',
   'Add a lot': 'Los hinzufügen',
@@ -74,9 +75,9 @@ export default {
   'Bid placed': 'Gebot abgegeben',
   'Bid voided': 'Gebot storniert',
   'Bidder': 'Bieter',
+  'Bidders need a name and a postal address': 'Bieter brauchen einen Namen und eine Postanschrift',
   'Bidders': 'Bieter',
   'Bidders and consignors': 'Bieter und Einlieferer',
-  'Bidders need a postal address': 'Bieter brauchen eine Anschrift',
   'Bidders need a verified e-mail address': 'Bieter brauchen eine bestätigte E-Mail-Adresse',
   'Bidding': 'Versteigerung',
   'Bidding limit': 'Bietlimit',
@@ -107,6 +108,7 @@ export default {
   'Buyer’s premium: {0}.': 'Aufgeld: {0}.',
   'Buying this lot': 'Hinweise zum Kauf',
   'By staff': 'Durch das Haus',
+  'Cancel the change': 'Änderung abbrechen',
   'Cancel': 'Abbrechen',
   'Cancel payment': 'Zahlung abbrechen',
   'Cancelled': 'Storniert',
@@ -174,6 +176,8 @@ export default {
   'Cover picture': 'Titelbild',
   'Create an account': 'Konto erstellen',
   'Create draft': 'Entwurf anlegen',
+  'Creating your account. This can take up to a minute, so keep this page open.':
+    'Ihr Konto wird erstellt. Das kann bis zu einer Minute dauern. Lassen Sie diese Seite geöffnet.',
   'Credit': 'Korrigieren',
   'Credit note': 'Rechnungskorrektur',
   'Credit note {0} for invoice {1}': 'Gutschrift {0} zu Rechnung {1}',
@@ -240,9 +244,11 @@ export default {
   'Enter an amount such as {0}.': 'Geben Sie einen Betrag wie {0} ein.',
   'Enter an e-mail address or a user name.': 'Geben Sie eine E-Mail-Adresse oder einen Benutzernamen ein.',
   'Enter more than your maximum bid of {0}.': 'Geben Sie mehr als Ihr Maximalgebot von {0} ein.',
-  'Enter the address that you verified for your account.': 'Geben Sie die Adresse ein, die Sie für Ihr Konto bestätigt haben.',
   'Enter the code from your authenticator app.': 'Geben Sie den Code aus Ihrer Authenticator-App ein.',
+  'Enter the password of the account that requested this link.': 'Geben Sie das Passwort des Kontos ein, das diesen Link angefordert hat.',
   'Enter when the first lot closes.': 'Geben Sie an, wann das erste Los endet.',
+  'Enter your account’s address. If it is not verified yet, you get a new verification link instead.':
+    'Geben Sie die Adresse Ihres Kontos ein. Ist sie noch nicht bestätigt, erhalten Sie stattdessen einen neuen Bestätigungslink.',
   'Error': 'Fehler',
   'Estimate': 'Schätzpreis',
   'Estimate range': 'Schätzpreis von–bis',
@@ -307,7 +313,11 @@ export default {
   'In this sale': 'In dieser Auktion',
   'In {0} lots': 'In {0} Losen',
   'Include the skipped rows again': 'Übersprungene Zeilen wieder aufnehmen',
+  'Incorrect address or password, or the address is not verified yet. To verify it, open the link in our e-mail. For a new link, select “Forgot your password?”.':
+    'Adresse oder Passwort ist falsch, oder die Adresse ist noch nicht bestätigt. Öffnen Sie dazu den Link in unserer E-Mail. Einen neuen Link erhalten Sie über „Passwort vergessen?“.',
   'Incorrect name or password.': 'Name oder Passwort ist falsch.',
+  'Incorrect password. If you have forgotten the password of a new account, sign up again with this address.':
+    'Das Passwort ist falsch. Wenn Sie das Passwort eines neuen Kontos vergessen haben, registrieren Sie sich mit dieser Adresse erneut.',
   'Increment': 'Schritt',
   'Invoice details': 'Rechnungsangaben',
   'Invoice {0}': 'Rechnung {0}',
@@ -813,6 +823,8 @@ export default {
   'Yes': 'Ja',
   'You are registered. Registering does not place a bid.': 'Sie sind registriert. Mit der Registrierung geben Sie noch kein Gebot ab.',
   'You are sending messages too quickly. Wait a moment and try again.': 'Sie senden zu schnell. Warten Sie kurz und versuchen Sie es erneut.',
+  'You are the last admin. Make another account an admin first.':
+    'Sie sind der letzte Administrator. Machen Sie zuerst ein anderes Konto zum Administrator.',
   'You are unsubscribed': 'Abbestellt',
   'You can now log in with it, and we will use it to tell you about your bids.':
     'Sie können sich jetzt damit anmelden, und wir informieren Sie dort über Ihre Gebote.',
@@ -829,6 +841,8 @@ export default {
   'Your account is not approved for this. Contact the auction house.':
     'Ihr Konto ist dafür nicht freigeschaltet. Wenden Sie sich an das Auktionshaus.',
   'Your account will be deleted shortly.': 'Ihr Konto wird in Kürze gelöscht.',
+  'Your address changes to {0} when you open the link that we sent there.':
+    'Ihre Adresse ändert sich in {0}, sobald Sie den Link öffnen, den wir dorthin gesendet haben.',
   'Your address is already verified.': 'Ihre Adresse ist bereits bestätigt.',
   'Your address is verified': 'Ihre Adresse ist bestätigt',
   'Your bid is too low. The minimum bid is {0}.': 'Ihr Gebot ist zu niedrig. Das Mindestgebot beträgt {0}.',

@@ -3,8 +3,8 @@
 import { config, houseName, url } from '../all/config.js';
 import { $, button, el, fill, link, set } from '../all/dom.js';
 import { setTitle, startPage } from '../all/frame.js';
-import { askForReset, loggedIn, logIn, newPasswordField } from '../all/login.js';
-import { account, become, explain, gavel, verdictOf } from '../all/site.js';
+import { askForReset, logIn, logInByLink, newPasswordField } from '../all/login.js';
+import { account, become, explain, gavel, hasLogin, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
 
 /** @import { Child } from '../all/dom.js' */
@@ -48,8 +48,13 @@ function offer(heading, about, fields, action, submit, remedy) {
 }
 
 async function verify() {
-  if (!await loggedIn()) return;
-  await gavel.command('/api/person/verify', { token });
+  const useLink = () => gavel.command('/api/person/verify', { token });
+  // This browser may be logged out, or logged in to another account.
+  const isVerified = await hasLogin() && await useLink().catch(error => ['no_session', 'no_address'].includes(verdictOf(error)) ? null : Promise.reject(error));
+  if (!isVerified) {
+    if (!await logInByLink(token)) return;
+    await useLink();
+  }
   show(t('Your address is verified'), t('You can now log in with it, and we will use it to tell you about your bids.'),
     el('p.line', link('a.button.main', t('All sales'), url('/')), settingsLink(t('Your details'), 'details')));
 }
@@ -74,7 +79,7 @@ async function unsubscribe(all) {
 startPage(() => {});
 if (config.page === 'verify')
   offer(t('Verify your e-mail address'), t('Confirm that you created an account at {0} with this address.', houseName), [], t('Verify my address'), verify,
-    settingsLink(t('Request a new link'), 'details'));
+    button('button', t('Request a new link'), () => account.me ? location.assign(url('/account/settings#details')) : askForReset()));
 else if (config.page === 'reset')
   offer(t('Choose a new password'), '', [newPasswordField(t('New password'), 'password')], t('Save'), reset, button('button', t('Request a new link'), askForReset));
 else

@@ -28,7 +28,7 @@ const editRules = (rules, registration) => edit(t('Rules'), {
   accounts_required: tick(t('Every bidder needs an account'), rules.accounts_required),
   bidders_approved: tick(t('Staff approve each bidder'), rules.bidders_approved),
   email_required: tick(t('Bidders need a verified e-mail address'), registration.email),
-  address_required: tick(t('Bidders need a postal address'), registration.address),
+  address_required: tick(t('Bidders need a name and a postal address'), registration.address),
 }, async ({ email_required, address_required, currency, ...values }) => {
   const limit = currency.toUpperCase() === rules.limit.currency ? null : { minor: 0, currency: currency.toUpperCase() };
   await gavel.command('/api/settings', { ...onlyChanged(rules, values), limit });

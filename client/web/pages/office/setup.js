@@ -56,7 +56,7 @@ function setUpHouse() {
     zone: choice(t('Time zone'), [...new Set([zone, ...Intl.supportedValuesOf('timeZone')])].map(one => [one, one]), zone),
     currency: text(t('Currency'), 'EUR', { required: '', pattern: '[A-Za-z]{3}' }),
     tax: choice(t('Example tax table'), [['', t('None for now')], ...exampleCountries()]),
-    address_required: tick(t('Bidders need a postal address'), true),
+    address_required: tick(t('Bidders need a name and a postal address'), true),
     sample: tick(t('Add a sample sale, as a draft'), true),
   }, async ({ name, zone, tax, sample, address_required, ...values }) => {
     const currency = values.currency.toUpperCase();

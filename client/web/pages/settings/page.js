@@ -2,10 +2,10 @@
 import { drawHeading, scrollToSection } from '../account/heading.js';
 import { $, el, fill } from '../all/dom.js';
 import { startPage } from '../all/frame.js';
-import { missingFor, readPerson } from '../all/person.js';
+import { missingFor, readNewEmail, readPerson } from '../all/person.js';
 import { account, become, complain, gavel, notice, verdictOf } from '../all/site.js';
 import { t } from '../all/words.js';
-import { detailsForm, emailStatus } from './details.js';
+import { detailsForm, drawEmail } from './details.js';
 import { drawNotifications } from './notifications.js';
 import { drawRights } from './rights.js';
 import { drawSecurity } from './security.js';
@@ -29,10 +29,10 @@ async function followDeletion() {
 /** Draws what depends on the person, except for the form, which may have unsaved changes. */
 async function drawPerson() {
   const reading = ++readings;
-  const [person, missing] = await Promise.all([readPerson(), missingFor()]);
+  const [person, missing, newEmail] = await Promise.all([readPerson(), missingFor(), readNewEmail()]);
   if (reading !== readings) return person;
   fill($('needs'), el('p', el('b', t('Before you can register'))), el('ul.steps', ...missing)).hidden = !missing.length;
-  if ($('verified')) fill($('verified'), ...emailStatus(person));
+  drawEmail(person, newEmail, drawPerson);
   const follow = (/** @type {boolean} */ isDeleting) => {
     clearTimeout(nextCheck);
     account.isLeaving = isDeleting;

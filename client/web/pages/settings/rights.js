@@ -2,7 +2,7 @@
 import { houseName } from '../all/config.js';
 import { $, button, el, fill, set } from '../all/dom.js';
 import { commandWithRecentLogin } from '../all/login.js';
-import { ifThere, readPerson } from '../all/person.js';
+import { ifThere, readNewEmail, readPerson } from '../all/person.js';
 import { account, complain, confirmed, gavel, whole } from '../all/site.js';
 import { t } from '../all/words.js';
 import { rowOf } from './row.js';
@@ -11,8 +11,9 @@ import { rowOf } from './row.js';
 
 /** Reads everything that the cluster stores about the account. It fails if a part is unavailable, so that a download is never incomplete. */
 async function allData() {
-  const [person, notifications, logins, bids, watchlist, documents, cart, purchases, items] = await Promise.all([
+  const [person, new_email, notifications, logins, bids, watchlist, documents, cart, purchases, items] = await Promise.all([
     readPerson({ with_notes: true }),
+    readNewEmail(),
     ifThere(gavel.get('/api/person/notifications')),
     ifThere(gavel.get('/api/account/logins')),
     gavel.get('/api/account/bids'),
@@ -27,7 +28,7 @@ async function allData() {
   if (sales.some(sale => !sale.available)) throw new Error(t('The service is temporarily unavailable. Try again in a moment.'));
   const withInvoices = await Promise.all(sales.map(async sale => ({ ...sale, invoices: (await whole(`/api/sales/${sale.sale}/invoices`, 'invoices')).invoices })));
   return {
-    house: houseName, downloaded: new Date(bids.now).toISOString(), account: account.me, person: person ?? null, notifications, logins: logins?.logins ?? [],
+    house: houseName, downloaded: new Date(bids.now).toISOString(), account: account.me, person: person ? { ...person, new_email } : null, notifications, logins: logins?.logins ?? [],
     sales: withInvoices, watchlist: watchlist.lots.map((/** @type {Api['WatchedLot']} */ { sale, lot }) => ({ sale, lot })),
     documents: documents?.documents ?? [], cart: cart.lines, purchases: purchases?.purchases ?? [], shop_items: items?.items ?? [],
   };
