@@ -68,7 +68,8 @@ struct PaymentEntry {
   bool refund = false;
   Method method = Method::bank;
   std::string reference = {};
-  bool allow_excess = false;  ///< Accepts more than the balance of an invoice.
+  bool allow_excess = false;          ///< Accepts more than the balance of an invoice.
+  bool may_settle_when_full = false;  ///< Accepts the whole balance even if the document has kMaxPayments payments.
 };
 /// Checks a payment, refund or payout that staff enter.
 Result<Payment> payment_for(const Statement& statement, const PaymentEntry& entry, WallTime now);

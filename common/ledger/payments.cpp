@@ -95,7 +95,8 @@ Result<Payment> payment_for(const Statement& statement, const PaymentEntry& entr
     return fail(document.number + " is a " + kind + " and cannot be paid; use the " +
                 (is_for_consignor(document.kind) ? "settlement" : "invoice") + " that it corrects, " +
                 document.corrects_number);
-  if (statement.payments.size() >= kMaxPayments)
+  const bool settles = entry.amount == 0 || entry.amount == (entry.refund ? -1 : 1) * balance_of(statement);
+  if (statement.payments.size() >= kMaxPayments && !(settles && entry.may_settle_when_full))
     return fail("cannot add a payment: the " + kind + " has reached its limit of " + std::to_string(kMaxPayments) +
                 " payments");
   if (entry.method == Method::service || entry.method == Method::offset || entry.method == Method::netting)

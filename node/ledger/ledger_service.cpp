@@ -69,8 +69,9 @@ Reply LedgerService::record_payment(const Context& context, const RecordPayment&
   const Document& document = statement->document;
   const auto time = booking_time(document, payment.date, context.time);
   if (!time) return Refused{time.error().message};
-  const auto checked = payment_for(
-      *statement, {payment.amount, payment.refund, payment.method, payment.reference, payment.allow_excess}, *time);
+  const auto checked = store_.check_payment(
+      context, *statement, {payment.amount, payment.refund, payment.method, payment.reference, payment.allow_excess},
+      *time);
   if (!checked) return Refused{checked.error().message};
   const bool is_current = has(context.level, Feature::ledger_corrections);
   if (is_current && document.kind == DocumentKind::settlement && !payment.refund && !payment.force)

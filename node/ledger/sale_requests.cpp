@@ -202,8 +202,9 @@ Result<void> SaleRequests::enter(const Context& context, const SaleState& state,
   const auto invoice = payable(state.terms.sale, payment.invoice);
   if (!invoice) return fail(invoice.error().message);
   if (payment.method >= sale::Method::service) return fail("you can record only payments by bank transfer or in cash");
-  const auto checked = payment_for(
-      *invoice, {payment.amount, payment.refund, static_cast<Method>(payment.method), payment.reference}, context.time);
+  const auto checked = store_.check_payment(
+      context, *invoice, {payment.amount, payment.refund, static_cast<Method>(payment.method), payment.reference},
+      context.time);
   if (!checked) return fail(checked.error().message);
   store_.add_payment(*checked);
   return {};

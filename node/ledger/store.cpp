@@ -120,6 +120,24 @@ void Store::adopt(const Context& context, Statement statement, bool without_acco
     if (payment.method == Method::service) cards_.adopt(context, card_payment_of(document, payment), unused);
 }
 
+Result<Payment> Store::check_payment(const Context& context, const Statement& statement, PaymentEntry entry,
+                                     WallTime time) const {
+  entry.may_settle_when_full = has(context.level, Feature::ledger_corrections);
+  auto payment = payment_for(statement, entry, time);
+  const Document& invoice = statement.document;
+  if (!payment || !entry.refund || invoice.kind != DocumentKind::invoice ||
+      !has(context.level, Feature::card_safeguards))
+    return payment;
+  Amount most = cards_.left_to_pay_back(invoice.number);
+  // An invoice whose total is negative owes money although nothing was paid.
+  for (const cards::InvoiceFunds& one : linked_to(invoice.number)) most -= std::min<Amount>(one.paid + one.balance, 0);
+  if (-payment->amount <= most) return payment;
+  return fail(
+      "only " + format({most, invoice.currency}) +
+      " can be refunded, because the rest is being refunded to a card or is disputed. See gavel ledger card list " +
+      invoice.number);
+}
+
 void Store::add_payment(const Payment& payment) {
   cancel_card_payment(payment.document);
   documents_.put(payment);

@@ -33,6 +33,9 @@ class Store final : private cards::Invoices {
   /// buyer's name may not read the document.
   /// Fails if the document does not balance.
   Result<Document> issue(const Context& context, Document document, bool without_account = false);
+  /// Like payment_for(), but a refund also counts the money that is on its way back to a card.
+  Result<Payment> check_payment(const Context& context, const Statement& statement, PaymentEntry entry,
+                                WallTime time) const;
   /// Stores a payment that does not come from the payment service, and cancels the document's pending card payment.
   void add_payment(const Payment& payment);
   /// Reverses a write-off that a later credit or payment has made unnecessary.
