@@ -11,6 +11,7 @@ from examples_test import ManualTest
 from harness import ROOT
 
 PAGE = "tools/docs/how-to/settle-a-sale.md"
+JOURNAL_PAGE = "tools/docs/how-to/export-the-journal.md"
 PEOPLE = """name,company,email,billing_street,billing_postcode,billing_city,billing_country,vat_number,language,paddle
 Ines Halvorsen,Halvorsen Interiors,ines@example.org,Beispielweg 8,23552,Lübeck,DE,DE000000002,en,101
 Jörg Weiß,,joerg@example.org,Musterstraße 1,10115,Berlin,DE,,de,102
@@ -38,9 +39,9 @@ class Billing(ManualTest):
     def data(self, line: str) -> Any:
         return json.loads(self.gavel(f"-o json {line}"))
 
-    def follow(self, heading: str) -> None:
+    def follow(self, heading: str, page: str = PAGE) -> None:
         """Runs the commands of a section. Where the manual shows their output, it must match."""
-        section = (ROOT / PAGE).read_text().split(f"# {heading}\n")[1].split("\n#")[0]
+        section = (ROOT / page).read_text().split(f"# {heading}\n")[1].split("\n#")[0]
         steps = re.findall(r"(?m)^ *\$ gavel ((?:.*\\\n)*.*)\n((?:(?! *(?:\$|```)).*\n)*)", section)
         self.assertTrue(steps, heading)
         for line, shown in steps:
@@ -91,6 +92,7 @@ class Billing(ManualTest):
         self.follow("Export the books")
         self.assertEqual(self.data("ledger list winter --open"), [])
         self.check_documents()
+        self.check_hledger()
         self.check_mistakes()
         self.gavel("sale end winter --reason 'the last lot'")
         self.gavel("sale archive winter")
@@ -111,6 +113,30 @@ class Billing(ManualTest):
                     if row["account"] in ("bank", "cash", "card terminal"))
         [summary] = self.data("ledger summary winter")
         self.assertEqual(money * 100, summary["income_minor"] + summary["tax_minor"] + summary["royalties_minor"])
+
+    def check_hledger(self) -> None:
+        for wrong in ("bank", "bnak=1", "tax:output-19.0=1", "bank==1+1"):
+            self.gavel(f"ledger accounts {wrong}", USAGE)
+        self.gavel("ledger accounts cash=1600 bank=1")
+        self.gavel("ledger accounts cash=none")
+        self.follow("Set your account numbers", JOURNAL_PAGE)
+        self.follow("Export the journal", JOURNAL_PAGE)
+        page = (ROOT / JOURNAL_PAGE).read_text()
+        (self.directory / "books.csv.rules").write_text(page.split("```text\n")[1].split("```")[0])
+
+        def balances(command: str) -> dict[str, Decimal]:
+            done = self.shell(f"LANG=C.UTF-8 {command} --no-total -O csv")
+            self.assertEqual(done.returncode, 0, done.stderr)
+            return {row["account"]: Decimal(row["balance"].split()[0]) * 100 for row in csv.DictReader(done.stdout.splitlines())}
+        trial, unbalanced, input_tax = map(balances, re.findall(r"\$ (hledger .*)", page))
+        self.assertEqual(unbalanced, {})
+        self.assertEqual(input_tax, {"1400 tax": 23456})  # 19% of the dealer's lot, which sold for 1,234.50.
+        self.assertLessEqual({"1800 bank", "3806 tax", "4400 premium", "4000 premium"}, set(trial))
+        self.assertEqual(-sum(amount for name, amount in trial.items() if name.endswith(" tax")),
+                         self.data("ledger summary winter")[0]["tax_minor"])
+        rows = self.data("ledger journal")
+        self.assertEqual({row["party_id"] for row in rows if row["document"] == "winter-0001"}, {"person:1"})
+        self.assertNotIn("1600", [row["account_number"] for row in rows])
 
     def check_mistakes(self) -> None:
         for line, code, advice in (("ledger buyer winter 999 --tax-status export", NOT_FOUND, "no paddle 999"),

@@ -12,6 +12,7 @@ from payment_test import PROGRAM, Service
 from processes import plain_environment, wait_until
 from sales_test import NOT_FOUND, REJECTED, USAGE
 from stripe_mock import CREATE, EXPIRE, READ, REFUND, WITHOUT_PROXY, Stripe
+from zmtp import Peer, sealed, unpack
 
 
 class Paying:
@@ -80,7 +81,7 @@ class CardTest(sales_test.SaleTest):
         return sorted(re.findall(r"\[(payment_(?:disputed|flagged))\]", self.client.run("health", "-o", "table")[1]))
 
 
-class WithStripe(CardTest):
+class StripeTest(CardTest):
     def make_cluster(self) -> LocalCluster:
         cluster = super().make_cluster()
         self.stripe = Stripe(self, self.directory, "--cluster", cluster.name, "--poll", "200ms")
@@ -88,6 +89,42 @@ class WithStripe(CardTest):
         cluster.options += ["--payment", self.stripe.address]
         return cluster
 
+
+class StripeTrouble(StripeTest):
+    NODES = 1
+
+    def health(self) -> str:
+        return " ".join(self.client.run("health", "-o", "table")[1].split())
+
+    def test_account_and_lost_payment(self) -> None:
+        """health reports a refused key, a refused checkout and a payment that the ledger lacks, which staff then assign"""
+        with Peer(self.stripe.address, timeout=30) as peer:
+            peer.send(sealed(400, [b"lost", b"b2", [10000, b"EUR"], b"Invoice old-0002", b"/"], cluster=self.cluster.name, incarnation=3))
+            self.assertTrue(self.stripe.do("pay", unpack(peer.receive()[-1])[6][1].decode()))
+        self.until("the payment arrives", lambda: self.stripe.service.journal() == {"lost": "approved"})
+        self.stripe.do("account", revoked=True)
+        self.stripe.start_service()
+        refused, lost = self.bill(2)
+        self.until("health reports the key", lambda: "rejected the API key" in self.health())
+
+        self.stripe.do("account", refusal="Your account cannot make live charges.")
+        code, said = self.pay(refused).result()
+        self.assertEqual(code, REJECTED)
+        self.assertIn("cannot accept cards", said)
+        self.assertNotRegex(said, "declined|live charges")
+        self.until("health reports the refusal", lambda: "cannot make live charges" in self.health())
+        self.stripe.do("account")
+        self.pay(refused).checkout()
+        self.until("the finding ends", lambda: "payment_provider" not in self.health())
+
+        self.until("health reports the payment", lambda: self.findings() == ["payment_flagged"])
+        self.typed("ledger card assign lost winter-0099", NOT_FOUND)
+        self.typed(f"ledger card assign lost {lost}")
+        self.assertIn("already belongs", self.typed(f"ledger card assign lost {refused}", REJECTED))
+        self.assertEqual((self.balances(), self.flags()), ({refused: "100.00 EUR", lost: "0.00 EUR"}, {}))
+
+
+class WithStripe(StripeTest):
     def test_kills(self) -> None:
         """when the client, the leaders or the payment service die at any step, nothing is charged twice and nothing paid stays open"""
         invoices = self.bill(10)

@@ -1,6 +1,7 @@
 """gavel-payment against the mock of Stripe. The test speaks the payment protocol in the place of a node."""
 
 import pathlib
+import shutil
 import subprocess
 import tempfile
 import time
@@ -113,7 +114,7 @@ class Adapter(unittest.TestCase):
         self.stripe.do("dispute", stuck, status="needs_response")
         self.until([(300, "requested"), (1250, "open")], self.update, "stuck")
 
-        for currency, ours, theirs in ((b"JPY", 500, 500), (b"ISK", 500, 50000), (b"KWD", 5120, 5120)):
+        for currency, ours, theirs in ((b"JPY", 500, 500), (b"ISK", 500, 50000), (b"KWD", 5120, 5120), (b"IDR", 10**11, 10**11)):
             key = currency.decode()
             self.stripe.do("pay", self.charge(key, ours, currency))
             self.until("approved", self.charge, key, ours, currency)
@@ -161,6 +162,63 @@ class Adapter(unittest.TestCase):
             self.assertEqual({step: self.stripe.movements(keys[step, kind]) for step in steps},
                              {"create": [1250], "read": [1250], "expire": [1250, -1250] if paid_in_time[kind] else [],
                               "refund": [1250, -300], "cancel": [1250, -1250]})
+
+    def test_dispute_states(self) -> None:
+        """a prevented dispute is lost only if it took the money, and an inquiry allows a refund"""
+        self.stripe.start_service("--poll", "1h")
+        for case, status, state, refund in (("resolution", "prevented", "lost", "failed"), ("block", "prevented", "won", "succeeded"),
+                                            ("inquiry", "warning_needs_response", "open", "succeeded"),
+                                            ("chargeback", "needs_response", "open", "failed")):
+            self.stripe.do("dispute", self.paid(case), status=status, case=case)
+            self.until([(1250, state)], self.update, case)
+            self.assertEqual(self.refund(case, 1250, case), refund)
+
+    def test_restored_journal(self) -> None:
+        """with an old copy of its journal, the service finds its checkouts, refunds and disputes again"""
+        self.check_recovery(has_copy=True)
+
+    def test_lost_journal(self) -> None:
+        """with an empty journal, the service finds its checkouts, refunds and disputes again"""
+        self.check_recovery(has_copy=False)
+
+    def check_recovery(self, has_copy: bool) -> None:
+        data, copy = self.stripe.service.data, self.directory / "copy"
+        self.stripe.start_service("--poll", "1h")
+        self.charge("refunded")
+        self.stripe.service.kill()
+        shutil.copytree(data, copy)
+        self.stripe.start_service("--poll", "1h")
+        paid = {key: self.paid(key) for key in ("refunded", "disputed", "older", "foreign", "twice")}
+        self.assertEqual(self.refund("refunded", 300), "succeeded")
+        waiting, cancelled = self.charge("waiting"), self.charge("cancelled")
+        self.stripe.service.kill()
+        shutil.rmtree(data)
+        if has_copy:
+            copy.rename(data)
+        for name, metadata in (("older", {"gavel_payment": "older"}), ("twice", {"gavel_payment": "waiting"}),
+                               ("foreign", {"gavel_payment": "foreign", "gavel_journal": "other", "gavel_site": "https://other.example"})):
+            self.stripe.do("edit session", paid[name], fields={"metadata": metadata})
+        self.stripe.do("dispute", paid["disputed"], status="lost")
+        self.stripe.do("pay", cancelled)
+        self.stripe.do("forget keys")
+
+        # These requests arrive before the service can search.
+        self.stripe.do("account", revoked=True)
+        self.stripe.start_service("--poll", "50ms")
+        self.assertEqual([self.refund("refunded", 300), self.cancel("cancelled")], ["requested", "undone"])
+        self.assertRegex(self.charge("waiting"), "^unavailable")
+        self.stripe.do("account")
+        self.until(waiting, self.charge, "waiting")
+        self.paid("waiting")
+        self.until([(300, "succeeded")], self.update, "refunded")
+        self.assertEqual(self.refund("refunded", 300), "succeeded")
+        self.assertEqual(self.stripe.movements("refunded"), [1250, -300])
+        self.until([(1250, "lost")], self.update, "disputed")
+        self.until([1250, -1250], self.stripe.movements, "cancelled")
+        self.until("approved", self.charge, "older")
+        self.until(["approved"], lambda: [state for key, state in self.stripe.service.journal().items() if key.startswith("found-")])
+        self.assertNotIn("foreign", self.stripe.service.journal())
+        self.assertEqual(len(self.stripe.do("state")["sessions"]), 7)
 
     def test_wrong_setup(self) -> None:
         """a wrong key, a journal of another provider and missing options are reported without the secret"""

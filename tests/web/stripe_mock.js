@@ -25,11 +25,14 @@ let faults = [];
 /** @type {string | undefined} Where webhooks go. While it is not set, none is sent. */
 let webhook;
 let serial = 0;
+/** Why the account refuses every checkout, if it does. */
+let refusal = '';
+let isKeyRevoked = false;
 
 const now = () => Math.floor(Date.now() / 1000);
 const ok = (/** @type {Data} */ body) => ({ status: 200, body: structuredClone(body) });
-const failure = (/** @type {number} */ status, /** @type {string} */ message, type = 'invalid_request_error') =>
-  ({ status, body: { error: { type, message } } });
+const failure = (/** @type {number} */ status, /** @type {string} */ message, type = 'invalid_request_error', code = '') =>
+  ({ status, body: { error: { type, message, ...code && { code } } } });
 const byId = (/** @type {string} */ list, /** @type {string} */ id) => state[list].find(one => one.id === id);
 
 /** @param {string} list @param {string} prefix @param {Data} fields @returns {Data} */
@@ -57,7 +60,7 @@ function emit(type, object) {
 function refund(intent, amount, metadata) {
   const live = state.refunds.filter(one => one.payment_intent === intent.id && one.status !== 'failed');
   if (intent.status !== 'succeeded') return failure(400, 'This PaymentIntent does not have a successful charge to refund.');
-  if (state.disputes.some(one => one.payment_intent === intent.id && one.status !== 'won'))
+  if (state.disputes.some(one => one.payment_intent === intent.id && !one.is_charge_refundable))
     return failure(400, 'The charge has been charged back; cannot issue a refund.');
   if (!(amount > 0) || live.reduce((sum, one) => sum + one.amount, amount) > intent.amount)
     return failure(400, 'Refund amount is greater than unrefunded amount on charge.');
@@ -85,16 +88,20 @@ const routes = {
   'POST /v1/checkout/sessions'(form) {
     const amount = Number(form.get('line_items[0][price_data][unit_amount]'));
     const expires = Number(form.get('expires_at'));
-    if (amount < 50) return failure(400, "The Checkout Session's total amount must convert to at least 50 cents.");
+    if (refusal) return failure(400, refusal);
+    if (form.get('managed_payments[enabled]') !== 'false') return failure(400, 'This account uses Managed Payments by default.');
+    if (amount < 50) return failure(400, "The Checkout Session's total amount must convert to at least 50 cents.", undefined, 'amount_too_small');
     if (expires < now() + 1800 || expires > now() + 86400) return failure(400, 'Invalid expires_at.');
     const session = create('sessions', 'cs_test', {
       object: 'checkout.session', mode: 'payment', status: 'open', payment_status: 'unpaid', payment_intent: null, amount_total: amount,
       currency: form.get('line_items[0][price_data][currency]'), expires_at: expires, success_url: form.get('success_url'),
-      client_reference_id: form.get('client_reference_id') });
+      client_reference_id: form.get('client_reference_id'),
+      metadata: Object.fromEntries([...form].filter(([name]) => name.startsWith('metadata[')).map(([name, value]) => [name.slice(9, -1), value])) });
     session.url = `${address}/pay/${session.id}`;
     names.set(session.id, form.get('line_items[0][price_data][product_data][name]') ?? '');
     return ok(session);
   },
+  'GET /v1/checkout/sessions': query => page(state.sessions.filter(one => one.created >= Number(query.get('created[gte]'))), query),
   'GET /v1/checkout/sessions/ID': (query, session) => ok({
     ...session, ...query.get('expand[0]') === 'payment_intent' && { payment_intent: byId('intents', session.payment_intent) ?? null } }),
   'POST /v1/checkout/sessions/ID/expire'(form, session) {
@@ -118,7 +125,7 @@ function serveApi(request, body) {
   const route = `${request.method} ${id ? url.pathname.replace(id, 'ID') : url.pathname}`;
   const session = byId('sessions', id);
   const key = request.headers['idempotency-key']?.toString();
-  if (request.headers.authorization !== `Bearer ${apiKey}`) return failure(401, 'Invalid API Key provided.');
+  if (isKeyRevoked || request.headers.authorization !== `Bearer ${apiKey}`) return failure(401, 'Invalid API Key provided.');
   if (request.headers['stripe-version'] !== VERSION) return failure(400, 'Invalid Stripe API version.');
   if (!routes[route] || (id && !session)) return failure(404, 'No such object.');
   if (request.method === 'POST' && !key) return failure(400, 'The mock requires an Idempotency-Key.');
@@ -141,6 +148,8 @@ const actions = {
   state: () => ({ ...state, faults, names: Object.fromEntries(names) }),
   webhook(args) { webhook = args.url; },
   faults(args) { faults = args.faults.map((/** @type {Data} */ one) => ({ ...one, hits: 0 })); },
+  account(args) { [refusal, isKeyRevoked] = [args.refusal ?? '', args.revoked ?? false]; },
+  'edit session': (args, session) => Object.assign(session, args.fields),
   'forget keys': () => idempotent.clear(),
   pay(args, session) {
     if (session.status !== 'open') return false;
@@ -166,7 +175,11 @@ const actions = {
     const known = state.disputes.find(one => one.payment_intent === intent.id);
     const dispute = known ?? create('disputes', 'du', {
       object: 'dispute', amount: intent.amount, currency: intent.currency, payment_intent: intent.id, reason: 'product_not_received' });
-    emit(`charge.dispute.${known ? 'closed' : 'created'}`, Object.assign(dispute, { status: args.status }));
+    const caseType = args.case ?? 'chargeback';
+    const isTaken = ['chargeback', 'resolution'].includes(caseType) && args.status !== 'won';
+    emit(`charge.dispute.${known ? 'closed' : 'created'}`, Object.assign(dispute, {
+      status: args.status, is_charge_refundable: !isTaken, balance_transactions: isTaken ? [{ amount: -intent.amount }] : [],
+      payment_method_details: { type: 'card', card: { case_type: caseType } } }));
   },
   /** Sends every event so far, the newest first, and then again under another ID. Returns the statuses. */
   async replay(args) {
