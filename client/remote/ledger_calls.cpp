@@ -65,9 +65,12 @@ ClusterResult<client::Outcome> LedgerCalls::command(const Bytes& command) {
 
 ClusterResult<std::vector<ledger::AccountNumber>> LedgerCalls::account_numbers() {
   if (!has(cluster_.connection().client().level(), Feature::journal_accounts)) return {};
-  return ask<ledger::AccountNumbers, ledger::OfficeAnswer>(
-             wire::encode_as<ledger::OfficeQuestion>(ledger::AskAccountNumbers{}))
-      .map([](auto now) { return std::move(now.numbers); });
+  auto now = ask<ledger::AccountNumbers, ledger::OfficeAnswer>(
+      wire::encode_as<ledger::OfficeQuestion>(ledger::AskAccountNumbers{}));
+  if (now) return std::move(now->numbers);
+  // During an upgrade, the gateway may pass the query to an older replica, which cannot decode it.
+  if (now.error().kind == ErrorKind::rejected || now.error().kind == ErrorKind::internal) return {};
+  return fail(now.error());
 }
 
 ClusterResult<ledger::TaxTable> LedgerCalls::tax_table() {

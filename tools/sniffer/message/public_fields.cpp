@@ -65,6 +65,7 @@ constexpr Listing kListings[]{
     {"cards::ClearCardFlag", ""}, {"cards::CardCheckoutOpened", ""}, {"cards::CardEnded", "state"},
     {"cards::CardRefundChanged", "state"}, {"cards::RecordCardUpdates", "after position"},
     {"cards::SetCardProvider", ""}, {"cards::AskCardPayments", "flagged"}, {"cards::AskMyCheckouts", ""},
+    {"cards::AssignCardPayment", ""}, {"ledger::SetAccountNumbers", ""},
     {"cards::AskCardProvider", ""}, {"cards::AskCardWork", ""},
     {"customers::CartLine", "item units"}, {"customers::CreateAccount", "role"}, {"customers::LogIn", "matched"},
     {"customers::LogOut", "everywhere"}, {"customers::Stay", ""}, {"customers::AddToCart", "line"},

@@ -477,6 +477,7 @@ export default {
   'Pay now': 'Jetzt bezahlen',
   'Pay {0}': '{0} zahlen',
   'Payment': 'Zahlung',
+  'Card payment unavailable': 'Kartenzahlung nicht verfügbar',
   'Payment declined': 'Zahlung abgelehnt',
   'Payment due': 'Zahlung fällig',
   'Payment in progress': 'Zahlung läuft',
