@@ -2,6 +2,7 @@
 #include <set>
 
 #include "common/sale/proof.hpp"
+#include "common/text/photo_rules.hpp"
 #include "common/wire/family.hpp"
 #include "node/directory/directory_service.hpp"
 #include "tests/unit/photo_fixtures.hpp"
@@ -54,8 +55,77 @@ TEST_CASE("a lot keeps its photographs in order, and lists show only the first")
   CHECK(room.ask(room.uploaded("9", {"front"})).verdict == sale::Verdict::unknown_lot);
 }
 
-TEST_CASE("a lot has at most fifty photographs") {
+/// Photographs with the longest names that are allowed.
+Photos numbered_photos(int first, int count) {
+  Photos photos;
+  for (int i = first; i < first + count; ++i) {
+    photos.push_back(photo_named(std::to_string(i)));
+    photos.back().name.resize(kMaxPhotoName, 'x');
+  }
+  return photos;
+}
+
+Photos rescaled(Photos photos) {
+  for (Photo& photo : photos) {
+    photo.hash = photo_id(photo.hash);
+    photo.large.hash.back() = '2';
+  }
+  return photos;
+}
+
+TEST_CASE("250 photographs of a lot or an item are added, reordered and replaced in commands that fit a request") {
   PhotographedSale room;
+  shop::Driver<shop::ProductsPlay> shop;
+  const shop::Caller sid{"sid", {}};
+  shop.expect<products::ItemNow>(products::RegisterItem{sid, "Car", "Cars", {}, {}, shop::eur(100)});
+  const Photos all = numbered_photos(0, 250);
+  Photos present;
+  for (const Photos& wanted : {all, Photos(all.rbegin(), all.rend()), rescaled(all), numbered_photos(300, 250),
+                               numbered_photos(310, 3), numbered_photos(200, 250)}) {
+    auto receipts = receipts_for(wanted, std::max(room.now, shop.now) + 1h);
+    for (files::Receipt& receipt : receipts) receipt.seal.resize(32);
+    for (const PhotoChange& change : photo_changes(present, wanted, receipts)) {
+      const sale::SetPhotos set{"1", change.photos, change.append, {}, change.receipts, change.order};
+      CHECK(wire::encode(set).size() < wire::kMaxRequestBytes);
+      room.done(set);
+      CHECK(room.shown("1").size() >= std::min(present.size(), wanted.size()));
+      shop.expect<products::Done>(
+          products::SetItemPhotos{sid, 1, change.photos, change.append, change.receipts, change.order});
+    }
+    room.sale = sale::SaleService::read(*room.sale.snapshot().joined()).value();
+    present = room.sale.book().galleries().of(0);
+    CHECK((present == wanted));
+    CHECK((shop.ask<products::ItemPhotos>(products::AskItemPhotos{{1}}).items.at(0).photos == wanted));
+  }
+  auto more = room.uploaded("1", {"one more"}, true);
+  CHECK_THAT(room.refusal(more), Contains("the limit is 250"));
+  for (const Photo& photo : present) more.order.push_back({photo.hash});
+  more.order.push_back({hash_named("one more")});
+  CHECK_THAT(room.refusal(more), Contains("the limit is 250"));
+  more.order = {{hash_named("another")}};
+  CHECK_THAT(room.refusal(more), Contains("not there"));
+  const std::vector<std::uint64_t> page(50, 1);
+  CHECK(shop.ask<products::ItemPhotos>(products::AskItemPhotos{page, true}).items.at(49).photos.size() == 1);
+  CHECK_THAT(shop.ask<products::Refused>(products::AskItemPhotos{page}).message, Contains("25 at a time"));
+}
+
+TEST_CASE("uploading an original again replaces its outdated copies in place, with one note for an open lot") {
+  PhotographedSale room;
+  room.done(room.uploaded("1", {"front", "back"}));
+  room.done(sale::Schedule{{}, {}, 1min, 10min});
+  room.bid("1", "ann", 100);
+  const Photos renewed = rescaled(photos_named({"front", "back"}));
+  for (const Photo& photo : {renewed[1], renewed[0]})
+    room.done(sale::SetPhotos{"1", {photo}, true, {}, receipts_for(renewed, room.now)});
+  room.done(room.uploaded("1", {"front"}, true));
+  CHECK((room.sale.book().galleries().of(0) == renewed));
+  CHECK(room.answer<sale::Story>(sale::AskStory{"1"}).notes.size() == 1);
+  CHECK((room.answer_at_3<sale::PhotoFound>(sale::AskPhoto{hash_named("back")}).photo == renewed[1]));
+}
+
+TEST_CASE("before the upgrade, a lot has at most fifty photographs") {
+  PhotographedSale room;
+  room.level = level_of(Feature::large_catalogues) - 1;
   for (int i = 0; i < 50; ++i) room.done(room.uploaded("1", {"photo " + std::to_string(i)}, true));
   CHECK_THAT(room.refusal(room.uploaded("1", {"one more"}, true)), Contains("'one more': the limit is 50"));
   CHECK(room.shown("1").size() == 50);

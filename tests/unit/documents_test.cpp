@@ -6,6 +6,7 @@
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
+#include <iostream>
 #include <set>
 #include <sstream>
 
@@ -258,13 +259,18 @@ TEST_CASE("names print in any script, and markup in them stays text") {
   for (const char* name : names) CHECK_THAT(page, Contains(name));
 }
 
-TEST_CASE("a character without a font is an error that says what to install") {
-  ledger::Statement invoice = invoice_with({margin_line()});
-  invoice.document.party.name =
-      "\U0001e7e0\U00016a70\U00012f90";  // Scripts of Unicode 14, which Debian has no font for.
-  const auto pdf = rendered({Document(), ledger_document(invoice), Document{.above = std::string(1U << 20U, 'x')}});
-  REQUIRE_FALSE(pdf);
-  CHECK_THAT(pdf.error().message, Contains("winter-0004") && Contains("(U+1") && Contains("apt install fonts-"));
+TEST_CASE("a character without a font is replaced, with a warning that says what to install") {
+  const ledger::Statement plain = invoice_with({margin_line()});
+  ledger::Statement invoice = plain;
+  // Debian has no font for these scripts of Unicode 14.
+  invoice.document.party.name = "Abeba \U0001e7e0\U00016a70\U00012f90 Tesfaye";
+  const std::ostringstream warnings;
+  auto* const standard = std::cerr.rdbuf(warnings.rdbuf());
+  const auto pdf = rendered({ledger_document(invoice), ledger_document(plain)});
+  std::cerr.rdbuf(standard);
+  CHECK_THAT(read_with("pdftotext - -", pdf),
+             Contains("Abeba") && Contains("\ufffd") && Contains("Tesfaye") && Contains("Ann Berg"));
+  CHECK_THAT(warnings.str(), Contains("winter-0004") && Contains("U+1") && Contains("apt install fonts-"));
 }
 
 TEST_CASE("a PDF embeds each picture once, and leaves out one that is corrupt") {

@@ -8,6 +8,7 @@
 #include <iterator>
 #include <sstream>
 
+#include "client/photo/colour_spaces.hpp"
 #include "client/photo/limited_process.hpp"
 #include "client/photo/scaling.hpp"
 
@@ -20,6 +21,13 @@ using Catch::StartsWith;
 using namespace std::chrono_literals;
 
 constexpr ProcessLimits kGenerous{60s, 100s, std::uint64_t{8} << 30U, std::uint64_t{1} << 30U};
+
+using Colour = std::array<int, 3>;
+constexpr Colour kRed{220, 20, 20};
+constexpr Colour kCobalt{0, 71, 171};
+constexpr Colour kMahogany{74, 30, 20};
+/// A picture of this width has three different copies.
+constexpr int kWide = 1024;
 
 class Studio {
  public:
@@ -47,11 +55,11 @@ class Studio {
     bytes << std::ifstream(folder_ / name, std::ios::binary).rdbuf();
     return bytes.str();
   }
-  /// Writes a red picture as red.ppm.
-  void paint(int width, int height) const {
+  void paint(int width, int height, const std::string& name = "red.ppm", const Colour& colour = kRed) const {
     Bytes picture = "P6\n" + std::to_string(width) + " " + std::to_string(height) + "\n255\n";
-    for (int i = 0; i < width * height; ++i) picture += "\xdc\x14\x14";
-    write("red.ppm", picture);
+    for (int i = 0; i < width * height; ++i)
+      for (const int part : colour) picture += static_cast<char>(part);
+    write(name, picture);
   }
   Scaled scaled(const std::string& name, const ScaleOptions& options = {}) const {
     auto result = scale(folder_ / name, name, options);
@@ -66,8 +74,17 @@ class Studio {
   }
   std::vector<int> colour_of(const ScaledCopy& copy) const {
     write("copy", copy.bytes);
-    std::istringstream words(output_of("vips getpoint copy 5 5"));
+    std::istringstream words(output_of("VIPSHOME=. vips getpoint copy 5 5"));
     return {std::istream_iterator<int>(words), {}};
+  }
+  void check_colour(const std::string& name, const Colour& wanted, const ScaleOptions& options = {}) const {
+    const Scaled all = scaled(name, options);
+    for (const ScaledCopy* copy : {&all.large, &all.medium, &all.small}) {
+      std::vector<int> found = colour_of(*copy);
+      found.resize(3, found.at(0));  // A grey copy has one band.
+      CAPTURE(name, copy->width, found, wanted);
+      CHECK(std::ranges::equal(found, wanted, [](int a, int b) { return std::abs(a - b) <= 5; }));
+    }
   }
 
  private:
@@ -78,15 +95,15 @@ bool is_red(const std::vector<int>& colour) {
   return colour.size() == 3 && colour[0] > 180 && colour[1] < 70 && colour[2] < 70;
 }
 
-TEST_CASE("all six formats, CMYK and 16 bits become sRGB JPEG files, on several threads at once") {
+TEST_CASE("all seven formats, CMYK and 16 bits become sRGB JPEG files, on several threads at once") {
   const Studio studio;
   studio.paint(96, 64);
   studio.output_of(
-      "for type in jpg png gif webp tif heic; do vips copy red.ppm a.$type || exit 1; done && "
+      "for type in jpg png gif webp tif heic avif; do vips copy red.ppm a.$type || exit 1; done && "
       "vips colourspace a.png cmyk.jpg cmyk && vips colourspace a.png deep.png rgb16 && cp a.png 'odd [Q=1].jpg'");
   std::vector<std::future<Result<Scaled>>> results;
   for (const char* name :
-       {"a.jpg", "a.png", "a.gif", "a.webp", "a.tif", "a.heic", "cmyk.jpg", "deep.png", "odd [Q=1].jpg"})
+       {"a.jpg", "a.png", "a.gif", "a.webp", "a.tif", "a.heic", "a.avif", "cmyk.jpg", "deep.png", "odd [Q=1].jpg"})
     results.push_back(std::async(std::launch::async, [&studio, name] { return scale(studio / name, name); }));
   for (auto& pending : results) {
     const auto scaled = pending.get();
@@ -95,6 +112,82 @@ TEST_CASE("all six formats, CMYK and 16 bits become sRGB JPEG files, on several 
     CHECK((scaled->large.width == 96 && scaled->large.height == 64 && scaled->small.bytes == scaled->large.bytes));
     CHECK(is_red(studio.colour_of(scaled->large)));
   }
+}
+
+TEST_CASE("every size keeps its colours, with and without a profile") {
+  const Studio studio;
+  for (const Colour& colour : {kCobalt, kMahogany}) {
+    studio.paint(kWide, 32, "a.ppm", colour);
+    studio.output_of(
+        "export VIPSHOME=. && vips copy a.ppm plain.jpg && vips copy a.ppm 'srgb.jpg[profile=srgb]' && "
+        "vips icc_transform a.ppm p3.jpg p3 --input-profile srgb && vips icc_transform a.ppm deep.png p3 "
+        "--input-profile srgb --depth 16");
+    for (const char* name : {"plain.jpg", "srgb.jpg", "p3.jpg", "deep.png"}) studio.check_colour(name, colour);
+    studio.check_colour("plain.jpg", colour, {.keep_transparency = true});
+  }
+}
+
+TEST_CASE("grey keeps its colour, by its profile if that fits") {
+  using namespace std::string_literals;
+  const Studio studio;
+  studio.paint(kWide, 32, "a.ppm", {60, 60, 60});
+  // In this profile, the values are linear. 60 of 255 is then 133 in sRGB.
+  Bytes linear = profile_named_in("colrnclx\0\x0c"s).value();
+  linear.replace(16, 4, "GRAY").replace(linear.find("rTRC"), 4, "kTRC");
+  studio.write("linear.icc", linear.replace(linear.find("para") + 8, 8, "\0\0\0\0\0\1\0\0"s));
+  studio.output_of(
+      "export VIPSHOME=. && vips extract_band a.ppm grey.jpg 0 && vips copy grey.jpg 'misfit.jpg[profile=srgb]' && "
+      "vips copy grey.jpg 'linear.jpg[profile=linear.icc]'");
+  for (const char* name : {"grey.jpg", "misfit.jpg"}) studio.check_colour(name, {60, 60, 60});
+  studio.check_colour("linear.jpg", {133, 133, 133});
+}
+
+TEST_CASE("CMYK keeps its colours, with and without a profile") {
+  const Studio studio;
+  constexpr Colour kPrintable{170, 110, 80};
+  studio.paint(kWide, 32, "a.ppm", kPrintable);
+  studio.output_of(
+      "vips icc_transform a.ppm 'own.jpg[Q=95]' cmyk --input-profile srgb && vips copy own.jpg 'bare.jpg[Q=95,strip]'");
+  for (const char* name : {"own.jpg", "bare.jpg"}) studio.check_colour(name, kPrintable);
+  const Bytes whole = studio.read("bare.jpg");
+  studio.write("cut.jpg", whole.substr(0, whole.size() * 3 / 4));
+  CHECK(studio.error("cut.jpg").code == ErrorCode::corrupt);
+}
+
+TEST_CASE("a file that only names its wide colour space keeps its colours") {
+  using namespace std::string_literals;
+  const Studio studio;
+  // Each picture has this colour, in the values of its own colour space.
+  constexpr Colour kBrick{200, 80, 60};
+  studio.paint(kWide, 32, "adobe.ppm", {176, 81, 63});
+  studio.output_of("vips copy adobe.ppm 'adobe.jpg[strip]'");
+  const Bytes exif = "Exif\0\0MM\0*\0\0\0\x08\0\1\0\1\0\2\0\0\0\4R03\0\0\0\0\0"s;
+  studio.write("adobe.jpg",
+               studio.read("adobe.jpg").insert(2, "\xff\xe1\0"s + static_cast<char>(exif.size() + 2) + exif));
+  studio.check_colour("adobe.jpg", kBrick);
+  for (const auto& [primaries, values] : {std::pair('\x0c', Colour{186, 88, 67}), {'\x09', Colour{168, 95, 68}}}) {
+    studio.paint(kWide, 32, "wide.ppm", values);
+    studio.output_of("vips copy wide.ppm 'wide.avif[Q=90,effort=0]'");
+    Bytes file = studio.read("wide.avif");
+    REQUIRE(file.find("colrnclx") != Bytes::npos);
+    file[file.find("colrnclx") + 9] = primaries;
+    studio.write("wide.avif", file);
+    studio.check_colour("wide.avif", kBrick);
+  }
+}
+
+TEST_CASE("a HEIC file that libheif is too old for is not called corrupt") {
+  const Studio studio;
+  studio.paint(64, 64);
+  studio.output_of("vips copy red.ppm a.heic");
+  // As in a file of iOS 18, the EXIF block now describes an item that older versions do not know as an image.
+  Bytes file = studio.read("a.heic");
+  file.at(file.find("cdsc") + 9) = 99;
+  studio.write("recent.heic", file);
+  if (const auto scaled = scale(studio / "recent.heic", "recent.heic"))
+    CHECK(is_red(studio.colour_of(scaled->large)));
+  else
+    CHECK_THAT(scaled.error().message, Contains("libheif 1.18") && Contains("JPEG") && !Contains("corrupt"));
 }
 
 TEST_CASE("a camera file is turned upright, scaled to three sizes and stripped of its metadata") {
