@@ -182,8 +182,13 @@ Reply Queue::on(WallTime now, const AddUnsubscribeLink& link) {
 Reply Queue::on(WallTime now, const ReportMail& report) {
   const auto row = jobs_.find(report.job);
   if (!row) return no_such_job(report.job);
-  // The account was not the obstacle this time. If it still is one, the next attempt pauses the sender again.
-  if (report.outcome == Outcome::sent || pauses_.trouble().is_paused()) pauses_.resume(now);
+  if (TroubleRow trouble = pauses_.trouble(); trouble.is_paused() && report.outcome == Outcome::obsolete) {
+    trouble.next_attempt = now;  // The server was not asked, so another job tests it.
+    pauses_.save(trouble);
+  } else if (trouble.is_paused() || report.outcome == Outcome::sent) {
+    // The account was not the obstacle this time. If it still is one, the next attempt pauses the sender again.
+    pauses_.resume(now);
+  }
   if (report.outcome == Outcome::sent || report.outcome == Outcome::obsolete) {
     jobs_.remove(*row);
     TotalsRow totals = jobs_.totals();

@@ -3,9 +3,11 @@
 #include <filesystem>
 #include <fstream>
 
-#include "tests/unit/files_folder.hpp"
 #include "common/wire/people/notices.hpp"
+#include "tests/unit/files_folder.hpp"
 #include "tools/mail/content.hpp"
+#include "tools/mail/greeting.hpp"
+#include "tools/mail/refusals.hpp"
 #include "tools/mail/templates.hpp"
 
 namespace gavel::mail {
@@ -111,6 +113,51 @@ TEST_CASE("amounts are written as the reader's language writes them") {
   CHECK(money_text({123'450, {}}, "de") == "1.234,50 EUR");
   CHECK(money_text({-12'300, {}}, "en") == "-123.00 EUR");
   CHECK(money_text({1'000, Currency::parse("JPY").value()}, "de") == "1.000 JPY");
+}
+
+TEST_CASE("a refusal is judged by its step and its words") {
+  using enum SmtpStep;
+  const auto check = [](Scope scope, SmtpStep step, std::initializer_list<const char*> responses) {
+    for (const char* response : responses) {
+      INFO(response);
+      CHECK(judge_refusal(step, response).scope == scope);
+    }
+  };
+  check(Scope::account, greeting, {"554 no service", "421 too busy"});
+  check(Scope::account, login, {"535 5.7.8 no", "454 4.7.0 later"});
+  check(Scope::account, sender, {"553 not yours", "451 later", "552 daily quota used up"});
+  for (const SmtpStep step : {data, confirmation})
+    check(Scope::account, step,
+          {"550-5.4.5 See 550 5.4.5 our help", "454 Throttling failure", "554 5.2.252 denied",
+           "554 5.2.0 SubmissionQuotaExceededException", "554 Address is not verified", "550 5.7.1 Relaying denied"});
+  check(Scope::unclear, recipient,
+        {"550 5.4.5 used up", "554 5.7.1 Relay access denied", "530 log in", "451 later", "550 no",
+         "550 5.1.0 <a@b.example>: Sender address rejected: User unknown"});
+  check(Scope::unclear, confirmation, {"554 5.7.1 this looks like spam", "554 <daily.quota@sender.example> refused"});
+  check(Scope::message, sender, {"552 5.3.4 too much"});
+  check(Scope::message, recipient,
+        {"550 5.1.1 <sender@quota.example>: User unknown in relay recipient table", "550 No such user",
+         "452 4.2.2 over quota", "450 4.1.2 Domain not found"});
+  check(Scope::message, confirmation, {"552 message too large", "554 5.6.0 malformed", "550 virus found"});
+  CHECK(judge_refusal(recipient, "550 5.1.1 gone").outcome == Outcome::rejected);
+  CHECK(judge_refusal(recipient, "452 4.2.2 full").outcome == Outcome::deferred);
+  CHECK(without_address("554 <Ann@xn--mller-kva.example>: no", "ann@müller.example") == "554 <recipient>: no");
+}
+
+TEST_CASE("international domains are sent in ASCII form") {
+  Message message{
+      .from = {"", "bids@straße.example"}, .to = {"Ann", "Ann@MÜLLER.example"}, .reply_to = "a@bücher.example"};
+  CHECK_THAT(to_mime(message), Contains("From: bids@xn--strae-oqa.example") &&
+                                   Contains("<Ann@xn--mller-kva.example>") &&
+                                   Contains("Reply-To: a@xn--bcher-kva.example"));
+  CHECK_FALSE(needs_smtputf8(message));
+  message.to.address = "jörg@example.org";
+  CHECK(needs_smtputf8(message));
+  CHECK_FALSE(is_address("ann@example.org\uff1e"));
+}
+
+TEST_CASE("a name for EHLO in the server's URL is kept") {
+  CHECK(with_greeting_name("smtp://127.0.0.1:25/bid.example.org") == "smtp://127.0.0.1:25/bid.example.org");
 }
 
 }  // namespace gavel::mail

@@ -24,17 +24,18 @@ struct PostOffice {
   people::PeopleService service{database};
   WallTime now = WallTime{} + 1h;
   Slot slot;
+  Level level = kLevel;
   people::PersonId people_added = 0;
 
   Bytes apply(const Bytes& command) {
     Events events;
-    return service.apply({++slot, now, {}, {}}, command, events);
+    return service.apply({++slot, now, {}, {}, level}, command, events);
   }
   void change(wire::MessageRef<people::Command> command) {
     REQUIRE(wire::claimed_kind(apply(wire::encode_as(command))) == people::Saved::kKind);
   }
-  void add_person(const std::string& name) {
-    change(people::PutPeople{{{.details = {.name = name, .email = name + "@example.org"}}}});
+  void add_person(const std::string& name, const std::string& domain = "example.org") {
+    change(people::PutPeople{{{.details = {.name = name, .email = name + "@" + domain}}}});
     change(people::LinkAccount{++people_added, name});
   }
   template <class Wanted = MailDone>
@@ -58,6 +59,10 @@ struct PostOffice {
     return tell<MailTaken>(TakeMail{40s}).job;
   }
   void report(const Job& job, Outcome outcome) { tell(ReportMail{job.id, job.attempts, outcome, "451 later"}); }
+  void refuse(const Job& job, bool certain) {
+    tell(ReportMailTrouble{job.id, job.attempts, certain, "550 5.4.5 used up"});
+  }
+  MailPause pause() const { return ask<MailPause>(AskMailPause{}); }
   MailStatus status() const { return ask<MailStatus>(AskMailStatus{}); }
 };
 
@@ -250,6 +255,93 @@ TEST_CASE("a withdrawal reaches more bidders than one command holds, also after 
   room.drain();
   CHECK(room.office.database.execAndGet("SELECT count(DISTINCT person) FROM mail_jobs WHERE kind = 6").getInt() ==
         bidders);
+}
+
+TEST_CASE("trouble with the account pauses all mail, which resumes by itself") {
+  PostOffice office;
+  for (const char* name : {"ann", "bob"}) office.queue(Kind::won, "1", {}, name);
+  const Job first = office.take_after(kBurst).value();
+  office.refuse(first, true);
+  CHECK(office.pause().reason == "550 5.4.5 used up");
+  CHECK(office.status().next_due == office.now + kFirstRetry);
+  CHECK_FALSE(office.take_after(1s));
+
+  const Job second = office.take_after(1s).value();
+  CHECK(second.id != first.id);
+  CHECK_FALSE(office.take_after(1s));  // A second adapter waits for the result.
+  office.refuse(second, true);
+  CHECK_FALSE(office.take_after(kFirstRetry));
+  office.tell(RetryMail{});
+  office.report(office.take_after(0s).value(), Outcome::sent);
+  CHECK_FALSE(office.pause().paused);
+  office.report(office.take_after(0s).value(), Outcome::sent);
+  CHECK(office.status().sent == 2);
+  CHECK(office.service.digest() == office.service.count_digest());
+}
+
+TEST_CASE("pauses do not count towards a message's 72 hours, however many there are") {
+  PostOffice office;
+  office.queue(Kind::won, "1");
+  for (int i = 0; i < 210; ++i) {
+    office.refuse(office.take_after(kLongestRetry).value(), true);
+    office.refuse(office.take_after(100h).value(), true);
+    office.report(office.take_after(1h).value(), Outcome::deferred);
+  }
+  office.report(office.take_after(kRetryFor - 211 * kLongestRetry).value(), Outcome::deferred);
+  CHECK(office.status().failed == 0);
+  office.report(office.take_after(kLongestRetry).value(), Outcome::deferred);
+  CHECK(office.status().failed == 1);
+}
+
+TEST_CASE("a refused recipient pauses the sender only if another domain fails too") {
+  PostOffice office;
+  office.add_person("eve", "example.net");
+  const auto attempt = [&](const char* name) {
+    office.queue(Kind::approved, {}, {}, name);
+    return office.take_after(0s).value();
+  };
+  office.refuse(attempt("ann"), false);
+  office.refuse(attempt("bob"), false);
+  CHECK_FALSE(office.pause().paused);
+  office.refuse(attempt("eve"), false);
+  CHECK(office.pause().paused);
+
+  SECTION("a new message goes first and ends the pause, and the bad addresses do not begin another") {
+    office.now = office.now + kLongestDoubtfulPause;
+    const Job fresh = attempt("bob");
+    CHECK(fresh.attempts == 1);
+    office.report(fresh, Outcome::sent);
+    for (int i = 0; i < 6; ++i) office.refuse(office.take_after(kLongestRetry).value(), false);
+    CHECK_FALSE(office.pause().paused);
+    CHECK(office.status().waiting == 3);
+  }
+  SECTION("discarding the messages ends the pause") {
+    for (std::uint64_t job = 1; job <= 3; ++job) office.tell(DiscardMail{job});
+    CHECK_FALSE(office.pause().paused);
+    CHECK(attempt("bob").id == 4);
+  }
+}
+
+TEST_CASE("no other adapter gets a message while its lease is renewed") {
+  PostOffice office;
+  office.queue(Kind::won, "1");
+  const Job job = office.take_after(kBurst).value();
+  for (int i = 0; i < 20; ++i) {
+    CHECK_FALSE(office.take_after(30s));
+    office.tell(RenewMailLease{job.id, job.attempts, 40s});
+  }
+  CHECK(office.take_after(40s));
+  CHECK(office.tell(RenewMailLease{job.id, job.attempts, 40s}).jobs == 0);
+  office.refuse(job, true);
+  CHECK_FALSE(office.pause().paused);
+}
+
+TEST_CASE("before the upgrade, the queue refuses to pause as release 1.1.0 does") {
+  PostOffice office;
+  office.level = level_of(Feature::mail_pauses) - 1;
+  const Bytes unknown = office.apply("no command");
+  CHECK(office.apply(wire::encode_as<Command>(ReportMailTrouble{})) == unknown);
+  CHECK(office.apply(wire::encode_as<Command>(RenewMailLease{})) == unknown);
 }
 
 }  // namespace gavel::mail

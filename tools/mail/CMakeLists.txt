@@ -12,7 +12,7 @@ file(CONFIGURE OUTPUT built_in_templates.inc CONTENT "@rows@" @ONLY)
 
 gavel_library(gavel_mail .)
 target_include_directories(gavel_mail PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
-target_link_libraries(gavel_mail PUBLIC gavel_remote gavel_documents PRIVATE gavel_sale CURL::libcurl sodium)
+target_link_libraries(gavel_mail PUBLIC gavel_remote gavel_documents PRIVATE gavel_sale gavel_unicode CURL::libcurl sodium)
 add_executable(gavel-mail main.cpp)
 target_link_libraries(gavel-mail PRIVATE gavel_mail)
 install(TARGETS gavel-mail)

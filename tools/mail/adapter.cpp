@@ -10,13 +10,20 @@
 #include "client/print/advice.hpp"
 #include "common/base/print.hpp"
 #include "common/bus/clock.hpp"
+#include "common/wire/people/notices.hpp"
 #include "tools/mail/content.hpp"
+#include "tools/mail/refusals.hpp"
 
 namespace gavel::mail {
 namespace {
 
 constexpr Duration kPoll = 200ms;
-/// A lease covers the SMTP timeout, and this much for the requests to the cluster.
+/// A server that takes longer is slow. Its job's lease is renewed, and a request to stop no longer waits for it.
+constexpr Duration kUsualAttempt = 30s;
+/// A cluster that is not upgraded cannot renew a lease, so the lease must cover a slow server.
+constexpr Duration kSlowAttempt = 15min;
+constexpr Duration kRenewalInterval = 10s;
+/// A lease covers an attempt, and this much for the requests to the cluster.
 constexpr Duration kLeaseMargin = 10s;
 /// The cluster's clock may be corrected while the adapter waits.
 constexpr Duration kLongestWait = 5s;
@@ -30,9 +37,9 @@ std::string host_of(const std::string& site) {
 }
 
 /// Printable ASCII that fits into a report.
-std::string reason_for_staff(const Delivery& delivery) {
+std::string reason_for_staff(const Delivery& delivery, Level level) {
   std::string text = delivery.response.empty() ? delivery.reason : delivery.reason + " (" + delivery.response + ")";
-  text.resize(std::min(text.size(), max_reason(ReportMail::kSince)));
+  text.resize(std::min(text.size(), max_reason(level)));
   std::ranges::replace_if(
       text, [](char c) { return c < ' ' || c > '~'; }, '?');
   text.erase(text.find_last_not_of(' ') + 1);
@@ -70,6 +77,7 @@ cli::ClusterResult<bool> Adapter::send_next() {
     if (!found->has_value()) return false;
     queue_ = *found;
     next_due_ = {};
+    can_pause_ = false;
   }
   cli::MailCalls& queue = queue_.value();
   if (!was_busy_) {
@@ -78,18 +86,24 @@ cli::ClusterResult<bool> Adapter::send_next() {
     const bool is_known = std::exchange(next_due_, status->next_due) == status->next_due;
     if (status->waiting == 0 || (is_known && bus::steady_now() < take_at_)) return false;
   }
-  const Duration lease = options_.smtp.timeout + kLeaseMargin;
-  const auto taken = queue.tell<MailTaken>(TakeMail{lease});
+  if (!can_pause_ && has(cluster_.connection().client().level(), Feature::mail_pauses)) {
+    // The group's level may be below the node's. Only an upgraded group accepts this command, which changes nothing.
+    const auto accepted = queue.tell<MailDone>(RenewMailLease{});
+    if (!accepted &&
+        (accepted.error().kind == cli::ErrorKind::unavailable || accepted.error().kind == cli::ErrorKind::unknown))
+      return cli::fail(accepted.error());
+    can_pause_ = static_cast<bool>(accepted);
+  }
+  const auto taken = queue.tell<MailTaken>(TakeMail{lease()});
   if (!taken) return cli::fail(taken.error());
   const TimePoint now = bus::steady_now();
   take_at_ = now + std::clamp(next_due_ - taken->now, Duration{}, kLongestWait);
   if (!taken->job) return false;
   const Job& job = taken->job.value();
+  lease_end_ = now + lease();
   const auto delivery = deliver(job, taken->now);
-  report(job,
-         delivery ? *delivery
-                  : Delivery{Outcome::deferred, "cannot read the message's content: " + delivery.error().message},
-         now + lease);
+  report(job, delivery ? *delivery
+                       : Delivery{Outcome::deferred, "cannot read the message's content: " + delivery.error().message});
   return true;
 }
 
@@ -103,9 +117,9 @@ cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
       cluster_.connection().local(kDirectoryGroup, wire::encode_as<directory::Question>(directory::AskHouseProfile{})));
   if (!house) return cli::fail(house.error());
 
-  const std::string name(words_for(job.kind));
+  const std::string name(template_of(job));
   // Anyone can enter a stranger's address, so the first message to it carries no text of theirs.
-  const bool is_stranger = job.kind == Kind::verify;
+  const bool is_stranger = job.kind == Kind::verify && !is_notice(job);
   Content content{{house_fields(house->profile, options_.site)}};
   content.values.fields["name"] = is_stranger ? "" : to.name;
   content.values.fields["account"] = is_stranger ? "" : to.account;
@@ -123,22 +137,50 @@ cli::ClusterResult<Delivery> Adapter::deliver(const Job& job, WallTime now) {
                   .unsubscribe_url = content.values.fields["unsubscribe_url"],
                   .attachments = std::move(content.attachments)};
   templates_.render(name, to.language, std::move(content.values), message);
-  return transport_.send(message);
+  Delivery delivery = transmit(job, message);
+  if (delivery.scope != Scope::message) {
+    delivery.outcome = Outcome::deferred;
+    delivery.response = without_address(std::move(delivery.response), to.email);
+  }
+  return delivery;
 }
 
-void Adapter::report(const Job& job, const Delivery& delivery, TimePoint lease_end) {
+Duration Adapter::lease() const {
+  const Duration attempt = options_.smtp.timeout.value_or(options_.smtp.url.empty() ? kUsualAttempt : kSlowAttempt);
+  return (can_pause_ ? std::min(attempt, kUsualAttempt) : attempt) + kLeaseMargin;
+}
+
+Delivery Adapter::transmit(const Job& job, const Message& message) {
+  const TimePoint began = bus::steady_now();
+  TimePoint renew_at = began + kRenewalInterval;
+  return transport_.send(message, [&] {
+    const TimePoint now = bus::steady_now();
+    if (cli::interrupted()) return now < began + kUsualAttempt;
+    if (can_pause_ && now >= renew_at) {
+      if (queue_.value().tell<MailDone>(RenewMailLease{job.id, job.attempts, lease()})) lease_end_ = now + lease();
+      renew_at = bus::steady_now() + kRenewalInterval;
+    }
+    return true;
+  });
+}
+
+void Adapter::report(const Job& job, const Delivery& delivery) {
   constexpr std::array<const char*, 4> kWhat{"sent", "dropped, because it is no longer needed",
                                              "will be retried: ", "failed: "};
-  log_line("message " + std::to_string(job.id) + " (" + std::string(words_for(job.kind)) + ") " +
+  log_line("message " + std::to_string(job.id) + " (" + std::string(template_of(job)) + ") " +
            kWhat[static_cast<std::size_t>(delivery.outcome)] + delivery.reason);
   // Without the report, the message would be sent again. A request to stop therefore waits for one attempt.
   const bool stops = cli::interrupted();
   cli::forget_interrupt();
-  const ReportMail outcome{job.id, job.attempts, delivery.outcome, reason_for_staff(delivery)};
+  const std::string reason =
+      reason_for_staff(delivery, can_pause_ ? level_of(Feature::mail_pauses) : ReportMail::kSince);
   for (;;) {
-    const auto done = queue_.value().tell<MailDone>(outcome);
+    const auto done = can_pause_ && delivery.scope != Scope::message
+                          ? queue_.value().tell<MailDone>(
+                                ReportMailTrouble{job.id, job.attempts, delivery.scope == Scope::account, reason})
+                          : queue_.value().tell<MailDone>(ReportMail{job.id, job.attempts, delivery.outcome, reason});
     if (done || done.error().kind == cli::ErrorKind::not_found) break;
-    if (stops || cli::interrupted() || bus::steady_now() >= lease_end) {
+    if (stops || cli::interrupted() || bus::steady_now() >= lease_end_) {
       log_line("cannot record the result of message " + std::to_string(job.id) +
                ", so it will be attempted again: " + done.error().message);
       break;
@@ -156,7 +198,13 @@ Delivery send_test_message(const Options& options, const Templates& templates, T
       .from = {"", options.from},
       .to = {"", options.test_address}};
   templates.render("test", options.language, {house_fields({}, options.site)}, message);
-  return transport.send(message);
+  TimePoint hint_at = bus::steady_now() + 10s;
+  return transport.send(message, [&hint_at] {
+    if (bus::steady_now() < hint_at) return true;
+    hint_at = kNever;
+    log_line("still waiting for the SMTP server, which may take minutes. Check the port: 465 needs smtps://");
+    return true;
+  });
 }
 
 }  // namespace gavel::mail

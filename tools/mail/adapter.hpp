@@ -25,7 +25,10 @@ class Adapter {
   /// Returns true if it took a job, so that another may be due.
   cli::ClusterResult<bool> send_next();
   cli::ClusterResult<Delivery> deliver(const Job& job, WallTime now);
-  void report(const Job& job, const Delivery& delivery, TimePoint lease_end);
+  /// Renews the job's lease while the server works.
+  Delivery transmit(const Job& job, const Message& message);
+  void report(const Job& job, const Delivery& delivery);
+  Duration lease() const;
   void pause();
 
   const Options& options_;
@@ -34,6 +37,8 @@ class Adapter {
   Transport& transport_;
   documents::IssuedFiles files_{options_.settings, documents::Access::operator_key};
   std::optional<cli::MailCalls> queue_;
+  bool can_pause_ = false;  ///< The queue has Feature::mail_pauses.
+  TimePoint lease_end_;
   bool was_busy_ = false;
   WallTime next_due_;  ///< As the queue last reported it.
   TimePoint take_at_;  ///< When that time comes, by this machine's clock.

@@ -6,6 +6,9 @@
 #include <array>
 #include <ctime>
 
+#include "common/unicode/domain.hpp"
+#include "common/unicode/unicode.hpp"
+
 namespace gavel::mail {
 namespace {
 
@@ -84,9 +87,10 @@ bool needs_encoding(const std::string& text) {
 }
 
 std::string mailbox_text(const Mailbox& mailbox) {
-  if (mailbox.name.empty()) return mailbox.address;
+  if (mailbox.name.empty()) return with_ascii_domain(mailbox.address);
   const bool can_quote = !needs_encoding(mailbox.name) && mailbox.name.find_first_of("\"\\") == std::string::npos;
-  return (can_quote ? '"' + mailbox.name + "\" <" : encoded_words(mailbox.name) + "\r\n <") + mailbox.address + ">";
+  return (can_quote ? '"' + mailbox.name + "\" <" : encoded_words(mailbox.name) + "\r\n <") +
+         with_ascii_domain(mailbox.address) + ">";
 }
 
 /// The program keeps the C locale, so the names are English as RFC 5322 requires.
@@ -131,7 +135,17 @@ bool is_address(std::string_view text) {
   const auto at = text.find('@');
   return at != std::string_view::npos && at != 0 && at + 1 < text.size() && at == text.rfind('@') &&
          text.size() <= kLongestAddress && std::ranges::none_of(text, is_control) &&
-         text.find_first_of(" <>(),;:\\\"[]") == std::string_view::npos;
+         text.find_first_of(" <>(),;:\\\"[]") == std::string_view::npos && unicode::ascii_domain(text.substr(at + 1));
+}
+
+std::string with_ascii_domain(const std::string& address) {
+  const auto start = address.rfind('@') + 1;
+  const auto domain = unicode::ascii_domain(std::string_view(address).substr(start));
+  return domain ? address.substr(0, start) + *domain : address;
+}
+
+bool needs_smtputf8(const Message& message) {
+  return !unicode::is_ascii(with_ascii_domain(message.from.address) + with_ascii_domain(message.to.address));
 }
 
 std::string to_mime(const Message& message) {
@@ -143,7 +157,9 @@ std::string to_mime(const Message& message) {
   header("Date", date_text(message.date));
   header("From", mailbox_text(message.from));
   header("To", mailbox_text(message.to));
-  header("Reply-To", message.reply_to);
+  if (const std::string reply_to = with_ascii_domain(message.reply_to);
+      unicode::is_ascii(reply_to) || needs_smtputf8(message))
+    header("Reply-To", reply_to);
   header("Subject", needs_encoding(message.subject) ? encoded_words(message.subject) : message.subject);
   header("Auto-Submitted", "auto-generated");
   if (!message.unsubscribe_url.empty()) {

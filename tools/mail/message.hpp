@@ -38,6 +38,11 @@ struct Message {
 /// Whether the text is one address that is safe in a header and in an SMTP command.
 bool is_address(std::string_view text);
 
+/// The address with its domain in ASCII form. The part before the "@" has no such form.
+std::string with_ascii_domain(const std::string& address);
+/// Whether the sender's or the recipient's address requires a server with SMTPUTF8 (RFC 6531).
+bool needs_smtputf8(const Message& message);
+
 /// Lines end with CRLF.
 std::string to_mime(const Message& message);
 

@@ -63,7 +63,7 @@ void add_mail_options(args::Command& app, Options& options, std::string& passwor
   text("--smtp-ca", options.smtp.ca_file, "GAVEL_MAIL_SMTP_CA", "FILE", "Trust the certificates in this PEM file");
   app.add_option_function<std::string>(
          "--smtp-timeout", [&options](const std::string& typed) { options.smtp.timeout = *cli::parse_timeout(typed); },
-         "Give up one attempt after this time (default: 30s)")
+         "Give up one attempt after this time (default: 2 to 10 minutes for each step, as in RFC 5321)")
       ->envname("GAVEL_MAIL_SMTP_TIMEOUT")
       ->check(cli::timeout_given)
       ->type_name("DURATION");

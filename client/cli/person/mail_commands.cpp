@@ -24,12 +24,21 @@ void show_mail_status(Context& context) {
     text += status.last_taken == WallTime{} ? "\ngavel-mail has never asked for a message; start it"
                                             : "\ngavel-mail last asked for a message at " + moment(status.last_taken);
   }
+  // A cluster that is not upgraded does not know the question, and never pauses.
+  mail::MailPause pause;
+  if (queue && status.waiting != 0) pause = queue->ask<mail::MailPause>(mail::AskMailPause{}).value_or(pause);
+  if (pause.paused)
+    text += "\npaused since " + moment(pause.since) + ": " + harmless(pause.reason) + "\nthe next attempt is at " +
+            moment(pause.next_attempt);
   context.output().record({{"waiting", status.waiting},
                            {"failed", status.failed},
                            {"sent", status.sent},
                            {"obsolete", status.obsolete},
                            {"oldest", time_or_null(status.oldest)},
-                           {"last_taken", time_or_null(status.last_taken)}},
+                           {"last_taken", time_or_null(status.last_taken)},
+                           {"paused", pause.paused},
+                           {"paused_since", time_or_null(pause.since)},
+                           {"pause_reason", pause.paused ? Row(pause.reason) : Row()}},
                           text);
 }
 

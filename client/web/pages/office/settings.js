@@ -53,9 +53,10 @@ const editStaff = member => edit(member.name, { role: choice(t('Role'), [...role
 /** @returns {Promise<Draw>} */
 export async function settingsScreen() {
   const ledger = await readLedgerSettings();
-  const [{ profile }, { rules }, registration, accounts, { nodes, up }, mail, { provider }] = await Promise.all([
+  const [{ profile }, { rules }, registration, accounts, { nodes, up }, mail, pause, { provider }] = await Promise.all([
     gavel.get('/api/settings/profile'), gavel.get('/api/settings'), gavel.get('/api/registration'), listAccounts(), gavel.get('/api/settings/nodes'),
-    orEmpty(gavel.get('/api/people/mail'), { waiting: 0, failed: 0, sent: 0, last_taken: 0 }), gavel.get('/api/ledger/provider')]);
+    orEmpty(gavel.get('/api/people/mail'), { waiting: 0, failed: 0, sent: 0, last_taken: 0 }),
+    gavel.get('/api/people/mail/pause').catch(() => ({})), gavel.get('/api/ledger/provider')]);
   const yesOrNo = (/** @type {boolean} */ value) => value ? t('Yes') : t('No');
   return () => [
     heading(t('Settings'), null, status(up === nodes ? 'lead' : 'out', t('{0} of {1} nodes are up', up, nodes))),
@@ -70,7 +71,8 @@ export async function settingsScreen() {
         [t('User name'), member => member.name], [t('Role'), member => roleOf(member) === 'admin' ? t('Admin') : t('Clerk')],
         ['', member => member.name !== account.me?.account && rowAction(t('Edit'), member.name, () => editStaff(member)), 'num']])),
       section(t('E-mail'), null, facts([[t('Sent'), String(mail.sent)], [t('Waiting'), String(mail.waiting)], [t('Failed'), String(mail.failed)],
-        [t('Mail service last seen'), mail.last_taken > 0 && date(mail.last_taken)]])),
+        [t('Mail service last seen'), mail.last_taken > 0 && date(mail.last_taken)]]),
+        pause.paused && h('p', null, h('b', null, t('Paused')), ': ', pause.reason)),
       section(t('Payment'), null, facts([[t('Card payment provider'), provider.name]]), h('p.cap', null, t('Your server’s operator sets up e-mail and card payments.')))),
     taxSection(ledger),
   ];

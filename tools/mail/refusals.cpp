@@ -1,0 +1,113 @@
+#include "tools/mail/refusals.hpp"
+
+#include <algorithm>
+#include <initializer_list>
+#include <sstream>
+
+namespace gavel::mail {
+namespace {
+
+std::string in_ascii_lower_case(std::string text) {
+  for (char& c : text)
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  return text;
+}
+
+class RefusalText {
+ public:
+  /// Addresses are left out, because a visitor chooses the words in theirs.
+  explicit RefusalText(const std::string& response) : code_(response.substr(0, 3)) {
+    std::istringstream words(in_ascii_lower_case(response.substr(std::min<std::size_t>(4, response.size()))));
+    for (std::string word; words >> word;) {
+      if (text_.empty() && (word.starts_with("4.") || word.starts_with("5."))) status_ = word.substr(2);
+      if (word.find('@') == std::string::npos) text_.append(word).append(" ");
+    }
+  }
+
+  const std::string& code() const { return code_; }
+
+  bool is_about_login() const {
+    return code_ == "530" || code_ == "534" || code_ == "535" ||
+           mentions({"authentication required", "not authenticated"});
+  }
+  bool is_about_quota() const {
+    return has_status({"4.5"}) || (!is_about_full_mailbox() && !is_about_size() &&
+                                   mentions({"quota", "sending limit", "daily", "hourly", "rate limit", "ratelimit",
+                                             "throttl", "too many messages", "per hour", "per day"}));
+  }
+  bool is_about_sender() const {
+    return has_status({"1.7", "1.8", "2.252", "7.60"}) ||
+           mentions({"sender", "from address", "send as", "sendas", "not verified"});
+  }
+  bool is_about_relay() const {
+    return mentions({"relay access", "relaying", "to relay", "relay not", "relay denied"});
+  }
+  bool is_about_size() const { return has_status({"2.3", "3.4"}) || mentions({"size", "too large", "too big"}); }
+  bool is_about_content() const {
+    return is_about_size() || status_.starts_with("6.") || mentions({"virus", "malware", "attachment"});
+  }
+  bool is_about_full_mailbox() const {
+    return (has_status({"2.2"}) && !mentions({"submission"})) || mentions({"mailbox full", "mailbox is full"});
+  }
+  bool is_about_recipient() const {
+    return has_status({"1.1", "1.2", "1.3", "1.6", "1.10", "2.1"}) || is_about_full_mailbox() ||
+           mentions({"no such", "user unknown", "unknown user", "unknown recipient", "recipient unknown",
+                     "invalid recipient", "invalid address", "does not exist", "not found", "unrouteable",
+                     "unroutable"});
+  }
+
+ private:
+  bool has_status(std::initializer_list<std::string_view> any) const { return std::ranges::count(any, status_) > 0; }
+  bool mentions(std::initializer_list<std::string_view> any) const {
+    return std::ranges::any_of(any, [this](std::string_view words) { return text_.find(words) != std::string::npos; });
+  }
+
+  std::string code_;
+  std::string status_;  ///< The enhanced status code of RFC 3463 without its class, such as "4.5".
+  std::string text_;
+};
+
+/// What the response finds wrong with the account. Null if it names nothing.
+const char* account_problem(SmtpStep step, const RefusalText& text) {
+  if (step == SmtpStep::login || text.is_about_login())
+    return "the SMTP server requires a valid login, or TLS; check --smtp-user, the password and --no-tls";
+  if (text.is_about_quota())
+    return "the mail account has reached a sending limit; wait, or have your provider raise it";
+  if (text.is_about_relay()) return "the SMTP server refuses to relay; check --smtp and --smtp-user";
+  if (text.is_about_sender() || (step == SmtpStep::sender && text.code().starts_with('5')))
+    return "the SMTP server does not accept the sender's address; check --from";
+  return nullptr;
+}
+
+}  // namespace
+
+Delivery judge_refusal(SmtpStep step, const std::string& response) {
+  const RefusalText text(response);
+  Delivery delivery{response.starts_with('5') ? Outcome::rejected : Outcome::deferred,
+                    "the SMTP server responded with " + text.code(), response};
+  // The MAIL command announces the size of the message.
+  if (step >= SmtpStep::sender && (text.is_about_size() || (step == SmtpStep::sender && text.code() == "552")) &&
+      !text.is_about_quota())
+    return delivery;
+  const char* const problem = account_problem(step, text);
+  if (problem != nullptr) delivery.reason = problem;
+  if (step <= SmtpStep::sender || text.code() == "530") delivery.outcome = Outcome::deferred;
+  // Whatever a response to RCPT says, a visitor's address may have caused it.
+  if (step <= SmtpStep::sender || (problem != nullptr && step != SmtpStep::recipient))
+    delivery.scope = Scope::account;
+  else if (problem != nullptr || !(text.is_about_recipient() || text.is_about_content()))
+    delivery.scope = Scope::unclear;
+  return delivery;
+}
+
+std::string without_address(std::string response, const std::string& address) {
+  for (const std::string& form : {in_ascii_lower_case(address), in_ascii_lower_case(with_ascii_domain(address))}) {
+    constexpr std::string_view kInstead = "recipient";
+    for (auto at = in_ascii_lower_case(response).find(form); at != std::string::npos;
+         at = in_ascii_lower_case(response).find(form, at + kInstead.size()))
+      response.replace(at, form.size(), kInstead);
+  }
+  return response;
+}
+
+}  // namespace gavel::mail
