@@ -13,6 +13,7 @@ import time
 from typing import Any
 
 import seaweedfs
+from awkward_bucket import REGION, AwkwardBucket
 from client import Client
 from examples_test import commands
 from harness import ROOT, ClusterTest
@@ -146,6 +147,28 @@ class Directory(FileStoreTest):
         self.assertIn("or a copy of it", self.gavel(f"files move {self.directory}/copy", REJECTED))
         self.assertNotIn("delete", self.gavel(f"files move {self.directory}/halfway/inside"))
         self.gavel(f"files move {file.parents[2]}")
+
+
+class AwkwardS3(FileStoreTest):
+    NODES = 1
+
+    def make_cluster(self) -> LocalCluster:
+        (self.directory / "s3.env").write_text("AWS_ACCESS_KEY_ID=test\nAWS_SECRET_ACCESS_KEY=test\n")
+        options = (*self.OPTIONS, "--s3-credentials", str(self.directory / "s3.env"))
+        return LocalCluster(self.directory, tied=True, options=options, prefix=lambda node: ["env", "no_proxy=127.0.0.1"])
+
+    def test_responses(self) -> None:
+        """a bucket's region is named, and neither SlowDown nor an empty page fails an upload or a listing"""
+        bucket = AwkwardBucket()
+        self.addCleanup(bucket.server_close)
+        self.addCleanup(bucket.shutdown)
+        self.assertIn(f"--region {REGION}", self.gavel(f"files move {bucket.url}", UNAVAILABLE))
+        self.gavel(f"files move {bucket.url} --region {REGION}")
+        self.gavel("sale add winter Winter")
+        self.add_lot(2)
+        self.assertIn(len(bucket.refusals), range(1, 5))
+        self.gavel("files status")
+        self.assertIn(f"intact: {SIZES} of {SIZES}", self.gavel("files verify"))
 
 
 class S3(FileStoreTest):

@@ -139,15 +139,22 @@ class Failures(MailTest):
         with urllib.request.urlopen(self.cluster.nodes[0].card()["metrics"], timeout=PATIENCE) as response:
             return float(re.findall(rf"(?m)^{re.escape(name)} (.*)", response.read().decode())[0])
 
-    def run_test_message(self, *options: str) -> tuple[int, str]:
+    def run_test_message(self, *options: str, **environment: str) -> tuple[int, str]:
         done = subprocess.run([self.cluster.programs / "gavel-mail", "test", BEN, *options], capture_output=True, text=True,
-                              timeout=PATIENCE, check=False, env=plain_environment())
+                              timeout=PATIENCE, check=False, env={**plain_environment(), **environment})
         return done.returncode, done.stderr
 
     def check_test_messages(self) -> None:
         options = self.inbox.options()
         self.assertEqual(self.run_test_message(*options), (0, ""))
-        self.inbox.wait_for(BEN, "Test message")
+        self.assertRegex(self.inbox.wait_for(BEN, "Test message")["ehlo"], r"^(\[127\.0\.0\.1\]|[\w-]+(\.[\w-]+)+)$")
+        self.inbox.respond({BEN: "slow"})  # By the faster clock, the server confirms after a minute.
+        self.assertEqual(self.run_test_message(*options, LD_PRELOAD=advice_test.FAKETIME, FAKETIME="+0 x30")[0], 0)
+        self.inbox.respond({BEN: "hang"})
+        self.assertIn("Timeout", self.run_test_message(*options, "--smtp-timeout", "500ms")[1])
+        self.inbox.respond({BEN: "554 5.7.1 Relay access denied"})
+        self.assertEqual(self.run_test_message(*options)[0], 3)
+        self.inbox.respond({})
         for wrong, reason in ((options[:4] + options[6:], "certificate"), ([*options[:7], "eve", *options[8:]], "login"),
                               (options[:6], "login")):
             code, message = self.run_test_message(*wrong)
@@ -204,6 +211,21 @@ class Failures(MailTest):
         self.assert_healthy()
         self.assertNotIn(ANN, (self.directory / "mail.log").read_text())
         self.check_watched_lot()
+        self.check_quota()
+
+    def check_quota(self) -> None:
+        address = "info@xn--mller-kva.example"
+        self.inbox.respond({"DATA": f"550-5.4.5 Nothing more today, nor for {address}.\r\n550 5.4.5 See https://help.example/1"})
+        self.typed("ben", "account", "create", "ben")
+        self.typed("ben", "login", "ben")
+        self.typed("ben", "account", "details", "--email", "info@müller.example")
+        self.assertIn("(550-5.4.5 Nothing more today, nor for recipient. 550 5.4.5 See https://help.example/1)",
+                      self.wait_for("mail_paused")["what"])
+        self.assertEqual(self.metric("gavel_mail_paused"), 1)
+        self.wait_for_status(waiting=1, failed=0, paused=True)
+        self.inbox.respond({})
+        self.inbox.wait_for(address, "Verify")
+        self.wait_for_status(waiting=0, failed=0, paused=False)
 
     def retry_until(self, reason: str) -> None:
         def shown() -> bool:

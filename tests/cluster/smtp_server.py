@@ -1,10 +1,11 @@
 """An SMTP server on loopback for tests. Run it with Debian's interpreter, /usr/bin/python3, which has aiosmtpd.
 
 It prints its port on the first line. For each message that it accepts, it writes DIRECTORY/N.eml and then DIRECTORY/N.json
-with the keys to, subject, message_id, text, html, links, attachments and headers. N continues after a restart.
+with the keys to, subject, message_id, text, html, links, attachments, headers and ehlo. N continues after a restart.
 
 While DIRECTORY/responses.json exists, it maps addresses to refusals, such as {"ann@example.org": "550 No such user"}. The value
-"hang" stores the message and never responds, as if the connection had broken.
+"hang" stores the message and never responds, as if the connection had broken, and "slow" responds after two seconds.
+The key "DATA" refuses the content of every message. The server offers Kerberos too, which always fails.
 """
 
 import argparse
@@ -40,6 +41,9 @@ class Mailbox:
         file = self.directory / "responses.json"
         return json.loads(file.read_text()).get(address) if file.exists() else None
 
+    async def auth_GSSAPI(self, _server: Any, _arguments: Any) -> Any:
+        return AuthResult(success=False, handled=False)
+
     async def handle_MAIL(self, _server: Any, _session: Any, envelope: Any, address: str, _options: Any) -> str:
         if response := self.response_to(address):
             return response
@@ -48,20 +52,21 @@ class Mailbox:
 
     async def handle_RCPT(self, _server: Any, _session: Any, envelope: Any, address: str, _options: Any) -> str:
         response = self.response_to(address)
-        if response not in (None, "hang"):
+        if response not in (None, "hang", "slow"):
             return str(response)
         envelope.rcpt_tos.append(address)
         return "250 OK"
 
-    async def handle_DATA(self, _server: Any, _session: Any, envelope: Any) -> str:
+    async def handle_DATA(self, _server: Any, session: Any, envelope: Any) -> str:
+        if refusal := self.response_to("DATA"):
+            return refusal
         recipient = envelope.rcpt_tos[0]
-        hangs = self.response_to(recipient) == "hang"
+        delay = {"hang": 3600, "slow": 2}.get(self.response_to(recipient) or "", 0)
         stem = self.directory / str(len(list(self.directory.glob("*.eml"))) + 1)
         stem.with_suffix(".eml").write_bytes(envelope.content)
-        stem.with_suffix(".part").write_text(json.dumps(summary_of(envelope.content, recipient)))
+        stem.with_suffix(".part").write_text(json.dumps(summary_of(envelope.content, recipient) | {"ehlo": session.host_name}))
         stem.with_suffix(".part").replace(stem.with_suffix(".json"))
-        if hangs:
-            await asyncio.sleep(3600)
+        await asyncio.sleep(delay)
         return "250 OK"
 
 

@@ -44,6 +44,9 @@ TEST_CASE("an import keeps the photographs that it does not name, and replaces a
   Photo retouched = photo_named("retouched");
   retouched.name = "a";
   CHECK(office::merged_photos(photos_named({"a", "b"}), {retouched}) == Photos{retouched, photo_named("b")});
+  Photo rescaled = photo_named("renamed");
+  rescaled.hash = photo_id(hash_named("a"));
+  CHECK(office::merged_photos(photos_named({"a", "b"}), {rescaled}) == Photos{rescaled, photo_named("b")});
 }
 
 TEST_CASE("every picture column is read in order, and a cell can name several files") {
