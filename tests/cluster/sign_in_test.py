@@ -125,7 +125,7 @@ class SignIn(keys_test.KeyedClusterTest):
         for who, line, keys in (("office", "account add boss --role house", "password\n"), ("ops", "account reset OFFICE", "password\n"),
                                 ("office", "account password", f"{PASSWORD}\npassword\n")):
             os.write(keyboard, keys.encode())
-            with self.start(who, line + " --yes", terminal) as process:
+            with self.start(who, line, terminal) as process:
                 try:
                     self.assertIn("at least 15 characters", process.communicate(timeout=60)[1])
                 finally:

@@ -65,4 +65,23 @@ TEST_CASE("a bid counts once in the account, and is doubled if it is acknowledge
   CHECK(account.doubled() == 1);
 }
 
+struct GrownRequest {
+  std::uint32_t count = 0;
+  std::string note = {};
+  GAVEL_FIELDS(count, note);
+  static constexpr std::size_t fields_at(Level level) { return level < kLevel ? 1 : 2; }
+};
+
+TEST_CASE("a request that uses no new field can be decoded by nodes that are not upgraded yet") {
+  const auto older_nodes_accept = [](const char* json) {
+    Bytes bytes;
+    wire::Writer writer(bytes);
+    REQUIRE(write_as(shape_of(GrownRequest{}), Json::parse(json), writer));
+    return wire::decode_at<GrownRequest>(bytes, kLevel - 1).has_value();
+  };
+  CHECK(older_nodes_accept("{}"));
+  CHECK(older_nodes_accept(R"({"count": 1, "note": ""})"));
+  CHECK_FALSE(older_nodes_accept(R"({"note": "new"})"));
+}
+
 }  // namespace gavel::web

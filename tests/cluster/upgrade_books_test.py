@@ -1,0 +1,127 @@
+"""A cluster of version 1.1.0 is upgraded node by node while it keeps people, accounts, the books and a shop."""
+
+import json
+import shlex
+import subprocess
+from typing import Any
+
+import upgrade_test
+from payment_test import Service
+from processes import plain_environment, wait_until
+from upgrade_test import MixedCluster, released
+
+PASSWORD = "correct horse battery"
+REJECTED = 3
+GROUPS = ("directory", "house/people", "house/ledger", "shop/customers", "shop/products")
+
+
+class UpgradeWithBooks(upgrade_test.MixedClusterTest):
+    LANE = "patient"
+    RECORDS = False
+
+    def make_cluster(self) -> MixedCluster:
+        cluster = MixedCluster(self.directory, self.OPTIONS, released.FORMAT_3)
+        payment = Service(self.directory)
+        payment.start("--cluster", cluster.name, "--approve", "100")
+        self.addCleanup(payment.kill)
+        cluster.options += ["--payment", payment.address()]
+        self.uses_released_client = True
+        self.sales: list[str] = []
+        return cluster
+
+    def gavel(self, line: str, who: str = "office", code: int = 0) -> Any:
+        """Runs a command with that user's login, and returns its JSON."""
+        client = self.cluster.released_client() if self.uses_released_client else self.client
+        done = subprocess.run(client.command("--timeout", 30, "-o", "json", *shlex.split(line)), input=f"{PASSWORD}\n" * 2,
+                              capture_output=True, text=True, timeout=90, check=False,
+                              env={**plain_environment(), "XDG_STATE_HOME": str(self.directory / who)})
+        self.say(f"{who}$ gavel {line}")
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return json.loads(done.stdout) if code == 0 else None
+
+    def levels(self) -> set[int]:
+        return {row["level"] for row in self.client.ask("status")["groups"]}
+
+    def open_house(self) -> None:
+        for name, role in (("office", "house"), ("ann", "bidder"), ("sue", "seller")):
+            self.gavel(f"account add {name} --role {role}")
+            self.gavel(f"login {name} --remember", name)
+        self.gavel("cluster settings --accounts required")
+        self.gavel("ledger house --name Moor --address 'Musterkai 12'")
+        self.gavel("account details --name 'Ann Lee' --street '1 High Street' --city Bremen --country DE", "ann")
+        self.gavel("shop add Lamp --category Lamps --price 25 --units 9", "sue")
+
+    def bill_sale(self, sale: str) -> None:
+        """An account and a walk-in buy from a person, an account and a typed name. The amounts make the tax round."""
+        self.sales.append(sale)
+        consignor, walk_in, duplicate = (self.gavel(f"person add --name {name}-{sale}")["id"] for name in ("Carl", "Walter", "Walt"))
+        self.gavel(f"sale add {sale} Sale --premium 22.5 --commission 15 --tax 19")
+        for lot, seller in enumerate((f"person:{consignor}", "sue", "miller", "miller"), 1):
+            self.gavel(f"lot add {sale}/{lot} --title Jug --start 103 --seller {seller}")
+        self.gavel(f"sale start {sale} --for 1h")
+        self.gavel(f"sale register {sale} --accept", "ann")
+        self.gavel(f"sale register {sale} --person {duplicate} --paddle 900")
+        for lot in (1, 2, 3):
+            self.gavel(f"bid {sale}/{lot} 103", "ann")
+        for line in (f"bid {sale}/4 103 --for person:{duplicate}", f"sale end {sale} --reason over",
+                     f"ledger consignor {sale} {consignor} --commission 10", f"ledger extra add {sale} shipping 12.13 --paddle 900",
+                     f"sale bill {sale}", f"ledger credit {sale}-0002 4 --amount 5 --reason chipped",
+                     f"sale paid {sale}-0002 50 --by cash", f"person merge {duplicate} {walk_in}"):
+            self.gavel(line)
+        self.gavel(f"sale pay {sale}-0001", "ann")
+        self.gavel(f"ledger settle {sale}")
+        self.gavel(f"ledger payout {sale}-S0001 --by bank")
+
+    def work(self, sale: str) -> None:
+        """Runs commands whose effects differ at level 4, and compares all replicas."""
+        self.gavel(f"account details --email {sale}@example.org", "ann")
+        self.gavel("account password", "ann")
+        self.gavel("shop cart add 1 1", "ann")
+        self.gavel("shop buy", "ann")
+        self.bill_sale(sale)
+        self.gavel(f"sale paid {self.sales[0]}-0002 {len(self.sales)} --by bank")
+        wait_until("the purchase is invoiced",
+                   lambda: f"SHOP-{len(self.sales):04}" in [row["document"] for row in self.gavel("ledger list")], 60, interval=0.3)
+        for group in (*GROUPS, *self.sales):
+            self.gavel(f"cluster verify {group}")
+
+    def books(self) -> dict[str, Any]:
+        """Every document with its payments and balance, and the documents that each customer sees."""
+        documents = [row["document"] for row in self.gavel("ledger list")]
+        lines = ["ledger journal", "ledger card list", *(f"ledger summary {sale}" for sale in self.sales),
+                 *(f"ledger show {number}" for number in documents)]
+        return {"documents": documents, **{line: self.gavel(line) for line in lines},
+                "ann": self.gavel("account export", "ann")["documents"]}
+
+    def test_node_by_node(self) -> None:
+        """nodes of 1.1.0 are upgraded one by one while the office works, replicas agree, and no document or balance changes"""
+        self.open_house()
+        self.work("spring")
+        first, second, third = self.cluster.nodes
+
+        self.upgrade(first)
+        self.lead(first, *GROUPS, "spring")
+        self.work("summer")
+        self.upgrade(second)
+        self.lead(third, *GROUPS, "spring")
+        self.uses_released_client = False
+        self.work("autumn")
+        self.assertEqual(self.levels(), {3})
+        self.uses_released_client = True
+        before = self.books()
+        self.assertEqual(len(before["documents"]), 21)
+        self.uses_released_client = False
+        settlements = self.gavel("account export", "sue")["documents"]
+        self.assertEqual(len(settlements), 3)
+
+        self.upgrade(third)
+        wait_until("all groups are at level 4", lambda: self.levels() == {4}, 60)
+        self.assertEqual(released.lost(before, self.books()), [])
+        for sale in self.sales:
+            self.gavel(f"sale bill {sale}")
+            self.gavel(f"ledger settle {sale}")
+        self.assertEqual(self.gavel("account export", "sue")["documents"], settlements)
+        self.uses_released_client = True
+        self.assertEqual(released.lost(before, self.books()), [])
+        self.work("winter")
+        self.gavel("account set office --role bidder", code=REJECTED)
