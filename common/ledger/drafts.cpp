@@ -3,10 +3,20 @@
 #include <algorithm>
 
 #include "common/sale/lot_number.hpp"
+#include "common/sale/parties.hpp"
 
 namespace gavel::ledger {
 
+namespace {
+
+bool both_have_keys(const Party& one, const Party& other) { return one.key.is_set() && other.key.is_set(); }
+
+}  // namespace
+
 bool is_same_party(const Party& one, const Party& other) {
+  if (one.key.kind == PartyKind::name && other.key.kind == PartyKind::name)
+    return sale::folded_seller(one.key.name) == sale::folded_seller(other.key.name);
+  if (both_have_keys(one, other)) return one.key == other.key;
   return one.person != 0 && other.person != 0 ? one.person == other.person : have_same_name(one, other);
 }
 
@@ -15,7 +25,16 @@ bool have_same_name(const Party& one, const Party& other) {
   return std::ranges::equal(one.account, other.account, {}, lower, lower);
 }
 
+bool is_same_consignor(const Party& one, const Party& other) {
+  return both_have_keys(one, other) ? is_same_party(one, other) : have_same_name(one, other);
+}
+
+bool is_billed_to(const Document& invoice, Paddle paddle, const Party& buyer) {
+  return (invoice.paddle == paddle || both_have_keys(invoice.party, buyer)) && is_same_buyer(invoice.party, buyer);
+}
+
 bool is_same_buyer(const Party& one, const Party& other) {
+  if (both_have_keys(one, other)) return one.key == other.key;
   return have_same_name(one, other) || is_same_party(one, other);
 }
 

@@ -11,6 +11,10 @@ namespace gavel::ledger {
 
 /// Compares the names in the sale. Unlike an ID, a name is the same before and after the party's details are loaded.
 bool have_same_name(const Party& one, const Party& other);
+/// Compares the keys. Below feature level 4 there are none, and the names decide.
+bool is_same_consignor(const Party& one, const Party& other);
+/// Whether the invoice belongs to the buyer who has this paddle. With keys, it may show another of their paddles.
+bool is_billed_to(const Document& invoice, Paddle paddle, const Party& buyer);
 /// Compares two holders of one paddle. They can differ, because a restored sale can give a paddle to another bidder.
 bool is_same_buyer(const Party& one, const Party& other);
 /// The results in the order of their lot numbers.

@@ -40,10 +40,6 @@ Amount size_for(LineKind reduction, const Line& line) {
 /// The house bears a reduction, so it does not lower a royalty.
 bool is_reducible(const Line& line) { return line.kind != LineKind::royalty && line.total() > 0; }
 
-bool is_billed_to(const Document& document, Paddle paddle, const Party& buyer) {
-  return document.paddle == paddle && is_same_buyer(document.party, buyer);
-}
-
 class ReductionPlanner {
  public:
   ReductionPlanner(const Books& books, Paddle only, WallTime now)

@@ -48,11 +48,17 @@ namespace gavel::sale {
   X(restore_forgets_moves, "a restored sale offers lots that left it after its backup") \
   X(shop_keeps_proceeds, "the shop's proceeds go to the house")
 
+// The model test of the whole house looks for these.
+#define GAVEL_PARTY_MISTAKES(X)                   \
+  X(ignores_merges, "the ledger ignores a merge") \
+  X(trusts_namesakes, "an account gets a typed namesake's documents")
+
 enum class Mistake {
 #define X(name, text) name,
-  GAVEL_SALE_MISTAKES(X) GAVEL_BILLING_MISTAKES(X) GAVEL_HANDOVER_MISTAKES(X) GAVEL_CORRECTION_MISTAKES(X)
+  GAVEL_SALE_MISTAKES(X) GAVEL_BILLING_MISTAKES(X) GAVEL_PARTY_MISTAKES(X) GAVEL_HANDOVER_MISTAKES(X)
+      GAVEL_CORRECTION_MISTAKES(X)
 #undef X
-      none
+          none
 };
 
 #ifdef GAVEL_MUTANTS

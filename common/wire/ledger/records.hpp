@@ -9,6 +9,8 @@
 #include <string_view>
 #include <vector>
 
+#include "common/base/features.hpp"
+#include "common/wire/party.hpp"
 #include "common/wire/sale/records.hpp"
 
 namespace gavel::ledger {
@@ -50,8 +52,11 @@ struct Party {
   std::string vat_id = {};
   std::string tax_exemption = {};  ///< The number of an exemption certificate.
   std::string language = {};       ///< Such as "de". Empty: the issuer's language.
-  GAVEL_FIELDS(person, account, name, company, address, delivery_address, email, phone, vat_id, tax_exemption,
-               language);
+  /// Who this is now, after merges and links. The ledger sets it when it reads. It is no part of a stored document.
+  PartyKey key = {};
+  GAVEL_FIELDS(person, account, name, company, address, delivery_address, email, phone, vat_id, tax_exemption, language,
+               key);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::party_ids) ? 12 : 11; }
   bool operator==(const Party&) const = default;
 };
 

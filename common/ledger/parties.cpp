@@ -1,0 +1,94 @@
+#include "common/ledger/parties.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace gavel::ledger {
+namespace {
+
+const SaleParty* entered_buyer(const Party& party, Paddle paddle, const sale::Roster& roster,
+                               const ResolveKey& resolve) {
+  const SaleParty* holder = roster.holder(paddle);
+  if (party.person == 0) {
+    if (holder != nullptr && (party.account.empty() || party.account == holder->name)) return holder;
+    return roster.bidder(paddle, {PartyKey::of_name(party.account), PartyKey::of_account(party.account)});
+  }
+  const PartyKey person = PartyKey::of_person(party.person);
+  if (holder != nullptr && resolve(holder->key) == resolve(person)) return holder;
+  return roster.bidder(paddle, {person, resolve(person)});
+}
+
+/// Whether the paddle's latest invoice with lots has none of the treatments that this tax status selects.
+bool was_billed_without(const Books& books, Paddle paddle, const std::string& status) {
+  const auto follows_status = [&](const Line& line) {
+    return std::ranges::any_of(books.settings.tax.rules, [&](const TaxRule& rule) {
+      return rule.buyer == status && rule.treatment == line.treatment.name;
+    });
+  };
+  bool without = false;
+  for (const Statement& one : books.statements)
+    if (one.document.paddle == paddle && one.document.kind == DocumentKind::invoice &&
+        std::ranges::count(one.document.lines, LineKind::lot, &Line::kind) > 0)
+      without = std::ranges::none_of(one.document.lines, follows_status);
+  return without;
+}
+
+/// After a merge, a person can have several paddles. Their tax status covers all, but reissues no earlier invoice.
+void share_tax_statuses(Books& books) {
+  std::set<Paddle> seen;
+  std::map<std::uint64_t, std::string> by_person;
+  for (const Agreement& one : books.agreements) {
+    seen.insert(one.paddle);
+    if (one.paddle != 0 && one.party.key.person != 0) by_person.emplace(one.party.key.person, one.tax_status);
+  }
+  for (const LotResult& lot : books.results) {
+    const auto status = by_person.find(lot.buyer.key.person);
+    if (status != by_person.end() && seen.insert(lot.paddle).second &&
+        !was_billed_without(books, lot.paddle, status->second))
+      books.agreements.push_back({books.terms.sale, lot.paddle, lot.buyer, status->second});
+  }
+}
+
+}  // namespace
+
+bool identify(Party& party, Paddle& paddle, const sale::Roster& roster, const ResolveKey& resolve) {
+  const SaleParty* known = paddle == 0 ? roster.seller(party.account) : entered_buyer(party, paddle, roster, resolve);
+  if (known == nullptr) {
+    party.key = resolve(party.person != 0 ? PartyKey::of_person(party.person)
+                        : paddle == 0     ? sale::typed_seller(party.account)
+                                          : PartyKey::of_name(party.account));
+    return paddle == 0;
+  }
+  party.key = resolve(known->key);
+  paddle = known->paddle;
+  if (paddle != 0) party.account = known->name;
+  return true;
+}
+
+void identify(Books& books, const sale::Roster& roster, const ResolveKey& resolve) {
+  if (roster.empty()) return;
+  for (LotResult& lot : books.results) {
+    Paddle no_paddle = 0;
+    identify(lot.consignor, no_paddle, roster, resolve);
+    if (const SaleParty* buyer = roster.holder(lot.paddle)) lot.buyer.key = resolve(buyer->key);
+  }
+  for (Extra& extra : books.extras) {
+    if (identify(extra.party, extra.paddle, roster, resolve)) continue;
+    // A restored sale may have lost the registration of a buyer who already has an invoice for this line.
+    for (const Statement& one : books.statements)
+      if (std::ranges::count(one.document.lines, extra.id, &Line::extra) > 0) extra.party.key = one.document.party.key;
+  }
+  for (Agreement& one : std::exchange(books.agreements, {}))
+    if (identify(one.party, one.paddle, roster, resolve)) books.agreements.push_back(std::move(one));
+  share_tax_statuses(books);
+}
+
+PartyKey recipient_of(const Document& document) {
+  const Party& party = document.party;
+  if (party.key.is_set()) return party.key;
+  if (party.person != 0 || document.sale.empty()) return PartyKey::of_account(party.account, party.person);
+  return PartyKey::of_name(party.account);
+}
+
+}  // namespace gavel::ledger

@@ -1,0 +1,24 @@
+// Gives the results, extra lines and agreements of a sale the keys of their parties. All later comparisons use these
+// keys, so that neither a namesake nor a merge can change who owes what.
+#pragma once
+
+#include <functional>
+
+#include "common/ledger/books.hpp"
+#include "common/sale/parties.hpp"
+
+namespace gavel::ledger {
+
+/// Follows merges, and replaces an account that has details with its person.
+using ResolveKey = std::function<PartyKey(const PartyKey&)>;
+
+/// Sets the keys of the sale's parties in the books. Does nothing if the roster is empty, as it is below level 4.
+void identify(Books& books, const sale::Roster& roster, const ResolveKey& resolve);
+/// The same for one party that staff entered. `paddle` is 0 for a consignor, and becomes the buyer's current paddle.
+/// Returns false if the sale has no such buyer.
+bool identify(Party& party, Paddle& paddle, const sale::Roster& roster, const ResolveKey& resolve);
+
+/// The key of a document's recipient. A document from before level 4 may have none, so its fields decide.
+PartyKey recipient_of(const Document& document);
+
+}  // namespace gavel::ledger

@@ -1,0 +1,51 @@
+// The ledger's messages about whom documents belong to. They are part of the families in messages.hpp.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "common/wire/party.hpp"
+
+namespace gavel::ledger {
+
+/// A job of the people group. The reply is LinksFollowed.
+struct FollowLinks {
+  static constexpr std::uint64_t kKind = 7180;
+  static constexpr Level kSince = 4;
+  LinkChanges changes = {};
+  GAVEL_FIELDS(changes);
+};
+/// As sale::ConfirmParty, for the documents of an archived sale. The reply is Done or Refused.
+struct ConfirmRecipient {
+  static constexpr std::uint64_t kKind = 7181;
+  static constexpr Level kSince = 4;
+  std::string sale = {};
+  std::uint32_t paddle = 0;
+  std::string seller = {};
+  std::uint64_t person = 0;
+  std::string account = {};
+  GAVEL_FIELDS(sale, paddle, seller, person, account);
+};
+struct LinksFollowed {
+  static constexpr std::uint64_t kKind = 7182;
+  static constexpr Level kSince = 4;
+  std::uint64_t version = 0;  ///< The version of the people group that the ledger has reached.
+  GAVEL_FIELDS(version);
+};
+
+/// For admins: the parties to whom a sale has issued documents.
+struct AskRecipients {
+  static constexpr std::uint64_t kKind = 7183;
+  static constexpr Level kSince = 4;
+  std::string sale = {};
+  GAVEL_FIELDS(sale);
+};
+struct Recipients {
+  static constexpr std::uint64_t kKind = 7184;
+  static constexpr Level kSince = 4;
+  std::vector<SaleParty> parties = {};
+  GAVEL_FIELDS(parties);
+};
+
+}  // namespace gavel::ledger

@@ -1,0 +1,79 @@
+// The messages by which a sale learns, and reports, who its bidders and sellers are.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "common/wire/party.hpp"
+
+namespace gavel::sale {
+
+/// A lot of the same command whose seller is the name of an existing account.
+struct SellerAccount {
+  std::uint32_t lot = 0;  ///< Its position in the command, from 0.
+  std::uint64_t person = 0;
+  GAVEL_FIELDS(lot, person);
+  bool operator==(const SellerAccount&) const = default;
+};
+/// The gateway fills this in. Every other seller is a person's ID or a typed name.
+using SellerAccounts = std::optional<std::vector<SellerAccount>>;
+
+/// What the gateway found out about the party that a command names. It replaces whatever a client sent.
+struct Identified {
+  PartyKey key = {};
+  PersonLinks links = {};  ///< If the party is a person.
+  bool by_clerk = false;
+  GAVEL_FIELDS(key, links, by_clerk);
+  bool operator==(const Identified&) const = default;
+};
+
+/// Staff confirm who a paddle or a seller is. Without a person or an account, it is a typed name.
+struct ConfirmParty {
+  static constexpr std::uint64_t kKind = 6300;
+  static constexpr Level kSince = 4;
+  std::uint32_t paddle = 0;
+  std::string seller = {};
+  std::uint64_t person = 0;
+  std::string account = {};
+  Identified identified = {};
+  GAVEL_FIELDS(paddle, seller, person, account, identified);
+};
+/// A job of the people group. The reply is PeopleFollowed.
+struct FollowPeople {
+  static constexpr std::uint64_t kKind = 6301;
+  static constexpr Level kSince = 4;
+  LinkChanges changes = {};
+  GAVEL_FIELDS(changes);
+};
+/// The leader records the keys of those unconfirmed parties that need no decision by staff.
+struct RecordParties {
+  static constexpr std::uint64_t kKind = 6302;
+  static constexpr Level kSince = 4;
+  std::vector<SaleParty> parties = {};
+  GAVEL_FIELDS(parties);
+};
+struct PeopleFollowed {
+  static constexpr std::uint64_t kKind = 6310;
+  static constexpr Level kSince = 4;
+  std::uint64_t version = 0;  ///< The version of the people group that the sale has reached.
+  GAVEL_FIELDS(version);
+};
+
+/// For admins: the paddles in their order, and then the sellers.
+struct AskParties {
+  static constexpr std::uint64_t kKind = 6315;
+  static constexpr Level kSince = 4;
+  std::uint32_t from = 0;  ///< Skips this many.
+  GAVEL_FIELDS(from);
+};
+struct Parties {
+  static constexpr std::uint64_t kKind = 6320;
+  static constexpr Level kSince = 4;
+  std::vector<SaleParty> parties = {};
+  std::uint32_t next = 0;  ///< The `from` of the next page, or 0 if this is the last one.
+  GAVEL_FIELDS(parties, next);
+};
+
+}  // namespace gavel::sale
