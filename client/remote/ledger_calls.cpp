@@ -192,6 +192,7 @@ ClusterResult<ledger::Books> LedgerCalls::books_of(SaleCalls& sale) {
   ledger::Books books{
       std::move(*now),   ledger::terms_of(view->terms), {}, std::move(entered->extras), std::move(entered->agreements),
       std::move(*issued)};
+  books.level = cluster_.connection().client().level();
   if (books.statements.empty()) {
     // The sale may still hold invoices from before the upgrade.
     const auto earlier = sale.invoices({});
@@ -224,13 +225,33 @@ ClusterResult<ledger::OfficeDone> LedgerCalls::tell(wire::MessageRef<ledger::Off
   return done;
 }
 
+ClusterResult<WallTime> LedgerCalls::last_booked(const Bytes& encoded) {
+  if (!has(cluster_.connection().client().level(), Feature::ledger_corrections)) return WallTime{};
+  auto last =
+      ask<ledger::LastBooked, ledger::Answer>(wire::encode_as<ledger::Question>(ledger::AskLastBooked{encoded}));
+  // During an upgrade, the gateway may pass the query to a node that does not know it.
+  if (!last && (last.error().kind == ErrorKind::rejected || last.error().kind == ErrorKind::not_allowed))
+    return WallTime{};
+  return std::move(last).map([](const ledger::LastBooked& one) { return one.time; });
+}
+
 ClusterResult<void> LedgerCalls::record(const ledger::RecordPayment& payment) {
-  const auto outcome = command(wire::encode_as<ledger::Command>(payment));
+  return record_on(payment.document, wire::encode_as<ledger::Command>(payment));
+}
+
+ClusterResult<void> LedgerCalls::record(const ledger::WriteOff& write_off) {
+  return record_on(write_off.document, wire::encode_as<ledger::Command>(write_off));
+}
+
+ClusterResult<void> LedgerCalls::record_on(const std::string& document, const Bytes& encoded) {
+  const auto outcome = command(encoded);
   if (!outcome) return fail(outcome.error());
   auto done = expect_from_ledger<ledger::Done, ledger::Reply>(*outcome);
   if (done) return {};
   if (done.error().kind == ErrorKind::unknown)
-    done.error().message += ". Before you enter it again, run gavel ledger show " + harmless(payment.document);
+    done.error().message += ". Before you enter it again, run gavel ledger show " + harmless(document);
+  if (done.error().message.starts_with("invalid ledger command"))
+    done.error().message += ". If an upgrade is in progress, finish it first";
   return fail(done.error());
 }
 
@@ -251,8 +272,8 @@ ClusterResult<std::vector<ledger::Statement>> archived_statements(SaleCalls& sal
 }
 
 ClusterResult<std::uint32_t> issue_invoices(SaleCalls& sale, const std::string& buyer,
-                                            const SaleCalls::Progress& progress) {
-  const sale::IssueInvoices request{buyer};
+                                            const SaleCalls::Progress& progress, bool reissue) {
+  const sale::IssueInvoices request{buyer, 0, reissue};
   auto first = issue_in_batches(sale, request, progress);
   // Below feature level 3, a sale cannot decode a limit, and issues all invoices in one step.
   if (first || wire::claimed_kind(sale.outcome().body) != sale::Refused::kKind) return first;

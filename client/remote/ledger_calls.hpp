@@ -38,12 +38,16 @@ class LedgerCalls {
 
   ClusterResult<ledger::OfficeDone> tell(wire::MessageRef<ledger::OfficeCommand> command);
   ClusterResult<void> record(const ledger::RecordPayment& payment);
+  ClusterResult<void> record(const ledger::WriteOff& write_off);
+  /// When the ledger last booked this encoded command. 0 if it has not, or if the cluster is too old to know.
+  ClusterResult<WallTime> last_booked(const Bytes& encoded);
 
  private:
   /// Returns an empty response if the ledger is not open.
   template <class Wanted, class Answer>
   ClusterResult<Wanted> ask(const Bytes& question);
   ClusterResult<client::Outcome> command(const Bytes& command);
+  ClusterResult<void> record_on(const std::string& document, const Bytes& encoded);
   ClusterResult<void> add_details(std::vector<ledger::Party*> parties);
 
   Cluster& cluster_;
@@ -54,7 +58,7 @@ ClusterResult<std::vector<ledger::Statement>> archived_statements(SaleCalls& sal
 
 /// Issues the invoices and credit notes that are due, in batches. Returns the position of the first, or 0.
 ClusterResult<std::uint32_t> issue_invoices(SaleCalls& sale, const std::string& buyer,
-                                            const SaleCalls::Progress& progress = {});
+                                            const SaleCalls::Progress& progress = {}, bool reissue = false);
 /// The same for settlements. Returns the ID of the first, or 0.
 ClusterResult<ledger::DocumentId> issue_settlements(SaleCalls& sale, sale::IssueSettlements request,
                                                     const SaleCalls::Progress& progress = {});

@@ -14,9 +14,12 @@ void append_page(std::vector<T>& all, std::vector<T>& page) {
   all.insert(all.end(), std::make_move_iterator(page.begin()), std::make_move_iterator(page.end()));
 }
 
-constexpr const char* kNeedsUpgrade =
-    "the cluster cannot store this yet, because not every node has been upgraded to feature level 3. Finish the "
-    "upgrade (gavel cluster nodes shows the versions), then try again";
+std::string needs_upgrade_for(BytesView command) {
+  Level needed = kLevel;
+  while (needed > kFirstLevel && wire::Decoded<sale::Command>(command, needed - 1)) --needed;
+  return "the cluster cannot store this yet, because not every node has been upgraded to feature level " +
+         std::to_string(needed) + ". Finish the upgrade (gavel cluster nodes shows the versions), then try again";
+}
 
 }  // namespace
 
@@ -83,7 +86,7 @@ ClusterResult<sale::Done> SaleCalls::tell(wire::MessageRef<sale::Command> comman
   const auto made = call([&](GroupId group) { return cluster_->connection().command(group, encoded); });
   if (!made) return fail(made.error());
   if (wire::claimed_kind(outcome_.body) == sale::Refused::kKind && !wire::Decoded<sale::Command>(encoded, 2))
-    return fail(ErrorKind::rejected, kNeedsUpgrade);
+    return fail(ErrorKind::rejected, needs_upgrade_for(encoded));
   auto done = expect<sale::Done, sale::Reply>(outcome_, {shows_in, id()});
   if (!done || done->verdict == sale::Verdict::accepted) return done;
   return fail(done->verdict == sale::Verdict::unknown_lot ? ErrorKind::not_found : ErrorKind::rejected,

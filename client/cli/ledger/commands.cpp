@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "client/cli/ledger/repeats.hpp"
 #include "client/cli/sale/export.hpp"
 #include "client/office/books/books.hpp"
+#include "client/print/zones.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/people/person.hpp"
@@ -46,20 +48,46 @@ ledger::Books ledger_books_of(Context& context, OpenedSale& opened, bool is_live
   return need(std::move(books));
 }
 
+WallTime typed_date(const TypedWords& typed, const ledger::Document& document) {
+  if (!typed.has("--date")) return {};
+  const auto noon = parse_time(typed["--date"] + (document.zone.empty() ? " 12:00 +00:00" : " 12:00"), document.zone);
+  if (!noon) fail_with(Exit::usage, "--date: " + gavel::quoted(typed["--date"]) + " is not a date such as 2026-12-20");
+  return *noon;
+}
+
+void pass_latest_results(Context& context, const std::string& sale) {
+  if (sale.empty()) return;
+  if (auto calls = SaleCalls::open(context.cluster(), sale)) std::ignore = calls->tell(sale::PassResults{});
+}
+
 SaleCommand& takes_payment(SaleCommand& command, const char* about_refund) {
-  return command.takes("AMOUNT", "The amount paid (default: the open balance)")
+  command.takes("AMOUNT", "The amount paid (default: the open balance)")
       .needs("--by METHOD", "The payment method")
       .one_of({"bank", "cash", "terminal", "cheque"})
       .takes("--reference TEXT", "The reference of the bank, terminal or cheque. A document accepts each one once")
+      .takes("--date DATE", "The day on which the money moved, such as 2026-12-20 (default: today)")
       .flag("--refund", about_refund);
+  return takes_idempotency_key(command);
 }
 
 std::optional<ledger::Statement> record_typed_payment(Context& context, const TypedWords& typed,
                                                       const ledger::Document& document, bool allow_excess) {
   const auto method = std::ranges::find(ledger::kMethodNames, typed["--by"]) - ledger::kMethodNames.begin();
   LedgerCalls calls(context.cluster());
-  need(calls.record({document.number, typed.amount("AMOUNT", document.currency), typed.has("--refund"),
-                     static_cast<ledger::Method>(method), typed["--reference"], allow_excess}));
+  const bool is_payout = is_for_consignor(document.kind) && !typed.has("--refund");
+  const ledger::RecordPayment payment{document.number,
+                                      typed.amount("AMOUNT", document.currency),
+                                      typed.has("--refund"),
+                                      static_cast<ledger::Method>(method),
+                                      typed["--reference"],
+                                      allow_excess,
+                                      typed[kIdempotencyKey],
+                                      typed_date(typed, document),
+                                      is_payout && typed.has("--force")};
+  check_for_repeat(context, typed, wire::encode_as<ledger::Command>(payment),
+                   payment.amount == 0 || !payment.reference.empty());
+  if (is_payout && !payment.force) pass_latest_results(context, document.sale);
+  need(calls.record(payment));
   auto now = calls.statement(document.number);
   if (now) return std::move(*now);
   std::cerr << "gavel: the payment is recorded. See the balance with gavel ledger show " << document.number << '\n';

@@ -18,6 +18,8 @@ void add_ledger_accounts(args::Command& ledger, Context& context);
 void add_ledger_cards(args::Command& ledger, Context& context);
 void add_ledger_pickup(args::Command& ledger, Context& context);
 
+void add_lot_cancellation(args::Command& lot, Context& context);
+
 /// The values of an argument that was declared with SaleCommand::takes_many().
 std::vector<std::string> typed_list(const TypedWords& typed, const char* name);
 /// 0 if the option was not given.
@@ -29,7 +31,12 @@ ledger::Party consignor_named(OpenedSale& opened, const std::string& name);
 /// For an export. It is empty without a ledger, or for a user who is not staff. An archive has only the documents.
 ledger::Books ledger_books_of(Context& context, OpenedSale& opened, bool is_live);
 
-/// Declares AMOUNT, --by, --reference and --refund.
+/// Noon of the day in --date, in the document's time zone. 0 if the option was not given.
+WallTime typed_date(const TypedWords& typed, const ledger::Document& document);
+/// Waits until the ledger has the sale's latest results. An archived or unreachable sale has none to pass on.
+void pass_latest_results(Context& context, const std::string& sale);
+
+/// Declares AMOUNT, --by, --reference, --date, --refund and --idempotency-key.
 SaleCommand& takes_payment(SaleCommand& command, const char* about_refund);
 /// Records what was typed for those, and returns the document afterwards, if it can be read.
 std::optional<ledger::Statement> record_typed_payment(Context& context, const TypedWords& typed,

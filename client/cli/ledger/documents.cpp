@@ -1,5 +1,6 @@
 // ledger list, show, credit and summary.
 #include "client/cli/ledger/commands.hpp"
+#include "client/cli/ledger/repeats.hpp"
 #include "client/cli/sale/export.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/office/books/ledger_rows.hpp"
@@ -61,14 +62,31 @@ void credit_document(Context& context, const TypedWords& typed) {
   LedgerCalls calls(context.cluster());
   const ledger::Document original = need(calls.statement(typed["DOCUMENT"])).document;
   const ledger::CorrectDocument correct{original.number, typed_list(typed, "LOT"),
-                                        typed.amount("--amount", original.currency), typed["--reason"]};
+                                        typed.amount("--amount", original.currency), typed["--reason"],
+                                        typed[kIdempotencyKey]};
   if (typed.has("--amount") && correct.amount == 0) fail_with(Exit::usage, "--amount: the amount must be above 0");
+  check_for_repeat(context, typed, wire::encode_as<ledger::OfficeCommand>(correct), correct.amount == 0);
   const std::string number = need(calls.tell(correct)).document;
   store_issued_files(context, original.sale);
   print_statement(context, need(calls.statement(number)));
   if (correct.amount == 0)
     std::cerr << "gavel: the next " << (is_for_consignor(original.kind) ? "gavel ledger settle " : "gavel sale bill ")
-              << original.sale << " issues the cancelled lines again, unless you change their results first\n";
+              << original.sale
+              << " issues the cancelled lines again. If a lot was returned or not paid for, run gavel lot cancel\n";
+}
+
+void write_off_balance(Context& context, const TypedWords& typed) {
+  LedgerCalls calls(context.cluster());
+  const ledger::Document document = need(calls.statement(typed["DOCUMENT"])).document;
+  const ledger::WriteOff command{document.number,        typed.amount("AMOUNT", document.currency),
+                                 typed["--reason"],      typed.has("--undo"),
+                                 typed[kIdempotencyKey], typed_date(typed, document)};
+  if (typed.has("AMOUNT") && command.amount == 0) fail_with(Exit::usage, "the amount must be above 0");
+  check_for_repeat(context, typed, wire::encode_as<ledger::Command>(command), command.amount == 0);
+  need(calls.record(command));
+  const Row row = office::document_row(need(calls.statement(document.number)));
+  context.output().record(row, cell(row["type"]) + " " + document.number + ": " + cell(row["written_off"]) +
+                                   " is written off; the balance is " + cell(row["open"]));
 }
 
 void show_summary(Context& context, const TypedWords& typed) {
@@ -93,13 +111,25 @@ void add_ledger_documents(args::Command& ledger, Context& context) {
   SaleCommand(ledger, context, show_document, "show", "Show a document with its lines and payments",
               "ledger show winter-0007")
       .needs("DOCUMENT", "The document's number, such as winter-0007");
-  SaleCommand(ledger, context, credit_document, "credit", "Issue a credit note, or correct a settlement",
-              "ledger credit winter-0007 --reason \"Wrong address\"\n"
-              "ledger credit winter-0007 12A --amount 50 --reason \"Chipped in storage\"")
-      .needs("DOCUMENT", "The number of the invoice or settlement")
-      .takes_many("LOT", "Credit only these lots (default: the whole document)")
-      .takes("--amount AMOUNT", "Take this amount, including tax, off an invoice, and cancel no line")
-      .needs("--reason TEXT", "Give the reason, which the credit note prints");
+  takes_idempotency_key(
+      SaleCommand(ledger, context, credit_document, "credit", "Issue a credit note, or correct a settlement",
+                  "ledger credit winter-0007 --reason \"Wrong address\"\n"
+                  "ledger credit winter-0007 12A --amount 50 --reason \"Chipped in storage\"")
+          .needs("DOCUMENT", "The number of the invoice or settlement")
+          .takes_many("LOT", "Credit only these lots (default: the whole document)")
+          .takes("--amount AMOUNT", "Take this amount, including tax, off an invoice, and cancel no line")
+          .needs("--reason TEXT", "Give the reason, which the credit note prints"));
+  takes_idempotency_key(
+      SaleCommand(
+          ledger, context, write_off_balance, "write-off",
+          "Clear a balance that will not be paid. The tax stays the same",
+          "ledger write-off winter-0007 --reason \"Bank fee\"\nledger write-off winter-0009 250 --reason Insolvent")
+          .needs("DOCUMENT", "The number of the invoice or settlement")
+          .takes("AMOUNT",
+                 "The amount (default: the whole balance, if it is at most 1,000 minor units, such as 10.00 EUR)")
+          .needs("--reason TEXT", "Give the reason. The document's recipient can read it")
+          .takes("--date DATE", "Book it on this day, such as 2026-12-20 (default: today)")
+          .flag("--undo", "Reverse a write-off"));
   SaleCommand(ledger, context, show_summary, "summary",
               "Show how the invoiced total divides into payouts, income and tax", "ledger summary winter")
       .takes("SALE", "Add up only this sale")

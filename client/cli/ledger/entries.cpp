@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "client/cli/ledger/commands.hpp"
+#include "client/cli/ledger/repeats.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/office/books/ledger_rows.hpp"
 #include "client/office/import/cell_values.hpp"
@@ -57,7 +58,9 @@ void add_extra(Context& context, const TypedWords& typed) {
                       .description = typed["--text"],
                       .amount = typed.amount("AMOUNT", opened.currency()),
                       .treatment = typed["--tax-treatment"]};
-  extra.id = need(LedgerCalls(context.cluster()).tell(ledger::AddExtra{extra})).extra;
+  const ledger::AddExtra add{extra, typed[kIdempotencyKey]};
+  check_for_repeat(context, typed, wire::encode_as<ledger::OfficeCommand>(add));
+  extra.id = need(LedgerCalls(context.cluster()).tell(add)).extra;
   context.output().record(office::extra_row(extra, opened.currency()),
                           "added extra line " + std::to_string(extra.id) + ": " + typed["TYPE"] + " of " +
                               opened.money(extra.amount) + " on the next " +
@@ -71,6 +74,10 @@ void list_extras(Context& context, const TypedWords& typed) {
   const auto statements = need(calls.statements({.sale = opened.id()}));
   auto standing = ledger::standing_lines(statements, ledger::DocumentKind::invoice);
   standing.merge(ledger::standing_lines(statements, ledger::DocumentKind::settlement));
+  // A discount on lots has a line for each lot. The first document that has one granted it.
+  for (const ledger::Statement& one : statements)
+    for (const ledger::Line& line : one.document.lines)
+      if (ledger::is_reduction(line)) standing.insert({{line.kind, "", line.extra}, {&one, &line}});
   Section section =
       sale_section("extras", "id type paddle consignor text amount treatment document", "there are no extra lines");
   for (const ledger::Extra& extra : need(calls.entries(opened.id())).extras) {
@@ -109,18 +116,19 @@ void add_ledger_entries(args::Command& ledger, Context& context) {
   args::Command& extra =
       SaleCommand::group(ledger, "extra", "Manage extra lines, such as shipping, on invoices and settlements",
                          "ledger extra add winter shipping 48 --paddle 218\nledger extra list winter");
-  SaleCommand(extra, context, add_extra, "add", "Add a line to the next invoice or settlement",
-              "ledger extra add winter shipping 48 --paddle 218\n"
-              "ledger extra add winter fee 25 --consignor 17 --text Photography")
-      .of_sale()
-      .needs("TYPE", "The kind of line")
-      .one_of({"shipping", "fee", "discount", "donation", "royalty"})
-      .needs("AMOUNT", "The amount before tax")
-      .takes("--paddle N", "Put it on this buyer's invoice")
-      .takes("--consignor NAME", "Put it on this consignor's settlement")
-      .takes("--text TEXT", "Describe the line")
-      .takes("--tax-treatment NAME",
-             "Tax it by this treatment (default: as a service; no tax on donations and royalties)");
+  takes_idempotency_key(SaleCommand(extra, context, add_extra, "add", "Add a line to the next invoice or settlement",
+                                    "ledger extra add winter shipping 48 --paddle 218\n"
+                                    "ledger extra add winter fee 25 --consignor 17 --text Photography")
+                            .of_sale()
+                            .needs("TYPE", "The kind of line")
+                            .one_of({"shipping", "fee", "discount", "donation", "royalty"})
+                            .needs("AMOUNT", "The amount before tax")
+                            .takes("--paddle N", "Put it on this buyer's invoice")
+                            .takes("--consignor NAME", "Put it on this consignor's settlement")
+                            .takes("--text TEXT", "Describe the line")
+                            .takes("--tax-treatment NAME",
+                                   "Tax it by this treatment (default: as a service; no tax on donations and "
+                                   "royalties). For a discount, reduce only the lines with this treatment"));
   SaleCommand(extra, context, list_extras, "list", "List a sale's extra lines", "ledger extra list winter").of_sale();
   SaleCommand(extra, context, remove_extra, "remove", "Remove an extra line", "ledger extra remove winter 3")
       .of_sale()

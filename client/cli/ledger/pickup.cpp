@@ -36,7 +36,9 @@ void mark_lots(Context& context, const TypedWords& typed) {
                               typed_paddle(typed, "--paddle"),
                               typed.has("--undo") ? ledger::Handover::waiting : State,
                               typed["--note"],
-                              typed.has("--unpaid")};
+                              typed.has("--unpaid"),
+                              typed.has("--force")};
+  if (!mark.force && !typed.has("--undo")) pass_latest_results(context, mark.sale);
   const auto marked = need(LedgerCalls(context.cluster()).tell(mark)).lots;
   print_pickups(context, mark.sale, "",
                 [&](const ledger::PickupRow& row) { return std::ranges::count(marked, row.lot) > 0; });
@@ -48,6 +50,7 @@ void takes_lots(SaleCommand command, const char* about_note) {
       .takes("--paddle N", "Mark this buyer's lots")
       .takes("--note TEXT", about_note)
       .flag("--unpaid", "Release the lots although their invoice is not paid in full")
+      .flag("--force", "Release the lots although their invoice is out of date or its payment is disputed")
       .flag("--undo", "Mark the lots as waiting again");
 }
 

@@ -38,8 +38,11 @@ void take_lines(const TypedWords& typed, const char* option, std::string& field)
   field = joined(lines, "\n");
 }
 
-void take_rate(const TypedWords& typed, const char* option, sale::Rate& field) {
-  if (typed.has(option)) field = typed_right(option, office::parse_rate(typed[option]));
+void take_rate(const TypedWords& typed, const char* option, sale::Rate& field, std::uint8_t& tenths) {
+  if (!typed.has(option)) return;
+  const sale::TaxRate rate = typed_right(option, office::parse_tax_rate(typed[option]));
+  field = rate.rate();
+  tenths = rate.tenths();
 }
 
 void set_house(Context& context, const TypedWords& typed) {
@@ -121,10 +124,10 @@ void put_treatment(Context& context, const TypedWords& typed) {
   if (typed.has("--language") && !typed.has("--wording")) fail_with(Exit::usage, "--language requires --wording");
   edit_table(context, [&typed](ledger::TaxTable& table) {
     ledger::Treatment& treatment = office::treatment_named(table, typed["NAME"]);
-    take_rate(typed, "--hammer", treatment.hammer_rate);
-    take_rate(typed, "--premium", treatment.premium_rate);
-    take_rate(typed, "--commission", treatment.commission_rate);
-    take_rate(typed, "--payout", treatment.payout_rate);
+    take_rate(typed, "--hammer", treatment.hammer_rate, treatment.hammer_tenths);
+    take_rate(typed, "--premium", treatment.premium_rate, treatment.premium_tenths);
+    take_rate(typed, "--commission", treatment.commission_rate, treatment.commission_tenths);
+    take_rate(typed, "--payout", treatment.payout_rate, treatment.payout_tenths);
     if (typed.has("--tax")) treatment.included = typed["--tax"] == "included";
     if (typed.has("--quoted")) treatment.gross_premium = typed["--quoted"] == "gross";
     if (typed.has("--wording")) office::set_wording(treatment, typed["--language"], text_or_none(typed["--wording"]));
@@ -198,7 +201,7 @@ void add_tax_commands(args::Command& tax, Context& context) {
               "ledger tax set --checked\nledger tax set --royalty \"4 50000:3\" --royalty-from 400 --royalty-cap 12500")
       .flag("--checked", "Confirm that your accountant has checked the table")
       .takes("--title TEXT", "Name the table")
-      .takes("--services TREATMENT", "Tax shipping, fees and discounts by this treatment")
+      .takes("--services TREATMENT", "Tax shipping and fees by this treatment")
       .takes("--shop TREATMENT", "Tax shop items by this treatment. Their prices include the tax")
       .takes("--royalty BANDS", "Resale royalty in percent of the hammer price, written like a premium")
       .takes("--royalty-from AMOUNT", "Charge no royalty below this hammer price")

@@ -102,7 +102,8 @@ void add_ledger_settlements(args::Command& ledger, Context& context) {
   SaleCommand payout(ledger, context, record_payout, "payout", "Record a payout to a consignor",
                      "ledger payout winter-S0001 --by bank --reference 2027-0042");
   takes_payment(payout.needs("SETTLEMENT", "The settlement's number, such as winter-S0001"),
-                "Record money that the consignor returned, or reverse a payout that was recorded by mistake");
+                "Record money that the consignor returned, or reverse a payout that was recorded by mistake")
+      .flag("--force", "Record the payout although the settlement is out of date or a buyer disputes a payment");
 }
 
 }  // namespace gavel::cli

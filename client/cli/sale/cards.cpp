@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "client/cli/ledger/commands.hpp"
+#include "client/cli/ledger/repeats.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/office/books/card_rows.hpp"
 #include "client/remote/card_calls.hpp"
@@ -32,7 +33,9 @@ void refund_card_payment(Context& context, const TypedWords& typed) {
   const Currency currency = card_payments_named(calls, name, false).front().amount.currency;
   const sale::Amount amount = typed.amount("AMOUNT", currency);
   const std::string check = "gavel ledger card list " + harmless(name);
-  auto told = calls.refund({name, amount});
+  const cards::RefundCard command{name, amount, typed[kIdempotencyKey]};
+  check_for_repeat(context, typed, wire::encode_as<cards::Command>(command), amount == 0);
+  auto told = calls.refund(command);
   if (!told && told.error().kind == ErrorKind::unknown)
     told.error().message += ". Before you refund again, run " + check;
   cards::CardNow now = need(std::move(told));
@@ -86,10 +89,11 @@ void add_ledger_cards(args::Command& ledger, Context& context) {
               "ledger card list\nledger card list winter-0007\nledger card list --flagged")
       .takes("PAYMENT", kPayment)
       .flag("--flagged", "List only the payments that need attention");
-  SaleCommand(card, context, refund_card_payment, "refund", "Return money to the buyer's card",
-              "ledger card refund winter-0007\nledger card refund winter-0007 25")
-      .needs("PAYMENT", kPayment)
-      .takes("AMOUNT", "The amount to refund (default: the amount by which the invoice is overpaid)");
+  takes_idempotency_key(
+      SaleCommand(card, context, refund_card_payment, "refund", "Return money to the buyer's card",
+                  "ledger card refund winter-0007\nledger card refund winter-0007 25")
+          .needs("PAYMENT", kPayment)
+          .takes("AMOUNT", "The amount to refund (default: the amount by which the invoice is overpaid)"));
   SaleCommand(card, context, assign_card_payment, "assign", "Book an unmatched card payment on an invoice",
               "ledger card assign sale-5f0c2a91d3b7e648-7-1 winter-0007")
       .needs("KEY", "The payment key, from gavel ledger card list --flagged")

@@ -3,12 +3,14 @@
 #include <cctype>
 
 #include "client/cli/ledger/commands.hpp"
+#include "client/cli/ledger/repeats.hpp"
 #include "client/cli/sale/export.hpp"
 #include "client/cli/sale/lots.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/office/books/ledger_rows.hpp"
 #include "client/remote/card_calls.hpp"
 #include "common/bus/clock.hpp"
+#include "common/ledger/reductions.hpp"
 #include "common/ledger/released.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/sale/charges.hpp"
@@ -49,23 +51,24 @@ void print_invoices(Context& context, const Statements& statements, const char* 
   context.output().list(section);
 }
 
-Statements preview_invoices(Context& context, OpenedSale& opened, const std::string& buyer) {
+Statements preview_invoices(Context& context, OpenedSale& opened, const std::string& buyer, bool reissue) {
   sale::Paddle paddle = 0;
   if (!buyer.empty() && (paddle = need(opened.calls.mine(buyer)).paddle) == 0)
     fail_with(Exit::not_found, harmless(buyer) + " is not registered in " + opened.id());
   const auto drafts = ledger::invoices_due(need(LedgerCalls(context.cluster()).books_of(opened.calls)), paddle,
-                                           need(context.cluster().now()));
+                                           need(context.cluster().now()), reissue);
   if (!drafts) fail_with(Exit::rejected, harmless(drafts.error().message));
   Statements statements;
   for (const ledger::Document& draft : *drafts) statements.push_back({draft});
   return statements;
 }
 
-Statements issue_due_invoices(Context& context, OpenedSale& opened, const std::string& buyer) {
+Statements issue_due_invoices(Context& context, OpenedSale& opened, const std::string& buyer, bool reissue) {
   std::uint32_t first = 0;
   {
     ProgressLine progress("issuing the invoices");
-    first = need(issue_invoices(opened.calls, buyer, [&](auto done, auto all) { progress.show(done, all); }));
+    first = need(issue_invoices(
+        opened.calls, buyer, [&](auto done, auto all) { progress.show(done, all); }, reissue));
   }
   if (first == 0) return {};
   store_issued_files(context, opened.id());
@@ -74,15 +77,30 @@ Statements issue_due_invoices(Context& context, OpenedSale& opened, const std::s
   return issued;
 }
 
+/// After a whole sale is billed, points out what the billing has left alone.
+void note_what_is_not_billed(Context& context, OpenedSale& opened) {
+  const auto books = LedgerCalls(context.cluster()).books_of(opened.calls);
+  if (!books) return;
+  for (const ledger::Extra& discount : ledger::waiting_discounts(books->extras, books->statements))
+    std::cerr << "gavel: extra line " << discount.id
+              << " is not billed, because the discount is larger than the lots on any one invoice of paddle "
+              << discount.paddle << ". Replace it with smaller discounts, or use gavel ledger credit --amount\n";
+  const auto drafts = ledger::invoices_due(*books, 0, {}, true);
+  if (drafts && !drafts->empty() && drafts->front().corrects != 0)
+    std::cerr << "gavel: issued invoices, such as " << drafts->front().corrects_number
+              << ", keep a rate or an ownership that has changed. To replace them, add --reissue\n";
+}
+
 void bill_sale(Context& context, const TypedWords& typed) {
   if (typed.has("--for") && typed.has("--paddle")) fail_with(Exit::usage, "specify either --bidder or --paddle");
   auto opened = open_sale(context, typed["SALE"]);
   const std::string buyer =
       typed.has("--paddle") ? buyer_with(opened, typed_paddle(typed, "--paddle")).account : typed["--for"];
   const Statements statements =
-      (typed.has("--preview") ? preview_invoices : issue_due_invoices)(context, opened, buyer);
+      (typed.has("--preview") ? preview_invoices : issue_due_invoices)(context, opened, buyer, typed.has("--reissue"));
   print_invoices(context, statements, "there are no sold lots left to bill");
   warn_about_drafts(context, statements);
+  if (buyer.empty() && !typed.has("--preview")) note_what_is_not_billed(context, opened);
 }
 
 void list_invoices(Context& context, const TypedWords& typed) {
@@ -167,6 +185,10 @@ void tell_payment(Context& context, const TypedWords& typed, const ledger::State
   if (typed.has("--refund") && ledger::balance_of(*now) > 0)
     std::cerr << "gavel: the refund is recorded. It is more than was due, so the buyer owes "
               << format({ledger::balance_of(*now), now->document.currency}) << " now\n";
+  for (std::size_t i = before.payments.size(); i < now->payments.size(); ++i)
+    if (const ledger::Payment& one = now->payments[i];
+        one.method == ledger::Method::offset && !one.is_write_off() && one.amount < 0)
+      std::cerr << "gavel: moved " << format({-one.amount, now->document.currency}) << ' ' << one.reference << '\n';
   tell_invoice(context, *now);
 }
 
@@ -183,7 +205,8 @@ void enter_payment(Context& context, const TypedWords& typed) {
   auto [opened, number] = open_invoice(context, typed["INVOICE"], false);
   const ledger::Statement before = statements_of(opened, {need(invoice_numbered(opened, {}, number))}).front();
   const bool is_cash = typed["--by"] == "cash";
-  if (typed.has("--excess") || (!is_cash && typed["--by"] != "bank")) {
+  if (typed.has("--excess") || typed.has("--date") || typed.has(kIdempotencyKey) ||
+      (!is_cash && typed["--by"] != "bank")) {
     need(opened.calls.tell(sale::PassResults{}));
     return enter_in_ledger(context, typed, need(calls.statement(before.document.number)));
   }
@@ -254,6 +277,7 @@ void add_sale_invoices(const SaleGroups& under, Context& context) {
       .of_sale()
       .takes("--for NAME", "Bill only this buyer")
       .takes("--paddle N", "Bill only the buyer with this paddle")
+      .flag("--reissue", "Also replace issued invoices whose tax rate, premium or ownership has changed")
       .flag("--preview", "Show the invoices without issuing them");
   SaleCommand(under.sale, context, list_invoices, "invoices",
               "List your invoices and their balances. Staff see all invoices", "sale invoices winter")
@@ -264,12 +288,15 @@ void add_sale_invoices(const SaleGroups& under, Context& context) {
   SaleCommand(under.sale, context, pay_invoice, "pay", "Pay your invoice through the payment service",
               "sale pay winter-0007")
       .needs("INVOICE", "The invoice number, such as winter-0007");
+  add_lot_cancellation(under.lot, context);
   SaleCommand paid(under.sale, context, enter_payment, "paid",
                    "Record a payment by bank transfer, cash, card terminal or cheque (staff only)",
                    "sale paid winter-0007 --by cash\nsale paid winter-0007 500 --by bank --reference 2026-1187");
   takes_payment(paid.needs("INVOICE", "The invoice number, such as winter-0007"),
                 "Record a refund, or reverse a payment that was recorded by mistake")
-      .flag("--excess", "Accept more than the open balance. The rest is due as a refund");
+      .flag("--excess",
+            "Accept more than the open balance. The excess pays the buyer's other invoices in this sale, and the rest "
+            "is due as a refund");
 }
 
 }  // namespace gavel::cli

@@ -86,7 +86,7 @@ SaleRow sale_row(const sale::SaleView& view, bool draft) {
       .number("factor", terms.factor)
       .span("patience", terms.patience)
       .text("premium", print_bands(terms.premium, currency))
-      .text("tax", terms.tax == 0 ? "" : print_rate(terms.tax))
+      .text("tax", terms.tax_rate() == sale::TaxRate() ? "" : print_rate(terms.tax_rate()))
       .text("commission", print_bands(terms.commission, currency))
       .text("disclosure", terms.full_disclosure ? "full" : "private")
       .text("conditions", terms.conditions)

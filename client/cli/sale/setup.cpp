@@ -35,7 +35,11 @@ sale::Terms with_typed_terms(sale::Terms terms, const TypedWords& typed) {
     terms.premium = typed_right("--premium", office::parse_bands(typed["--premium"], currency));
   if (typed.has("--commission"))
     terms.commission = typed_right("--commission", office::parse_bands(typed["--commission"], currency));
-  if (typed.has("--tax")) terms.tax = typed_right("--tax", office::parse_rate(typed["--tax"]));
+  if (typed.has("--tax")) {
+    const sale::TaxRate rate = typed_right("--tax", office::parse_tax_rate(typed["--tax"]));
+    terms.tax = rate.rate();
+    terms.tax_tenths = rate.tenths();
+  }
   if (typed.has("--tax-treatment"))
     terms.tax_treatment = typed["--tax-treatment"] == "none" ? "" : typed["--tax-treatment"];
   if (typed.has("--limit")) terms.limit.minor = typed.amount("--limit", currency);
@@ -132,7 +136,8 @@ void set_sale(Context& context, const TypedWords& typed) {
   if (typed.has("--title")) opened.view.terms.title = typed["--title"];
   const sale::Terms terms = with_typed_terms(opened.view.terms, typed);
   const auto presentation = typed_presentation(context, typed);
-  need(opened.calls.tell(sale::SetTerms{terms, opened.view.revision, typed["--reason"]}));
+  need(opened.calls.tell(
+      sale::SetTerms{terms, opened.view.revision, typed["--reason"], false, opened.view.terms.tax_tenths != 0}));
   if (presentation) need(opened.calls.tell(*presentation));
   if (typed.has("--replicas")) need(set_replicas(context.cluster(), opened.id(), typed_replicas(typed)));
   const Row all = sale_row(need(opened.calls.view()), !draft_sales(context, opened.id()).empty()).row;

@@ -23,7 +23,7 @@ Sums sums_of(const ledger::Document& document) {
     const ledger::Line line = ledger::as_printed(stored);
     sums.lots += line.kind == LineKind::lot ? 1 : 0;
     (line.kind == LineKind::lot ? sums.hammer : sums.extras) += line.amount;
-    sums.premium += line.premium;
+    (line.kind == LineKind::discount ? sums.extras : sums.premium) += line.premium;
     sums.tax += line.tax();
   }
   return sums;
@@ -45,7 +45,8 @@ SaleRow& add_balance(SaleRow& row, const ledger::Statement& statement) {
   return row.money("total", ledger::total_of(statement.document))
       .money("credited", statement.credited)
       .money("paid", ledger::paid_of(statement))
-      .money("open", ledger::balance_of(statement));
+      .money("open", ledger::balance_of(statement))
+      .money("written_off", ledger::written_off_of(statement));
 }
 
 }  // namespace
@@ -56,7 +57,9 @@ cli::Row invoice_row(const ledger::Statement& statement) {
   row.count("lots", sums.lots).money("hammer", sums.hammer).money("premium", sums.premium);
   row.money("extras", sums.extras).money("tax", sums.tax);
   return add_balance(row, statement)
-      .text("decline_reason", statement.payments.empty() ? "" : statement.payments.back().reason)
+      .text("decline_reason", statement.payments.empty() || statement.payments.back().is_write_off()
+                                  ? ""
+                                  : statement.payments.back().reason)
       .row;
 }
 
@@ -95,9 +98,9 @@ cli::Row payment_row(const ledger::Payment& payment, Currency currency) {
   return SaleRow(currency)
       .time("time", payment.time)
       .money("amount", payment.amount)
-      .text("method", words_for(payment.method))
+      .text("method", payment.is_write_off() ? ledger::kWriteOff : words_for(payment.method))
       .text("state", words_for(payment.state))
-      .text("reference", payment.reference)
+      .text("reference", payment.is_write_off() ? payment.reason : payment.reference)
       .row;
 }
 
@@ -171,10 +174,10 @@ cli::Row issuer_row(const ledger::Issuer& issuer) {
 cli::Row treatment_row(const ledger::Treatment& treatment) {
   cli::Row row = SaleRow()
                      .text("treatment", treatment.name)
-                     .text("hammer", print_rate(treatment.hammer_rate))
-                     .text("premium", print_rate(treatment.premium_rate))
-                     .text("commission", print_rate(treatment.commission_rate))
-                     .text("payout", print_rate(treatment.payout_rate))
+                     .text("hammer", print_rate(treatment.hammer_tax()))
+                     .text("premium", print_rate(treatment.premium_tax()))
+                     .text("commission", print_rate(treatment.commission_tax()))
+                     .text("payout", print_rate(treatment.payout_tax()))
                      .text("tax", treatment.included ? "included" : "shown")
                      .text("quoted", treatment.gross_premium ? "gross" : "net")
                      .text("wording", treatment.wording)

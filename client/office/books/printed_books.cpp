@@ -130,7 +130,7 @@ std::vector<Document> printed_settlements(const SaleRecords& records, const std:
         0, (seller.empty() ? "Lots without a seller" : seller) + "\nAs of " + records.date_of(now) + "\n");
     if (!terms.commission.empty())
       document.notes = {"Commission: " + print_bands(terms.commission, records.currency()) +
-                        "\nTax on it: " + print_rate(terms.tax)};
+                        "\nTax on it: " + print_rate(terms.tax_rate())};
     document.table.drop_empty_columns();
   }
   return documents;

@@ -365,16 +365,24 @@ Result<sale::Bands> parse_bands(const std::string& text, Currency currency) {
 }
 
 Result<sale::Rate> parse_rate(std::string text) {
+  const std::string shown = gavel::quoted(text);
+  const auto rate = parse_tax_rate(std::move(text));
+  if (!rate) return fail(rate.error().message);
+  if (rate->tenths() != 0) return fail(shown + " is not a valid rate; use at most three decimals");
+  return rate->rate();
+}
+
+Result<sale::TaxRate> parse_tax_rate(std::string text) {
   text.erase(text.find_last_not_of(" %") + 1);
   const auto mark = std::min(text.find_first_of(".,"), text.size());
   std::string digits = std::string(text).erase(mark, 1);
-  const bool fits = mark > 0 && digits.size() <= mark + 3;
-  digits.resize(mark + 3, '0');
-  sale::Rate rate = 0;
+  const bool fits = mark > 0 && digits.size() <= mark + 4;
+  digits.resize(mark + 4, '0');
+  std::uint32_t rate = 0;
   const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), rate);
-  if (!fits || read.ec != std::errc() || *read.ptr != '\0' || rate > sale::kWhole)
+  if (!fits || read.ec != std::errc() || *read.ptr != '\0' || rate > sale::TaxRate::kScale)
     return fail(gavel::quoted(text) + " is not a valid rate; use a percentage from 0 to 100, such as 19 or 7.7");
-  return rate;
+  return sale::TaxRate{rate};
 }
 
 }  // namespace gavel::office

@@ -45,5 +45,7 @@ Result<sale::Steps> parse_steps(const std::string& text, Currency currency);
 /// "25", or "25 100000:20": 20 % of what is above 100,000.
 Result<sale::Bands> parse_bands(const std::string& text, Currency currency);
 Result<sale::Rate> parse_rate(std::string text);
+/// Also accepts a fourth decimal.
+Result<sale::TaxRate> parse_tax_rate(std::string text);
 
 }  // namespace gavel::office

@@ -66,6 +66,8 @@ Response rates_of(const PricedLot& priced, const std::string& language) {
   Json json;
   json["hammer_rate"] = line->treatment.hammer_rate;
   json["premium_rate"] = line->treatment.premium_rate;
+  json["hammer_tenths"] = line->treatment.hammer_tenths;
+  json["premium_tenths"] = line->treatment.premium_tenths;
   json["included"] = line->treatment.included;
   json["gross_premium"] = line->treatment.gross_premium;
   json["is_single_rate"] = line->treatment.name.empty();

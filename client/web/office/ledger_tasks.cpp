@@ -11,6 +11,10 @@ struct DocumentsIssued {
   bool issued = false;  ///< False if nothing was due.
   GAVEL_FIELDS(issued);
 };
+struct BillingRequest {
+  bool reissue = false;
+  GAVEL_FIELDS(reissue);
+};
 struct SettlementRequest {
   std::string consignor = {};
   bool paid_only = false;
@@ -18,9 +22,9 @@ struct SettlementRequest {
   GAVEL_FIELDS(consignor, paid_only, net);
 };
 
-DocumentsIssued bill_sale(TaskCall& call, const NoFields& /*none*/) {
+DocumentsIssued bill_sale(TaskCall& call, const BillingRequest& request) {
   cli::SaleCalls sale = call.open_sale();
-  return {must(cli::issue_invoices(sale, {})) != 0};
+  return {must(cli::issue_invoices(sale, {}, {}, request.reissue)) != 0};
 }
 
 DocumentsIssued settle_sale(TaskCall& call, const SettlementRequest& request) {
@@ -40,7 +44,8 @@ struct DocumentSummary {
   Money total = {};
   Money balance = {};
   std::vector<ledger::Payment> payments = {};
-  GAVEL_FIELDS(number, kind, sale, recipient, paddle, issued, due, total, balance, payments);
+  std::vector<std::string> lots = {};  ///< The lots that it bills, settles or cancels.
+  GAVEL_FIELDS(number, kind, sale, recipient, paddle, issued, due, total, balance, payments, lots);
 };
 struct DocumentSummaries {
   std::vector<DocumentSummary> documents = {};
@@ -55,6 +60,8 @@ DocumentSummaries summaries_of(TaskCall& call, const ledger::AskDocuments& filte
                              document.paddle, document.issued, document.due,
                              Money{ledger::total_of(document), document.currency},
                              Money{ledger::balance_of(one), document.currency}, one.payments});
+    for (const ledger::Line& line : document.lines)
+      if (line.kind == ledger::LineKind::lot) all.documents.back().lots.push_back(line.lot);
   }
   return all;
 }

@@ -116,7 +116,7 @@ export const time = new Intl.DateTimeFormat(locale, { timeStyle: 'medium' }).for
 export const day = new Intl.DateTimeFormat(locale, { dateStyle: 'medium' }).format;
 export const date = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' }).format;
 
-export const rate = (/** @type {number} */ thousandths) => (thousandths / 100000).toLocaleString(locale, { style: 'percent', maximumFractionDigits: 3 });
+export const rate = (/** @type {number} */ thousandths, tenths = 0) => ((thousandths + tenths / 10) / 100000).toLocaleString(locale, { style: 'percent', maximumFractionDigits: 4 });
 
 const isSameDay = (/** @type {number} */ one, /** @type {number} */ other) => new Date(one).toDateString() === new Date(other).toDateString();
 

@@ -26,10 +26,10 @@ export function minorIn(label, typed, currency) {
   return minor;
 }
 
-/** Thousandths of a percent. @param {string} label @param {string} typed */
-function rateIn(label, typed) {
-  if (!/^\d{0,3}([.,]\d{1,3})?\s*%?$/.test(typed)) throw new Error(t('{0}: enter a percentage such as 19.', label));
-  return Math.round(1000 * (parseFloat(typed.replace(',', '.')) || 0));
+/** A percentage in units of its last decimal. @param {string} label @param {string} typed */
+function rateIn(label, typed, decimals = 3) {
+  if (!new RegExp(`^\\d{0,3}([.,]\\d{1,${decimals}})?\\s*%?$`).test(typed)) throw new Error(t('{0}: enter a percentage such as 19.', label));
+  return Math.round(10 ** decimals * (parseFloat(typed.replace(',', '.')) || 0));
 }
 
 export const amountText = (/** @type {number} */ minor, /** @type {string} */ currency) => minor ? bareAmount({ minor, currency }) : '';
@@ -41,6 +41,16 @@ export const amount = (label, minor, currency) =>
 /** @param {string} label @param {number} thousandths */
 export const percentage = (label, thousandths) =>
   converted(text(`${label}, %`, String(thousandths / 1000), { inputmode: 'decimal' }), typed => rateIn(label, typed));
+
+/** A percentage with a fourth decimal, which records keep in a field of its own. @param {string} label */
+export const taxRate = (label, thousandths = 0, tenths = 0) =>
+  converted(text(`${label}, %`, String((10 * thousandths + tenths) / 10000), { inputmode: 'decimal' }), typed => {
+    const millionths = rateIn(label, typed, 4);
+    return { rate: Math.floor(millionths / 10), tenths: millionths % 10 };
+  });
+
+/** Noon of a day in the browser's time zone, in milliseconds. An empty field is 0. @param {string} label */
+export const calendarDay = label => converted(text(label, '', { type: 'date' }), typed => typed ? new Date(`${typed}T12:00`).getTime() : 0);
 
 /** @param {string} label @param {number} value @param {number} [unit] what 1 in the field stands for */
 export const count = (label, value, unit = 1) => converted(

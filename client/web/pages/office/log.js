@@ -13,6 +13,7 @@ const actionNames = () => ({
   edit_lot: t('Saved a lot'), correct_lot: t('Corrected a lot, with a public reason'),
   import_lots: t('Imported lots'), change_photos: t('Changed photographs'), schedule: t('Scheduled the lots'),
   register_bidder: t('Registered a bidder or set a limit'), enter_bid: t('Entered a bid'), void_bid: t('Voided a bid'), answer_offer: t('Answered an offer'),
+  cancel_sale: t('Cancelled the sale of a lot'), write_off: t('Wrote off a balance'), undo_write_off: t('Reversed a write-off'),
   pause: t('Paused bidding'), resume: t('Resumed bidding'), end: t('Ended bidding'), withdraw: t('Withdrew a lot'), reopen: t('Reopened a lot'),
   offer_lot: t('Offered a lot to the next bidder'), hammer: t('Sold a lot at the desk'), pass_lot: t('Passed a lot at the desk'), undo_call: t('Undid a call at the desk'),
   issue_invoices: t('Issued invoices'), issue_settlements: t('Issued settlements'), issue_credit_note: t('Issued a credit note'),

@@ -4,7 +4,7 @@ import { el } from '../all/dom.js';
 import { confirmed, gavel, notice, whole } from '../all/site.js';
 import { day, money, t } from '../all/words.js';
 import { listPeople, personFinder } from './data.js';
-import { amount, choice, count, edit, required, text, tick } from './forms.js';
+import { amount, calendarDay, choice, count, edit, reason, required, text, tick } from './forms.js';
 import { results } from './results.js';
 import { ListState, action, h, orEmpty, rowAction, runTask, section, status, table } from './view.js';
 
@@ -40,16 +40,22 @@ async function recordPayment(one, title, refund) {
   /** @type {[string, string][]} */
   const methods = [['bank', t('Bank transfer')], ['cash', t('Cash')], ['terminal', t('Card terminal')], ['cheque', t('Cheque')]];
   if (byCard) methods.unshift(['service', t('Back to the buyer’s card')]);
+  /** @type {Record<string, ReturnType<typeof tick>>} */
+  const exceptions = {};
+  if (!refund && isSettlement(one)) exceptions.force = tick(t('Even if it is out of date or a payment is disputed'));
+  if (!refund && !isSettlement(one)) exceptions.allow_excess = tick(t('Use any excess for the buyer’s other invoices'));
   return edit(`${title}: ${one.number}`, {
     amount: amount(t('Amount'), Math.abs(one.balance.minor), one.total.currency),
     method: choice(t('Method'), methods),
     reference: text(t('Reference')),
-  }, ({ amount, method, reference }) => {
+    date: calendarDay(t('Date, if not today')),
+    ...exceptions,
+  }, ({ amount, method, reference, ...rest }) => {
     if (!amount) throw new Error(t('Enter an amount above zero.'));
     // To the ledger, 0 means what is owed. It refuses that if a colleague has just refunded it.
     if (refund && amount === -one.balance.minor) amount = 0;
     return method === 'service' ? gavel.command('/api/ledger/refunds', { payment: one.number, amount })
-      : gavel.command('/api/ledger/payments', { document: one.number, amount, method, reference, refund });
+      : gavel.command('/api/ledger/payments', { document: one.number, amount, method, reference, refund, ...rest });
   });
 }
 
@@ -59,7 +65,19 @@ const credit = one => edit(`${t('Credit note')}: ${one.number}`, {
   amount: amount(t('Only this amount, including tax'), 0, one.total.currency),
   reason: required(t('Reason (the credit note prints it)')),
 }, ({ lots, ...rest }) => gavel.command('/api/ledger/corrections', { document: one.number, lots: lots.split(/[\s,]+/).filter(Boolean), ...rest }),
-{ action: t('Issue'), about: t('Without lots or an amount, this cancels the whole invoice.') });
+{ action: t('Issue'), about: `${t('Without lots or an amount, this cancels the whole invoice.')} ${t('Credited lots are invoiced again. For a return, use “Take back a lot”.')}` });
+
+/** @param {Issued} one */
+const writeOff = one => edit(`${t('Write off')}: ${one.number}`, {
+  amount: amount(t('Amount'), Math.abs(one.balance.minor), one.total.currency),
+  reason: required(t('Reason (the recipient can see it)')),
+}, values => gavel.command('/api/ledger/write-offs', { document: one.number, ...values }),
+{ action: t('Write off'), about: t('This clears the balance without a payment. The tax stays the same.') });
+
+/** @param {Sale} sale */
+const takeBack = sale => edit(t('Take back a lot'), { lot: required(t('Lot')), reason: reason() },
+  ({ lot, ...rest }) => gavel.command(`${sale.api}/lots/${encodeURIComponent(lot)}/cancel`, rest),
+  { action: t('Take back'), about: t('This cancels the lot’s sale, credits the buyer and corrects the settlement. You can then sell the lot again.') });
 
 /** @param {Issued[]} documents @param {boolean} reminders */
 async function send(documents, reminders) {
@@ -90,6 +108,7 @@ function actionsFor(one) {
     !isCorrection(one) && one.balance.minor > 0 && rowAction(payment, one.number, () => recordPayment(one, payment, false)),
     !isCorrection(one) && (one.balance.minor < 0 || !one.sale) && rowAction(refund, one.number, () => recordPayment(one, refund, true)),
     one.kind === 'invoice' && one.sale && rowAction(t('Credit'), one.number, () => credit(one)),
+    one.balance.minor !== 0 && one.payments.length > 0 && rowAction(t('Write off'), one.number, () => writeOff(one)),
     rowAction(t('Send'), one.number, () => sendAgain(one)));
 }
 
@@ -132,14 +151,23 @@ function extrasSection(sale, extras) {
     ['', one => rowAction(t('Remove'), one.description, () => remove(one)), 'num']]));
 }
 
+/** The sold lots whose latest document is a credit note. @param {Sale} sale */
+async function creditedLots(sale) {
+  const latest = new Map((await sale.documents()).filter(one => !isSettlement(one)).flatMap(one => one.lots.map(lot => [lot, one.kind])));
+  return sale.lots.filter(({ view }) => view.state === 'sold' && latest.get(view.number) === 'credit_note').map(({ view }) => view.number);
+}
+
 /** An issued invoice cannot be changed, so this names the buyers whose address is missing. @param {Sale} sale */
 async function bill(sale) {
   const [bidders, findPerson] = [await sale.bidders(), personFinder(await listPeople())];
   const buyers = new Set(sale.lots.filter(lot => lot.view.state === 'sold').map(lot => lot.view.leader));
   const lacking = bidders.filter(one => buyers.has(one.paddle) && !findPerson(one.person ? `person:${one.person}` : one.name)?.details.billing.street);
+  const credited = await creditedLots(sale);
+  const reissue = tick(t('Also replace invoices whose rates or ownership have changed'));
   return await confirmed(t('Issue invoices'), [el('p', t('Each buyer gets an invoice for the lots that have none. A corrected lot gets a credit note.')),
-    lacking.length > 0 && el('p.wrong', t('These paddles have no address, which an invoice may need: {0}', lacking.map(one => one.paddle).join(', ')))], t('Issue'))
-    && issue(runTask(`${sale.api}/bill`));
+    credited.length > 0 && el('p.wrong', t('These credited lots will be invoiced again, unless you take them back first: {0}', credited.join(', '))),
+    lacking.length > 0 && el('p.wrong', t('These paddles have no address, which an invoice may need: {0}', lacking.map(one => one.paddle).join(', '))), reissue.element], t('Issue'))
+    && issue(runTask(`${sale.api}/bill`, { reissue: reissue.read() }));
 }
 
 /** @param {Sale} sale */
@@ -148,6 +176,7 @@ const handOver = sale => edit(t('Hand over lots'), {
   state: choice(t('Status'), [['collected', t('Collected')], ['shipped', t('Shipped')]]),
   note: text(t('Who collected them, or a tracking number')),
   allow_unpaid: tick(t('Even if the invoice is unpaid')),
+  force: tick(t('Even if it is out of date or a payment is disputed')),
 }, async values => notice('lead', t('Done'), t('Lots: {0}', (await gavel.command('/api/ledger/deliveries', { ...values, sale: sale.id })).lots.join(', '))));
 
 /** @param {ListState} list @param {string} label @param {Issued[]} documents */
@@ -165,6 +194,7 @@ export async function invoicesTab(sale) {
   const { extras } = await orEmpty(whole('/api/ledger/entries', 'extras', 'from', { sale: sale.id }), { extras: [] });
   return () => [results(sale, invoices), section(t('Invoices'), [action(t('Add a charge'), () => addExtra(sale)),
     invoices.length > 0 && action(t('Hand over lots'), () => handOver(sale)), unpaid.length > 0 && action(t('Send reminders'), () => remind(unpaid)),
+    invoices.length > 0 && action(t('Take back a lot'), () => takeBack(sale)),
     action(t('Issue invoices'), () => bill(sale), 'button.main')], filteredTable(invoiceList, t('Invoices'), invoices)), extrasSection(sale, extras)];
 }
 

@@ -3,7 +3,7 @@ import { el } from '../all/dom.js';
 import { hasEnded } from '../all/lots.js';
 import { confirmed, gavel } from '../all/site.js';
 import { date, duration, rate, t } from '../all/words.js';
-import { amount, choice, count, edit, lines, merged, moment, onlyChanged, percentage, required, text, tick, tiers } from './forms.js';
+import { amount, choice, count, edit, lines, merged, moment, onlyChanged, required, taxRate, text, tick, tiers } from './forms.js';
 import { pickFiles } from './photos.js';
 import { readLedgerSettings, treatmentOptions } from './tax.js';
 import { action, facts, h, section, status } from './view.js';
@@ -20,18 +20,18 @@ function editTerms(sale, tax) {
     premium: tiers(t('Buyer’s premium'), 'rate', terms.premium, sale.currency),
     commission: tiers(t('Seller’s commission'), 'rate', terms.commission, sale.currency),
     tax_treatment: choice(t('Tax treatment'), treatmentOptions(tax, t('The single rate below'), terms.tax_treatment), terms.tax_treatment),
-    tax: percentage(t('Tax on premium and commission'), terms.tax),
+    tax: taxRate(t('Tax on premium and commission'), terms.tax, terms.tax_tenths),
     window: count(t('Soft close in minutes'), terms.window, minute),
     limit: amount(t('Default bidding limit'), terms.limit.minor, sale.currency),
     conditions: lines(t('Conditions of sale'), terms.conditions),
     full_disclosure: tick(t('Publish all bids and reserves after each lot ends'), terms.full_disclosure),
     steps: tiers(t('Bid increments'), 'step', terms.steps, sale.currency),
     reason: text(t('Reason, if the sale has bids (bidders can see it)')),
-  }, async ({ reason, limit, ...values }) => {
+  }, async ({ reason, limit, tax: single, ...values }) => {
     /** @type {Api['SaleView']} */
     const now = await gavel.get(`${sale.api}/terms`);
-    const changed = merged(terms, { ...values, limit: { minor: limit, currency: sale.currency } }, now.terms);
-    await gavel.command(`${sale.api}/terms`, { terms: changed, revision: now.revision, reason });
+    const changed = merged(terms, { ...values, tax: single.rate, tax_tenths: single.tenths, limit: { minor: limit, currency: sale.currency } }, now.terms);
+    await gavel.command(`${sale.api}/terms`, { terms: changed, revision: now.revision, reason, clears_tax_tenths: Boolean(now.terms.tax_tenths) });
   });
 }
 
@@ -103,7 +103,7 @@ export async function overviewTab(sale) {
     section(t('Schedule and publish'), [action(t('Schedule'), () => schedule(sale)), sale.isDraft && action(t('Publish'), () => publish(sale), 'button.main')], facts([
       [t('Opens'), start > 0 && date(start)], [t('First lot closes'), first_end > 0 && date(first_end)], [t('Last lot closes'), last_end > 0 && date(last_end)]])),
     section(t('Terms of the sale'), action(t('Edit terms'), () => editTerms(sale, settings.tax)), facts([
-      [t('Buyer’s premium'), bands(terms.premium)], [t('Seller’s commission'), bands(terms.commission)], [t('Tax'), terms.tax_treatment || rate(terms.tax)],
+      [t('Buyer’s premium'), bands(terms.premium)], [t('Seller’s commission'), bands(terms.commission)], [t('Tax'), terms.tax_treatment || rate(terms.tax, terms.tax_tenths)],
       [t('Soft close'), terms.window > 0 && duration(terms.window)], [t('Default bidding limit'), terms.limit.minor > 0 && sale.money(terms.limit.minor)]])),
     section(t('On the site'), action(t('Edit summary'), () => editPresentation(sale)),
       facts([[t('Summary'), presentation.description], [t('Video'), presentation.video], [t('Cover picture'), presentation.cover?.name]]),

@@ -1,7 +1,7 @@
 // The ledger's settings: what invoices print about the house, and the tax table.
 import { gavel } from '../all/site.js';
 import { rate, t } from '../all/words.js';
-import { choice, count, edit, lines, merged, percentage, required, text, tick } from './forms.js';
+import { choice, count, edit, lines, merged, required, taxRate, text, tick } from './forms.js';
 import { action, facts, h, orEmpty, rowAction, section, status, table } from './view.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -55,15 +55,21 @@ const useExample = settings => edit(t('Start from an example'), {
 /** @param {Api['Settings']} settings @param {Api['Treatment']} [old] */
 const editTreatment = (settings, old) => edit(t('Tax treatment'), {
   name: text(t('Name'), old?.name, { required: '', readonly: old && '' }),
-  hammer_rate: percentage(t('Tax on the hammer price'), old?.hammer_rate ?? 0),
-  premium_rate: percentage(t('Tax on the premium'), old?.premium_rate ?? 0),
-  commission_rate: percentage(t('Tax on the commission'), old?.commission_rate ?? 0),
+  hammer: taxRate(t('Tax on the hammer price'), old?.hammer_rate, old?.hammer_tenths),
+  premium: taxRate(t('Tax on the premium'), old?.premium_rate, old?.premium_tenths),
+  commission: taxRate(t('Tax on the commission'), old?.commission_rate, old?.commission_tenths),
   included: tick(t('Do not show the tax (margin scheme)'), old?.included),
   wording: text(t('Wording on invoices'), old?.wording),
-}, values => saveLedgerSettings(settings, 'tax', {
-  treatments: old ? settings.tax.treatments.map(one => one === old ? { ...old, ...values } : one)
-    : [...settings.tax.treatments, { ...values, gross_premium: false, payout_rate: 0, translations: [] }],
-}));
+}, ({ hammer, premium, commission, ...rest }) => {
+  const values = {
+    ...rest, hammer_rate: hammer.rate, hammer_tenths: hammer.tenths, premium_rate: premium.rate, premium_tenths: premium.tenths,
+    commission_rate: commission.rate, commission_tenths: commission.tenths,
+  };
+  return saveLedgerSettings(settings, 'tax', {
+    treatments: old ? settings.tax.treatments.map(one => one === old ? { ...old, ...values } : one)
+      : [...settings.tax.treatments, { ...values, gross_premium: false, payout_rate: 0, payout_tenths: 0, translations: [] }],
+  });
+});
 
 /** @param {Api['Settings']} settings */
 export const issuerSection = settings => section(t('Invoice details'), action(t('Edit invoice details'), () => editIssuer(settings)), facts([
@@ -75,7 +81,7 @@ export const taxSection = settings => section(t('Tax'),
   [action(t('Start from an example'), () => useExample(settings)), action(t('Add a treatment'), () => editTreatment(settings))],
   settings.tax.example && h('p.line', null, status('watch', t('This table is an example.')), action(t('My accountant has checked it'), () => saveLedgerSettings(settings, 'tax', { example: false }))),
   table(t('Tax'), settings.tax.treatments, [
-    [t('Tax treatment'), one => [one.name, h('span.cap', null, one.wording)]], [t('Tax on the hammer price'), one => rate(one.hammer_rate), 'num fig'],
-    [t('Tax on the premium'), one => rate(one.premium_rate), 'num fig'], [t('Tax on the commission'), one => rate(one.commission_rate), 'num fig'],
+    [t('Tax treatment'), one => [one.name, h('span.cap', null, one.wording)]], [t('Tax on the hammer price'), one => rate(one.hammer_rate, one.hammer_tenths), 'num fig'],
+    [t('Tax on the premium'), one => rate(one.premium_rate, one.premium_tenths), 'num fig'], [t('Tax on the commission'), one => rate(one.commission_rate, one.commission_tenths), 'num fig'],
     ['', one => rowAction(t('Edit'), one.name, () => editTreatment(settings, one)), 'num'],
   ], { empty: t('Without a tax table, each sale uses the single rate in its terms.') }));

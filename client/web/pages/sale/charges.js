@@ -2,7 +2,7 @@
 import { amount, api, board } from '../all/sale.js';
 import { gavel } from '../all/site.js';
 import { language, rate, t } from '../all/words.js';
-import { costsOf, premiumOf, singleRate } from './costs.js';
+import { costsOf, premiumOf, singleRate, taxRatesOf } from './costs.js';
 import { bandsText, mine } from './mine.js';
 
 /** @import { Api } from '../all/words.js' */
@@ -39,7 +39,8 @@ export function totalOf(lot, price) {
 const premiumText = (/** @type {string} */ lot) => bandsText(premiumOf(board.lots[lot], board.sale.terms));
 
 /** @param {Api['LotRates']} rates */
-function taxLabel({ hammer_rate: hammer, premium_rate: premium }) {
+function taxLabel(rates) {
+  const [hammer, premium] = taxRatesOf(rates).map(millionths => millionths / 10);
   if (hammer === premium) return t('Tax, {0} of both', rate(hammer));
   if (!hammer) return t('Tax, {0} of the premium', rate(premium));
   return premium ? t('Tax, {0} of the price and {1} of the premium', rate(hammer), rate(premium)) : t('Tax, {0} of the price', rate(hammer));

@@ -11,11 +11,14 @@ function shareOf(bands, amount) {
   return Number((parts.reduce((sum, part) => sum + part, 0n) + whole / 2n) / whole);
 }
 
-const taxOn = (/** @type {number} */ net, /** @type {number} */ rate) => shareOf([{ from: 0, rate }], net);
+/** The tax rates of the hammer price and the premium, in millionths. @param {Api['LotRates']} rates */
+export const taxRatesOf = rates => [10 * rates.hammer_rate + (rates.hammer_tenths ?? 0), 10 * rates.premium_rate + (rates.premium_tenths ?? 0)];
+
+const taxOn = (/** @type {number} */ net, /** @type {number} */ rate) => Number((BigInt(net) * BigInt(rate) + 5n * whole) / (10n * whole));
 
 /** @param {number} gross @param {number} rate */
 function taxWithin(gross, rate) {
-  const withTax = whole + BigInt(rate);
+  const withTax = 10n * whole + BigInt(rate);
   return Number((2n * BigInt(gross) * BigInt(rate) + withTax) / (2n * withTax));
 }
 
@@ -27,16 +30,20 @@ export function singleRate(lot, terms) {
   if (terms.tax_treatment || lot.billing.tax_treatment || lot.billing.resale_right === 'buyer') return undefined;
   return /** @type {Api['LotRates']} */ ({
     hammer_rate: lot.taxed === 'both' ? terms.tax : 0, premium_rate: terms.tax, included: false, gross_premium: false, is_single_rate: true, wording: '',
+    hammer_tenths: lot.taxed === 'both' ? terms.tax_tenths : 0, premium_tenths: terms.tax_tenths,
   });
 }
 
 /** Tax that an invoice must not show is part of the other amounts. @param {number} price @param {Api['LotTerms']} lot @param {Api['Terms']} terms @param {Api['LotRates']} rates */
 export function costsOf(price, lot, terms, rates) {
   const quoted = shareOf(premiumOf(lot, terms), price);
-  const premiumTax = rates.gross_premium ? taxWithin(quoted, rates.premium_rate) : taxOn(quoted, rates.premium_rate);
+  const [hammerRate, premiumRate] = taxRatesOf(rates);
+  // Tax that an invoice shows is rounded once for each rate.
+  const isJoint = hammerRate === premiumRate && !rates.included;
+  const hammerTax = taxOn(price, hammerRate);
+  const [jointNet, jointTax] = isJoint ? [price, hammerTax] : [0, 0];
+  const premiumTax = (rates.gross_premium ? taxWithin(jointNet + jointTax + quoted, premiumRate) : taxOn(jointNet + quoted, premiumRate)) - jointTax;
   const premium = rates.gross_premium ? quoted - premiumTax : quoted;
-  // A sale's single rate is rounded once, on the sum.
-  const hammerTax = rates.is_single_rate && rates.hammer_rate ? taxOn(price + premium, rates.hammer_rate) - premiumTax : taxOn(price, rates.hammer_rate);
   const scale = lot.billing.resale_right === 'buyer' && rates.royalty;
   const royalty = scale && price >= scale.threshold ? Math.min(shareOf(scale.bands, price), scale.cap || Infinity) : 0;
   const total = price + premium + premiumTax + hammerTax + royalty;

@@ -1,0 +1,49 @@
+// lot cancel.
+#include "client/cli/ledger/commands.hpp"
+#include "client/cli/sale/export.hpp"
+#include "client/cli/sale/rows.hpp"
+#include "client/office/books/ledger_rows.hpp"
+#include "common/ledger/totals.hpp"
+
+namespace gavel::cli {
+namespace {
+
+void cancel_lot_sale(Context& context, const TypedWords& typed) {
+  const LotAddress address = lot_named(typed["LOT"]);
+  const sale::CancelSale cancel{address.lot, typed["--reason"], typed_paddle(typed, "--paddle")};
+  auto opened = open_sale(context, address.sale);
+  LedgerCalls calls(context.cluster());
+  const std::size_t known = need(calls.statements({.sale = opened.id()})).size();
+  if (need(opened.calls.tell(cancel, Remedy::see_invoices)).invoice != 0) store_issued_files(context, opened.id());
+
+  const sale::LotView lot = need(opened.calls.ask<sale::Story>(sale::AskStory{address.lot})).lot.view;
+  Row row = lot_row(opened.id(), lot).row;
+  row["documents"] = Row::array();
+  std::string text = "cancelled the sale of " + opened.id() + "/" + lot.number;
+  const auto statements = need(calls.statements({.sale = opened.id()}));
+  for (std::size_t i = known; i < statements.size(); ++i) {
+    const ledger::Document& document = statements[i].document;
+    if (document.corrects == 0 || document.reason != cancel.reason) continue;
+    row["documents"].push_back(office::document_row(statements[i]));
+    text += "\n" + std::string(words_for(document.kind)) + " " + document.number + " takes " +
+            opened.money(-ledger::total_of(document)) + " off " + document.corrects_number;
+    if (const sale::Amount balance = ledger::balance_of(need(calls.statement(document.corrects_number))); balance < 0)
+      text +=
+          (is_for_consignor(document.kind) ? "; the consignor owes " : "; the buyer is owed ") + opened.money(-balance);
+  }
+  context.output().record(row, text);
+}
+
+}  // namespace
+
+void add_lot_cancellation(args::Command& lot, Context& context) {
+  SaleCommand(lot, context, cancel_lot_sale, "cancel",
+              "Cancel the sale of a lot that was returned or not paid for (admin)\n\n"
+              "Credits the buyer, corrects the settlement, and leaves the lot unsold so that you can sell it again.",
+              "lot cancel winter/12A --reason Returned\nlot cancel winter/14 --paddle 218 --reason \"Not paid\"")
+      .of_lot()
+      .with_reason()
+      .takes("--paddle N", "Refuse if the lot is sold to another paddle. This makes the command safe to retry");
+}
+
+}  // namespace gavel::cli
