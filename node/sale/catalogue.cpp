@@ -31,6 +31,8 @@ Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::s
     return fail(
         worded(released::kPictureMissing, "lot {0}: its picture was not uploaded; upload it again", {after.number}));
   const auto known = book.find(after.number);
+  // A restore can lose a lot that has moved since.
+  if (auto why = known ? "" : why_gone(book, after.number); !why.empty()) return fail(std::move(why));
   if (!known || book.lot(*known).terms() == after) return {};
   const Lot& lot = book.lot(*known);
   if (auto fits = (imported ? check_imported : check_correction)(lot.terms(), lot.state(), lot.size() > 0, after);

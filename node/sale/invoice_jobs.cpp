@@ -4,6 +4,7 @@
 
 #include "node/outbox/payment_calls.hpp"
 #include "node/sale/ledger_jobs.hpp"
+#include "node/sale/move_jobs.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
@@ -56,6 +57,7 @@ outbox::Sources job_sources(const SaleService& sale) {
   outbox::Sources sources;
   sources.push_back(std::make_unique<InvoiceJobs>(sale));
   sources.push_back(ledger_jobs(sale));
+  sources.push_back(move_jobs(sale));
   return sources;
 }
 

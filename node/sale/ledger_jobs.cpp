@@ -65,11 +65,12 @@ class LedgerJobs final : public outbox::Sequence {
 
   void begin(const View& view) override {
     if (view.level < 3 || book().record().archived != WallTime{}) return;
+    // A restored sale must not bill a lot that has left it since the backup.
+    if (has(view.level, Feature::lot_handover) && !knows_its_moves(book())) return;
     const bool is_behind = link().started && passed_ != link().version;
     if (!is_behind && !must_move() && link().requests.empty()) return;
     request_ = link().requests.empty() ? std::nullopt : std::optional(link().requests.front());
-    const auto& restores = book().record().restores;
-    offer_ = {{book().terms().sale, restores.empty() ? "" : restores.back().series, link().version},
+    offer_ = {{book().terms().sale, epoch_of(book()), link().version},
               ledger::terms_of(book().terms()),
               print(digest_of(book().signer()))};
     if (offer_.terms.zone.empty()) offer_.terms.zone = outbox::cluster_zone(view);

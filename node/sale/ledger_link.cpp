@@ -31,7 +31,7 @@ std::string why_not_ended(const SaleBook& book) {
   for (const auto& [number, index] : book.by_number())
     if (!has_ended(book.lot(index).state()) || book.lot(index).record().offered_to != 0)
       return "cannot archive the sale: lot " + number + " has not ended, or an offer for it is pending";
-  return {};
+  return why_still_moving(book);
 }
 
 Reply enqueue(SaleBook& book, const Command& command, Paddle paddle) {
@@ -76,28 +76,6 @@ void for_each_document(const SaleBook& book, Visit visit) {
   }
 }
 
-Answer archived_invoices(const SaleBook& book, const ledger::AskSaleInvoices& ask) {
-  Invoices page;
-  std::size_t lines = 0;
-  std::map<ledger::DocumentId, std::uint32_t> positions;
-  for_each_document(book, [&](const ledger::DocumentView& view) {
-    const ledger::Document& document = view.statement.document;
-    positions[document.id] = document.position;
-    const bool is_selected = ask.bidder.empty() || document.party.account == ask.bidder ||
-                             (ask.person != 0 && document.party.person == ask.person);
-    if (document.position < std::max(ask.from, 1U) || !is_selected) return true;
-    if (lines >= kMaxList) page.next = document.position;
-    if (page.next != 0) return false;
-    Invoice& invoice = page.invoices.emplace_back(ledger::to_released(view.statement));
-    invoice.corrects = positions[document.corrects];
-    invoice.name = document.number;
-    invoice.corrects_name = document.corrects_number;
-    lines += invoice.lines.size() + invoice.payments.size();
-    return true;
-  });
-  return for_client(std::move(page), ask.sale, ask.level);
-}
-
 }  // namespace
 
 void LedgerLink::finish(const Done& done) {
@@ -121,6 +99,7 @@ Reply SaleService::on_billing(const Context& context, const Command& command, Ev
   if (const auto* pay = std::get_if<Pay>(&command))
     return is_own ? on(context, *pay, events) : enqueue(*book_, command, book_->paddle_of(pay->bidder));
   if (const auto* archive = std::get_if<Archive>(&command)) {
+    if (auto why = why_still_moving(*book_); !why.empty()) return refused(std::move(why));
     if (is_own) return on(context, *archive, events);
     if (auto why = why_not_ended(*book_); !why.empty()) return refused(std::move(why));
     return enqueue(*book_, command, 0);
@@ -194,11 +173,32 @@ bool has_invoices_in_ledger(const SaleBook& book) {
   return billing.invoices().empty() ? uses_ledger(book) : billing.link().moved;
 }
 
+Answer archived_invoices(const SaleBook& book, const ledger::AskSaleInvoices& ask) {
+  Invoices page;
+  std::size_t lines = 0;
+  std::map<ledger::DocumentId, std::uint32_t> positions;
+  for_each_document(book, [&](const ledger::DocumentView& view) {
+    const ledger::Document& document = view.statement.document;
+    positions[document.id] = document.position;
+    const bool is_selected = ask.bidder.empty() || document.party.account == ask.bidder ||
+                             (ask.person != 0 && document.party.person == ask.person);
+    if (document.position < std::max(ask.from, 1U) || !is_selected) return true;
+    if (lines >= kMaxList) page.next = document.position;
+    if (page.next != 0) return false;
+    Invoice& invoice = page.invoices.emplace_back(ledger::to_released(view.statement));
+    invoice.corrects = positions[document.corrects];
+    invoice.name = document.number;
+    invoice.corrects_name = document.corrects_number;
+    lines += invoice.lines.size() + invoice.payments.size();
+    return true;
+  });
+  return for_client(std::move(page), ask.sale, ask.level);
+}
+
 Answer invoices_in_ledger(const SaleBook& book, const AskInvoices& ask, Level level) {
   const Paddle paddle = book.paddle_of(ask.bidder);
   const ledger::AskSaleInvoices question{book.terms().sale, ask.bidder, paddle == 0 ? 0 : book.bidder(paddle).person,
                                          ask.from, level};
-  if (book.record().archived != WallTime{}) return archived_invoices(book, question);
   return InLedger{wire::encode_as<ledger::Question>(question)};
 }
 

@@ -7,6 +7,10 @@
 
 #include "common/wire/sale/messages.hpp"
 
+namespace gavel::ledger {
+struct AskSaleInvoices;
+}
+
 namespace gavel::sale {
 
 class SaleBook;
@@ -49,10 +53,12 @@ struct LedgerLink {
   void abandon();
 };
 
-/// Whether the ledger, or the archive's copy of its documents, serves the sale's invoices.
+/// Whether the ledger serves the sale's invoices.
 bool has_invoices_in_ledger(const SaleBook& book);
 /// The response to AskInvoices if has_invoices_in_ledger().
 Answer invoices_in_ledger(const SaleBook& book, const AskInvoices& ask, Level level);
+/// The invoices as they were when the sale was archived, for a file without the ledger.
+Answer archived_invoices(const SaleBook& book, const ledger::AskSaleInvoices& ask);
 RequestOutcome outcome_of(const LedgerLink& link, std::uint64_t ticket);
 /// The PDF files of an archived sale's documents, so that a backup of the sale includes them.
 void for_each_archived_file(const SaleBook& book, const files::HashVisitor& visit);

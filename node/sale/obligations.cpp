@@ -39,6 +39,11 @@ Obligations obligations_in(const SaleBook& book, const AskObligations& ask) {
                           (!ask.account.empty() && is_seller(ask.account, lot.terms()));
     if (consigns && (!has_ended(lot.state()) || lot.record().offered_to != 0))
       return {"the end of consigned lot " + number};
+    const auto is_moving = [&lot](const Departure& one) {
+      return awaits_target(one.move.state) && one.move.lot == lot.terms().number;
+    };
+    if (consigns && std::ranges::any_of(book.record().moves.departures, is_moving))
+      return {"the move of consigned lot " + number};
     if (consigns && lot.state() == State::sold && !book.billing().link().started)
       return {"the settlement of lot " + number};
   }

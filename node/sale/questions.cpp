@@ -387,6 +387,7 @@ Answer answer_to(const SaleBook& book, const Query& reader) {
 }  // namespace
 
 Bytes SaleService::query(BytesView question) const {
+  if (wire::claims_to_be<handover::Question>(question)) return list_moves(*book_, question);
   if (wire::claims_to_be<chat::Question>(question)) {
     chat::Answer room = room_.answer(question);
     if (auto* state = std::get_if<chat::RoomState>(&room)) name_by_paddles(*book_, *state);

@@ -18,6 +18,7 @@
 #include "node/sale/billing.hpp"
 #include "node/sale/galleries.hpp"
 #include "node/sale/lot.hpp"
+#include "node/sale/moves.hpp"
 #include "node/sale/notice_board.hpp"
 #include "node/sale/pictures.hpp"
 
@@ -67,9 +68,12 @@ struct SaleRecord {
   std::vector<Restore> restores;
   Presentation presentation;
   std::uint64_t galleries = 0;  ///< How many lots have photographs.
+  Moves moves;
   GAVEL_FIELDS(terms, paused, notes, live, clerk, steps, lots, now, founded, revision, edition, start, archived, import,
-               restores, presentation, galleries);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 14 : 17; }
+               restores, presentation, galleries, moves);
+  static constexpr std::size_t fields_at(Level level) {
+    return level < 3 ? 14 : has(level, Feature::lot_handover) ? 18 : 17;
+  }
 };
 
 class SaleBook {

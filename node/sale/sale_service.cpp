@@ -151,6 +151,8 @@ Bytes SaleService::respond(const Context& context, BytesView command, Events& ev
     const bool announces = place_bid(context, bid_, events);
     return encode_bid_reply(bid_reply_, announces ? &events.emplace_back().body : nullptr);
   }
+  if (has(context.level, Feature::lot_handover) && wire::claims_to_be<handover::Command>(command))
+    return on_handover(context, command, events);
   if (!wire::claims_to_be<chat::Command>(command)) return wire::encode_any(execute(context, command, events));
   if (book_->record().archived == WallTime{}) return wire::encode_any(room_.execute(context, command, events));
   return wire::encode_any(chat::Reply{chat::Refused{"the sale is archived"}});
@@ -172,6 +174,9 @@ Reply SaleService::execute(const Context& context, BytesView bytes, Events& even
                                   "auction house to link the paddle to your account"),
                            Verdict::not_registered);
         using Message = std::decay_t<decltype(one)>;
+        if constexpr (std::same_as<Message, Intervene> || std::same_as<Message, VoidBid> ||
+                      std::same_as<Message, SetPhotos>)
+          if (auto why = why_gone(*book_, one.lot); !why.empty()) return refused(std::move(why));
         if constexpr (BillingCommand<Message>) {
           return on_billing(context, *command, events);
         } else {

@@ -101,6 +101,10 @@ class SaleService {
   Reply on_billing(const Context& context, const Command& command, Events& events);
   void finish_request(const Context& context, const RequestFinished& finished, Events& events);
 
+  // Lots that move between sales, or to the shop (moves.cpp).
+  class Mover;
+  Bytes on_handover(const Context& context, BytesView bytes, Events& events);
+
   // The clerk (desk.cpp).
   Reply on(const Context& context, const Desk& desk, Events& events);
   std::string call(const Context& context, LotIndex index, const Desk& desk);

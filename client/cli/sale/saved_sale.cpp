@@ -70,7 +70,10 @@ Bytes query_saved(const sale::SaleService& sale, SavedLedger& saved, BytesView q
   if (wire::claimed_kind(response) != sale::InLedger::kKind) return response;
   // A sale that was restored but never billed refers to a ledger that need not exist.
   if (!saved.exists() && !sale.book().billing().link().started) return wire::encode_as<sale::Answer>(sale::Invoices{});
-  return saved.query(wire::Decoded<sale::Answer>(response).get_if<sale::InLedger>()->question);
+  const Bytes referred = wire::Decoded<sale::Answer>(response).get_if<sale::InLedger>()->question;
+  if (saved.exists() || sale.book().record().archived == WallTime{}) return saved.query(referred);
+  const wire::Decoded<ledger::Question> invoices(referred);
+  return wire::encode_any(sale::archived_invoices(sale.book(), *invoices.get_if<ledger::AskSaleInvoices>()));
 }
 
 }  // namespace

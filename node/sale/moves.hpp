@@ -1,0 +1,54 @@
+// What a sale keeps about lots that moved out of it or into it. All of it is empty below feature level 4.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "common/wire/sale/handover.hpp"
+
+namespace gavel::sale {
+
+class SaleBook;
+
+struct Departure {
+  handover::LotMove move = {};
+  std::uint32_t recorded = 0;  ///< The version that the ledger has. While it is 0, nothing was sent to the target.
+  bool was_planned = false;    ///< The move withdrew the lot, so it is planned again if it comes back.
+  GAVEL_FIELDS(move, recorded, was_planned);
+  bool operator==(const Departure&) const = default;
+};
+
+/// The sale's decision about a move into it.
+struct Arrival {
+  handover::LotMove move = {};
+  std::string lot = {};      ///< Its number here. Empty if it never arrived.
+  std::string refusal = {};  ///< Empty while this sale has the lot.
+  std::uint32_t photos = 0;  ///< How many have arrived.
+  GAVEL_FIELDS(move, lot, refusal, photos);
+  bool operator==(const Arrival&) const = default;
+};
+
+struct Moves {
+  static constexpr std::size_t kMost = 2 * kMaxLots;
+
+  std::vector<Departure> departures = {};
+  std::vector<Arrival> arrivals = {};
+  std::string epoch = {};     ///< The latest restore after which the sale has read its moves from the ledger.
+  std::uint64_t changes = 0;  ///< Lets the leader see in constant time that no job has become due.
+  GAVEL_FIELDS(departures, arrivals, epoch, changes);
+  bool operator==(const Moves&) const = default;
+};
+
+/// Names the sale's latest restore. Empty if it was never restored.
+std::string epoch_of(const SaleBook& book);
+/// False after a restore, until the sale knows which lots have left it since the backup.
+bool knows_its_moves(const SaleBook& book);
+/// Why this sale can no longer change or sell the lot with this number. Empty if it can.
+std::string why_gone(const SaleBook& book, const std::string& number);
+/// Why unfinished moves prevent archiving. Empty if there are none.
+std::string why_still_moving(const SaleBook& book);
+/// Returns an encoded handover::Answer, or a refusal.
+Bytes list_moves(const SaleBook& book, BytesView question);
+
+}  // namespace gavel::sale
