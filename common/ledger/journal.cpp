@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "common/ledger/parties.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::ledger {
@@ -62,6 +63,7 @@ void post_statement(std::vector<JournalRow>& rows, const Statement& statement) {
                         .entry = std::string(words_for(document.kind)),
                         .sale = document.sale,
                         .party = display_name(document.party),
+                        .party_id = recipient_of(document).text(),
                         .vat_id = document.party.vat_id,
                         .description = document.reason,
                         .currency = document.currency};

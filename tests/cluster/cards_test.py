@@ -99,7 +99,7 @@ class StripeTrouble(StripeTest):
     def test_account_and_lost_payment(self) -> None:
         """health reports a refused key, a refused checkout and a payment that the ledger lacks, which staff then assign"""
         with Peer(self.stripe.address, timeout=30) as peer:
-            peer.send(sealed(400, [b"lost", b"b2", [10000, b"EUR"], b"Invoice old-0002", b"/"], cluster=self.cluster.name, incarnation=3))
+            peer.send(sealed(400, [b"lost", b"b2", [10000, b"EUR"], b"Invoice old-0002", b"/"], self.cluster.name.encode(), incarnation=3))
             self.assertTrue(self.stripe.do("pay", unpack(peer.receive()[-1])[6][1].decode()))
         self.until("the payment arrives", lambda: self.stripe.service.journal() == {"lost": "approved"})
         self.stripe.do("account", revoked=True)
