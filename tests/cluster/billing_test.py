@@ -1,6 +1,7 @@
 """From the last hammer to paid invoices and paid-out consignors, with the commands of the manual."""
 
 import csv
+import datetime
 import json
 import re
 import subprocess
@@ -9,6 +10,7 @@ from typing import Any
 
 from examples_test import ManualTest
 from harness import ROOT
+from terminal import Terminal
 
 PAGE = "tools/docs/how-to/settle-a-sale.md"
 JOURNAL_PAGE = "tools/docs/how-to/export-the-journal.md"
@@ -75,9 +77,10 @@ class Billing(ManualTest):
         self.hold_sale()
         self.assertEqual(self.data("sale mine winter --as person:2")["lots"][0]["total_minor"], 160177)
         self.follow("Issue invoices")
-        self.assertEqual([row["total_minor"] for row in self.data("sale invoices winter")], [183633, 160177, 14875, 31204800])
+        self.assertEqual([row["total_minor"] for row in self.data("sale invoices winter")], [183632, 160177, 14875, 31204800])
         self.assertIn("not paid in full", self.gavel("ledger collected winter --paddle 101", REJECTED))
         self.follow("Record payments")
+        self.follow("Write off a balance")
         self.follow("Hand over the lots")
         self.kill(self.leader("house/ledger"))
         self.follow("Settle with consignors")
@@ -94,14 +97,32 @@ class Billing(ManualTest):
         self.check_documents()
         self.check_hledger()
         self.check_mistakes()
+        self.follow("Cancel the sale of a lot")
+        self.assertEqual(self.data("sale bill winter"), [])
+        self.check_repeats_and_dates()
         self.gavel("sale end winter --reason 'the last lot'")
         self.gavel("sale archive winter")
         self.assertIn("archived sale", self.gavel("ledger credit winter-0002 --reason typo", REJECTED))
-        self.gavel("ledger credit winter-0002 --amount 5 --reason scratched")
+        self.gavel("ledger credit winter-0001 --amount 5 --reason scratched")
         self.gavel("verify house/ledger")
 
+    def check_repeats_and_dates(self) -> None:
+        credit = "ledger credit winter-0004 --amount 1 --reason dusty"
+        for options, note in (("--idempotency-key k", "^$"), ("--idempotency-key k", "not booked again"), ("", "warning: an identical")):
+            self.assertRegex(self.shell(f"gavel --timeout 30 {credit} {options}").stderr, note)
+        terminal = Terminal([f"{self.cluster.programs}/gavel", *credit.split()], HOME=str(self.directory), **self.cluster.environment())
+        terminal.wait_for("book it again? [y/N]")
+        terminal.type("n\n")
+        self.assertEqual(terminal.wait_for_end(), REJECTED)
+        day = datetime.date.today() - datetime.timedelta(days=3)
+        self.gavel("sale paid winter-0004 --by bank --refund --date 2026-02-30", USAGE)
+        self.gavel(f"sale paid winter-0004 --by bank --refund --date {day}")
+        refund = self.data("ledger show winter-0004")["payments"][-1]
+        self.assertEqual((refund["amount_minor"], refund["time"][:10]), (-200, str(day)))
+        self.assertIn("8.1875%", self.gavel("ledger tax treatment local --hammer 8.1875"))
+
     def check_documents(self) -> None:
-        for number, present, absent in (("winter-0001", ["Halvorsen Interiors", "Beispielweg 8", "293.20", "1,836.33"], []),
+        for number, present, absent in (("winter-0001", ["Halvorsen Interiors", "Beispielweg 8", "293.19", "1,836.32"], []),
                                         ("winter-0002", ["Antiquitäten/Sonderregelung", "367,27", "1.601,77"], ["58,64", "19 %"]),
                                         ("winter-0004", ["Exempt export", "7,000.00", "312,048.00"], ["Margin"]),
                                         ("winter-S0002", ["Tom Adler", "Steel chronograph", "1,014.14"], ["35.18"])):

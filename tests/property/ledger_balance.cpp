@@ -8,6 +8,7 @@
 
 #include "common/base/random.hpp"
 #include "common/ledger/journal.hpp"
+#include "common/ledger/totals.hpp"
 #include "common/sale/mistakes.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/sale/messages.hpp"
@@ -54,11 +55,11 @@ class Play {
       step();
       check_always();
     }
-    through_sale(sale::IssueInvoices{});
+    through_sale(sale::IssueInvoices{{}, 0, true});
     through_sale(sale::IssueSettlements{});
     check_always();
     const std::size_t issued = documents_.size();
-    through_sale(sale::IssueInvoices{});
+    through_sale(sale::IssueInvoices{{}, 0, true});
     through_sale(sale::IssueSettlements{});
     for (const Statement& one : documents_)
       if (const Amount open = open_on(one); open != 0)
@@ -66,6 +67,11 @@ class Play {
     check_always();
     require(documents_.size() == issued, "billing and settling again issues nothing");
     check_closed();
+    for (const Statement& one : documents_) tell(CorrectDocument{one.document.number, {}, 0, "the end"});
+    check_always();
+    for (const Statement& one : documents_)
+      require(one.document.corrects != 0 || one.credited == sum_of(one.document),
+              "a cancelled document adds up to zero");
   }
 
  private:
@@ -101,6 +107,8 @@ class Play {
   }
   void change_table() {
     settings_.tax.treatments[draw_below<std::size_t>(2)].premium_rate = draw_below<Rate>(25'000);
+    settings_.tax.treatments[0].gross_premium = random_.chance(0.3);
+    settings_.tax.treatments[0].hammer_tenths = random_.chance(0.5) ? 0 : 5;
     require(tell(PutSettings{settings_}), "valid settings are accepted");
     ++settings_.revision;
   }
@@ -129,7 +137,8 @@ class Play {
         return;
       case 6:
       case 7:
-        return through_sale(sale::IssueInvoices{.bidder = {}, .limit = limit}, choice == 6 ? paddle : 0);
+        return through_sale(sale::IssueInvoices{.bidder = {}, .limit = limit, .reissue = random_.chance(0.3)},
+                            choice == 6 ? paddle : 0);
       case 8:
       case 9:
         return through_sale(sale::IssueSettlements{choice == 8 ? party(paddle).account : "", random_.chance(0.3),
@@ -143,6 +152,8 @@ class Play {
     if (random_.chance(0.4))
       tell(CorrectDocument{document.number, random_.chance(0.4) ? std::vector{lot} : std::vector<std::string>(), amount,
                            "a reason"});
+    else if (random_.chance(0.2))
+      apply(wire::encode_as<Command>(WriteOff{document.number, draw(0, 900), "a reason", random_.chance(0.2)}));
     else
       pay(document, amount == 0 ? draw(1, 300'000) : amount, random_.chance(0.3));
   }
@@ -159,7 +170,7 @@ class Play {
     const Method method =
         std::array{Method::bank, Method::cash, Method::terminal, Method::cheque}[draw_below<std::size_t>(4)];
     const Bytes reply =
-        apply(wire::encode_as<Command>(RecordPayment{document.number, amount, refund, method, "", true}));
+        apply(wire::encode_as<Command>(RecordPayment{document.number, amount, refund, method, "", true, "", {}, true}));
     if (wire::claimed_kind(reply) != Done::kKind) return false;
     money_ += refund == is_for_consignor(document.kind) ? amount : -amount;
     return true;
@@ -194,6 +205,7 @@ class Play {
       after = answer.get_if<Documents>()->next;
       if (now.empty()) break;
     }
+    require(service_.store().balance_guard().refusals().refusals.empty(), "every new document balances");
     require(now.size() >= documents_.size(), "no document disappears");
     for (std::size_t i = 0; i < documents_.size(); ++i)
       require(now[i].document == documents_[i].document, "an issued document never changes");
@@ -206,6 +218,10 @@ class Play {
       const bool is_consignors = is_for_consignor(one.document.kind);
       const std::string& number = one.document.number;
       require(std::stoul(number.substr(number.size() - 4)) == ++numbers[is_consignors], "numbers have no gaps");
+      for (const TaxTotal& row : totals_of(one.document).by_rate)
+        require(one.document.kind != DocumentKind::invoice ||
+                    (row.tax >= 0 && std::abs(row.tax * 1'000'000 - row.net * row.rate.millionths) < 1'000'000),
+                "an invoice's tax is not negative, and is less than a cent from its rate of its base");
       corrections[one.document.corrects] -= sum_of(one.document);
       owed += is_consignors ? -open_on(one) : open_on(one);
     }
@@ -215,7 +231,9 @@ class Play {
     Amount kept = 0;
     for (const JournalRow& row : journal_of(documents_)) {
       accounts_[row.account] += row.amount;
-      if (row.account >= Account::unsettled && row.account <= Account::donations) kept -= row.amount;
+      if ((row.account >= Account::unsettled && row.account <= Account::donations) ||
+          row.account == Account::write_offs)
+        kept -= row.amount;
     }
     require(accounts_[Account::transfers] == 0, "offsets and netting create no money");
     require(accounts_[Account::bank] + accounts_[Account::cash] + accounts_[Account::card_terminal] +

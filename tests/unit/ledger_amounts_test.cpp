@@ -77,12 +77,12 @@ struct House : Books {
 };
 using Amounts = std::vector<Amount>;
 
-TEST_CASE("a standard lot at 19 % rounds the tax on the hammer price and on the premium separately") {
+TEST_CASE("a standard lot at 19 % rounds the tax once, on the hammer price and the premium together") {
   House house;
   house.sell(1'234'50);
-  CHECK(house.bill() == Amounts{1'836'33});
+  CHECK(house.bill() == Amounts{1'836'32});
   const Line& line = house.last().lines.at(0);
-  CHECK(Amounts{line.premium, line.amount_tax, line.premium_tax} == Amounts{308'63, 234'56, 58'64});
+  CHECK(Amounts{line.premium, line.amount_tax, line.premium_tax} == Amounts{308'63, 234'55, 58'64});
   CHECK(house.last().due == kToday + std::chrono::hours(14 * 24));
 }
 
@@ -123,7 +123,7 @@ TEST_CASE("US sales tax has three decimals, and an exemption certificate removes
   house.results[1].buyer.tax_exemption.clear();
   CHECK(house.bill().empty());
   house.results[1].hammer = 100'00;
-  CHECK(house.bill() == Amounts{-1'543'13, 136'10});
+  CHECK(house.bill() == Amounts{-1'543'13, 136'09});
 }
 
 TEST_CASE("a charity receipt states the amount above fair market value") {
@@ -201,11 +201,12 @@ TEST_CASE("an invoice with three treatments and extra lines has totals by rate")
   house.sell(650'00);
   house.add_extra(LineKind::shipping, 79'50);
   house.add_extra(LineKind::discount, 10'00);
+  house.extras.back().treatment = "standard";
   house.bill();
   Amounts figures;
   for (const TaxTotal& row : totals_of(house.last()).by_rate)
     figures.insert(figures.end(), {row.rate.rate(), row.net, row.tax});
-  CHECK(figures == Amounts{19'000, 882'00, 167'59, 7'000, 525'00, 36'75, 0, 2'335'50, 0});
+  CHECK(figures == Amounts{19'000, 882'00, 167'58, 7'000, 525'00, 36'75, 0, 2'335'50, 0});
 }
 
 TEST_CASE("a new tax rate leaves issued invoices alone until staff cancel them") {
@@ -303,6 +304,15 @@ TEST_CASE("a settlement shows fees, the royalty and unsold lots, and pays tax to
   CHECK(house.settle() == Amounts{1'190'00 - 178'50 - 40'00 - 11'90});
   CHECK(house.last().lines.size() == 4);
   CHECK(house.settle().empty());
+}
+
+TEST_CASE("a consignor's discount is taxed like the commission") {
+  House house("de", "margin-art");
+  house.sell(100'00);
+  house.add_extra(LineKind::discount, 15'00, 0);
+  house.bill();
+  CHECK(house.settle() == Amounts{100'00});
+  CHECK(totals_of(house.last()).tax == 0);
 }
 
 TEST_CASE("own and donated lots are income, and are not settled") {
