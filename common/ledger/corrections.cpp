@@ -54,8 +54,7 @@ Document cancelling(const Books& books, const Statement& original, std::vector<c
 bool matches_result(const Books& books, const Document& document, const Line& line) {
   const auto lot = std::ranges::find(books.results, line.lot, &LotResult::lot);
   if (lot == books.results.end() || lot->state != sale::State::sold || lot->hammer != line.amount) return false;
-  return is_for_consignor(document.kind) ||
-         (document.paddle == lot->paddle && is_same_buyer(document.party, lot->buyer));
+  return is_for_consignor(document.kind) || is_billed_to(document, lot->paddle, lot->buyer);
 }
 
 std::vector<Document> corrections_for_lot(const Books& books, const std::string& lot, const std::string& reason,
@@ -70,7 +69,7 @@ std::vector<Document> corrections_for_lot(const Books& books, const std::string&
     if (matches_result(books, document, *sold->second.line) && !sale::broken(sale::Mistake::bills_cancelled_lot))
       continue;
     const auto is_buyers = [&](const StandingLine& one, LineKind wanted) {
-      return kind == DocumentKind::invoice && one.statement->document.paddle == document.paddle &&
+      return kind == DocumentKind::invoice && is_billed_to(one.statement->document, document.paddle, document.party) &&
              one.line->kind == wanted;
     };
     const bool is_last =

@@ -104,7 +104,7 @@ bool still_holds(const Books& books, const StandingLine& billed, const Charge& c
   const Line& was = *billed.line;
   const Line& is = charge.as_billed;
   const Document& invoice = billed.statement->document;
-  if (invoice.paddle != charge.paddle || !is_same_buyer(invoice.party, *charge.buyer)) return false;
+  if (!is_billed_to(invoice, charge.paddle, *charge.buyer)) return false;
   if (has(books.level, Feature::ledger_corrections)) return is_unchanged(was, is, reissue);
   if (was.kind == LineKind::royalty && was.extra == 0) return true;
   if (was.amount != is.amount || was.ownership != is.ownership || was.treatment.name != is.treatment.name) return false;
@@ -153,7 +153,8 @@ Result<std::vector<Document>> invoices_due(const Books& books, Paddle only, Wall
   }
   std::map<const Statement*, std::vector<const Line*>> to_credit;  // The keys point into one vector, in order of issue.
   for (const auto& [statement, line] : differences->outdated)
-    if (only == 0 || only == statement->document.paddle || rebilled.contains({LineKind::lot, line->lot, 0}))
+    if (only == 0 || only == statement->document.paddle || rebilled.contains({LineKind::lot, line->lot, 0}) ||
+        (statement->document.party.key.is_set() && rebilled.contains(item_of(*line))))
       to_credit[statement].push_back(line);
   if (sale::broken(sale::Mistake::never_credits)) to_credit.clear();
 

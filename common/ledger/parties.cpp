@@ -66,13 +66,15 @@ bool identify(Party& party, Paddle& paddle, const sale::Roster& roster, const Re
   return true;
 }
 
+void identify(LotResult& lot, const sale::Roster& roster, const ResolveKey& resolve) {
+  Paddle no_paddle = 0;
+  identify(lot.consignor, no_paddle, roster, resolve);
+  if (const SaleParty* buyer = roster.holder(lot.paddle)) lot.buyer.key = resolve(buyer->key);
+}
+
 void identify(Books& books, const sale::Roster& roster, const ResolveKey& resolve) {
   if (roster.empty()) return;
-  for (LotResult& lot : books.results) {
-    Paddle no_paddle = 0;
-    identify(lot.consignor, no_paddle, roster, resolve);
-    if (const SaleParty* buyer = roster.holder(lot.paddle)) lot.buyer.key = resolve(buyer->key);
-  }
+  for (LotResult& lot : books.results) identify(lot, roster, resolve);
   for (Extra& extra : books.extras) {
     if (identify(extra.party, extra.paddle, roster, resolve)) continue;
     // A restored sale may have lost the registration of a buyer who already has an invoice for this line.

@@ -14,6 +14,7 @@ using ResolveKey = std::function<PartyKey(const PartyKey&)>;
 
 /// Sets the keys of the sale's parties in the books. Does nothing if the roster is empty, as it is below level 4.
 void identify(Books& books, const sale::Roster& roster, const ResolveKey& resolve);
+void identify(LotResult& lot, const sale::Roster& roster, const ResolveKey& resolve);
 /// The same for one party that staff entered. `paddle` is 0 for a consignor, and becomes the buyer's current paddle.
 /// Returns false if the sale has no such buyer.
 bool identify(Party& party, Paddle& paddle, const sale::Roster& roster, const ResolveKey& resolve);

@@ -46,7 +46,7 @@ std::string name_of(const Balance& balance) {
 bool have_same_recipient(const Document& one, const Document& other) {
   if (one.kind != other.kind) return false;
   if (one.kind == DocumentKind::invoice && !one.sale.empty() && one.sale == other.sale)
-    return one.paddle == other.paddle && is_same_buyer(one.party, other.party);
+    return is_billed_to(one, other.paddle, other.party);
   return is_same_party(one.party, other.party);
 }
 

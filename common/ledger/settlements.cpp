@@ -12,14 +12,19 @@ namespace gavel::ledger {
 namespace {
 
 bool is_selected(const SettleOptions& options, const Party& party) {
-  return !options.only || have_same_name(*options.only, party);
+  return !options.only || is_same_consignor(*options.only, party);
 }
 
 const Bands& commission_of(const Books& books, const LotResult& lot) {
   if (lot.billing.commission) return *lot.billing.commission;
-  for (const Agreement& one : books.agreements)
-    if (one.paddle == 0 && one.commission && have_same_name(one.party, lot.consignor)) return *one.commission;
-  return books.terms.commission;
+  // If both records of a merged consignor had an agreement, each lot keeps the one that was made for it.
+  const Bands* agreed = nullptr;
+  for (const Agreement& one : books.agreements) {
+    if (one.paddle != 0 || !one.commission || !is_same_consignor(one.party, lot.consignor)) continue;
+    if (have_same_name(one.party, lot.consignor)) return *one.commission;
+    if (agreed == nullptr) agreed = &*one.commission;
+  }
+  return agreed != nullptr ? *agreed : books.terms.commission;
 }
 
 /// The lines for each consignor's next settlement, in the order in which the consignors first appear.
@@ -32,7 +37,8 @@ class Consignors {
   };
 
   Entry& of(const Party& party) {
-    const auto found = std::ranges::find_if(all_, [&](const Entry& one) { return have_same_name(*one.party, party); });
+    const auto found =
+        std::ranges::find_if(all_, [&](const Entry& one) { return is_same_consignor(*one.party, party); });
     return found == all_.end() ? all_.emplace_back(Entry{&party}) : *found;
   }
   const std::vector<Entry>& all() const { return all_; }
@@ -103,7 +109,7 @@ class Settler {
     const bool owes_royalty = lot.billing.resale_right == ResaleRight::seller;
     const auto settled = settled_.find(item);
     const bool holds = settled != settled_.end() && settled->second.line->amount == lot.hammer &&
-                       have_same_name(settled->second.statement->document.party, lot.consignor);
+                       is_same_consignor(settled->second.statement->document.party, lot.consignor);
     if (holds) {
       settled_.erase(settled);
       if (!owes_royalty || take(royalty)) return {};
@@ -136,8 +142,7 @@ class Settler {
     const auto billed = invoiced_.find({LineKind::lot, lot.lot, 0});
     if (billed == invoiced_.end()) return false;
     const auto& [invoice, line] = billed->second;
-    return line->amount == lot.hammer && invoice->document.paddle == lot.paddle &&
-           is_same_buyer(invoice->document.party, lot.buyer) &&
+    return line->amount == lot.hammer && is_billed_to(invoice->document, lot.paddle, lot.buyer) &&
            (line->ownership == Ownership::consigned || has(books_.level, Feature::ledger_corrections)) &&
            (!options_.paid_only || balance_of(*invoice) <= 0);
   }
@@ -146,7 +151,7 @@ class Settler {
     if (extra.paddle != 0 || take({extra.kind, "", extra.id}) || !is_selected(options_, extra.party)) return {};
     // A result has the consignor's details, which an extra line may lack.
     const auto lot = std::ranges::find_if(
-        books_.results, [&](const LotResult& one) { return have_same_name(one.consignor, extra.party); });
+        books_.results, [&](const LotResult& one) { return is_same_consignor(one.consignor, extra.party); });
     const Party& party = lot == books_.results.end() ? extra.party : lot->consignor;
     auto line = pricing_for(party).extra(extra);
     if (!line) return fail(line.error().message);

@@ -160,6 +160,10 @@ constexpr PermissionTable all_permissions() {
   table.allow<managers, customers::SetRegistrationRules>("changing the cluster settings");
   table.allow<nodes, people::LookUpPeople, people::AccountUpdated, people::DeletionChecked, people::Sweep,
               people::AskDueWork, customers::SetPerson, sale::AskObligations>("an internal message");
+  table.allow<house, sale::ConfirmParty, sale::AskParties, ledger::ConfirmRecipient, ledger::AskRecipients>(
+      "identifying bidders and sellers");
+  table.allow<nodes, sale::FollowPeople, sale::RecordParties, ledger::FollowLinks, people::AskLinkChanges,
+              customers::AskNamedAccounts>("an internal message");
   // E-mail.
   table.allow<everybody, mail::Unsubscribe>("unsubscribing");
   table.allow_own<guest, &mail::AskMailPreferences::account, &mail::SetMailPreferences::account>("using an account");

@@ -97,7 +97,7 @@ Gateway::Gateway(const host::NodeSetup& setup, host::Replicas& replicas, host::P
       calls_(setup.seed ^ 0xca115),
       passing_(setup, placement, mesh),
       log_ins_(replicas, placement, passing_, gathered_),
-      guard_(setup, replicas, placement, log_ins_, counters),
+      guard_(setup, replicas, placement, log_ins_, parties_, counters),
       desk_(replicas, placement, log_ins_) {}
 
 // ---- frames -----------------------------------------------------------------------------------------------------
@@ -557,6 +557,7 @@ void Gateway::on_answer(Now now, order::Answered answered) {
 }
 
 void Gateway::finish(Now now, order::SubmitId id, wire::Answer&& message) {
+  if (parties_.on_answer(id, message)) return;
   ledger_.finish(id, message);
   staff_log_.on_response(id, message);
   const auto finished = calls_.finish(id);

@@ -166,6 +166,7 @@ class Gateway {
   Gathered gathered_;
   Passing passing_;
   LogIns log_ins_;
+  PartyLookups parties_{replicas_, placement_, passing_, gathered_};
   Guard guard_;
   Desk desk_;
   PasswordRequests passwords_{replicas_, placement_, passing_, gathered_};

@@ -296,6 +296,13 @@ std::optional<wire::Answer> Guard::check(Now now, Client& client, wire::Call& ca
   }
   if (auto refusal = forbid(client, call, attribution_.attribute(kind, call.body, call.group, author, state)))
     return refusal;
+  if (access::names_party(kind)) {
+    auto identified = parties_.identify(now, call, sender.log_in, effects);
+    if (identified.pending) return wait(call, "this node is still looking up the accounts and people that you named");
+    if (identified.is_forbidden) return forbid(client, call, std::move(identified.objection));
+    if (!identified.objection.empty())
+      return declined(call, wire::AnswerStatus::malformed, std::move(identified.objection));
+  }
   if (sender.log_in && access::changes_own_account(kind) && !access::is_recent(*sender.log_in, now.wall))
     return forbid(client, call, access::limit_old_login(call.body));
   if (asks_sale)

@@ -10,14 +10,20 @@
 #include "node/access/attribution.hpp"
 #include "node/gateway/clients.hpp"
 #include "node/gateway/log_ins.hpp"
+#include "node/gateway/party_lookups.hpp"
 
 namespace gavel::gateway {
 
 class Guard {
  public:
   Guard(const host::NodeSetup& setup, const host::Replicas& replicas, host::Placement& placement, LogIns& log_ins,
-        host::Counters& counters)
-      : setup_(setup), replicas_(replicas), placement_(placement), log_ins_(log_ins), counters_(counters) {}
+        PartyLookups& parties, host::Counters& counters)
+      : setup_(setup),
+        replicas_(replicas),
+        placement_(placement),
+        log_ins_(log_ins),
+        parties_(parties),
+        counters_(counters) {}
 
   // Of the frame that is being handled.
   /// Notes by which key a new client has come.
@@ -87,6 +93,7 @@ class Guard {
   const host::Replicas& replicas_;
   host::Placement& placement_;
   LogIns& log_ins_;
+  PartyLookups& parties_;
   host::Counters& counters_;
   access::Attribution attribution_;
   std::map<Bytes, Allowance> keys_;  ///< and visitors, and their addresses: those of the last round

@@ -55,6 +55,8 @@ Logged logged(const sale::SetPhotos& set) { return did("change_photos", set.lot)
 Logged logged(const sale::Schedule& /*schedule*/) { return did("schedule"); }
 /// Staff may type a bidder's real name, which must not outlive the person's deletion.
 Logged logged(const sale::Register& one) { return did("register_bidder", person_name(one.person)); }
+Logged logged(const sale::ConfirmParty& one) { return did("confirm_party", person_name(one.person)); }
+Logged logged(const ledger::ConfirmRecipient& one) { return did("confirm_party", person_name(one.person), one.sale); }
 /// The sale's own record has the bids from the floor.
 Logged logged(const sale::Bid& bid) { return bid.via == sale::Via::floor ? std::nullopt : did("enter_bid", bid.lot); }
 Logged logged(const sale::VoidBid& one) { return did("void_bid", one.lot); }

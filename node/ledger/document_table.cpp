@@ -1,7 +1,10 @@
 #include "node/ledger/document_table.hpp"
 
+#include <algorithm>
+#include <map>
 #include <utility>
 
+#include "common/sale/parties.hpp"
 #include "node/ledger/stored.hpp"
 
 namespace gavel::ledger {
@@ -14,26 +17,34 @@ constexpr const char* kDocumentIndexes =
     "CREATE INDEX IF NOT EXISTS documents_by_account ON documents (account);"
     "CREATE INDEX IF NOT EXISTS documents_by_person ON documents (person);";
 
+/// The documents that mention the account ?1, the person ?2, or an ID or account of that person.
+constexpr const char* kRecipientCandidates =
+    "WHERE +id > ?3 AND id IN (WITH "
+    "ids AS (SELECT nullif(?2, 0) UNION SELECT id FROM merged_people WHERE person = ?2), "
+    "names AS (SELECT nullif(?1, '') UNION SELECT account FROM linked_accounts WHERE person = ?2) "
+    "SELECT id FROM documents WHERE person IN ids UNION SELECT id FROM documents WHERE account IN names UNION "
+    "SELECT id FROM document_owners WHERE person IN ids UNION SELECT id FROM document_owners WHERE name IN names) "
+    "ORDER BY id";
+
 std::string page_by(const std::string& column) {
   return " ORDER BY " + column + " LIMIT " + std::to_string(DocumentTable::kPage);
 }
 
 std::string document_filter() {
-  return "id > ?1 AND (?2 = 0 OR paddle = ?2) AND (?3 = '' OR account = ?3) AND (?4 = 0 OR person = ?4)" +
-         page_by("id");
+  return "id > ?1 AND (?2 = 0 OR paddle = ?2) AND (?3 = '' OR account = ?3)" + page_by("id");
 }
 
 }  // namespace
 
 DocumentTable::DocumentTable(SQLite::Database& database, shop::RowSum& sum)
-    : rows_(database, sum, kDocumentIndexes),
+    : parties_(database, sum),
+      rows_(database, sum, kDocumentIndexes),
       contents_(database, sum),
       payments_(database, sum, "CREATE INDEX IF NOT EXISTS payments_by_document ON payments (document, id);"),
       by_number_(database, "WHERE number = ?1 COLLATE NOCASE ORDER BY number = ?1 DESC, id"),
-      in_sale_(database, "WHERE sale = ?5 AND " + document_filter()),
+      in_sale_(database, "WHERE sale = ?4 AND " + document_filter()),
       anywhere_(database, "WHERE " + document_filter()),
-      of_recipient_(database,
-                    "WHERE +id > ?3 AND ((account = ?1 AND for_account) OR person = nullif(?2, 0))" + page_by("+id")),
+      of_recipient_(database, kRecipientCandidates),
       invoices_(database,
                 "WHERE sale = ?1 AND position >= max(?3, 1) AND (?2 = '' OR account = ?2 OR person = nullif(?4, 0))" +
                     page_by("position")),
@@ -48,25 +59,57 @@ std::optional<Statement> DocumentTable::find(const std::string& number) const {
 }
 
 Statement DocumentTable::statement(const DocumentRow& row) const {
-  return {decoded<Document>(contents_.find(row.id).value_or(ContentRow{}).content), row.credited, payments_of(row.id)};
+  auto document = decoded<Document>(contents_.find(row.id).value_or(ContentRow{}).content);
+  document.party.key = parties_.key_of(row);
+  return {std::move(document), row.credited, payments_of(row.id)};
 }
 
 std::vector<DocumentRow> DocumentTable::select(const AskDocuments& ask) const {
-  if (!ask.number.empty()) {
-    const auto found = row(ask.number);
-    const bool matches = found && found->id > ask.after && found->sale == ask.sale.value_or(found->sale) &&
-                         (ask.paddle == 0 || found->paddle == ask.paddle) &&
-                         (ask.account.empty() || found->account == ask.account) &&
-                         (ask.person == 0 || found->person == ask.person);
-    return matches ? std::vector{*found} : std::vector<DocumentRow>();
-  }
-  if (ask.sale) return in_sale_.all(ask.after, ask.paddle, ask.account, ask.person, *ask.sale);
-  return anywhere_.all(ask.after, ask.paddle, ask.account, ask.person);
+  if (ask.number.empty() && ask.person == 0)
+    return ask.sale ? in_sale_.all(ask.after, ask.paddle, ask.account, *ask.sale)
+                    : anywhere_.all(ask.after, ask.paddle, ask.account);
+  std::vector<DocumentRow> page;
+  const auto keep_match = [&](const DocumentRow& one) {
+    if (page.size() < kPage && one.id > ask.after && one.sale == ask.sale.value_or(one.sale) &&
+        (ask.paddle == 0 || one.paddle == ask.paddle) && (ask.account.empty() || one.account == ask.account) &&
+        (ask.person == 0 || parties_.belongs_to(one, {}, ask.person)))
+      page.push_back(one);
+  };
+  if (ask.number.empty())
+    of_recipient_.each(keep_match, std::string(), parties_.resolve(PartyKey::of_person(ask.person)).person, ask.after);
+  else if (const auto found = row(ask.number))
+    keep_match(*found);
+  return page;
 }
 
 std::vector<DocumentRow> DocumentTable::of_recipient(const std::string& account, std::uint64_t person,
                                                      DocumentId after) const {
-  return of_recipient_.all(account, person, after);
+  std::vector<DocumentRow> page;
+  of_recipient_.each(
+      [&](const DocumentRow& one) {
+        if (page.size() < kPage && parties_.belongs_to(one, account, person)) page.push_back(one);
+      },
+      account, parties_.resolve(PartyKey::of_account(account, person)).person, after);
+  return page;
+}
+
+std::vector<DocumentRow> DocumentTable::invoices(const std::string& sale, const SaleParty& party,
+                                                 std::uint32_t from) const {
+  const PartyKey wanted = parties_.resolve(party.key);
+  std::map<std::uint32_t, DocumentRow> found;
+  const auto keep_match = [&](const DocumentRow& one) {
+    if (one.sale != sale || one.position < std::max(from, 1U)) return;
+    // The sale may have linked the paddle a moment ago, and not passed that on yet.
+    const PartyKey owner = parties_.recipient(one).key;
+    if (parties_.resolve(owner) == wanted || (one.paddle == party.paddle && sale::has_had(party, owner)))
+      found.emplace(one.position, one);
+  };
+  of_recipient_.each(keep_match, party.key.name, wanted.person, DocumentId{0});
+  if (party.paddle != 0) std::ranges::for_each(rows_of(sale, party.paddle), keep_match);
+  std::vector<DocumentRow> page;
+  for (auto& [position, one] : found)
+    if (page.size() < kPage) page.push_back(std::move(one));
+  return page;
 }
 
 std::vector<DocumentRow> DocumentTable::invoices(const std::string& sale, const std::string& account,
@@ -76,9 +119,15 @@ std::vector<DocumentRow> DocumentTable::invoices(const std::string& sale, const 
 
 std::vector<Statement> DocumentTable::of_sale(const std::string& sale, Paddle only) const {
   std::vector<Statement> all;
+  for (const DocumentRow& one : rows_of(sale, only)) all.push_back(statement(one));
+  return all;
+}
+
+std::vector<DocumentRow> DocumentTable::rows_of(const std::string& sale, Paddle only) const {
+  std::vector<DocumentRow> all;
   for (AskDocuments ask{.sale = sale, .paddle = only};;) {
     const auto rows = select(ask);
-    for (const DocumentRow& one : rows) all.push_back(statement(one));
+    all.insert(all.end(), rows.begin(), rows.end());
     if (rows.size() < kPage) return all;
     ask.after = rows.back().id;
   }
@@ -90,7 +139,10 @@ void DocumentTable::add(Document& document, bool for_account, Amount credited) {
   document.position = has_position ? last_position_.value_or(std::uint32_t{0}, document.sale) + 1 : 0;
   rows_.insert({document.id, document.number, document.sale, document.position, document.paddle, document.party.account,
                 for_account, document.party.person, credited});
+  PartyKey key = std::exchange(document.party.key, {});
   contents_.insert({document.id, {wire::encode(document)}});
+  document.corrects != 0 ? parties_.inherit(document.id, document.corrects) : parties_.assign(document.id, key);
+  document.party.key = std::move(key);
 }
 
 void DocumentTable::credit(DocumentId id, Amount amount) {

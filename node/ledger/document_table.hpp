@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "common/wire/ledger/messages.hpp"
+#include "node/ledger/party_table.hpp"
 #include "node/shop/table.hpp"
 
 namespace gavel::ledger {
@@ -48,10 +49,13 @@ class DocumentTable {
   /// A sale's invoices and credit notes from a position on. An empty `account` selects all.
   std::vector<DocumentRow> invoices(const std::string& sale, const std::string& account, std::uint64_t person,
                                     std::uint32_t from) const;
+  /// The same for one party.
+  std::vector<DocumentRow> invoices(const std::string& sale, const SaleParty& party, std::uint32_t from) const;
+  std::vector<DocumentRow> rows_of(const std::string& sale, Paddle only = 0) const;
   /// All documents of a sale, or only those of one buyer.
   std::vector<Statement> of_sale(const std::string& sale, Paddle only = 0) const;
 
-  /// Sets the document's ID and position. It must have its number.
+  /// Sets the document's ID and position. It must have its number. It belongs to the key of its party.
   void add(Document& document, bool for_account, Amount credited = 0);
   void credit(DocumentId id, Amount amount);
 
@@ -59,7 +63,10 @@ class DocumentTable {
   /// Adds a payment whose ID is 0, and replaces any other.
   void put(Payment payment);
 
-  std::uint64_t count() const { return rows_.count() + contents_.count() + payments_.count(); }
+  const PartyTable& parties() const { return parties_; }
+  PartyTable& parties() { return parties_; }
+
+  std::uint64_t count() const { return parties_.count() + rows_.count() + contents_.count() + payments_.count(); }
 
  private:
   struct ContentRow {
@@ -85,6 +92,7 @@ class DocumentTable {
     GAVEL_FIELDS(id, document, time, amount, method, state, reference, reason);
   };
 
+  PartyTable parties_;
   shop::Table<DocumentRow> rows_;
   shop::Table<ContentRow> contents_;
   shop::Table<PaymentRow> payments_;

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "common/ledger/parties.hpp"
 #include "common/ledger/totals.hpp"
 #include "common/wire/family.hpp"
+#include "common/wire/ledger/person_ref.hpp"
 #include "node/shop/table.hpp"
 
 namespace gavel::ledger {
@@ -208,8 +210,10 @@ class DocumentFiles::State {
     }
     if (mail_.find(document.number, kind)) return;
     DocumentMailStateRow state = mail_state();
-    mail_.insert({document.number, kind, ++state.last_mail, context.time, document.party.person, document.party.account,
-                  document.sale});
+    Party recipient = document.party;
+    if (has(context.level, Feature::party_ids)) recipient.key = recipient_of(document);
+    const people::PersonRef to = person_ref(recipient);
+    mail_.insert({document.number, kind, ++state.last_mail, context.time, to.id, to.name, document.sale});
     store(state);
   }
 

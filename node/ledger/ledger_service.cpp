@@ -10,6 +10,7 @@
 #include "node/ledger/card_jobs.hpp"
 #include "node/ledger/holds.hpp"
 #include "node/ledger/obligations.hpp"
+#include "node/ledger/recipients.hpp"
 
 namespace gavel::ledger {
 namespace {
@@ -49,10 +50,12 @@ Reply LedgerService::execute(const Context& context, BytesView bytes) {
   if (!command) return Refused{"invalid ledger command: " + command.error().message};
   if (const auto* payment = command.get_if<RecordPayment>()) return record_payment(context, *payment);
   if (const auto* write = command.get_if<WriteOff>()) return write_off(context, *write);
+  if (const auto* confirm = command.get_if<ConfirmRecipient>()) return confirm_recipient(store_, *confirm);
   if (context.session) return Refused{"only a node can send this command to the ledger"};
+  if (const auto* links = command.get_if<FollowLinks>()) return LinksFollowed{store_.parties().follow(links->changes)};
   if (const auto* offer = command.get_if<OfferResults>()) {
     if (offer->restored_cluster) store_.numbering().on_restored_cluster(context);
-    return store_.results().on(*offer);
+    return accept_results(store_, *offer);
   }
   if (const auto* put = command.get_if<PutResults>()) return store_.results().on(*put);
   if (const auto* move = command.get_if<MoveInvoices>()) return sales_.on(context, *move);
@@ -110,6 +113,7 @@ Bytes LedgerService::query(BytesView question) const {
   if (const auto* last = asked.get_if<AskLastBooked>())
     return wire::encode_as<Answer>(LastBooked{booked_.last_booked(last->command)});
   if (asked.get_if<AskUnbalanced>() != nullptr) return wire::encode_as<Answer>(store_.balance_guard().refusals());
+  if (const auto* ask = asked.get_if<AskRecipients>()) return wire::encode_as<Answer>(recipients_of(store_, ask->sale));
   if (const auto* own = asked.get_if<AskOwnDocuments>()) return wire::encode_as<Answer>(own_documents(*own));
   return wire::encode_as<Answer>(store_.page_of(store_.documents().select(std::get<AskDocuments>(*asked))));
 }
@@ -119,8 +123,7 @@ Documents LedgerService::own_documents(const AskOwnDocuments& ask) const {
   if (ask.number.empty()) {
     rows = store_.documents().of_recipient(ask.account, ask.person, ask.after);
   } else if (const auto row = store_.documents().row(ask.number)) {
-    if ((row->for_account && row->account == ask.account) || (ask.person != 0 && row->person == ask.person))
-      rows.push_back(*row);
+    if (store_.parties().belongs_to(*row, ask.account, ask.person)) rows.push_back(*row);
   }
   Documents page = store_.page_of(rows);
   for (DocumentView& view : page.documents) view.statement.document = for_recipient(std::move(view.statement.document));

@@ -25,6 +25,8 @@ std::string open_document(const DocumentTable& documents, const std::string& acc
 
 std::string document_to_issue(const Store& store, const std::string& id, const CheckUnpaid& check) {
   const auto is_person = [&check](const Party& party, bool by_name) {
+    if (party.key.is_set())
+      return std::ranges::count(check.people, party.key.person) > 0 || party.key == PartyKey::of_account(check.account);
     if (party.person != 0) return std::ranges::count(check.people, party.person) > 0;
     return by_name && !check.account.empty() && is_same_party(party, {0, check.account});
   };
@@ -33,6 +35,10 @@ std::string document_to_issue(const Store& store, const std::string& id, const C
     return lot.result.billing.ownership == Ownership::consigned && is_person(lot.result.consignor, true);
   };
   std::vector<PassedLot> lots = store.results().lots_of(id);
+  if (const sale::Roster roster = store.results().roster_of(id); !roster.empty()) {
+    const ResolveKey resolve = store.parties().resolver();
+    for (PassedLot& lot : lots) identify(lot.result, roster, resolve);
+  }
   std::erase_if(
       lots, [&](const PassedLot& lot) { return lot.result.state != sale::State::sold || !(buys(lot) || sells(lot)); });
   if (lots.empty()) return {};

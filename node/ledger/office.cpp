@@ -7,6 +7,7 @@
 #include "common/base/plain_text.hpp"
 #include "common/ledger/account_numbers.hpp"
 #include "common/ledger/checks.hpp"
+#include "common/ledger/drafts.hpp"
 #include "common/ledger/pickup.hpp"
 #include "node/ledger/holds.hpp"
 
@@ -86,6 +87,16 @@ Result<void> check_sale(const std::string& sale) {
 /// Only issued documents keep a person's details.
 Party without_details(const Party& party) { return {.person = party.person, .account = party.account}; }
 
+bool have_one_party(Agreement one, Agreement other, const sale::Roster& roster, const ResolveKey& resolve) {
+  if ((one.paddle == 0) != (other.paddle == 0)) return false;
+  if (one.paddle == other.paddle && !one.party.account.empty() && one.party.account == other.party.account) return true;
+  identify(one.party, one.paddle, roster, resolve);
+  identify(other.party, other.paddle, roster, resolve);
+  if (one.party.key == PartyKey::of_name({}) || other.party.key == PartyKey::of_name({}))
+    return one.paddle == other.paddle;
+  return one.paddle == 0 ? is_same_consignor(one.party, other.party) : is_same_buyer(one.party, other.party);
+}
+
 std::string name_of(const Agreement& agreement) {
   if (agreement.paddle != 0) return "paddle " + std::to_string(agreement.paddle);
   std::string name = "consignor " + agreement.party.account;
@@ -118,6 +129,7 @@ void Office::complete(Books& books) const {
   books.settings = settings();
   books.extras = tables_->all<Extra>("extra", books.terms.sale);
   books.agreements = tables_->all<Agreement>("agreement", books.terms.sale);
+  identify(books, store_.results().roster_of(books.terms.sale), store_.parties().resolver());
 }
 
 std::uint64_t Office::count() const { return tables_->rows.count(); }
@@ -152,16 +164,31 @@ OfficeReply Office::on(const Context& /*context*/, const RemoveExtra& remove) {
   return OfficeRefused{"the sale has no extra line " + std::to_string(remove.id), true};
 }
 
-OfficeReply Office::on(const Context& /*context*/, const PutAgreement& put) {
+OfficeReply Office::on(const Context& context, const PutAgreement& put) {
   Agreement agreement = put.agreement;
   for (const auto& valid : {check_sale(agreement.sale), check_agreement(agreement, settings().tax)})
     if (!valid) return refusal(valid.error());
   agreement.party = without_details(agreement.party);
-  const bool existed = tables_->remove("agreement", agreement.sale, name_of(agreement));
+  std::string name = name_of(agreement);
+  bool existed = false;
+  if (has(context.level, Feature::party_ids)) {
+    // The party may have had another name or paddle, and the paddle another holder.
+    if (agreement.paddle != 0) name += " " + std::to_string(agreement.party.person) + " " + agreement.party.account;
+    const sale::Roster roster = store_.results().roster_of(agreement.sale);
+    const ResolveKey resolve = store_.parties().resolver();
+    for (const OfficeRow& row :
+         tables_->page.all(std::string("agreement"), agreement.sale, std::int64_t{-1}, std::int64_t{0})) {
+      if (row.name != name && !have_one_party(Tables::decoded<Agreement>(row), agreement, roster, resolve)) continue;
+      tables_->rows.remove(row);
+      existed = true;
+    }
+  } else {
+    existed = tables_->remove("agreement", agreement.sale, name);
+  }
   if (agreement.tax_status.empty() && !agreement.commission) return OfficeDone{};
   if (!existed && tables_->count("agreement", agreement.sale) >= kMaxAgreements)
     return OfficeRefused{"the sale has reached its limit of " + std::to_string(kMaxAgreements) + " agreements"};
-  tables_->put({"agreement", agreement.sale, name_of(agreement), {wire::encode(agreement)}});
+  tables_->put({"agreement", agreement.sale, name, {wire::encode(agreement)}});
   return OfficeDone{};
 }
 

@@ -45,6 +45,17 @@ std::vector<PassedLot> Results::lots_of(const std::string& id) const {
   return all;
 }
 
+sale::Roster Results::roster_of(const std::string& id) const {
+  std::vector<SaleParty> all;
+  pages_of_.each(
+      [&all](const PageRow& row) {
+        auto page = decoded<ResultsPage>(row.lots);
+        for (SaleParty& party : page.parties) all.push_back(std::move(party));
+      },
+      id);
+  return sale::Roster(std::move(all));
+}
+
 Reply Results::on(const OfferResults& offer) {
   const Stamp& stamp = offer.stamp;
   if (stamp.sale.empty() || offer.terms.sale != stamp.sale) return Refused{"the results do not name their sale"};

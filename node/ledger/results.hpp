@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "common/sale/parties.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "node/shop/table.hpp"
 
@@ -44,6 +45,8 @@ class Results {
   std::vector<SaleState> open_sales() const;
   void put(const SaleState& state);
   std::vector<PassedLot> lots_of(const std::string& id) const;
+  /// Empty until the sale has passed its results at feature level 4.
+  sale::Roster roster_of(const std::string& id) const;
 
   Reply on(const OfferResults& offer);
   Reply on(const PutResults& put);

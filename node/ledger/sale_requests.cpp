@@ -13,6 +13,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/people/person.hpp"
 #include "node/ledger/holds.hpp"
+#include "node/ledger/recipients.hpp"
 #include "node/services/records.hpp"
 
 namespace gavel::ledger {
@@ -28,37 +29,15 @@ bool is_repeatable(const RunSaleRequest& run) {
   return wire::claimed_kind(run.command) == sale::Archive::kKind || sale::broken(sale::Mistake::repeats_requests);
 }
 
-/// The details of parties, by their names in the sale.
-class KnownParties {
- public:
-  explicit KnownParties(const std::vector<Party>& parties) {
-    for (const Party& party : parties) by_account_[party.account] = &party;
-  }
-
-  /// A correction names the party as the document that it corrects does, so it needs no details.
-  bool suffice_for(const Document& document) const {
-    return document.corrects != 0 || by_account_.contains(document.party.account);
-  }
-  void fill_in(Books& books) const {
-    for (LotResult& result : books.results) {
-      fill_in(result.buyer);
-      fill_in(result.consignor);
-    }
-    for (Extra& extra : books.extras) fill_in(extra.party);
-  }
-
- private:
-  /// Keeps the ID that the sale has, even if that person was merged into another, so that the document still matches.
-  void fill_in(Party& party) const {
-    const auto known = by_account_.find(party.account);
-    if (known == by_account_.end()) return;
-    const std::uint64_t person = party.person;
-    party = *known->second;
-    if (person != 0) party.person = person;
-  }
-
-  std::map<std::string, const Party*> by_account_;
-};
+/// Whether the invoice belongs to the bidder whom the request names.
+bool is_payers_invoice(const Store& store, const Document& invoice, const sale::Pay& pay, const RunSaleRequest& run) {
+  const Party& party = invoice.party;
+  const sale::Roster roster = store.results().roster_of(invoice.sale);
+  const SaleParty* holder = roster.holder(run.paddle);
+  if (party.key.is_set() && (holder != nullptr || pay.vouched))
+    return party.key == store.parties().resolve(holder != nullptr ? holder->key : PartyKey::of_account(pay.bidder));
+  return party.account == pay.bidder || (run.person != 0 && party.person == run.person);
+}
 
 }  // namespace
 
@@ -99,7 +78,7 @@ Reply SaleRequests::execute(const Context& context, const RunSaleRequest& run, S
   if (const auto* settlements = command.get_if<sale::IssueSettlements>())
     return settle(context, run, *settlements, state);
   if (const auto* payment = command.get_if<sale::EnterPayment>()) return finished_with(enter(context, state, *payment));
-  if (const auto* card = command.get_if<sale::Pay>()) return finished_with(pay(context, state, *card, run.person));
+  if (const auto* card = command.get_if<sale::Pay>()) return finished_with(pay(context, state, *card, run));
   if (const auto* archive = command.get_if<sale::Archive>()) {
     const auto checked = check_archive(context, state, *archive);
     state.closed = checked.has_value();
@@ -114,8 +93,8 @@ Reply SaleRequests::execute(const Context& context, const RunSaleRequest& run, S
 Reply SaleRequests::issue(const Context& context, const RunSaleRequest& run, std::uint32_t limit, const Due& due,
                           SaleState& state) {
   const std::string& id = state.terms.sale;
+  const KnownParties known(store_.parties(), run.parties);
   Books books = books_of(id, context.level);
-  const KnownParties known(run.parties);
   known.fill_in(books);
   auto documents = due(books);
   if (!documents) return Finished{documents.error().message};
@@ -140,9 +119,10 @@ Reply SaleRequests::issue(const Context& context, const RunSaleRequest& run, std
     PartiesNeeded needed;
     for (std::size_t i = next; i < std::min(wanted, next + kDocumentsPerCommand); ++i)
       if (const Document& one = (*documents)[i]; one.corrects == 0)
-        needed.parties.push_back({one.party.person, one.party.account});
+        needed.parties.push_back({.person = one.party.person, .account = one.party.account, .key = one.party.key});
     return needed;
   }
+  follow_roster(store_, id);
   store_.offset(context, id);
   return Finished{{}, state.outcome.first, static_cast<std::uint32_t>(documents->size() - next)};
 }
@@ -151,8 +131,14 @@ Reply SaleRequests::settle(const Context& context, const RunSaleRequest& run, co
                            SaleState& state) {
   SettleOptions options{.paid_only = command.paid_only};
   if (!command.consignor.empty()) options.only = Party{people::id_in(command.consignor), command.consignor};
+  const sale::Roster roster = store_.results().roster_of(run.stamp.sale);
   Reply reply = issue(
-      context, run, command.limit, [&](const Books& books) { return settlements_due(books, options, context.time); },
+      context, run, command.limit,
+      [&](const Books& books) {
+        Paddle no_paddle = 0;
+        if (options.only && !roster.empty()) identify(*options.only, no_paddle, roster, store_.parties().resolver());
+        return settlements_due(books, options, context.time);
+      },
       state);
   const auto* outcome = std::get_if<Finished>(&reply);
   if (!command.net || outcome == nullptr || !outcome->refusal.empty()) return reply;
@@ -211,11 +197,11 @@ Result<void> SaleRequests::enter(const Context& context, const SaleState& state,
 }
 
 Result<void> SaleRequests::pay(const Context& context, const SaleState& state, const sale::Pay& command,
-                               std::uint64_t person) {
+                               const RunSaleRequest& run) {
   const auto invoice = payable(state.terms.sale, command.invoice);
   if (!invoice) return fail(invoice.error().message);
   const Document& document = invoice->document;
-  if (document.party.account != command.bidder && (person == 0 || document.party.person != person))
+  if (!is_payers_invoice(store_, document, command, run))
     return fail("the invoice does not belong to " + gavel::quoted(command.bidder) + "; check the invoice number");
   if (is_being_paid(*invoice) && !sale::broken(sale::Mistake::charges_twice)) return {};
   if (balance_of(*invoice) <= 0) return fail("the invoice has no balance due, so there is nothing to pay");
@@ -261,7 +247,8 @@ Reply SaleRequests::on(const Context& context, const MoveInvoices& move) {
 
 Bytes SaleRequests::on(const AskSaleInvoices& ask) const {
   const DocumentTable& documents = store_.documents();
-  const auto rows = documents.invoices(ask.sale, ask.bidder, ask.person, ask.from);
+  const auto rows = ask.party.key.is_set() ? documents.invoices(ask.sale, ask.party, ask.from)
+                                           : documents.invoices(ask.sale, ask.bidder, ask.person, ask.from);
   sale::Invoices page;
   std::size_t lines = 0;
   for (const DocumentRow& row : rows) {

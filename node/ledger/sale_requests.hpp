@@ -27,7 +27,7 @@ class SaleRequests {
   Reply settle(const Context& context, const RunSaleRequest& run, const sale::IssueSettlements& command,
                SaleState& state);
   Result<void> enter(const Context& context, const SaleState& state, const sale::EnterPayment& payment);
-  Result<void> pay(const Context& context, const SaleState& state, const sale::Pay& command, std::uint64_t person);
+  Result<void> pay(const Context& context, const SaleState& state, const sale::Pay& command, const RunSaleRequest& run);
   Result<void> check_archive(const Context& context, const SaleState& state, const sale::Archive& archive) const;
   Result<Statement> payable(const std::string& id, std::uint32_t position) const;
   Books books_of(const std::string& id, Level level, Paddle only = 0) const;

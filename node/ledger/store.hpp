@@ -21,8 +21,8 @@ class Store final : private cards::Invoices {
  public:
   Store(SQLite::Database& database, shop::RowSum& sum);
 
-  /// Nothing if the sale has not passed its results yet. The caller adds settings, extras and agreements. The parties
-  /// of the results have no details.
+  /// Nothing if the sale has not passed its results yet. The caller completes it with Office::complete(). The parties
+  /// of the results have no details or keys.
   /// With `only`, the statements are those of that buyer.
   std::optional<Books> books_of(const std::string& sale, Level level, Paddle only = 0) const;
   /// Case is ignored.
@@ -53,6 +53,8 @@ class Store final : private cards::Invoices {
 
   const DocumentTable& documents() const { return documents_; }
   DocumentTable& documents() { return documents_; }
+  const PartyTable& parties() const { return documents_.parties(); }
+  PartyTable& parties() { return documents_.parties(); }
   const Results& results() const { return results_; }
   Results& results() { return results_; }
   const BalanceGuard& balance_guard() const { return balance_guard_; }

@@ -5,6 +5,7 @@
 #include "common/text/tax_ids.hpp"
 #include "common/unicode/country.hpp"
 #include "common/wire/family.hpp"
+#include "common/wire/ledger/person_ref.hpp"
 #include "common/wire/people/messages.hpp"
 #include "node/directory/directory_state.hpp"
 
@@ -43,7 +44,8 @@ ledger::Party with_details(const ledger::Party& party, const people::Person& per
           .phone = details.phone,
           .vat_id = people::effective_vat_number(details.vat_number),
           .tax_exemption = people::effective_tax_exemption(details.tax_exemption),
-          .language = details.language};
+          .language = details.language,
+          .key = party.key};
 }
 
 }  // namespace
@@ -52,7 +54,7 @@ void look_up_parties(Sequence& job, const View& view, const std::vector<ledger::
                      const std::function<void(std::vector<ledger::Party>)>& then) {
   if (parties.empty() || !view.is_open(ServiceKind::people)) return then(parties);
   people::LookUpPeople ask;
-  for (const ledger::Party& party : parties) ask.people.push_back({party.person, party.account});
+  for (const ledger::Party& party : parties) ask.people.push_back(ledger::person_ref(party));
   job.send(ServiceKind::people, wire::encode_as<people::Command>(ask),
            [&job, parties, then](const View& now, BytesView bytes) {
              const wire::Decoded<people::Reply> reply(bytes);

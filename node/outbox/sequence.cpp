@@ -24,4 +24,9 @@ void Sequence::send(ServiceKind to, Bytes body, OnReply on_reply) {
   step_ = Job{std::to_string(++steps_), Command{to, std::move(body), std::move(then)}};
 }
 
+void Sequence::ask(ServiceKind to, Bytes question, OnReply on_answer) {
+  send(to, std::move(question), std::move(on_answer));
+  if (step_) std::get<Command>(step_->step).question = true;
+}
+
 }  // namespace gavel::outbox

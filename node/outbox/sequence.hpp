@@ -19,6 +19,8 @@ class Sequence : public Source {
 
   /// Makes this command the next step. The job ends if `on_reply` sends no further one.
   void send(ServiceKind to, Bytes body, OnReply on_reply);
+  /// The same for a linearizable read.
+  void ask(ServiceKind to, Bytes question, OnReply on_answer);
   /// Waits a moment before the next job, because this one has failed.
   void pause(const View& view) { resume_at_ = view.time + 500ms; }
 

@@ -7,6 +7,7 @@
 
 #include "common/wire/shop/customers.hpp"
 #include "node/outbox/sequence.hpp"
+#include "node/people/link_changes.hpp"
 
 namespace gavel::people {
 namespace {
@@ -86,6 +87,7 @@ outbox::Sources job_sources() {
   sources.push_back(std::make_unique<AccountJobs>());
   sources.push_back(deletion_jobs());
   sources.push_back(std::make_unique<AddressCheckJobs>());
+  sources.push_back(link_change_jobs());
   return sources;
 }
 

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "node/people/link_changes.hpp"
 #include "node/people/links.hpp"
 #include "node/people/mail_queue.hpp"
 
@@ -13,6 +14,7 @@ std::vector<std::unique_ptr<Part>> make_parts(SQLite::Database& database, shop::
   std::vector<std::unique_ptr<Part>> parts;
   parts.push_back(std::move(queue));
   parts.push_back(std::move(links));
+  parts.push_back(link_change_log(database, sum, records));
   return parts;
 }
 

@@ -7,6 +7,7 @@
 
 #include "common/sale/charges.hpp"
 #include "common/text/wording.hpp"
+#include "node/sale/parties.hpp"
 #include "node/sale/released_words.hpp"
 #include "node/sale/sale_service.hpp"
 
@@ -42,8 +43,13 @@ Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::s
   if (lot.size() > 0 && is_dearer(after.billing.premium.value_or(usual), lot.terms().billing.premium.value_or(usual)))
     return fail("cannot raise the buyer's premium of lot " + after.number +
                 ": it already has bids; you can only lower it");
+  // A merge can make a bidder the seller, which must not block other corrections.
+  const auto becomes_seller = [&](Paddle paddle) {
+    if (!book.record().parties.keyed) return is_seller(book.bidder(paddle).name, after);
+    return after.seller != lot.terms().seller && is_own_lot(book, paddle, after);
+  };
   for (const Paddle paddle : lot.paddles())
-    if (is_seller(book.bidder(paddle).name, after) && lot.highest_of(paddle) != 0)
+    if (becomes_seller(paddle) && lot.highest_of(paddle) != 0)
       return fail(worded(released::kSellerHasBid, "lot {0}: the new seller has bid on this lot; void those bids first",
                          {after.number}));
   if (is_on_offer(lot) && !is_reason(reason)) return fail(reason_required());
@@ -142,8 +148,8 @@ Reply SaleService::on(const Context& context, const SetTerms& set, Events& event
 
 Reply SaleService::on(const Context& context, const PutLot& put, Events& events) {
   if (put.edition && put.edition != book_->record().edition) return refused(catalogue_changed());
-  return put_lots(context, {put.from_level_2 ? with_newer_fields(*book_, put.lot) : put.lot}, put.reason, false,
-                  events);
+  return put_lots(context, {put.from_level_2 ? with_newer_fields(*book_, put.lot) : put.lot}, put.reason, false, events,
+                  put.seller_accounts);
 }
 
 Reply SaleService::on(const Context& context, const Import& part, Events& events) {
@@ -151,6 +157,7 @@ Reply SaleService::on(const Context& context, const Import& part, Events& events
   if (part.part == 0) {
     import = {};
     import.token = part.token;
+    if (part.seller_accounts) import.seller_accounts.emplace();
     if (!part.last) drop_unused_pictures(*book_);  // of an import that was given up
   }
   if (part.token != import.token || part.part != import.part)
@@ -159,12 +166,15 @@ Reply SaleService::on(const Context& context, const Import& part, Events& events
   if (import.lots.size() + part.lots.size() > kMaxLots) return refused(too_many_lots());
   for (const LotTerms& lot : part.lots)
     if (auto sound = check_lot(lot, book_->terms()); !sound) return done_if(sound);
+  if (import.seller_accounts && part.seller_accounts)
+    for (const auto& [position, person] : *part.seller_accounts)
+      import.seller_accounts->push_back({static_cast<std::uint32_t>(import.lots.size()) + position, person});
   for (const LotTerms& lot : part.lots) import.lots.push_back(part.from_level_2 ? with_newer_fields(*book_, lot) : lot);
   ++import.part;
   if (!part.last) return Done{};
-  auto lots = std::exchange(import, {}).lots;
+  Import whole = std::exchange(import, {});
   if (part.edition != book_->record().edition) return refused(catalogue_changed());
-  return put_lots(context, std::move(lots), part.reason, true, events);
+  return put_lots(context, std::move(whole.lots), part.reason, true, events, whole.seller_accounts);
 }
 
 Reply SaleService::on(const Context& /*context*/, const PutPicture& put, Events& /*events*/) {
@@ -172,7 +182,7 @@ Reply SaleService::on(const Context& /*context*/, const PutPicture& put, Events&
 }
 
 Reply SaleService::put_lots(const Context& context, std::vector<LotTerms> lots, const std::string& reason,
-                            bool imported, Events& events) {
+                            bool imported, Events& events, const SellerAccounts& accounts) {
   std::set<std::string> seen;
   std::size_t added = 0;
   for (LotTerms& lot : lots) {
@@ -186,6 +196,7 @@ Reply SaleService::put_lots(const Context& context, std::vector<LotTerms> lots, 
           worded(released::kDuplicateLot, "lot {0} appears twice; give each lot its own number", {lot.number}));
   }
   if (book_->size() + added > kMaxLots) return refused(too_many_lots());
+  enter_sellers(*book_, lots, accounts);
   bool changed = added > 0;
   for (const LotTerms& lot : lots) {
     const auto known = book_->find(lot.number);

@@ -5,6 +5,7 @@
 
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
+#include "node/sale/parties.hpp"
 #include "node/sale/released_words.hpp"
 #include "node/sale/sale_service.hpp"
 
@@ -161,7 +162,7 @@ std::string SaleService::check_floor(const Lot& lot, const Standing& standing, P
                   {paddle});
   if (paddle == 0)
     return worded(released::kPaddleRequired, "the high bid came from the floor; enter the buyer's paddle number");
-  if (is_seller(book_->bidder(paddle), lot.terms())) return "the seller cannot buy the lot";
+  if (is_own_lot(*book_, paddle, lot.terms())) return "the seller cannot buy the lot";
   const Amount limit = book_->limit(paddle);
   if (limit != 0 && book_->committed(paddle) + standing.price > limit)
     return worded(released::kHammerOverLimit,

@@ -5,6 +5,7 @@
 #include "node/outbox/payment_calls.hpp"
 #include "node/sale/ledger_jobs.hpp"
 #include "node/sale/move_jobs.hpp"
+#include "node/sale/party_jobs.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
@@ -58,6 +59,7 @@ outbox::Sources job_sources(const SaleService& sale) {
   sources.push_back(std::make_unique<InvoiceJobs>(sale));
   sources.push_back(ledger_jobs(sale));
   sources.push_back(move_jobs(sale));
+  sources.push_back(party_jobs(sale));
   return sources;
 }
 

@@ -16,6 +16,7 @@
 #include "common/wire/people/person.hpp"
 #include "node/outbox/parties.hpp"
 #include "node/outbox/sequence.hpp"
+#include "node/sale/parties.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
@@ -41,6 +42,15 @@ std::vector<ledger::ResultsPage> pages_of(const SaleBook& book) {
   return pages;
 }
 
+void append_party_pages(std::vector<ledger::ResultsPage>& pages, const SaleBook& book) {
+  constexpr std::size_t kPartiesPerPage = 64;
+  std::size_t count = 0;
+  for (SaleParty& party : parties_of(book)) {
+    if (count++ % kPartiesPerPage == 0) pages.emplace_back();
+    pages.back().parties.push_back(std::move(party));
+  }
+}
+
 Bytes own_invoices(const SaleBook& book) {
   Bytes all;
   for (const Invoice& invoice : book.billing().invoices()) {
@@ -51,6 +61,9 @@ Bytes own_invoices(const SaleBook& book) {
   }
   return all;
 }
+
+/// During an upgrade, the sale can reach a feature level a moment before the ledger does.
+bool is_below_level(const ledger::Refused& refusal) { return refusal.message.starts_with("invalid ledger command"); }
 
 class LedgerJobs final : public outbox::Sequence {
  public:
@@ -76,6 +89,7 @@ class LedgerJobs final : public outbox::Sequence {
     if (offer_.terms.zone.empty()) offer_.terms.zone = outbox::cluster_zone(view);
     offer_.restored_cluster = outbox::is_restored_cluster(view);
     pages_ = pages_of(book());
+    if (has(view.level, Feature::party_ids)) append_party_pages(pages_, book());
     for (const auto& page : pages_) offer_.pages.push_back(digest_of(wire::encode(page)));
     invoices_ = own_invoices(book());
     if (!invoices_.empty()) offer_.invoices = digest_of(invoices_);
@@ -91,7 +105,7 @@ class LedgerJobs final : public outbox::Sequence {
         then(view, *expected);
       else if (const auto* needed = reply.get_if<ledger::PartiesNeeded>())
         look_up(view, needed->parties);
-      else if (const auto* refusal = reply.get_if<ledger::Refused>(); refusal && request_)
+      else if (const auto* refusal = reply.get_if<ledger::Refused>(); refusal && request_ && !is_below_level(*refusal))
         record({request_->ticket, refusal->message});
       else
         pause(view);

@@ -11,6 +11,7 @@
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/messages.hpp"
+#include "node/sale/parties.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
@@ -177,11 +178,15 @@ Answer archived_invoices(const SaleBook& book, const ledger::AskSaleInvoices& as
   Invoices page;
   std::size_t lines = 0;
   std::map<ledger::DocumentId, std::uint32_t> positions;
+  const Paddle paddle = book.paddle_of(ask.bidder);
+  const PartyKey holder = paddle == 0 ? PartyKey() : holder_of(book, paddle).key;
   for_each_document(book, [&](const ledger::DocumentView& view) {
     const ledger::Document& document = view.statement.document;
     positions[document.id] = document.position;
-    const bool is_selected = ask.bidder.empty() || document.party.account == ask.bidder ||
-                             (ask.person != 0 && document.party.person == ask.person);
+    const bool has_name =
+        document.party.account == ask.bidder || (ask.person != 0 && document.party.person == ask.person);
+    const bool is_holder = paddle != 0 && (document.party.key == holder || (document.paddle == paddle && has_name));
+    const bool is_selected = ask.bidder.empty() || (document.party.key.is_set() ? is_holder : has_name);
     if (document.position < std::max(ask.from, 1U) || !is_selected) return true;
     if (lines >= kMaxList) page.next = document.position;
     if (page.next != 0) return false;
@@ -197,8 +202,15 @@ Answer archived_invoices(const SaleBook& book, const ledger::AskSaleInvoices& as
 
 Answer invoices_in_ledger(const SaleBook& book, const AskInvoices& ask, Level level) {
   const Paddle paddle = book.paddle_of(ask.bidder);
-  const ledger::AskSaleInvoices question{book.terms().sale, ask.bidder, paddle == 0 ? 0 : book.bidder(paddle).person,
-                                         ask.from, level};
+  ledger::AskSaleInvoices question{book.terms().sale, ask.bidder, paddle == 0 ? 0 : book.bidder(paddle).person,
+                                   ask.from, level};
+  if (book.record().parties.keyed) {
+    // An archived sale learns of no further links, so the ledger decides what belongs to an account.
+    if (ask.vouched && (paddle == 0 || book.record().archived != WallTime{}))
+      question.party.key = PartyKey::of_account(ask.bidder);
+    else if (paddle != 0)
+      question.party = holder_of(book, paddle);
+  }
   return InLedger{wire::encode_as<ledger::Question>(question)};
 }
 

@@ -13,6 +13,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/people/mail.hpp"
 #include "common/wire/shop/customers.hpp"
+#include "node/sale/parties.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/sale/sale_service.hpp"
 #include "node/services/mistakes.hpp"
@@ -84,8 +85,9 @@ class NoticeBatch {
 
   bool add(const MailBacklog::Item& item, mail::Kind kind, Paddle paddle) {
     const Bidder& bidder = book_.bidder(paddle);
+    const PartyKey party = holder_of(book_, paddle).key;
     // An account with that name belongs to somebody else.
-    if (bidder.without_account && bidder.person == 0) return true;
+    if (party.kind == PartyKind::name) return true;
     if (kind == mail::Kind::outbid) {
       if (const auto earlier = outbid_.find({item.lot, paddle}); earlier != outbid_.end()) {
         // A new leader's batch may reach further than the old leader's. The earlier key would then hide this notice.
@@ -97,8 +99,8 @@ class NoticeBatch {
     if (kind == mail::Kind::outbid) outbid_[{item.lot, paddle}] = queue.requests.size();
     queue.requests.push_back({.key = prefix_ + std::to_string(item.number),
                               .kind = kind,
-                              .person = bidder.person,
-                              .account = bidder.name,
+                              .person = party.person,
+                              .account = party.name.empty() ? bidder.name : party.name,
                               .sale = book_.terms().sale,
                               .lot = book_.lot(item.lot).terms().number,
                               .time = item.time});

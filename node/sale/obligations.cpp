@@ -3,7 +3,9 @@
 #include <algorithm>
 
 #include "common/sale/charges.hpp"
+#include "common/sale/parties.hpp"
 #include "common/wire/people/person.hpp"
+#include "node/sale/parties.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
@@ -29,14 +31,22 @@ std::string obligation_of(const SaleBook& book, Paddle paddle) {
 
 Obligations obligations_in(const SaleBook& book, const AskObligations& ask) {
   std::vector<Paddle> paddles;
-  for (const people::PersonId id : ask.people) paddles.push_back(book.paddle_of_person(id));
+  const auto is_person = [&ask](const PartyKey& key) {
+    return std::ranges::count(ask.people, key.person) > 0 || key == PartyKey::of_account(ask.account);
+  };
+  for (Paddle paddle = 1; paddle <= book.bidders(); ++paddle)
+    if (book.has_paddle(paddle) && is_person(holder_of(book, paddle).key)) paddles.push_back(paddle);
   if (!book.has_no_account(ask.account)) paddles.push_back(book.paddle_of(ask.account));
+  // A seller from before level 4 may be the account, until staff confirm who it is.
+  const bool may_sell_by_name = std::ranges::any_of(parties_of(book), [&ask](const SaleParty& party) {
+    return party.paddle == 0 && party.unconfirmed && folded_seller(party.name) == folded_seller(ask.account);
+  });
   for (const Paddle paddle : paddles)
     if (std::string what = paddle == 0 ? "" : obligation_of(book, paddle); !what.empty()) return {std::move(what)};
   for (const auto& [number, index] : book.by_number()) {
     const Lot& lot = book.lot(index);
-    const bool consigns = std::ranges::count(ask.people, people::id_in(lot.terms().seller)) > 0 ||
-                          (!ask.account.empty() && is_seller(ask.account, lot.terms()));
+    const bool consigns =
+        is_person(seller_key(book, lot.terms().seller)) || (may_sell_by_name && is_seller(ask.account, lot.terms()));
     if (consigns && (!has_ended(lot.state()) || lot.record().offered_to != 0))
       return {"the end of consigned lot " + number};
     const auto is_moving = [&lot](const Departure& one) {

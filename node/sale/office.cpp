@@ -11,6 +11,7 @@
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "common/wire/people/person.hpp"
+#include "node/sale/parties.hpp"
 #include "node/sale/released_words.hpp"
 #include "node/sale/sale_service.hpp"
 
@@ -37,7 +38,10 @@ std::string what_happens(Action action) {
 /// Registers a bidder, or updates a registration, which `change` then completes. A person keeps their paddle when their
 /// name changes, as it does when they get an account. `wanted` is the paddle that staff chose, or 0.
 template <class Change>
-Done admit(SaleBook& book, const std::string& name, std::uint64_t person, Paddle wanted, const Change& change) {
+Done admit(SaleBook& book, const Result<Admission>& admission, Paddle wanted, const Change& change) {
+  if (!admission) return refused(admission.error().message);
+  const std::string& name = admission->name;
+  const std::uint64_t person = admission->person;
   if (!is_user_text(name, 1, kMaxName))
     return refused(
         worded(released::kInvalidBidderName, "a bidder's name must be plain text of 1 to {0} bytes", {kMaxName}),
@@ -63,9 +67,11 @@ Done admit(SaleBook& book, const std::string& name, std::uint64_t person, Paddle
     bidder.person = person;
     bidder.without_account = people::id_in(name) != 0;
   }
+  if (held != 0 && admission->key.is_set() && !bidder.key.is_set()) bidder.key = holder_of(book, held).key;
   change(bidder);
   if (held != 0 && held != paddle) book.set_bidder(held, {});
   book.set_bidder(paddle, std::move(bidder));
+  complete_admission(book, paddle, *admission);
   return {Verdict::accepted, {}, {}, paddle};
 }
 
@@ -80,7 +86,7 @@ Reply SaleService::on(const Context& /*context*/, const Register& registration, 
   if (registration.limit.value_or(0) < 0 || registration.limit > kMaxAmount)
     return refused(worded(released::kInvalidBidderLimit, "the bidding limit must be between 0 and {0}",
                           {format({kMaxAmount, book_->terms().limit.currency})}));
-  return admit(*book_, registration.bidder, registration.person, registration.paddle, [&](Bidder& bidder) {
+  return admit(*book_, admission_for(*book_, registration), registration.paddle, [&](Bidder& bidder) {
     bidder.limit = registration.limit.value_or(bidder.limit);
     bidder.cover = book_->cover_of(registration.cover);
     bidder.without_account = registration.without_account.value_or(bidder.without_account);
@@ -91,10 +97,7 @@ Reply SaleService::on(const Context& context, const Enrol& enrolment, Events& /*
   if (enrolment.revision != book_->record().revision)
     return refused(
         worded(released::kTermsOutdated, "the sale's terms have just changed; read them and register again"));
-  // After a merge a person can have two paddles. The account then keeps its own.
-  const Paddle own = book_->paddle_of(enrolment.bidder);
-  const bool has_two = own != 0 && book_->paddle_of_person(enrolment.person) != 0;
-  return admit(*book_, enrolment.bidder, has_two ? 0 : enrolment.person, 0, [&](Bidder& bidder) {
+  return admit(*book_, admission_for(*book_, enrolment), 0, [&](Bidder& bidder) {
     bidder.cover = book_->cover_of(enrolment.cover);
     bidder.accepted = context.time;
   });
@@ -269,6 +272,8 @@ Reply SaleService::on(const Context& context, const Respond& response, Events& e
   const Paddle paddle = book_->paddle_of(response.bidder);
   if (paddle == 0 || lot.offered_to != paddle)
     return refused("the lot is not offered to " + gavel::quoted(response.bidder));
+  if (response.takes && has(context.level, Feature::party_ids) && is_own_lot(*book_, paddle, lot.terms))
+    return refused("the seller cannot buy the lot", Verdict::own_item);
   const Amount limit = book_->limit(paddle);
   if (response.takes && limit != 0 && book_->committed(paddle) + lot.price > limit)
     return refused(worded(released::kOfferOverLimit,

@@ -9,8 +9,6 @@
 namespace gavel::sale {
 namespace {
 
-bool takes_sealed_bids(const Lot& lot) { return lot.terms().kind == Kind::sealed || lot.terms().kind == Kind::vickrey; }
-
 /// Of sealed bids, only the winning one has a public price.
 Amount price_produced(const Lot& lot, const Offer& offer) {
   if (broken(Mistake::publishes_maxima)) return offer.amount;
@@ -26,6 +24,8 @@ Amount price_produced(const Lot& lot, const Offer& offer) {
 }
 
 }  // namespace
+
+bool takes_sealed_bids(const Lot& lot) { return lot.terms().kind == Kind::sealed || lot.terms().kind == Kind::vickrey; }
 
 bool is_disclosed(const Lot& lot) { return lot.sale().full_disclosure && has_ended(lot.state()); }
 

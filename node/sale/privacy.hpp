@@ -6,6 +6,7 @@
 
 namespace gavel::sale {
 
+bool takes_sealed_bids(const Lot& lot);
 /// The lot has ended, and its sale has opted in to full disclosure.
 bool is_disclosed(const Lot& lot);
 

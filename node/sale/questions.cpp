@@ -14,6 +14,7 @@
 #include "common/text/text.hpp"
 #include "node/sale/mail_jobs.hpp"
 #include "node/sale/obligations.hpp"
+#include "node/sale/parties.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/sale/sale_service.hpp"
 
@@ -26,6 +27,11 @@ Refused no_such_lot(const SaleBook& book, const std::string& lot) {
 
 LotView view_for(const SaleBook& book, const Query& reader, const Lot& lot) {
   return reader.house ? lot.view(book.now()) : public_view(lot, book.now());
+}
+
+/// The close opens sealed bids to admins, but not to clerks.
+bool is_sealed_for(const Query& reader, const Lot& lot) {
+  return lot.is_sealed() || (reader.clerk && takes_sealed_bids(lot) && !is_disclosed(lot));
 }
 
 /// Only AskCatalogue returns the seller and the reserve, so that the house can hand its other lists to anyone.
@@ -55,7 +61,7 @@ LotEntry whole_entry(const SaleBook& book, const Query& reader, LotIndex index) 
   if (reader.clerk) {
     LotTerms terms = Public(lot.terms()).record();
     terms.reserve = lot.terms().reserve;
-    return {std::move(terms), lot.view(book.now()), lot.size() > 0, book.galleries().of(index)};
+    return {std::move(terms), public_view(lot, book.now()), lot.size() > 0, book.galleries().of(index)};
   }
   return {lot.terms(), lot.view(book.now()), lot.size() > 0, book.galleries().of(index)};
 }
@@ -207,8 +213,11 @@ Answer answer_of_lot(const SaleBook& /*book*/, const Query& reader, const Lot& l
   return public_history(lot, ask.from, ask.limit);
 }
 
-Answer answer_of_lot(const SaleBook& /*book*/, const Query& /*reader*/, const Lot& lot, const AskBook& ask) {
-  return bids_from(lot, ask.from, kMaxPage, [](const Lot& /*lot*/, const Offer& /*offer*/) { return true; });
+Answer answer_of_lot(const SaleBook& /*book*/, const Query& reader, const Lot& lot, const AskBook& ask) {
+  Bids page = bids_from(lot, ask.from, kMaxPage, [](const Lot& /*lot*/, const Offer& /*offer*/) { return true; });
+  if (is_sealed_for(reader, lot))
+    for (Offer& bid : page.bids) bid.amount = 0;
+  return page;
 }
 
 Answer answer_of_lot(const SaleBook& book, const Query& reader, const Lot& lot, const AskStory& /*ask*/) {
@@ -263,16 +272,17 @@ Answer answer(const SaleBook& book, const Query& reader, const AskMine& ask) {
   mine.committed = book.committed(mine.paddle);
   for (const LotIndex index : book.lots_of(mine.paddle)) {
     const Lot& lot = book.lot(index);
-    const bool hidden = lot.is_sealed() && !ask.vouched;
+    const bool hidden = is_sealed_for(reader, lot) && !ask.vouched;
     if (hidden) mine.committed -= lot.claim(mine.paddle);
     if (index < ask.from || mine.next) continue;
     const Fate fate = lot.fate_of(mine.paddle);
     if (mine.lots.size() == kMaxPage)
       mine.next = index;
     else
-      mine.lots.push_back({lot.terms().title, lot.terms().taxed,
-                           fate == Fate::offered ? lot.view(book.now()) : view_for(book, reader, lot), fate,
-                           hidden ? 0 : lot.highest_of(mine.paddle)});
+      mine.lots.push_back(
+          {lot.terms().title, lot.terms().taxed,
+           fate == Fate::offered && (ask.vouched || !reader.clerk) ? lot.view(book.now()) : view_for(book, reader, lot),
+           fate, hidden ? 0 : lot.highest_of(mine.paddle)});
   }
   return mine;
 }
@@ -337,8 +347,15 @@ Answer answer(const SaleBook& book, const Query& /*reader*/, const AskBidders& a
        ++paddle) {
     const Bidder& bidder = book.bidder(paddle);
     page.bidders.push_back({paddle, bidder.name, book.limit(paddle), bidder.accepted, bidder.person});
+    if (!book.record().parties.keyed || !book.has_paddle(paddle)) continue;
+    if (SaleParty holder = holder_of(book, paddle); !holder.unconfirmed)
+      page.bidders.back().party = std::move(holder.key);
   }
   return page;
+}
+
+Answer answer(const SaleBook& book, const Query& /*reader*/, const AskParties& ask) {
+  return page_of_parties(book, ask);
 }
 
 Answer answer(const SaleBook& book, const Query& /*reader*/, const AskObligations& ask) {

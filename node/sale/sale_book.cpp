@@ -116,7 +116,8 @@ Paddle SaleBook::paddle_of(const std::string& name) const {
 }
 
 Paddle SaleBook::paddle_of_person(std::uint64_t person) const {
-  const auto found = paddles_of_people_.find(person);
+  auto found = paddles_of_people_.find(person);
+  if (found == paddles_of_people_.end()) found = paddles_of_people_.find(record_.parties.resolve(person));
   return found == paddles_of_people_.end() ? 0 : found->second;
 }
 

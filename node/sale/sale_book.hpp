@@ -20,6 +20,7 @@
 #include "node/sale/lot.hpp"
 #include "node/sale/moves.hpp"
 #include "node/sale/notice_board.hpp"
+#include "node/sale/party_record.hpp"
 #include "node/sale/pictures.hpp"
 
 namespace gavel::sale {
@@ -37,8 +38,10 @@ struct Bidder {
   WallTime accepted = {};
   bool without_account = false;  ///< whoever logs in under that name is somebody else
   std::uint64_t person = 0;      ///< 0 if the bidder was registered by name.
-  GAVEL_FIELDS(name, limit, cover, accepted, without_account, person);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 5 : 6; }
+  PartyKey key = {};             ///< Not set for a registration from before level 4. Read it with holder_of().
+  std::vector<PartyKey> former = {};
+  GAVEL_FIELDS(name, limit, cover, accepted, without_account, person, key, former);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 5 : has(level, Feature::party_ids) ? 8 : 6; }
 };
 
 /// Something that the clerk did and can undo: a call, or a bid from the floor (Call::ask stands for it).
@@ -69,10 +72,11 @@ struct SaleRecord {
   Presentation presentation;
   std::uint64_t galleries = 0;  ///< How many lots have photographs.
   Moves moves;
+  PartyRecord parties;
   GAVEL_FIELDS(terms, paused, notes, live, clerk, steps, lots, now, founded, revision, edition, start, archived, import,
-               restores, presentation, galleries, moves);
+               restores, presentation, galleries, moves, parties);
   static constexpr std::size_t fields_at(Level level) {
-    return level < 3 ? 14 : has(level, Feature::lot_handover) ? 18 : 17;
+    return level < 3 ? 14 : has(level, Feature::lot_handover) ? 19 : 17;
   }
 };
 
@@ -137,6 +141,7 @@ class SaleBook {
   bool has_paddle(Paddle paddle) const { return paddle != 0 && paddle <= bidders() && !bidder(paddle).name.empty(); }
   /// 0: does not take part. A name such as "person:17" also finds that person's paddle.
   Paddle paddle_of(const std::string& name) const;
+  /// Follows merges. A person with several paddles has one that this returns.
   Paddle paddle_of_person(std::uint64_t person) const;
   /// The name is that of a bidder whom the house has registered without an account.
   bool has_no_account(const std::string& name) const {

@@ -12,6 +12,7 @@
 #include "common/text/wording.hpp"
 #include "common/wire/sale/bid_codec.hpp"
 #include "node/auction/auctioneer.hpp"
+#include "node/sale/parties.hpp"
 #include "node/sale/privacy.hpp"
 #include "node/sale/released_words.hpp"
 #include "node/services/serving.hpp"
@@ -76,7 +77,7 @@ Judged judge(const SaleBook& book, const Lot& lot, const Bid& bid, const Offer& 
   if (!bid.bidder.empty() && offer.paddle == 0)
     return {Verdict::not_registered,
             worded(released::kNotRegistered, "you must register for the sale before you can bid")};
-  if (!bid.bidder.empty() && is_seller(book.bidder(offer.paddle), lot.terms())) return {Verdict::own_item, {}};
+  if (!bid.bidder.empty() && is_own_lot(book, offer.paddle, lot.terms())) return {Verdict::own_item, {}};
   if (bid.amount.currency != book.terms().limit.currency)
     return {Verdict::wrong_currency, "the sale is in " + std::string(book.terms().limit.currency.code())};
   if (offer.amount > kMaxAmount)

@@ -72,7 +72,7 @@ class SaleService {
   Reply on(const Context& context, const Import& part, Events& events);
   Reply on(const Context& context, const PutPicture& put, Events& events);
   Reply put_lots(const Context& context, std::vector<LotTerms> lots, const std::string& reason, bool imported,
-                 Events& events);
+                 Events& events, const SellerAccounts& accounts = {});
 
   // How it looks (presentation.cpp).
   Reply on(const Context& context, const SetPhotos& set, Events& events);
@@ -94,6 +94,11 @@ class SaleService {
   Reply on(const Context& context, const Respond& response, Events& events);
   Reply intervene_in_sale(const Context& context, const Intervene& intervene, Events& events);
   std::string act(const Context& context, LotIndex index, const Intervene& intervene);
+
+  // Who the bidders and sellers are (parties.cpp).
+  Reply on(const Context& context, const ConfirmParty& confirm, Events& events);
+  Reply on(const Context& context, const FollowPeople& follow, Events& events);
+  Reply on(const Context& context, const RecordParties& decided, Events& events);
 
   // E-mail (mail_jobs.cpp).
   Reply on(const Context& context, const MailQueued& queued, Events& events);

@@ -312,6 +312,18 @@ Answer CustomersService::on(const AskHolder& ask) const {
   return Holder{profiles_.account_behind(ask.name)};
 }
 
+Answer CustomersService::on(const AskNamedAccounts& ask) const {
+  NamedAccounts found;
+  for (const std::string& name : ask.names) {
+    const Eligibility known = account_people_.eligibility_of(name);
+    if (const auto account = sessions_.account(name); account && account->name == name)
+      found.accounts.push_back({name, known.person, account->made});
+    else if (known.leaving)
+      found.accounts.push_back({.name = name, .deleted = true});
+  }
+  return found;
+}
+
 Answer CustomersService::on(const AskAccounts& ask) const {
   Accounts page;
   for (const auto& account : sessions_.accounts_after(ask.after, kPage)) page.accounts.push_back(told(account));

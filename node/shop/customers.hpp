@@ -108,6 +108,7 @@ class CustomersService {
   customers::Answer on(const customers::AskUncounted& ask) const;
   customers::Answer on(const customers::AskAccounts& ask) const;
   customers::Answer on(const customers::AskHolder& ask) const;
+  customers::Answer on(const customers::AskNamedAccounts& ask) const;
   customers::Answer on(const customers::AskWatchlist& ask) const;
   customers::Answer on(const customers::AskRegistrationRules& ask) const;
   customers::Answer on(const customers::AskChanges& ask) const { return changes_.page(ask); }

@@ -11,6 +11,7 @@
 
 #include "common/wire/codec.hpp"
 #include "common/wire/ledger/files.hpp"
+#include "common/wire/ledger/parties.hpp"
 #include "common/wire/ledger/records.hpp"
 #include "common/wire/shop/purchase.hpp"
 
@@ -89,8 +90,10 @@ struct PassedLot {
   GAVEL_FIELDS(result, without_account);
 };
 struct ResultsPage {
-  std::vector<PassedLot> lots = {};  ///< Only those that have ended.
-  GAVEL_FIELDS(lots);
+  std::vector<PassedLot> lots = {};     ///< Only those that have ended.
+  std::vector<SaleParty> parties = {};  ///< The pages after the lots list the sale's bidders and sellers.
+  GAVEL_FIELDS(lots, parties);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::party_ids) ? 2 : 1; }
 };
 /// Replaces one page of results.
 struct PutResults {
@@ -163,7 +166,7 @@ struct CheckUnpaid {
   GAVEL_FIELDS(people, account);
 };
 using Command = std::variant<RecordPayment, OfferResults, PutResults, MoveInvoices, RunSaleRequest, ExportDocuments,
-                             RecordPurchases, CheckUnpaid, WriteOff>;
+                             RecordPurchases, CheckUnpaid, WriteOff, FollowLinks, ConfirmRecipient>;
 
 // Replies.
 
@@ -222,7 +225,7 @@ struct Documents {
   DocumentId next = 0;  ///< The `after` of the next page, or 0 if this is the last one.
   GAVEL_FIELDS(documents, next);
 };
-using Reply = std::variant<Refused, Done, Missing, Stale, PartiesNeeded, Finished, Unpaid, Documents>;
+using Reply = std::variant<Refused, Done, Missing, Stale, PartiesNeeded, Finished, Unpaid, Documents, LinksFollowed>;
 
 // Queries.
 
@@ -258,7 +261,9 @@ struct AskSaleInvoices {
   std::uint64_t person = 0;  ///< The bidder's, whose name in the sale may have changed since an invoice was issued.
   std::uint32_t from = 1;
   Level level = kLevel;  ///< The feature level that the client can read.
-  GAVEL_FIELDS(sale, bidder, person, from, level);
+  SaleParty party = {};  ///< If its key is set, it selects the invoices, and `bidder` and `person` do not.
+  GAVEL_FIELDS(sale, bidder, person, from, level, party);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::party_ids) ? 6 : 5; }
 };
 /// For staff: when the ledger last booked this command. If the command has an idempotency key, only one with the same
 /// key counts. The response is LastBooked.
@@ -286,8 +291,9 @@ struct Unbalanced {
   std::vector<std::string> refusals = {};  ///< The first few. They name no party and no amount.
   GAVEL_FIELDS(refusals);
 };
-using Question = std::variant<AskDocuments, AskOwnDocuments, AskSaleInvoices, AskLastBooked, AskUnbalanced>;
-using Answer = std::variant<Refused, Documents, LastBooked, Unbalanced>;
+using Question =
+    std::variant<AskDocuments, AskOwnDocuments, AskSaleInvoices, AskLastBooked, AskUnbalanced, AskRecipients>;
+using Answer = std::variant<Refused, Documents, LastBooked, Unbalanced, Recipients>;
 
 // The shop's queue of paid purchases that the ledger has not recorded. These go to shop/products, from nodes only.
 

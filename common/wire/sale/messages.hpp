@@ -16,6 +16,7 @@
 #include "common/wire/sale/ledger_messages.hpp"
 #include "common/wire/sale/mail.hpp"
 #include "common/wire/sale/obligations.hpp"
+#include "common/wire/sale/parties.hpp"
 #include "common/wire/sale/records.hpp"
 
 namespace gavel::sale {
@@ -88,8 +89,9 @@ struct PutLot {
   std::optional<std::uint64_t> edition = {};  ///< of the catalogue that it was made from
   /// The gateway sets this for a client of level 2, so that the lot keeps the fields that such a client cannot send.
   bool from_level_2 = false;
-  GAVEL_FIELDS(lot, reason, edition, from_level_2);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : 4; }
+  SellerAccounts seller_accounts = {};
+  GAVEL_FIELDS(lot, reason, edition, from_level_2, seller_accounts);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 3 : has(level, Feature::party_ids) ? 5 : 4; }
 };
 /// The house gives somebody the next paddle, or another limit to who has one.
 struct Register {
@@ -102,8 +104,9 @@ struct Register {
   std::optional<bool> without_account = {};
   std::uint64_t person = 0;  ///< If this person has a paddle under another name, the paddle gets the name `bidder`.
   Paddle paddle = 0;         ///< 0 keeps the bidder's paddle, or assigns the lowest free one.
-  GAVEL_FIELDS(bidder, limit, cover, without_account, person, paddle);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : 6; }
+  Identified identified = {};
+  GAVEL_FIELDS(bidder, limit, cover, without_account, person, paddle, identified);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : has(level, Feature::party_ids) ? 7 : 6; }
 };
 /// When the lots that are still planned open and end: all open at `start` (0: now); the first ends at `end`, in the
 /// order of their numbers each `every` later than the one before. Without `end` they wait for the clerk.
@@ -225,8 +228,9 @@ struct Import {
   std::uint64_t edition = 0;  ///< of the catalogue that it was compared with
   std::string reason;         ///< for lots that are open or have bids
   bool from_level_2 = false;  ///< As in PutLot.
-  GAVEL_FIELDS(token, part, lots, last, edition, reason, from_level_2);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 6 : 7; }
+  SellerAccounts seller_accounts = {};
+  GAVEL_FIELDS(token, part, lots, last, edition, reason, from_level_2, seller_accounts);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 6 : has(level, Feature::party_ids) ? 8 : 7; }
 };
 /// A piece of a picture. It is kept as long as a lot shows it, or until the catalogue changes next.
 struct PutPicture {
@@ -247,8 +251,9 @@ struct Enrol {
   Money cover = {};            ///< the limit of the bidder's account, as the gateway says; 0: none
   bool vouched = false;
   std::uint64_t person = 0;  ///< The account's person, which the gateway fills in.
-  GAVEL_FIELDS(bidder, revision, cover, vouched, person);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : 5; }
+  Identified identified = {};
+  GAVEL_FIELDS(bidder, revision, cover, vouched, person, identified);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : has(level, Feature::party_ids) ? 6 : 5; }
 };
 /// Invoices for what is sold and not billed, and credit notes for what is billed and no longer sold so.
 struct IssueInvoices {
@@ -326,10 +331,10 @@ struct SetPresentation {
   std::vector<files::Receipt> receipts = {};  ///< For each file that is new here.
   GAVEL_FIELDS(description, video, cover, remove_cover, receipts);
 };
-using Command =
-    std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid, Respond, Desk, Tick, SetTerms, Import, PutPicture,
-                 Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos, SetPresentation, MailQueued,
-                 IssueSettlements, PassResults, RequestFinished, InvoicesMoved, KeepDocuments, CancelSale>;
+using Command = std::variant<PutLot, Register, Schedule, Bid, Intervene, VoidBid, Respond, Desk, Tick, SetTerms, Import,
+                             PutPicture, Enrol, IssueInvoices, EnterPayment, Pay, Charged, Archive, SetPhotos,
+                             SetPresentation, MailQueued, IssueSettlements, PassResults, RequestFinished, InvoicesMoved,
+                             KeepDocuments, CancelSale, ConfirmParty, FollowPeople, RecordParties>;
 
 // Replies to commands.
 
@@ -369,7 +374,7 @@ struct Done {
   GAVEL_FIELDS(verdict, message, lot, paddle, invoice, remaining);
   static constexpr std::size_t fields_at(Level level) { return level < 3 ? 5 : 6; }
 };
-using Reply = std::variant<Refused, BidReply, Done, Deferred>;
+using Reply = std::variant<Refused, BidReply, Done, Deferred, PeopleFollowed>;
 
 // Events.
 
@@ -536,9 +541,10 @@ struct Query {
   bool clerk = false;  ///< The client has the role clerk.
   GAVEL_FIELDS(question, level, house, released_audit, clerk);
 };
-using Question = std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices,
-                              AskReceipt, AskBidders, AskCatalogue, AskBook, AskChain, Query, AskDescribedLots,
-                              AskListedLots, AskPhoto, AskObligations, AskMailLots, AskOutcome, AskArchivedDocuments>;
+using Question =
+    std::variant<AskSale, AskLots, AskBids, AskStory, AskPicture, AskMine, AskNotices, AskInvoices, AskReceipt,
+                 AskBidders, AskCatalogue, AskBook, AskChain, Query, AskDescribedLots, AskListedLots, AskPhoto,
+                 AskObligations, AskMailLots, AskOutcome, AskArchivedDocuments, AskParties>;
 
 // Answers.
 
@@ -672,8 +678,9 @@ struct PhotoFound {
   Photo photo = {};
   GAVEL_FIELDS(photo);
 };
-using Answer = std::variant<Refused, SaleView, Lots, Story, Bids, Mine, Bidders, Catalogue, Picture, Notices, Invoices,
-                            Receipt, Chain, PhotoFound, Obligations, RequestOutcome, InLedger, ArchivedDocuments>;
+using Answer =
+    std::variant<Refused, SaleView, Lots, Story, Bids, Mine, Bidders, Catalogue, Picture, Notices, Invoices, Receipt,
+                 Chain, PhotoFound, Obligations, RequestOutcome, InLedger, ArchivedDocuments, Parties>;
 
 }  // namespace gavel::sale
 

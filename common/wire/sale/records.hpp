@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "common/base/features.hpp"
+#include "common/wire/party.hpp"
 #include "common/wire/sale/terms.hpp"
 #include "common/wire/services/photo.hpp"
 
@@ -135,8 +137,9 @@ struct BidderEntry {
   Amount limit = 0;
   WallTime accepted;         ///< the conditions; 0: the house has registered this bidder
   std::uint64_t person = 0;  ///< 0 if the bidder was registered by name.
-  GAVEL_FIELDS(paddle, name, limit, accepted, person);
-  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : 5; }
+  PartyKey party = {};       ///< Not set for a registration from before level 4 that is not confirmed.
+  GAVEL_FIELDS(paddle, name, limit, accepted, person, party);
+  static constexpr std::size_t fields_at(Level level) { return level < 3 ? 4 : has(level, Feature::party_ids) ? 6 : 5; }
 };
 
 /// How a bidder stands at a lot.

@@ -15,6 +15,7 @@
 #include "common/wire/order_messages.hpp"
 #include "common/wire/passed_messages.hpp"
 #include "common/wire/payment.hpp"
+#include "common/wire/people/link_changes.hpp"
 #include "common/wire/people/links.hpp"
 #include "common/wire/people/mail.hpp"
 #include "common/wire/people/messages.hpp"
@@ -103,6 +104,8 @@ void for_each_family(Visit&& visit) {
   visit("people-reply", Form::service, std::type_identity<people::Reply>{});
   visit("people-question", Form::service, std::type_identity<people::Question>{});
   visit("people-answer", Form::service, std::type_identity<people::Answer>{});
+  visit("people-changes-question", Form::service, std::type_identity<people::ChangesQuestion>{});
+  visit("people-changes-answer", Form::service, std::type_identity<people::ChangesAnswer>{});
   visit("people-mail-command", Form::service, std::type_identity<mail::Command>{});
   visit("people-mail-reply", Form::service, std::type_identity<mail::Reply>{});
   visit("people-mail-question", Form::service, std::type_identity<mail::Question>{});

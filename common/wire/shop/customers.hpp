@@ -316,7 +316,7 @@ struct AskWatchlist {
 };
 using Question = std::variant<AskSession, AskCart, AskHistory, AskRating, AskPassword, AskUncounted, AskAccounts,
                               AskHolder, AskWatchlist, AskLogins, AskSignInPolicy, AskCredentials, AskRegistrationRules,
-                              AskChanges, AskSetup, AskLastAdmin, AskSecurityNotices>;
+                              AskChanges, AskSetup, AskLastAdmin, AskSecurityNotices, AskNamedAccounts>;
 
 // Answers; a question that was not understood, or asks for what is not there, is answered with Refused.
 
@@ -382,9 +382,9 @@ struct Watchlist {
   std::vector<WatchedLot> lots = {};
   GAVEL_FIELDS(lots);
 };
-using Answer =
-    std::variant<Refused, SessionNow, CartNow, History, Rating, Password, Uncounted, Accounts, Holder, Watchlist,
-                 Logins, SignInPolicy, Credentials, RegistrationRules, Changes, Setup, LastAdmin, SecurityNotices>;
+using Answer = std::variant<Refused, SessionNow, CartNow, History, Rating, Password, Uncounted, Accounts, Holder,
+                            Watchlist, Logins, SignInPolicy, Credentials, RegistrationRules, Changes, Setup, LastAdmin,
+                            SecurityNotices, NamedAccounts>;
 
 }  // namespace gavel::customers
 

@@ -8,6 +8,7 @@
 
 #include "common/base/level.hpp"
 #include "common/wire/fields.hpp"
+#include "common/wire/party.hpp"
 
 namespace gavel::customers {
 
@@ -56,6 +57,20 @@ struct RegistrationRules {
   bool email_required = false;
   bool address_required = false;
   GAVEL_FIELDS(email_required, address_required);
+};
+
+/// For nodes: which of these names are, or were, exactly the name of an account.
+struct AskNamedAccounts {
+  static constexpr std::uint64_t kKind = 4300;
+  static constexpr Level kSince = 4;
+  std::vector<std::string> names = {};
+  GAVEL_FIELDS(names);
+};
+struct NamedAccounts {
+  static constexpr std::uint64_t kKind = 4301;
+  static constexpr Level kSince = 4;
+  std::vector<NamedAccount> accounts = {};
+  GAVEL_FIELDS(accounts);
 };
 
 }  // namespace gavel::customers

@@ -1,0 +1,32 @@
+// Decides whom a name in a command stands for: a person, an account without details, or no login at all. Every client
+// passes through a gateway, so the CLI and HTTP get the same decision.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "common/wire/services/kinds.hpp"
+#include "common/wire/shop/customers.hpp"
+
+namespace gavel::access {
+
+/// Queries the accounts or the people. The response is empty if that group does not exist, and absent if it has not
+/// arrived yet.
+using PartyLookup = std::function<std::optional<Bytes>(ServiceKind service, const Bytes& question)>;
+
+struct Identification {
+  bool pending = false;        ///< A response is missing. The command is unchanged, and must be tried again.
+  std::string objection = {};  ///< Why the command is refused. Empty if it is not.
+  bool is_forbidden = false;   ///< The objection is about the sender's role.
+};
+
+/// Whether commands of this kind enter a party.
+bool names_party(std::uint64_t kind);
+/// Writes the decision into a command for a group that has Feature::party_ids. `log_in` is null without a login.
+Identification identify_parties(Bytes& body, const customers::SessionNow* log_in, const PartyLookup& lookup);
+/// Removes any decision that a client wrote into the command itself.
+void clear_parties(Bytes& body);
+
+}  // namespace gavel::access

@@ -1,0 +1,71 @@
+#include "node/gateway/party_lookups.hpp"
+
+#include <algorithm>
+
+#include "common/base/features.hpp"
+
+namespace gavel::gateway {
+
+access::Identification PartyLookups::identify(Now now, wire::Call& call, const customers::SessionNow* log_in,
+                                              host::NodeEffects& effects) {
+  const bool is_here = placement_.reach(now, call.group, effects) == host::Placement::Reach::here;
+  const auto* target = replicas_.find(is_here ? call.group : kDirectoryGroup);
+  if (target == nullptr || !target->serves()) return {true};
+  if (!has(target->replica->level(), Feature::party_ids)) {
+    access::clear_parties(call.body);
+    // Every group soon reaches the level of the metadata group.
+    const auto* metadata = replicas_.find(kDirectoryGroup);
+    return {metadata != nullptr && has(metadata->replica->level(), Feature::party_ids)};
+  }
+  std::erase_if(waiting_, [&now](const auto& entry) { return now.at >= entry.second.since + kKept; });
+  const auto entry = waiting_.try_emplace({call.group, call.session, call.number}, Waiting{now.at}).first;
+  auto result = access::identify_parties(call.body, log_in, [&](ServiceKind service, const Bytes& question) {
+    return read(now, service, question, entry->second, effects);
+  });
+  if (!result.pending || entry->second.queries.empty()) waiting_.erase(entry);
+  return result;
+}
+
+std::optional<Bytes> PartyLookups::read(Now now, ServiceKind service, const Bytes& question, Waiting& waiting,
+                                        host::NodeEffects& effects) {
+  if (const auto asked = waiting.queries.find(question); asked != waiting.queries.end()) return asked->second.response;
+  const auto* directory = placement_.directory();
+  if (directory == nullptr) return {};
+  const auto& standing = directory->state().standing;
+  const auto listed = std::ranges::find(standing, service, [](const auto& entry) { return entry.second.service; });
+  if (listed == standing.end()) return placement_.current() ? std::optional(Bytes()) : std::nullopt;
+
+  const GroupId group = listed->second.group;
+  const auto reach = placement_.reach(now, group, effects);
+  const auto* hosted = reach == host::Placement::Reach::here ? replicas_.find(group) : nullptr;
+  if (hosted != nullptr && hosted->serves() && hosted->replica->leader(now.at) &&
+      hosted->replica->commit() >= hosted->replica->heard_of()) {
+    Bytes response = hosted->machine().query(question);
+    return response.empty() ? std::nullopt : std::optional(std::move(response));
+  }
+  if (waiting_.size() > kMostCommands) return {};
+  const order::SubmitId id{kIdBit | ++last_id_};
+  if (hosted != nullptr && hosted->replica->accepts_requests())
+    gathered_.add(group, {id, {wire::RequestKind::query, {}, {}, question}});
+  else if (reach == host::Placement::Reach::elsewhere && passing_.has_room())
+    passing_.take(now.at, id, {0, group, wire::CallKind::query, {}, {}, question}, {});
+  else
+    return {};
+  waiting.queries[question] = {id};
+  return {};
+}
+
+bool PartyLookups::on_answer(order::SubmitId id, const wire::Answer& answer) {
+  if (id.value / kIdBit != 1) return false;
+  for (auto& [command, waiting] : waiting_) {
+    const auto query = std::ranges::find(waiting.queries, id, [](const auto& entry) { return entry.second.id; });
+    if (query == waiting.queries.end()) continue;
+    if (answer.status == wire::AnswerStatus::ok && !answer.body.empty())
+      query->second.response = answer.body;
+    else
+      waiting.queries.erase(query);
+  }
+  return true;
+}
+
+}  // namespace gavel::gateway

@@ -1,0 +1,53 @@
+// Reads the accounts and the people for the gateway's decision on a party. If this node has no current replica, it
+// queries the group, and keeps the response until the client repeats its command.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "node/access/party_attribution.hpp"
+#include "node/gateway/gathered.hpp"
+#include "node/gateway/passing.hpp"
+
+namespace gavel::gateway {
+
+class PartyLookups {
+ public:
+  PartyLookups(const host::Replicas& replicas, host::Placement& placement, Passing& passing, Gathered& gathered)
+      : replicas_(replicas), placement_(placement), passing_(passing), gathered_(gathered) {}
+
+  /// Completes a command for which access::names_party() is true.
+  access::Identification identify(Now now, wire::Call& call, const customers::SessionNow* log_in,
+                                  host::NodeEffects& effects);
+  /// Returns false if this is not the response to one of this object's queries.
+  bool on_answer(order::SubmitId id, const wire::Answer& answer);
+
+ private:
+  static constexpr std::size_t kMostCommands = 1'024;
+  static constexpr Duration kKept = 5s;
+  /// Calls have lower IDs, and LogIns and the host use higher bits.
+  static constexpr std::uint64_t kIdBit = std::uint64_t{1} << 59U;
+
+  struct Query {
+    order::SubmitId id = {};
+    std::optional<Bytes> response = {};
+  };
+  struct Waiting {
+    TimePoint since = {};
+    std::map<Bytes, Query> queries = {};
+  };
+
+  std::optional<Bytes> read(Now now, ServiceKind service, const Bytes& question, Waiting& waiting,
+                            host::NodeEffects& effects);
+
+  const host::Replicas& replicas_;
+  host::Placement& placement_;
+  Passing& passing_;
+  Gathered& gathered_;
+  /// By session and request number, so that no command uses a response that is older than itself.
+  std::map<std::tuple<GroupId, SessionId, RequestNumber>, Waiting> waiting_;
+  std::uint64_t last_id_ = 0;
+};
+
+}  // namespace gavel::gateway

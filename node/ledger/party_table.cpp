@@ -1,0 +1,144 @@
+#include "node/ledger/party_table.hpp"
+
+#include <map>
+
+#include "common/sale/mistakes.hpp"
+#include "common/wire/people/person.hpp"
+#include "node/ledger/document_table.hpp"
+#include "node/ledger/stored.hpp"
+
+namespace gavel::ledger {
+namespace {
+
+bool is_of_seller(const DocumentRow& row) { return row.paddle == 0 && !row.for_account; }
+
+/// Below level 4, a typed name got the person of any account with that name. So that person is not trusted.
+PartyKey key_in_fields(const DocumentRow& row) {
+  if (is_of_seller(row)) return sale::typed_seller(row.account);
+  if (row.for_account || people::id_in(row.account) != 0) return PartyKey::of_account(row.account, row.person);
+  return PartyKey::of_name(row.account);
+}
+
+}  // namespace
+
+PartyTable::PartyTable(SQLite::Database& database, shop::RowSum& sum)
+    : merged_(database, sum, "CREATE INDEX IF NOT EXISTS merged_people_by_person ON merged_people (person);"),
+      accounts_(database, sum, "CREATE INDEX IF NOT EXISTS linked_accounts_by_person ON linked_accounts (person);"),
+      owners_(database, sum,
+              "CREATE INDEX IF NOT EXISTS document_owners_by_person ON document_owners (person);"
+              "CREATE INDEX IF NOT EXISTS document_owners_by_name ON document_owners (name);"),
+      version_(database, sum),
+      merged_into_(database, "WHERE person = ? ORDER BY id"),
+      accounts_of_(database, "WHERE person = ? ORDER BY account") {}
+
+// People.
+
+std::uint64_t PartyTable::survivor(std::uint64_t person) const {
+  const auto merged = person == 0 ? std::nullopt : merged_.find(person);
+  return merged ? merged->person : person;
+}
+
+PartyKey PartyTable::resolve(const PartyKey& key) const {
+  if (key.kind == PartyKind::person) return PartyKey::of_person(survivor(key.person));
+  const auto linked = key.kind == PartyKind::account ? accounts_.find(key.name) : std::nullopt;
+  return linked ? PartyKey::of_person(linked->person) : key;
+}
+
+ResolveKey PartyTable::resolver() const {
+  return [this, known = std::map<std::string, PartyKey>()](const PartyKey& key) mutable {
+    const auto [entry, is_new] = known.try_emplace(key.text());
+    if (is_new) entry->second = resolve(key);
+    return entry->second;
+  };
+}
+
+void PartyTable::merge(std::uint64_t duplicate, std::uint64_t into) {
+  const std::uint64_t from = survivor(duplicate);
+  const std::uint64_t to = survivor(into);
+  if (from == to || sale::broken(sale::Mistake::ignores_merges)) return;
+  for (const MergedRow& row : merged_into_.all(from)) merged_.update(row, {row.id, to});
+  for (const AccountRow& row : accounts_of_.all(from)) accounts_.update(row, {row.account, to});
+  merged_.insert({from, to});
+}
+
+void PartyTable::link(std::uint64_t person, const std::string& account) {
+  const std::uint64_t id = survivor(person);
+  for (const AccountRow& row : accounts_of_.all(id)) accounts_.remove(row);
+  if (!account.empty()) put_row(accounts_, accounts_.find(account), AccountRow{account, id});
+}
+
+std::uint64_t PartyTable::follow(const LinkChanges& changes) {
+  const auto before = version_.find(VersionRow{}.id);
+  if (const std::uint64_t reached = before ? before->version : 0; !changes.continues(reached)) return reached;
+  for (const PersonLinks& links : changes.people) {
+    for (const std::uint64_t id : links.merged_ids) merge(id, links.person);
+    if (!links.deleted) link(links.person, links.account);
+  }
+  put_row(version_, before, VersionRow{.version = changes.through});
+  return changes.through;
+}
+
+// A merge is final, so late news of one is still true. That does not hold for a link, which only follow() records.
+void PartyTable::learn(const Party& looked_up) {
+  if (looked_up.key.kind == PartyKind::person && looked_up.person != 0) merge(looked_up.key.person, looked_up.person);
+}
+
+// Documents.
+
+PartyKey PartyTable::key_of(const DocumentRow& row) const {
+  if (const auto owner = owners_.find(row.id)) return resolve(owner->key());
+  const PartyKey issued_to = key_in_fields(row);
+  const PartyKey now = resolve(issued_to);
+  return now == issued_to ? PartyKey() : now;
+}
+
+SaleParty PartyTable::recipient(const DocumentRow& row) const {
+  if (const auto owner = owners_.find(row.id)) return {row.paddle, row.account, owner->key(), {}, owner->unconfirmed};
+  const PartyKey key = key_in_fields(row);
+  return {row.paddle, row.account, key, {}, key.kind != PartyKind::person};
+}
+
+bool PartyTable::belongs_to(const DocumentRow& row, const std::string& account, std::uint64_t person) const {
+  if (sale::broken(sale::Mistake::trusts_namesakes) && row.account == account) return true;
+  const PartyKey reader = resolve(PartyKey::of_account(account, person));
+  const auto is_reader = [&](const PartyKey& key) {
+    return key == PartyKey::of_account(account) || resolve(key) == reader;
+  };
+  const auto owner = owners_.find(row.id);
+  if (owner && is_reader(owner->key())) return true;
+  if (owner && !owner->unconfirmed) return false;
+  if (row.for_account && row.account == account) return true;
+  return (row.for_account || row.person != 0) && is_reader(PartyKey::of_account(row.account, row.person));
+}
+
+void PartyTable::assign(DocumentId document, const PartyKey& key, bool unconfirmed) {
+  const OwnerRow row{document, key.kind, key.person, key.name, unconfirmed};
+  if (const auto before = owners_.find(document); key.is_set() && before != row) put_row(owners_, before, row);
+}
+
+void PartyTable::inherit(DocumentId correction, DocumentId original) {
+  if (const auto owner = owners_.find(original)) assign(correction, owner->key(), owner->unconfirmed);
+}
+
+void PartyTable::follow(const DocumentRow& row, const sale::Roster& roster) {
+  const auto stored = owners_.find(row.id);
+  const bool is_older = !stored || stored->unconfirmed;
+  const PartyKey owner = stored ? stored->key() : key_in_fields(row);
+  // A restored sale can give a paddle or a name to someone else, so the same place in the sale is not enough.
+  const auto is_successor = [&](const SaleParty& party) {
+    if (sale::has_had(party, owner)) return true;
+    if (party.paddle != 0 && party.name != row.account) return false;
+    if (owner.kind == PartyKind::name) return is_older || party.key.kind == PartyKind::name;
+    return is_older || owner.kind != party.key.kind;
+  };
+  const SaleParty* party = is_of_seller(row) ? roster.seller(row.account) : roster.holder(row.paddle);
+  if (party != nullptr && !is_successor(*party)) party = nullptr;
+  if (party == nullptr && !is_of_seller(row)) {
+    std::vector<PartyKey> keys{owner};
+    if (is_older && row.for_account) keys.push_back(PartyKey::of_account(row.account));
+    party = roster.bidder(row.paddle, keys);
+  }
+  assign(row.id, party != nullptr ? party->key : owner, is_older && (party == nullptr || party->unconfirmed));
+}
+
+}  // namespace gavel::ledger

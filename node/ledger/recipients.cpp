@@ -1,0 +1,94 @@
+#include "node/ledger/recipients.hpp"
+
+#include <set>
+#include <utility>
+
+#include "common/text/text.hpp"
+
+namespace gavel::ledger {
+namespace {
+
+std::string search_key(const Party& party) { return party.key.is_set() ? party.key.text() : party.account; }
+
+bool lacks_details(const Party& party) { return party.name.empty() && party.company.empty() && party.address.empty(); }
+
+}  // namespace
+
+void follow_roster(Store& store, const std::string& sale_id) {
+  const sale::Roster roster = store.results().roster_of(sale_id);
+  if (roster.empty()) return;
+  for (const DocumentRow& row : store.documents().rows_of(sale_id)) store.parties().follow(row, roster);
+}
+
+Reply accept_results(Store& store, const OfferResults& offer) {
+  const auto is_complete = [&] { return store.results().sale(offer.stamp.sale).value_or(SaleState()).complete; };
+  const bool was_complete = is_complete();
+  Reply reply = store.results().on(offer);
+  if (!was_complete && is_complete()) follow_roster(store, offer.stamp.sale);
+  return reply;
+}
+
+Recipients recipients_of(const Store& store, const std::string& sale_id) {
+  Recipients all;
+  if (sale_id.empty()) return all;
+  std::set<std::pair<Paddle, std::string>> seen;
+  for (const DocumentRow& row : store.documents().rows_of(sale_id))
+    if (seen.emplace(row.paddle, row.account).second) all.parties.push_back(store.parties().recipient(row));
+  return all;
+}
+
+Reply confirm_recipient(Store& store, const ConfirmRecipient& confirm) {
+  if ((confirm.paddle == 0) == confirm.seller.empty()) return Refused{"specify either a paddle or a seller"};
+  const auto state = store.results().sale(confirm.sale);
+  if (state && !state->closed) return Refused{"the sale is not archived, so confirm the party in the sale itself"};
+  bool found = false;
+  for (const DocumentRow& row : state ? store.documents().rows_of(confirm.sale) : std::vector<DocumentRow>()) {
+    if (row.paddle != confirm.paddle) continue;
+    if (row.paddle == 0 && sale::folded_seller(row.account) != sale::folded_seller(confirm.seller)) continue;
+    const bool is_typed = confirm.person == 0 && confirm.account.empty();
+    store.parties().assign(
+        row.id, is_typed ? PartyKey::of_name(row.account) : PartyKey::of_account(confirm.account, confirm.person));
+    found = true;
+  }
+  if (found) return Done{};
+  return Refused{"sale " + gavel::quoted(confirm.sale) +
+                     " has no document for this paddle or seller. List its documents with gavel ledger list",
+                 true};
+}
+
+KnownParties::KnownParties(PartyTable& table, const std::vector<Party>& parties) {
+  for (const Party& party : parties) table.learn(party);
+  for (const Party& party : parties)
+    known_[party.key.kind == PartyKind::person ? table.resolve(party.key).text() : search_key(party)] = &party;
+}
+
+bool KnownParties::suffice_for(const Document& document) const {
+  return document.corrects != 0 || known_.contains(search_key(document.party));
+}
+
+void KnownParties::fill_in(Books& books) const {
+  // A deleted person has no details any more, so a corrected document repeats those of the latest one.
+  std::map<std::string, const Party*> issued;
+  for (const Statement& one : books.statements)
+    if (const Party& party = one.document.party;
+        party.key.is_set() && party.key.kind != PartyKind::name && !lacks_details(party))
+      issued[party.key.text()] = &party;
+
+  const auto fill = [&](Party& party) {
+    const auto known = known_.find(search_key(party));
+    if (known == known_.end()) return;
+    const auto earlier = lacks_details(*known->second) ? issued.find(party.key.text()) : issued.end();
+    const Party in_sale = std::exchange(party, *(earlier != issued.end() ? earlier->second : known->second));
+    party.account = in_sale.account;
+    party.key = in_sale.key;
+    // Without keys, the document matches the sale's results only if it keeps the sale's ID, even a merged one.
+    if (!party.key.is_set() && in_sale.person != 0) party.person = in_sale.person;
+  };
+  for (LotResult& result : books.results) {
+    fill(result.buyer);
+    fill(result.consignor);
+  }
+  for (Extra& extra : books.extras) fill(extra.party);
+}
+
+}  // namespace gavel::ledger

@@ -1,0 +1,33 @@
+// The recipients of a sale's documents: keeps them in step with the sale, and supplies their details for new documents.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "node/ledger/store.hpp"
+
+namespace gavel::ledger {
+
+/// Makes the sale's documents follow the parties that the sale has passed.
+void follow_roster(Store& store, const std::string& sale_id);
+/// Handles an offer, and calls follow_roster() once all changed pages have arrived.
+Reply accept_results(Store& store, const OfferResults& offer);
+Recipients recipients_of(const Store& store, const std::string& sale_id);
+Reply confirm_recipient(Store& store, const ConfirmRecipient& confirm);
+
+/// The details that a sale's leader has looked up. Parties are found by key, or below feature level 4 by name.
+class KnownParties {
+ public:
+  /// Also records the merges that the details reveal, so create this before reading the books.
+  KnownParties(PartyTable& table, const std::vector<Party>& parties);
+
+  /// A correction names the party as the document that it corrects does, so it needs no details.
+  bool suffice_for(const Document& document) const;
+  void fill_in(Books& books) const;
+
+ private:
+  std::map<std::string, const Party*> known_;
+};
+
+}  // namespace gavel::ledger

@@ -1,0 +1,67 @@
+#include "node/sale/party_jobs.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/wire/family.hpp"
+#include "common/wire/shop/customers.hpp"
+#include "node/outbox/sequence.hpp"
+#include "node/sale/parties.hpp"
+#include "node/sale/sale_service.hpp"
+
+namespace gavel::sale {
+namespace {
+
+class PartyJobs final : public outbox::Sequence {
+ public:
+  explicit PartyJobs(const SaleService& sale) : Sequence({100ms}), sale_(sale) {}
+
+ private:
+  static constexpr std::size_t kNamesPerStep = 200;
+
+  void begin(const outbox::View& view) override {
+    if (!has(view.level, Feature::party_ids) || view.directory == nullptr) return;
+    if (sale_.book().record().archived != WallTime{}) return;
+    if (!std::exchange(listed_, true))
+      for (SaleParty& party : parties_of(sale_.book()))
+        if (party.unconfirmed) waiting_.push_back(std::move(party));
+    if (waiting_.empty()) return;
+    if (!view.is_open(ServiceKind::customers)) return record({});
+    customers::AskNamedAccounts question;
+    for (std::size_t i = batch_start(); i < waiting_.size(); ++i) question.names.push_back(waiting_[i].name);
+    ask(ServiceKind::customers, wire::encode_as<customers::Question>(question),
+        [this](const outbox::View& now, BytesView bytes) {
+          const wire::Decoded<customers::Answer> answer(bytes);
+          const auto* found = answer.get_if<customers::NamedAccounts>();
+          found != nullptr ? record(found->accounts) : pause(now);
+        });
+  }
+
+  std::size_t batch_start() const { return waiting_.size() - std::min(waiting_.size(), kNamesPerStep); }
+
+  void record(const std::vector<NamedAccount>& accounts) {
+    RecordParties decided;
+    for (std::size_t i = batch_start(); i < waiting_.size(); ++i) {
+      const SaleParty& party = waiting_[i];
+      const auto account = std::ranges::find(accounts, party.name, &NamedAccount::name);
+      if (account == accounts.end())
+        decided.parties.push_back({party.paddle, party.name, PartyKey::of_name(party.name)});
+      else if (sale_.book().has_paddle(party.paddle) && account->created <= sale_.book().bidder(party.paddle).accepted)
+        decided.parties.push_back({party.paddle, party.name, PartyKey::of_account(party.name, account->person)});
+    }
+    waiting_.resize(batch_start());
+    if (decided.parties.empty()) return;
+    send(ServiceKind::sale, wire::encode_as<Command>(decided),
+         [](const outbox::View& /*view*/, BytesView /*reply*/) {});
+  }
+
+  const SaleService& sale_;
+  bool listed_ = false;
+  std::vector<SaleParty> waiting_;
+};
+
+}  // namespace
+
+std::unique_ptr<outbox::Source> party_jobs(const SaleService& sale) { return std::make_unique<PartyJobs>(sale); }
+
+}  // namespace gavel::sale
