@@ -11,10 +11,10 @@ Line from_released(const sale::InvoiceLine& old) {
   const bool is_both = old.taxed == sale::Taxed::both;
   Line line{.lot = old.lot, .description = old.title, .amount = charges.hammer, .premium = charges.premium};
   if (old.lot.empty()) line.kind = LineKind::fee;
-  line.treatment = {
-      .hammer_rate = is_both ? old.tax_rate : 0, .premium_rate = old.tax_rate, .commission_rate = old.tax_rate};
-  const Amount sign = charges.premium < 0 ? -1 : 1;
-  line.premium_tax = is_both ? sign * sale::share_by({{0, old.tax_rate}}, sign * charges.premium) : charges.tax;
+  const TaxRate rate = TaxRate::of(old.tax_rate, old.tax_tenths);
+  line.treatment = {.commission_rate = old.tax_rate, .commission_tenths = old.tax_tenths};
+  line.treatment.set_line_rates(is_both ? rate : TaxRate(), rate);
+  line.premium_tax = is_both ? sale::tax_on(charges.premium, rate) : charges.tax;
   line.amount_tax = charges.tax - line.premium_tax;
   return line;
 }
@@ -98,7 +98,8 @@ sale::Invoice to_released(const Statement& statement) {
                              is_lot || !line.description.empty() ? line.description : std::string(words_for(line.kind)),
                              {line.amount, line.premium, line.tax()},
                              line.treatment.hammer_rate == 0 ? sale::Taxed::premium : sale::Taxed::both,
-                             line.treatment.premium_rate});
+                             line.treatment.premium_rate,
+                             line.treatment.premium_tenths});
   }
   for (const Payment& one : statement.payments)
     invoice.payments.push_back(

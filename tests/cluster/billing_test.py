@@ -5,12 +5,15 @@ import datetime
 import json
 import re
 import subprocess
+import sys
 from decimal import Decimal
 from typing import Any
 
 from examples_test import ManualTest
 from harness import ROOT
-from terminal import Terminal
+
+sys.path.insert(0, str(ROOT / "tests" / "terminal"))
+from terminal import Terminal  # noqa: E402
 
 PAGE = "tools/docs/how-to/settle-a-sale.md"
 JOURNAL_PAGE = "tools/docs/how-to/export-the-journal.md"

@@ -150,7 +150,7 @@ Book invoices_book(const SaleRecords& records) {
               .text("lot", line.lot)
               .text("title", line.title)
               .charges(line.charges)
-              .text("tax_rate", print_rate(line.tax_rate))
+              .text("tax_rate", print_rate(sale::TaxRate::of(line.tax_rate, line.tax_tenths)))
               .text("tax_on", words_for(line.taxed))
               .row);
   return book;
@@ -165,7 +165,7 @@ Book payments_book(const SaleRecords& records) {
                               .text("buyer", invoice.party.account)
                               .text("date", records.date_of(payment.time))
                               .money("amount", payment.amount)
-                              .text("method", words_for(payment.method))
+                              .text("method", payment.is_write_off() ? ledger::kWriteOff : words_for(payment.method))
                               .text("state", words_for(payment.state))
                               .text("reference", payment.reference)
                               .row);

@@ -134,7 +134,9 @@ ledger::Statement after_corrections(ledger::Statement invoice, const Statements&
     if (one.document.corrects_number != invoice.document.number) continue;
     for (const ledger::Line& credit : one.document.lines) {
       const auto cancelled = std::ranges::find_if(lines, [&](const ledger::Line& line) {
-        return line.kind == credit.kind && line.lot == credit.lot && line.total() == -credit.total();
+        // A credit note can round a lot's tax differently from the invoice.
+        return line.kind == credit.kind && line.lot == credit.lot &&
+               (line.kind == ledger::LineKind::lot || line.total() == -credit.total());
       });
       if (cancelled != lines.end())
         lines.erase(cancelled);

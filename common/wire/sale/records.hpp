@@ -202,7 +202,9 @@ struct InvoiceLine {
   Charges charges;  ///< negative in a credit note
   Taxed taxed = Taxed::premium;
   Rate tax_rate = 0;
-  GAVEL_FIELDS(lot, title, charges, taxed, tax_rate);
+  std::uint8_t tax_tenths = 0;  ///< The fourth decimal of `tax_rate`.
+  GAVEL_FIELDS(lot, title, charges, taxed, tax_rate, tax_tenths);
+  static constexpr std::size_t fields_at(Level level) { return has(level, Feature::ledger_corrections) ? 6 : 5; }
 };
 
 /// `offset`: what was paid too much for one invoice goes to another of the same buyer.
