@@ -16,7 +16,7 @@ target_include_directories(gavel_office PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
 
 # Import plans, and a sale's books for export.
 gavel_library(gavel_books import books)
-target_link_libraries(gavel_books PUBLIC gavel_office gavel_sheet gavel_print PRIVATE gavel_text sodium)
+target_link_libraries(gavel_books PUBLIC gavel_office gavel_sheet gavel_print PRIVATE gavel_text gavel_unicode sodium)
 
 # People's records: search, duplicates and import plans.
 gavel_library(gavel_people_office people)

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <utility>
 
-#include "client/sheet/table.hpp"
+#include "client/sheet/sheet_builder.hpp"
 
 namespace gavel::sheet {
 namespace {
@@ -25,7 +25,8 @@ std::string as_it_shows(std::string text) {
 
 class RecordParser {
  public:
-  RecordParser(char separator, unsigned char options) {
+  /// Without a builder, it only checks the syntax.
+  RecordParser(char separator, unsigned char options, SheetBuilder* builder = nullptr) : builder_(builder) {
     csv_init(&parser_, options);
     csv_set_delim(&parser_, static_cast<unsigned char>(separator));
     csv_set_blk_size(&parser_, 65'536);
@@ -40,31 +41,38 @@ class RecordParser {
     return csv_parse(&parser_, text.data(), text.size(), on_cell, on_end, this) == text.size();
   }
 
-  std::vector<Cell> cells;
+  SheetRow row;
   bool ended = false;
 
  private:
   static void on_cell(void* text, std::size_t size, void* self) {
-    auto& all = static_cast<RecordParser*>(self)->cells;
-    if (all.size() < kMostColumns) all.push_back({size == 0 ? "" : as_it_shows({static_cast<char*>(text), size})});
+    auto& parser = *static_cast<RecordParser*>(self);
+    if (parser.builder_ != nullptr)
+      parser.builder_->put(parser.row, parser.column_++,
+                           {size == 0 ? "" : as_it_shows({static_cast<char*>(text), size})});
   }
   static void on_end(int /*by*/, void* self) { static_cast<RecordParser*>(self)->ended = true; }
 
   csv_parser parser_{};
+  SheetBuilder* builder_;
+  std::size_t column_ = 0;
 };
 
 }  // namespace
 
-Table read_csv(const std::string& text, char separator) {
+Sheet read_csv(const std::string& text, char separator, bool only_top) {
   const std::string whole = text + '\n';
-  Table table;
+  SheetBuilder builder;
+  builder.begin_sheet({});
   std::size_t number = 0;
-  for (std::string_view rest = whole; !rest.empty() && table.lines.size() <= kMostLines;) {
+  for (std::string_view rest = whole;
+       !rest.empty() && !builder.is_full() && !(only_top && builder.rows() == kMostTitleLines);) {
     // People write 12" vase without quotes around it, so the parser is lenient; the strict one tells where that
     // mattered.
-    RecordParser lenient(separator, CSV_REPALL_NL);
+    RecordParser lenient(separator, CSV_REPALL_NL, &builder);
     RecordParser strict(separator, CSV_STRICT);
-    Line line{number + 1};
+    SheetRow& line = lenient.row;
+    line.number = number + 1;
     for (; !lenient.ended && !rest.empty(); ++number) {
       const auto next = rest.substr(0, rest.find('\n') + 1);
       rest.remove_prefix(next.size());
@@ -72,12 +80,12 @@ Table read_csv(const std::string& text, char separator) {
       line.has_stray_quote = line.has_stray_quote || !strict.feed(next);
     }
     if (!lenient.ended || (line.has_stray_quote && number > line.number))
-      line.fault = "a quote is not closed; inside a quoted cell, write a quote as \"\"";
-    line.cells = std::move(lenient.cells);
-    if (!line.fault.empty() || std::ranges::any_of(line.cells, [](const Cell& cell) { return !cell.text.empty(); }))
-      table.lines.push_back(std::move(line));
+      line.fault = "a quote is not closed, so the row runs to " +
+                   (lenient.ended ? "line " + std::to_string(number) : "the end of the file") +
+                   "; inside a quoted cell, write a quote as \"\"";
+    builder.add(line);
   }
-  return table;
+  return std::move(builder.take().front());
 }
 
 Bytes write_csv(const Table& table, char separator, char decimal_mark) {

@@ -35,60 +35,7 @@ std::optional<std::uint32_t> leading_escape(std::string_view text) {
   return code_in(text.substr(2, 4), 16);
 }
 
-std::optional<std::uint32_t> html_entity(std::string_view name) {
-  constexpr auto kEntities = std::to_array<std::pair<std::string_view, char32_t>>(
-      {{"amp", U'&'},    {"lt", U'<'},     {"gt", U'>'},     {"quot", U'"'},   {"apos", U'\''},  {"nbsp", U' '},
-       {"pound", U'£'},  {"euro", U'€'},   {"ndash", U'–'},  {"mdash", U'—'},  {"lsquo", U'‘'},  {"rsquo", U'’'},
-       {"ldquo", U'“'},  {"rdquo", U'”'},  {"hellip", U'…'}, {"deg", U'°'},    {"times", U'×'},  {"frac14", U'¼'},
-       {"frac12", U'½'}, {"frac34", U'¾'}, {"eacute", U'é'}, {"egrave", U'è'}, {"agrave", U'à'}, {"ccedil", U'ç'},
-       {"auml", U'ä'},   {"ouml", U'ö'},   {"uuml", U'ü'},   {"szlig", U'ß'},  {"copy", U'©'}});
-  if (name.starts_with("#x") || name.starts_with("#X")) return code_in(name.substr(2), 16);
-  if (name.starts_with('#')) return code_in(name.substr(1), 10);
-  for (const auto& [known, point] : kEntities)
-    if (known == name) return point;
-  return {};
-}
-
-/// Appends what a tag stands for. Returns false if the text between the angle brackets is not a known tag.
-bool append_html_tag(std::string& out, std::string_view tag) {
-  if (tag.starts_with('/')) tag.remove_prefix(1);
-  const std::string_view written = tag.substr(0, tag.find_first_of(" /"));
-  const std::string name = bare_word(std::string(written));
-  const bool has_plain_words =
-      tag.find_first_not_of(" /", written.size()) != std::string_view::npos && tag.find('=') == std::string_view::npos;
-  if (name.size() != written.size() || has_plain_words) return false;
-  if (is_among(name, "p div li ul ol h1 h2 h3 h4")) {
-    if (!out.empty() && out.back() != '\n') out += '\n';
-    return true;
-  }
-  if (name == "br") out += '\n';
-  return is_among(name, "br b i u em strong span font sup sub small");
-}
-
 }  // namespace
-
-std::string html_to_text(std::string_view html) {
-  constexpr std::size_t kLongestTag = 500;
-  constexpr std::size_t kLongestEntity = 10;
-  std::string out;
-  while (!html.empty()) {
-    std::size_t used = 0;
-    if (html.front() == '<') {
-      const auto end = html.substr(0, kLongestTag).find('>');
-      if (end != std::string_view::npos && append_html_tag(out, html.substr(1, end - 1))) used = end + 1;
-      if (used > 0 && out.ends_with('\n') && html.substr(used).starts_with('\n')) ++used;
-    } else if (html.front() == '&') {
-      const auto end = html.substr(0, kLongestEntity).find(';');
-      if (const auto point = end == std::string_view::npos ? std::nullopt : html_entity(html.substr(1, end - 1))) {
-        append_code_point(out, *point);
-        used = end + 1;
-      }
-    }
-    if (used == 0) out += html.front();
-    html.remove_prefix(std::max<std::size_t>(used, 1));
-  }
-  return out;
-}
 
 std::string decode_xstring(std::string_view text) {
   if (text.find("_x") == std::string_view::npos) return std::string(text);

@@ -4,11 +4,13 @@
 #include <string>
 #include <string_view>
 
+#include "common/base/result.hpp"
+
 namespace gavel::sheet {
 
-/// Turns <br>, paragraphs and list items into line breaks, drops formatting tags and decodes entities. Anything else
+/// Turns <br>, paragraphs and list items into line breaks, drops tags and styles, and decodes entities. Anything else
 /// in angle brackets, such as "<unsigned>", is text and stays.
-std::string html_to_text(std::string_view html);
+Result<std::string> html_to_text(std::string text);
 
 /// Decodes the _xHHHH_ escapes of ECMA-376 (ST_Xstring).
 std::string decode_xstring(std::string_view text);

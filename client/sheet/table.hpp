@@ -1,4 +1,4 @@
-// A spreadsheet's rows, whichever format it was saved in (csv.cpp, xlsx.cpp).
+// Writes spreadsheets (csv.cpp, xlsx.cpp). sheet.hpp reads them.
 #pragma once
 
 #include <cstddef>
@@ -10,10 +10,6 @@
 #include "common/base/result.hpp"
 
 namespace gavel::sheet {
-
-/// Filled rows of a table, and its columns.
-inline constexpr std::size_t kMostLines = 20'000;
-inline constexpr std::size_t kMostColumns = 256;
 
 struct Cell {
   std::string text;
@@ -30,25 +26,17 @@ struct Cell {
 struct Line {
   std::size_t number = 0;  ///< as an editor or a spreadsheet counts
   std::vector<Cell> cells = {};
-  std::string fault = {};  ///< why it cannot be read
-  /// It has a quote where none belongs, which may have joined two cells.
-  bool has_stray_quote = false;
 };
 
 struct Table {
   std::string name;  ///< of a workbook's sheet; empty: it is a text file
   std::vector<Line> lines = {};
-  std::vector<std::string> remarks = {};
 };
 
-/// UTF-8 with plain line ends (text_file.hpp). Empty lines are left out.
-Table read_csv(const std::string& text, char separator);
 /// With a byte order mark, by which Excel knows UTF-8. Text that a spreadsheet would take for a formula gets an
 /// apostrophe, which read_csv() takes away.
 Bytes write_csv(const Table& table, char separator, char decimal_mark);
 
-/// Its visible sheets.
-Result<std::vector<Table>> read_xlsx(BytesView file);
 /// The first line is the header.
 Result<void> write_xlsx(const Table& table, const std::string& file);
 /// Writes one sheet from at least one part. Each part starts with the header, and only one is in memory at a time.

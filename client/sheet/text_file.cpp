@@ -51,6 +51,10 @@ std::string evident_encoding(BytesView bytes) {
   return {};
 }
 
+bool is_printable_ascii(std::string_view text) {
+  return std::all_of(text.begin(), text.end(), [](char c) { return c >= ' ' && c <= '~'; });
+}
+
 }  // namespace
 
 Result<Bytes> read_file(const std::string& file, std::size_t most) {
@@ -105,19 +109,24 @@ std::vector<std::string> split_at(std::string_view text, std::string_view separa
 }
 
 bool is_among(const std::string& word, std::string_view words) {
-  return !word.empty() && (" " + std::string(words) + " ").find(" " + word + " ") != std::string::npos;
+  if (word.empty()) return false;
+  for (auto at = words.find(word); at != std::string_view::npos; at = words.find(word, at + 1))
+    if ((at == 0 || words[at - 1] == ' ') && (at + word.size() == words.size() || words[at + word.size()] == ' '))
+      return true;
+  return false;
 }
 
 std::string bare_word(std::string text) {
-  for (const auto& [letter, plain] : {std::pair("ä", "ae"),
-                                      {"Ä", "ae"},
-                                      {"ö", "oe"},
-                                      {"Ö", "oe"},
-                                      {"ü", "ue"},
-                                      {"Ü", "ue"},
-                                      {"ß", "ss"},
-                                      {"\u0308", "e"}})
-    replace_all(text, letter, plain);
+  if (!is_printable_ascii(text))
+    for (const auto& [letter, plain] : {std::pair("ä", "ae"),
+                                        {"Ä", "ae"},
+                                        {"ö", "oe"},
+                                        {"Ö", "oe"},
+                                        {"ü", "ue"},
+                                        {"Ü", "ue"},
+                                        {"ß", "ss"},
+                                        {"\u0308", "e"}})
+      replace_all(text, letter, plain);
   std::string word;
   for (const char c : text) {
     if (c >= 'A' && c <= 'Z') word += static_cast<char>(c - 'A' + 'a');
@@ -134,6 +143,7 @@ bool names_currency(const std::string& word) {
 }
 
 std::string tidied(std::string text, char line_break) {
+  if (is_printable_ascii(text) && !text.starts_with(' ') && !text.ends_with(' ')) return text;
   for (const char* unseen : {"\r", "\u00ad", "\u200b", "\u200e", "\u200f", "\u2060", "\ufeff"})
     replace_all(text, unseen, "");
   for (const char* space : {"\t", "\u00a0", "\u202f"}) replace_all(text, space, " ");

@@ -44,16 +44,15 @@ foreach(part IN ITEMS common/keys/key common/keys/key_text node/access/likeness 
 endforeach()
 target_link_libraries(reader_fuzz PRIVATE sodium icui18n icuuc)
 if(GAVEL_FUZZ)
-  foreach(part IN ITEMS client/office/lot_fields client/office/import/catalogue client/office/import/catalogue_file
-          client/office/import/cell_values client/office/import/column_names client/office/import/columns
-          client/office/import/lot_label client/sheet/csv client/sheet/text_file client/sheet/xlsx
-          client/sheet/empty_rows client/sheet/markup client/sheet/number_format
+  file(GLOB importer CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/client/office/import/*.cpp ${PROJECT_SOURCE_DIR}/client/sheet/*.cpp)
+  target_sources(text_fuzz PRIVATE ${importer})
+  foreach(part IN ITEMS client/office/lot_fields client/office/rates client/office/books/sale_row common/unicode/unicode
           client/print/output client/print/paint client/print/times client/print/zones
           client/web/api/operations client/web/api/shape client/web/http/exchange)
     target_sources(text_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)
   endforeach()
   find_package(date REQUIRED)
-  target_link_libraries(text_fuzz PRIVATE gavel_sale gavel_text gavel_store date::date-tz csv pugixml xlsxwriter zip sodium z)
+  target_link_libraries(text_fuzz PRIVATE gavel_sale gavel_text gavel_store date::date-tz csv expat gumbo icuuc xlsxwriter zip sodium z)
   foreach(part IN ITEMS client/remote/interrupts tools/sniffer/capture/patient_io tools/sniffer/capture/recording
           tools/sniffer/capture/source)
     target_sources(files_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/${part}.cpp)

@@ -8,7 +8,6 @@
 
 #include "client/office/import/lot_label.hpp"
 #include "client/office/import/questions.hpp"
-#include "client/sheet/empty_rows.hpp"
 #include "client/sheet/markup.hpp"
 
 namespace gavel::office {
@@ -220,9 +219,8 @@ TEST_CASE("a doubtful title column is questioned, and a mapping corrects it") {
   CHECK(columns_in_question(plan(sample("name.csv")), Kind::guessed_column) == Texts{"Name"});
   CHECK(imported(sample("name.csv", {"Name=consignor"})) ==
         Texts{"1 Oak chest start=20000 low=20000 high=30000 seller=Mrs A. Example"});
-  const Comparison stock = plan(sample("item-is-stock.csv"));
-  CHECK(columns_in_question(stock, Kind::guessed_column) == Texts{"Item"});
-  CHECK(stock.column_for("title")->samples == Texts{"20417", "20418"});
+  CHECK(imported(sample("item-is-stock.csv")).at(1) == "2 Brass lamp start=4000");
+  CHECK_THAT(remarks_on(sample("item-is-stock.csv")), Contains("'Item' is not read as title"));
   for (const char* mapping : {"Description=title", "Item=none"})
     CHECK(imported(sample("item-is-stock.csv", {mapping})) ==
           Texts{"1 Oak chest with three drawers start=10000", "2 Brass lamp start=4000"});
@@ -361,23 +359,23 @@ TEST_CASE("answers settle a file whose headers are all unknown") {
   CHECK(imported(file, "EUR") == Texts{"10 Kast start=750", "11 Lamp start=750"});
 }
 
-TEST_CASE("numbering in order skips totals and warns before it overwrites another lot") {
+TEST_CASE("numbering in order skips totals and stops before it overwrites another lot") {
   CatalogueFile file{"Title,Start\nChest,5\nLamp,7\nTotal,12"};
   file.number_from = 1;
   CHECK(imported(file) == Texts{"1 Chest start=500", "2 Lamp start=700"});
   sale::LotEntry present;
   present.terms = plan(file).lines[0].lot;
   present.terms.title = "Clock";
-  CHECK_THAT(plan(file, "GBP", {present}).remarks.at(0),
-             Contains("overwrites lot 1, 'Clock'") && Contains("--number-from 2"));
+  CHECK_THAT(plan(file, "GBP", {present}).lines.at(0).words,
+             Contains("would replace 'Clock'") && Contains("--number-from 2"));
 }
 
 // ---- text and workbooks ---------------------------------------------------------------------------------------------
 
 TEST_CASE("HTML in a description becomes text, and other angle brackets stay") {
-  CHECK(html_to_text("<p>A <b>fine</b> jug<BR />\n&pound;5 &amp; &#x2020;</p>") == "A fine jug\n£5 & †\n");
+  CHECK(html_to_text("<p>A <b>fine</b> jug<BR />\n&pound;5 &amp; &#x2020;</p>").value() == "A fine jug\n£5 & †\n");
   for (const char* text : {"signed <unclear>", "a < b > c", "<a few chips>", "<i think>", "R&D; 5&6"})
-    CHECK(html_to_text(text) == text);
+    CHECK(html_to_text(text).value() == text);
   CHECK(plan({"lot,title,start,description\n1,a,5,A jug<img src='jug.jpg'>"}).lines[0].lot.description == "A jug");
   sale::LotEntry present;
   present.terms = plan({"lot,title,start\n1,a,5"}).lines[0].lot;
@@ -403,20 +401,9 @@ TEST_CASE("an exported workbook escapes what XML forbids, and reads back the sam
   zip_fclose(part);
   zip_discard(zip);
   CHECK_THAT(xml, Contains("a_xFFFF__xFFFE_") && !Contains("\xef\xbf"));
-  const auto cells = read_xlsx(take_file(scratch_file())).value().at(0).lines.at(0).cells;
+  const auto cells = read_workbook(take_file(scratch_file())).value().at(0).lines.at(0).cells;
   CHECK(cells.at(0).text == name);
   CHECK(cells.at(1).text == "1.2345");
-}
-
-TEST_CASE("empty rows are dropped wherever the XML is cut") {
-  const std::string xml =
-      "<x:d><x:row r='1'><x:c s='1'/><x:c></x:c></x:row><x:row r='2'><x:c><x:v>a>b</x:v></x:c></x:row>"
-      "<x:row r='3'/><row><c/></row><rowBreaks/></x:d>\n";
-  for (std::size_t size = 1; size <= xml.size(); ++size) {
-    EmptyRowFilter filter;
-    for (std::size_t at = 0; at < xml.size(); at += size) filter.feed(std::string_view(xml).substr(at, size));
-    REQUIRE(filter.xml() == "<x:d><x:row r='2'><x:c><x:v>a>b</x:v></x:c></x:row><row/><rowBreaks/></x:d>\n");
-  }
 }
 
 TEST_CASE("a million empty styled rows do not count towards a workbook's size") {

@@ -155,7 +155,13 @@ TEST_CASE("bids that are exported in parts equal the whole book in each format")
     REQUIRE(write_workbook(book, {}, file));
     const Bytes bytes = sheet::read_file(file, 1U << 24U).value();
     std::filesystem::remove(file);
-    return write_csv(sheet::read_xlsx(bytes).value().at(0), ',', '.');
+    const auto sheets = sheet::read_workbook(bytes).value();
+    sheet::Table table;
+    for (const sheet::SheetRow& row : sheets.at(0).lines) {
+      auto& cells = table.lines.emplace_back().cells;
+      for (std::size_t i = 0; i < row.cells.size(); ++i) cells.push_back(row.cells.at(i));
+    }
+    return write_csv(table, ',', '.');
   };
   CHECK((read_back(parts) == read_back(in_one_part(whole))));
 }

@@ -87,11 +87,11 @@ TEST_CASE("each invalid row of people says what is wrong") {
 
 TEST_CASE("unknown and rival columns of people raise a question that a mapping settles") {
   CHECK(plan_for("Who,Email\nAnn,a@example.org\n").questions.at(0).kind == OpenQuestion::Kind::no_name);
-  CatalogueFile file{"Who,Phone,Mobile\nAnn,1,2\n"};
+  CatalogueFile file{"Who,Ref,Customer No\nAnn,1,2\n"};
   file.choices.push_back(parse_column_choice("Who=name", person_vocabulary()).value());
   CHECK(compare_people(file, {}, nullptr).value().questions.at(0).kind == OpenQuestion::Kind::rival_column);
-  file.choices.push_back({"Phone"});
-  CHECK(compare_people(file, {}, nullptr).value().lines.at(0).put.details.phone == "2");
+  file.choices.push_back({"Ref"});
+  CHECK(compare_people(file, {}, nullptr).value().lines.at(0).put.staff.reference == "2");
 }
 
 TEST_CASE("namesakes with different contacts are not duplicates") {

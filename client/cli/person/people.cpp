@@ -6,6 +6,7 @@
 #include "client/cli/terminal/question.hpp"
 #include "client/office/people/person_json.hpp"
 #include "client/office/people/person_search.hpp"
+#include "client/office/people/tax_warnings.hpp"
 #include "client/remote/shop_calls.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/text/text.hpp"
@@ -71,20 +72,34 @@ void set_person(Context& context, const TypedWords& typed) {
   change_person(context, people::PutPeople{{put}}, "changed {}");
 }
 
+void show_record(Context& context, const TypedWords& typed) {
+  const people::Person person = typed_person(context, typed);
+  show_person(context, person);
+  for (const std::string& warning : office::tax_warnings({&person, 1}))
+    std::cerr << "gavel: " << harmless(warning) << '\n';
+}
+
 void list_people(Context& context, const TypedWords& typed) {
   std::string words = typed["TEXT"];
   std::ranges::replace(words, '\n', ' ');
-  const bool filters = !words.empty() || typed.has("--unapproved") || typed.has("--deleting") || typed.has("--sale");
+  const bool filters = !words.empty() || typed.has("--unapproved") || typed.has("--deleting") || typed.has("--sale") ||
+                       typed.has("--invalid-tax");
   Section section = sale_section(
       "people",
       std::string(typed.has("--sale") ? "paddle " : "") + "id name company email phone account " +
-          (typed.has("--deleting") ? "waits_for" : "billing_city"),
+          (typed.has("--deleting")      ? "waits_for"
+           : typed.has("--invalid-tax") ? "vat_number tax_exemption"
+                                        : "billing_city"),
       filters ? "no person matches" : "no people yet. Add them with gavel person add or gavel person import");
+  std::vector<people::Person> with_invalid_tax;
   const auto list = [&](const people::Person& person) {
-    const bool wanted = (!typed.has("--unapproved") || !person.approved) &&
+    const bool has_invalid_tax = !office::ignored_tax_values({&person, 1}).empty();
+    const bool wanted = (!typed.has("--invalid-tax") || has_invalid_tax) &&
+                        (!typed.has("--unapproved") || !person.approved) &&
                         (!typed.has("--deleting") || person.state == people::State::deleting) &&
                         (words.empty() || office::matches_search(person, words));
     if (wanted) section.rows.push_back(office::person_json(person));
+    if (wanted && has_invalid_tax) with_invalid_tax.push_back(person);
     return wanted;
   };
   PeopleCalls calls(context.cluster());
@@ -103,6 +118,8 @@ void list_people(Context& context, const TypedWords& typed) {
     std::ranges::for_each(need(calls.all()), list);
   }
   context.output().list(section);
+  for (const std::string& warning : office::tax_warnings(with_invalid_tax))
+    std::cerr << "gavel: " << harmless(warning) << '\n';
 }
 
 void list_duplicates(Context& context, const TypedWords& /*typed*/) {
@@ -207,13 +224,14 @@ void add_person_commands(args::Command& app, Context& context) {
       of_person({person, context, set_person, "set", "Change a record; the value 'none' clears a field (staff)",
                  "person set 17 --phone \"+44 20 7946 0000\" --company none"}),
       true);
-  of_person({person, context, [](Context& in, const TypedWords& typed) { show_person(in, typed_person(in, typed)); },
-             "show", "Show a person's record (staff)", "person show 17\nperson show ann"});
+  of_person(
+      {person, context, show_record, "show", "Show a person's record (staff)", "person show 17\nperson show ann"});
   SaleCommand(person, context, list_people, "list", "List or search people (staff)",
               "person list\nperson list smith\nperson list --sale winter")
       .takes("TEXT", "List only people whose record contains all of these words")
       .takes("--sale SALE", "List the bidders of this sale, with their paddles")
       .flag("--unapproved", "List only people who have not been approved")
+      .flag("--invalid-tax", "List only people whose VAT number or tax exemption is a word such as 'no'")
       .flag("--deleting", "List only people whose deletion is waiting, with the reason");
   add_person_import(person, context);
   const SaleCommand duplicates(person, context, list_duplicates, "duplicates",

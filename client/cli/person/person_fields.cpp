@@ -60,6 +60,8 @@ bool read_details(const TypedWords& typed, bool for_staff, people::Put& put) {
     any = true;
     const std::string text = sheet::tidied(typed[option], multiline ? '\n' : ' ');
     value = text == "none" ? "" : office::normalized_detail(key, text);
+    if (value.empty() && !text.empty() && text != "none")
+      std::cerr << "gavel: " << option << ": '" << harmless(text) << "' is read as none\n";
   };
   for (const people::DetailField& field : people::kDetailFields)
     if (is_settable(field, for_staff)) read(field.key, field.multiline, field.in(put.details));

@@ -53,25 +53,23 @@ void preview_people(Context& context, const office::PeoplePlan& plan, bool regis
     output.list(mapping_of(plan));
     std::cerr << '\n';
   }
-  Section section =
-      sale_section("lines", registers ? "line person finding name paddle what" : "line person finding name what");
-  for (const office::PersonLine& line : plan.lines) {
+  const auto row_of = [&plan](std::size_t index) {
+    const office::PersonLine& line = plan.lines[index];
     const people::Details& details = line.put.details;
-    section.rows.push_back(SaleRow()
-                               .count("line", line.number)
-                               .number("person", line.put.id)
-                               .text("finding", finding_name(line.finding))
-                               .text("name", details.name.empty() ? details.company : details.name)
-                               .number("paddle", line.paddle)
-                               .text("what", line.words)
-                               .row);
-    if (!output.for_people()) section.rows.back()["columns"] = mapping_in(line.cells, plan);
-  }
-  highlight_findings(section);
-  output.list(section);
-  for (const std::string& remark : plan.remarks) std::cerr << "gavel: " << harmless(remark) << '\n';
-  for (const office::OpenQuestion& question : plan.questions)
-    std::cerr << "gavel: " << harmless(question.problem + "; " + question.remedy) << '\n';
+    return SaleRow()
+        .count("line", line.number)
+        .number("person", line.put.id)
+        .text("finding", finding_name(line.finding))
+        .text("name", details.name.empty() ? details.company : details.name)
+        .number("paddle", line.paddle)
+        .text("what", line.words)
+        .row;
+  };
+  list_lines(
+      context,
+      sale_section("lines", registers ? "line person finding name paddle what" : "line person finding name what"), plan,
+      planned_lines(plan), row_of);
+  print_remarks(plan);
 }
 
 void import_people(Context& context, const TypedWords& typed) {
@@ -82,13 +80,9 @@ void import_people(Context& context, const TypedWords& typed) {
   office::PeoplePlan plan = plan_people(context, typed, std::move(file), registrar ? &registrar->bidders() : nullptr);
   preview_people(context, plan, registrar.has_value());
   if (!plan.can_be_imported())
-    fail_with(Exit::rejected,
-              harmless(typed["FILE"]) + " has " +
-                  (plan.questions.empty() ? plural(plan.count(Finding::bad), "bad line") : "unclear columns") +
-                  "; nothing was imported");
-  const std::string sum = std::to_string(plan.count(Finding::added)) + " new, " +
-                          std::to_string(plan.count(Finding::changed)) + " changed, " +
-                          std::to_string(plan.count(Finding::same)) + " unchanged";
+    fail_with(Exit::rejected, why_not_imported(typed["FILE"], plan, plan.count(Finding::bad), plan.lines.size()));
+  const std::string sum = import_summary(planned_lines(plan));
+  plan.drop_bad_lines();
   if (plan.count(Finding::same) == plan.lines.size() || typed.has("--dry-run"))
     return context.output().text(sum + "; nothing was imported");
   if (!typed.has("--yes") && somebody_is_there(context) && !agrees(context, sum + "; import?"))
@@ -152,12 +146,15 @@ void add_person_import(args::Command& person, Context& context) {
               "Import bidders or consignors from a spreadsheet if every row is valid (staff)",
               "person import consignors.xlsx\nperson import bidders.csv --sale winter --dry-run\n"
               "person import guests.csv --map \"Card=paddle\" --ignore Table --sale gala")
-      .needs("FILE", "An xlsx, CSV or TSV file with a header row")
+      .needs("FILE", "An xlsx, ods, CSV or TSV file")
       .takes("--sale SALE", "Also register the people for this sale, with the paddles in the file")
       .flag("--dry-run", "Show the preview and change nothing")
       .flag("--yes", "Skip the questions and the confirmation")
       .takes("--map HEADER=FIELD", "Read a column as one of these fields (repeatable): " + joined(fields))
       .takes("--ignore HEADER", "Leave out a column, by header, position or a pattern with * (repeatable)")
+      .flag("--no-header", "Read the first row as data. Name the columns by position, such as --map 1=name")
+      .flag("--skip-bad-rows", "Import the valid rows, and list the others")
+      .flag("--replace", "Allow a row to turn a stored person into a different one")
       .takes("--sheet NAME", "Read this sheet of the workbook")
       .takes("--encoding NAME", "Read the file in this encoding, such as MACINTOSH (default: Unicode or Windows-1252)");
   for (const char* repeatable : {"--map", "--ignore"})

@@ -19,24 +19,19 @@ namespace {
 
 using QuestionKind = office::OpenQuestion::Kind;
 
-Section findings_of(const office::Comparison& comparison, Currency currency, bool with_mapping) {
-  Section section = sale_section("lines", "line lot finding title start reserve what");
-  for (const auto& line : comparison.lines) {
-    const bool bad = line.finding == office::Finding::bad;
-    section.rows.push_back(SaleRow(currency)
-                               .count("line", line.number)
-                               .text("lot", line.lot.number.substr(0, 24))
-                               .text("finding", finding_name(line.finding))
-                               .text("title", line.lot.title)
-                               .money_if_any("start", bad ? 0 : line.lot.start_price.minor)
-                               .money_if_any("reserve", bad ? 0 : line.lot.reserve)
-                               .text("what", line.words)
-                               .row);
-    if (!bad && line.lot.start_price.minor == 0) section.rows.back().update(SaleRow(currency).money("start", 0).row);
-    if (with_mapping) section.rows.back()["columns"] = mapping_in(line.cells, comparison);
-  }
-  highlight_findings(section);
-  return section;
+Row lot_finding_row(const office::CatalogueLine& line, Currency currency) {
+  const bool bad = line.finding == office::Finding::bad;
+  Row row = SaleRow(currency)
+                .count("line", line.number)
+                .text("lot", line.lot.number.substr(0, 24))
+                .text("finding", finding_name(line.finding))
+                .text("title", line.lot.title)
+                .money_if_any("start", bad ? 0 : line.lot.start_price.minor)
+                .money_if_any("reserve", bad ? 0 : line.lot.reserve)
+                .text("what", line.words)
+                .row;
+  if (!bad && line.lot.start_price.minor == 0) row.update(SaleRow(currency).money("start", 0).row);
+  return row;
 }
 
 Result<void> find_file(const std::filesystem::path& path) {
@@ -137,6 +132,7 @@ std::vector<LotFiles> photos_to_import(const TypedWords& typed, const office::Co
   std::vector<LotFiles> wanted;
   std::vector<std::string> lots;
   for (const office::CatalogueLine& line : plan.lines) {
+    if (line.finding == office::Finding::bad) continue;
     lots.push_back(line.lot.number);
     if (line.photos.empty()) continue;
     wanted.push_back({.lot = line.lot.number, .replace_picture = !line.sets_picture});
@@ -150,6 +146,7 @@ std::vector<LotFiles> photos_to_import(const TypedWords& typed, const office::Co
 office::CatalogueFile catalogue_file_of(const TypedWords& typed) {
   office::CatalogueFile file = spreadsheet_of(typed, office::lot_vocabulary());
   file.find_picture = pictures_in(picture_folder(typed));
+  file.join_rows = typed.has("--join-rows");
   if (typed.has("--decimal")) file.decimal_mark = typed["--decimal"] == "comma" ? ',' : '.';
   if (typed.has("--number-from")) file.number_from = static_cast<std::uint32_t>(typed.number("--number-from"));
   return file;
@@ -198,25 +195,10 @@ void show_preview(Context& context, const office::Comparison& plan, Currency cur
   if (!output.for_people() ||
       std::ranges::count(plan.questions, QuestionKind::no_lot_numbers, &office::OpenQuestion::kind) == 0) {
     if (output.for_people()) std::cerr << '\n';
-    output.list(findings_of(plan, currency, !output.for_people()));
+    list_lines(context, sale_section("lines", "line lot finding title start reserve what"), plan, planned_lines(plan),
+               [&](std::size_t index) { return lot_finding_row(plan.lines[index], currency); });
   }
-  for (const auto& remark : plan.remarks) std::cerr << "gavel: " << harmless(remark) << '\n';
-  for (const auto& question : plan.questions)
-    std::cerr << "gavel: " << harmless(question.problem + "; " + question.remedy) << '\n';
-}
-
-std::string why_not_imported(const office::Comparison& plan, const std::string& name) {
-  const std::size_t bad = plan.count(office::Finding::bad);
-  std::vector<std::string> ignoring;
-  for (const auto& question : plan.questions)
-    if (question.kind == QuestionKind::money_column)
-      ignoring.push_back(office::option_for_column(plan.columns, question.column));
-  std::vector<std::string> causes;
-  if (bad > 0) causes.push_back(plural(bad, "bad line"));
-  if (!ignoring.empty()) causes.push_back(plural(ignoring.size(), "unmapped money column"));
-  if (causes.empty()) causes.emplace_back("unclear columns");
-  return name + " has " + joined(causes, " and ") + "; nothing was imported" +
-         (ignoring.size() < 2 ? "" : ". To import without these columns, add: " + joined(ignoring, " "));
+  print_remarks(plan);
 }
 
 void import_catalogue(Context& context, const TypedWords& typed) {
@@ -235,11 +217,11 @@ void import_catalogue(Context& context, const TypedWords& typed) {
   if (!obstacle.empty() && (typed.has("--pictures") || !plan.pictures.empty() ||
                             (plan.column_for("picture") && plan.count(office::Finding::bad) > 0)))
     warn_of_unscaled(obstacle);
-  if (!plan.can_be_imported()) fail_with(Exit::rejected, harmless(why_not_imported(plan, typed["FILE"])));
+  if (!plan.can_be_imported())
+    fail_with(Exit::rejected,
+              why_not_imported(typed["FILE"], plan, plan.count(office::Finding::bad), plan.lines.size()));
 
-  const std::string sum = std::to_string(plan.count(office::Finding::added)) + " new, " +
-                          std::to_string(plan.count(office::Finding::changed)) + " changed, " +
-                          std::to_string(plan.count(office::Finding::same)) + " unchanged";
+  const std::string sum = import_summary(planned_lines(plan));
   sale::Import whole;
   whole.edition = opened.view.edition;
   whole.reason = typed.has("--reason") ? typed["--reason"] : "the catalogue was imported again";
@@ -394,11 +376,15 @@ void add_sale_catalogue(const SaleGroups& under, Context& context) {
               "sale import winter lots.csv --map \"Name=seller\" --ignore \"Sales Tax\"\n"
               "sale import winter items.csv --number-from 1 --default-start 10")
       .of_sale()
-      .needs("FILE", "An xlsx, CSV or TSV file with a header row")
+      .needs("FILE", "An xlsx, ods, CSV or TSV file")
       .flag("--dry-run", "Show the preview and change nothing")
       .flag("--yes", "Skip the questions and the confirmation")
       .takes("--map HEADER=FIELD", "Read a column as one of these fields (repeatable): " + importable_fields())
       .takes("--ignore HEADER", "Leave out a column, by header, position or a pattern with * (repeatable)")
+      .flag("--no-header", "Read the first row as data. Name the columns by position, such as --map 1=lot")
+      .flag("--skip-bad-rows", "Import the valid rows, and list the others")
+      .flag("--replace", "Allow a row to turn a stored lot into a different one")
+      .flag("--join-rows", "Join rows with the same lot number into one mixed lot")
       .takes("--number-from N", "Number the lots in the order of the file, starting at N")
       .takes("--default-start AMOUNT", "Set the start price of new lots that have no start price or estimate")
       .takes("--sheet NAME", "Read this sheet of the workbook")

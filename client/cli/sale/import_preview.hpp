@@ -10,15 +10,30 @@
 
 namespace gavel::cli {
 
-/// Reads FILE, --sheet, --encoding, --map and --ignore.
+/// Reads FILE and the options that both imports have.
 office::CatalogueFile spreadsheet_of(const TypedWords& typed, const office::Vocabulary& vocabulary);
 
 Section mapping_of(const office::ColumnPlan& plan);
-/// JSON output is an array of lines, so each line carries the mapping, with its own values as the samples.
-Row mapping_in(const std::vector<std::string>& cells, const office::ColumnPlan& plan);
 const char* finding_name(office::Finding finding);
-/// Moves the bad lines to the end, where they are seen, and colours the lines by their finding.
-void highlight_findings(Section& section);
+/// Prints each line as `row_of` describes it, with the old and new values of what changes. Bad lines come last, where
+/// they are seen.
+void list_lines(Context& context, Section section, const office::ColumnPlan& plan,
+                const std::vector<const office::PlannedLine*>& lines,
+                const std::function<Row(std::size_t index)>& row_of);
+void print_remarks(const office::ColumnPlan& plan);
+/// Says why the import stops, with the options that let it continue.
+std::string why_not_imported(const std::string& file, const office::ColumnPlan& plan, std::size_t bad,
+                             std::size_t lines);
+
+template <class Plan>
+std::vector<const office::PlannedLine*> planned_lines(const Plan& plan) {
+  std::vector<const office::PlannedLine*> lines;
+  lines.reserve(plan.lines.size());
+  for (const auto& line : plan.lines) lines.push_back(&line);
+  return lines;
+}
+/// Such as "2 new, 0 changed, 1 unchanged, 1 skipped (line 7)".
+std::string import_summary(const std::vector<const office::PlannedLine*>& lines);
 
 /// Prompts until `apply` accepts the answer. Returns the option that the answer stands for, or nothing if the user left
 /// the question open.

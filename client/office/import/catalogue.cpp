@@ -3,9 +3,12 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <set>
 #include <utility>
 
+#include "client/office/import/lot_changes.hpp"
 #include "client/office/import/lot_label.hpp"
+#include "client/office/import/mixed_lots.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/sale/terms.hpp"
 #include "common/text/text.hpp"
@@ -20,8 +23,8 @@ void add_to_list(std::string& list, std::string_view word, const char* between =
   list.append(list.empty() ? "" : between).append(word);
 }
 
-std::string text_at(const Line& line, const ImportColumn* column) {
-  return column && column->index < line.cells.size() ? tidied(line.cells[column->index].text, ' ') : "";
+std::string text_at(const SheetRow& line, const ImportColumn* column) {
+  return column && column->index < line.cells.size() ? tidied(line.cells.at(column->index).text, ' ') : "";
 }
 
 bool is_word_for_sum(const std::string& text) {
@@ -62,15 +65,16 @@ struct Totals {
 
 class CatalogueReader {
  public:
-  CatalogueReader(const CatalogueFile& file, const Table& table, const HeaderRow& header, ColumnPlan plan,
-                  const sale::Terms& sale, const std::vector<sale::LotEntry>& present)
+  CatalogueReader(const CatalogueFile& file, ColumnPlan plan, const sale::Terms& sale,
+                  const std::vector<sale::LotEntry>& present)
       : file_(file),
-        table_(table),
-        header_(table.lines[header.line]),
-        body_(std::span(table.lines).subspan(header.line + 1)),
+        table_(*plan.table),
+        header_(table_.lines[plan.header_line]),
+        body_(plan.body()),
+        catalogue_(present),
         sale_(sale),
         reading_{sale.limit.currency, file.decimal_mark, file.find_picture},
-        out_{std::move(plan), {}, table.remarks, {}} {
+        out_{std::move(plan), {}, {}} {
     for (const auto& entry : present) {
       const std::string& number = entry.terms.number;
       present_[sale::lot_key(number)] = &entry;
@@ -78,6 +82,7 @@ class CatalogueReader {
       std::from_chars(number.data(), number.data() + number.size(), leading);
       out_.next_free_number = std::max(out_.next_free_number, leading + 1);
     }
+    out_.skips_bad = file.skip_bad;
     reading_.converts_html = true;
     for (ImportColumn& column : out_.columns)
       if (file.number_from && column.field && column.field->key.starts_with("lot")) column.field = nullptr;
@@ -88,14 +93,19 @@ class CatalogueReader {
   Result<Comparison> read() {
     if (auto sound = check_columns(); !sound) return tl::unexpected(sound.error());
     if (reading_.decimal_mark == 0) reading_.decimal_mark = evident_decimal_mark(amount_texts(), reading_.currency);
-    have_decimals_ = std::ranges::all_of(body_, [this](const Line& line) {
+    have_decimals_ = std::ranges::all_of(body_, [this](const SheetRow& line) {
       const std::string number = text_at(line, lot_);
       return number.empty() || number.find_first_not_of(".0123456789") != std::string::npos ||
              has_needless_decimals(number);
     });
     std::size_t unfilled = 0;
     for (; !body_.empty() && is_unfilled(body_.back(), true); body_ = body_.first(body_.size() - 1)) ++unfilled;
-    for (const Line& line : body_) {
+    if (file_.join_rows && file_.number_from)
+      return fail("--join-rows finds a mixed lot by its number, so it cannot be used with --number-from");
+    if (file_.join_rows && lot_) find_mixed_lots();
+    for (const SheetRow& line : body_) {
+      if (continuations_.contains(line.number)) continue;
+      if (seen_.size() > sale::kMaxLots || out_.lines.size() > 2 * sale::kMaxLots) return too_many_lots();
       if (is_unfilled(line, false))
         ++unfilled;
       else
@@ -121,9 +131,7 @@ class CatalogueReader {
   // ---- the columns ------------------------------------------------------------------------------------------------
 
   Result<void> check_columns() {
-    std::string unread;
     for (const ImportColumn& column : out_.columns) {
-      if (!column.field && !column.ignored && !column.samples.empty()) add_to_list(unread, column.label());
       if (!column.field) continue;
       const auto one = parse_money("1 " + column.unit, reading_.currency);
       if (!one || one->currency != reading_.currency)
@@ -131,17 +139,17 @@ class CatalogueReader {
                     " is in another currency; convert the amounts, or use " +
                     option_for_column(out_.columns, column.index));
     }
-    if (!unread.empty()) out_.remarks.push_back("columns that are not imported: " + unread);
+    out_.note_unused_columns();
     return {};
   }
 
   std::vector<std::string> amount_texts() const {
     std::vector<std::string> texts;
-    for (const Line& line : body_)
+    for (const SheetRow& line : body_)
       for (const ImportColumn& column : out_.columns)
         if (column.field && column.field->is_money && column.field->key != "steps" &&
-            column.index < line.cells.size() && !line.cells[column.index].is_number)
-          texts.push_back(line.cells[column.index].text);
+            column.index < line.cells.size() && !line.cells.at(column.index).is_number)
+          texts.push_back(line.cells.at(column.index).text);
     return texts;
   }
 
@@ -160,7 +168,7 @@ class CatalogueReader {
       out_.questions.push_back({QuestionKind::decimal_mark,
                                 "the file does not show whether its decimal mark is a point or a comma",
                                 "use --decimal point or --decimal comma"});
-    if (without_start_ > 0)
+    if (without_start_ > 0 && (!file_.skip_bad || out_.count(Finding::bad) == out_.lines.size()))
       out_.questions.push_back({QuestionKind::no_start_price,
                                 std::to_string(without_start_) + (without_start_ == 1 ? " lot has" : " lots have") +
                                     " no start price and no estimate",
@@ -170,7 +178,7 @@ class CatalogueReader {
   // ---- lines that are not lots ------------------------------------------------------------------------------------
 
   /// A row of a template. Below the last lot, it can also have a lot number that was filled in ahead.
-  bool is_unfilled(const Line& line, bool is_last) const {
+  bool is_unfilled(const SheetRow& line, bool is_last) const {
     if (!line.fault.empty() || !has_titles()) return false;
     const std::string number = text_at(line, lot_);
     const bool is_whole = !table_.name.empty() || line.cells.size() == header_.cells.size();
@@ -187,13 +195,13 @@ class CatalogueReader {
 
   /// A row titled "Total" can be a lot, such as an enamel sign of that brand. It is a sum only if nothing else
   /// describes it and its number or its amounts give it away.
-  bool is_sum(const Line& line, const std::string& number) const {
+  bool is_sum(const SheetRow& line, const std::string& number) const {
     sale::LotTerms lot;
     Reading scratch{reading_.currency, reading_.decimal_mark};
     for (const ImportColumn& column : out_.columns) {
       if (!column.field || &column == lot_ || &column == title_ || text_at(line, &column).empty()) continue;
       if (column.field->is_money)
-        static_cast<void>(read_field(*column.field, line.cells[column.index], lot, scratch));
+        static_cast<void>(read_field(*column.field, line.cells.at(column.index), lot, scratch));
       else if (!is_among(std::string(column.field->key), "quantity currency"))
         return false;
     }
@@ -207,7 +215,7 @@ class CatalogueReader {
   }
 
   /// A heading between the lots, a sum or a note below them, or the header once more.
-  bool is_no_lot(const Line& line) const {
+  bool is_no_lot(const SheetRow& line) const {
     const std::string number = text_at(line, lot_);
     if (present_.contains(sale::lot_key(number))) return false;
     std::size_t filled = 0;
@@ -232,15 +240,43 @@ class CatalogueReader {
 
   // ---- lots -------------------------------------------------------------------------------------------------------
 
-  void take(const Line& line) {
+  /// A row continues a lot if it repeats its number, or if it has none and follows directly.
+  void find_mixed_lots() {
+    std::map<std::string, std::size_t> first_lines;
+    std::size_t first = 0;
+    for (const SheetRow& line : body_) {
+      const std::string number = label_of(line).number;
+      if (is_unfilled(line, false) || is_no_lot(line) || (number.empty() && first == 0)) {
+        first = 0;
+        continue;
+      }
+      if (!number.empty()) first = first_lines.try_emplace(sale::lot_key(number), line.number).first->second;
+      rows_of_lot_[first].push_back(&line);
+      if (first != line.number) continuations_.insert(line.number);
+    }
+    std::erase_if(rows_of_lot_, [](const auto& entry) { return entry.second.size() < 2; });
+    reading_.warnings.clear();
+  }
+
+  CatalogueLine read_rows_from(const SheetRow& line) {
+    const auto rows = rows_of_lot_.find(line.number);
+    if (rows == rows_of_lot_.end()) return read_line(line);
+    std::string numbers;
+    for (const SheetRow* row : rows->second) add_to_list(numbers, std::to_string(row->number));
+    out_.remarks.push_back("lines " + numbers + " are joined into one lot");
+    const MixedLot mixed = join_mixed_lot(rows->second, out_);
+    return read_line(mixed.row, mixed.contents);
+  }
+
+  void take(const SheetRow& line) {
     const std::string where = "line " + std::to_string(line.number);
     if (line.fault.empty() && is_no_lot(line)) {
       out_.remarks.push_back(where + " is a heading, a total or a note, and is skipped");
       section_ = {};
       return;
     }
-    CatalogueLine& read = out_.lines.emplace_back(read_line(line));
-    for (const ImportColumn& column : out_.columns) read.cells.push_back(text_at(line, &column));
+    CatalogueLine& read = out_.lines.emplace_back(read_rows_from(line));
+    read.row = &line;
     all_.add(read.lot);
     section_.add(read.lot);
     for (const std::string& warning : std::exchange(reading_.warnings, {}))
@@ -251,11 +287,11 @@ class CatalogueReader {
     return (number.ends_with(".0") || number.ends_with(".00")) && !present_.contains(sale::lot_key(number));
   }
 
-  LotLabel label_of(const Line& line) {
+  LotLabel label_of(const SheetRow& line) {
     if (file_.number_from) return {std::to_string(*file_.number_from + out_.lines.size())};
     std::string text = text_at(line, lot_);
     if (text.empty()) return {};
-    if (const std::string shown = tidied(line.cells[lot_->index].shown, ' '); !shown.empty()) {
+    if (const std::string shown = tidied(line.cells.at(lot_->index).shown, ' '); !shown.empty()) {
       if (sale::is_lot_number(read_lot_label(shown).number))
         text = shown;
       else
@@ -270,42 +306,29 @@ class CatalogueReader {
     return {whole.number, label.marks + whole.marks};
   }
 
-  /// Whether its cells stand under their headings.
-  std::string check_shape(const Line& line) {
-    const std::size_t wanted = header_.cells.size();
-    if (!line.fault.empty() || !table_.name.empty() || line.cells.size() == wanted) return line.fault;
-    const std::string cells =
-        std::to_string(line.cells.size()) + " cells, but the header has " + std::to_string(wanted);
-    const auto ends_with_separator = [&](const Line& one) {
-      return one.cells.size() == 1 || (one.cells.size() == wanted + 1 && one.cells.back().text.empty());
-    };
-    if (line.has_stray_quote || (line.cells.size() > wanted && !std::ranges::all_of(body_, ends_with_separator)))
-      return "the line has " + cells + "; put quotes around any cell that contains the separator";
-    out_.remarks.push_back("line " + std::to_string(line.number) + " has " + cells);
-    return {};
-  }
-
-  std::string check_number(const Line& line, const std::string& number) {
+  std::string check_number(const SheetRow& line, const std::string& number) {
     if (number.empty()) return "the lot number is missing";
     if (lot_) {
       if (number == lot_->header) return "this is a second header with different columns; import each part separately";
-      if (!line.cells[lot_->index].fault.empty()) return "lot number: " + line.cells[lot_->index].fault;
+      if (!line.cells.at(lot_->index).fault.empty()) return "lot number: " + line.cells.at(lot_->index).fault;
       if (table_.name.empty() && looks_like_date(number))
         return "a spreadsheet turned the lot number into a date; format the column as text and retype it";
       if (have_decimals_ && has_needless_decimals(number))
         return "the lot numbers end in .0, which a program probably added; format the column as text and save again";
     }
     const auto [first, is_first] = seen_.try_emplace(sale::lot_key(number), line.number);
-    return is_first ? "" : "line " + std::to_string(first->second) + " has the same lot number";
+    return is_first
+               ? ""
+               : "line " + std::to_string(first->second) + " has the same lot number; for a mixed lot, use --join-rows";
   }
 
-  Result<void> read_cell(const Line& line, const ImportColumn& column, sale::LotTerms& lot) {
-    const Cell& cell = line.cells[column.index];
+  Result<void> read_cell(const SheetRow& line, const ImportColumn& column, sale::LotTerms& lot) {
+    const Cell cell = line.cells.at(column.index);
     reading_.pieces = 1;
     if (column.per_piece && column.field->is_money) {
       sale::LotTerms counted = lot;  // The quantity can be in a later column, which reports its own errors.
       if (const ImportColumn* quantity = out_.column_for("quantity"); !text_at(line, quantity).empty())
-        static_cast<void>(read_field(*quantity->field, line.cells[quantity->index], counted, reading_));
+        static_cast<void>(read_field(*quantity->field, line.cells.at(quantity->index), counted, reading_));
       reading_.pieces = counted.quantity;
     }
     auto read = read_field(*column.field, cell, lot, reading_);
@@ -336,10 +359,10 @@ class CatalogueReader {
   }
 
   /// A cell has one URL, or file names with semicolons, vertical bars, line breaks or commas between them.
-  Result<void> read_photos(const Line& line, const ImportColumn& column, CatalogueLine& out) {
-    const std::string text = tidied(line.cells[column.index].text, '\n');
+  Result<void> read_photos(const SheetRow& line, const ImportColumn& column, CatalogueLine& out) {
+    const std::string text = tidied(line.cells.at(column.index).text, '\n');
     if (text == "-" && &column != out_.column_for("picture")) return {};
-    if (text == "-" || text.find("://") != std::string::npos || !line.cells[column.index].fault.empty()) {
+    if (text == "-" || text.find("://") != std::string::npos || !line.cells.at(column.index).fault.empty()) {
       if (!std::exchange(out.sets_picture, true)) return read_cell(line, column, out.lot);
       reading_.warnings.push_back("a lot can have only one picture URL, so " + column.label() + " is skipped");
       return {};
@@ -367,7 +390,7 @@ class CatalogueReader {
   }
 
   /// Reads the cells into `out.lot` and their errors into `out.words`. Returns the names of the fields that changed.
-  std::string read_cells(const Line& line, CatalogueLine& out) {
+  std::string read_cells(const SheetRow& line, CatalogueLine& out) {
     const bool no_buy_now = parse_yes_no(text_at(line, out_.column_for("no_buy_now"))).value_or(false);
     std::string changed;
     for (const ImportColumn& column : out_.columns) {
@@ -385,7 +408,7 @@ class CatalogueReader {
     return changed;
   }
 
-  Result<void> complete(const Line& line, sale::LotTerms& lot) {
+  Result<void> complete(const SheetRow& line, sale::LotTerms& lot) {
     const bool has_start = !text_at(line, out_.column_for("start")).empty();
     const bool needs_default = !has_start && lot.estimate_low == 0;
     if (needs_default && file_.default_start) lot.start_price.minor = *file_.default_start;
@@ -395,39 +418,68 @@ class CatalogueReader {
     return completed;
   }
 
-  CatalogueLine read_line(const Line& line) {
-    CatalogueLine out{line.number};
+  /// A description that no other lot has identifies the lot, whatever its new title is.
+  bool repeats_description(const SheetRow& line, const sale::LotTerms& before) const {
+    const std::string description = text_at(line, out_.column_for("description"));
+    return !description.empty() && description == tidied(before.description, ' ') &&
+           std::ranges::count_if(
+               catalogue_, [&](const sale::LotEntry& lot) { return lot.terms.description == before.description; }) == 1;
+  }
+
+  std::string replacement_refusal(const sale::LotTerms& before) const {
+    return "the row would replace " + gavel::quoted(before.title) + " with a different lot; " +
+           (file_.number_from ? "to add lots, use --number-from " + std::to_string(out_.next_free_number)
+                              : "check the lot number") +
+           ", or use --replace";
+  }
+
+  /// `contents` is the description of a mixed lot.
+  CatalogueLine read_line(const SheetRow& line, const std::string& contents = {}) {
+    CatalogueLine out;
+    out.number = line.number;
     const LotLabel label = label_of(line);
     out.lot.number = label.number;
     out.lot.start_price.currency = reading_.currency;
-    out.words = check_shape(line);
+    out.words = out_.fault_of(line);
+    out_.note_missing_cells(line);
     if (out.words.empty()) out.words = check_number(line, out.lot.number);
     if (!out.words.empty()) return out;
     const auto known = present_.find(sale::lot_key(out.lot.number));
     const sale::LotEntry* before = known == present_.end() ? nullptr : known->second;
     if (before) out.lot = before->terms;
     std::string changed = read_cells(line, out);
+    if (!contents.empty()) {
+      if (auto read = read_field(*find_field("description"), {contents}, out.lot, reading_); !read)
+        add_to_list(out.words, read.error().message, "; ");
+      if (before && out.lot.description != before->terms.description) add_to_list(changed, "description");
+    }
     if (!out.words.empty()) return out;
     if (!label.marks.empty() && out.lot.marks != label.marks && text_at(line, out_.column_for("marks")).empty()) {
       out.lot.marks = label.marks;
       add_to_list(changed, "marks");
     }
-    if (before && file_.number_from && out.lot.title != before->terms.title)
-      reading_.warnings.push_back("numbering in order overwrites lot " + label.number + ", " +
-                                  gavel::quoted(before->terms.title) + "; to add lots instead, use --number-from " +
-                                  std::to_string(out_.next_free_number));
+    if (before) out.changes = changes_to_lot(before->terms, out.lot);
+    out.replaces = before && is_another_lot(before->terms, out.lot, title_ != nullptr, catalogue_) &&
+                   !repeats_description(line, before->terms);
+    if (out.replaces && file_.replace && !title_) {
+      out.lot.title.clear();
+      static_cast<void>(complete_new(out.lot, true));
+      out.changes = changes_to_lot(before->terms, out.lot);
+    }
     auto sound = before ? sale::check_imported(before->terms, before->view.state, before->has_bids, out.lot)
                         : complete(line, out.lot);
     if (sound) sound = sale::check_lot(out.lot, sale_);
+    if (sound && out.replaces && !file_.replace) sound = fail(replacement_refusal(before->terms));
     out.words = !sound ? sound.error().message : before ? changed : "";
     if (sound) out.finding = !before ? Finding::added : out.lot == before->terms ? Finding::same : Finding::changed;
     return out;
   }
 
   const CatalogueFile& file_;
-  const Table& table_;
-  const Line& header_;
-  std::span<const Line> body_;
+  const Sheet& table_;
+  const SheetRow& header_;
+  std::span<const SheetRow> body_;
+  std::span<const sale::LotEntry> catalogue_;
   const sale::Terms& sale_;
   Reading reading_;
   Comparison out_;
@@ -435,6 +487,8 @@ class CatalogueReader {
   const ImportColumn* title_ = nullptr;
   std::map<std::string, const sale::LotEntry*> present_;
   std::map<std::string, std::size_t> seen_;
+  std::map<std::size_t, std::vector<const SheetRow*>> rows_of_lot_;  ///< Of each mixed lot, by its first line.
+  std::set<std::size_t> continuations_;                              ///< The other lines of mixed lots.
   Totals all_;
   Totals section_;  ///< Of the lots since the last heading or subtotal.
   std::size_t without_start_ = 0;
@@ -456,22 +510,14 @@ std::vector<sale::LotTerms> Comparison::lots_to_send() const {
 }
 
 bool Comparison::can_be_imported() const {
-  return count(Finding::bad) == 0 && std::ranges::all_of(questions, [](const OpenQuestion& one) {
-           return one.kind == QuestionKind::guessed_column;
-         });
+  return !needs_answers() && count(Finding::bad) < (skips_bad ? lines.size() : 1);
 }
 
 Result<Comparison> compare_catalogue(const CatalogueFile& file, const sale::Terms& sale,
                                      const std::vector<sale::LotEntry>& present) {
-  const auto table = table_in(file);
-  if (!table) return tl::unexpected(table.error());
-  const HeaderRow header = find_header(*table, file.choices);
-  if (header.evidence == HeaderRow::Evidence::none)
-    return fail("no header row was found; add a first row that names the columns, such as lot, title, start");
-  if (table->lines.size() > sheet::kMostLines) return too_many_lots();
-  auto plan = plan_columns(*table, header, file.choices, file.find_photo != nullptr);
+  auto plan = columns_in(file, lot_vocabulary());
   if (!plan) return tl::unexpected(plan.error());
-  return CatalogueReader(file, *table, header, *std::move(plan), sale, present).read();
+  return CatalogueReader(file, *std::move(plan), sale, present).read();
 }
 
 }  // namespace gavel::office

@@ -7,32 +7,27 @@
 #include <vector>
 
 #include "client/office/import/catalogue_file.hpp"
+#include "client/office/import/planned_line.hpp"
 #include "common/wire/sale/records.hpp"
 
 namespace gavel::office {
 
-enum class Finding : std::uint8_t { added, changed, same, bad };
-
-struct CatalogueLine {
-  std::size_t number = 0;
-  Finding finding = Finding::bad;
+struct CatalogueLine : PlannedLine {
   sale::LotTerms lot = {};
-  std::string words = {};                ///< what has changed, or what is wrong
-  std::vector<std::string> cells = {};   ///< The text of the row, by column.
   std::vector<std::string> photos = {};  ///< The picture files that the row names, in order.
   bool sets_picture = false;             ///< The row decides the picture in the terms, so `photos` do not replace it.
 };
 
 struct Comparison : ColumnPlan {
   std::vector<CatalogueLine> lines;
-  std::vector<std::string> remarks;
   std::map<Bytes, Bytes> pictures;     ///< that the sale does not have yet, by hash
   std::uint64_t next_free_number = 1;  ///< One above the highest lot number that the sale has.
+  bool skips_bad = false;
 
   std::size_t count(Finding finding) const;
   /// The new and the changed lots.
   std::vector<sale::LotTerms> lots_to_send() const;
-  /// False if a line is bad or a question must be answered first.
+  /// False if a bad line is not skipped, or a question must be answered first.
   bool can_be_imported() const;
 };
 

@@ -32,8 +32,13 @@ struct CatalogueFile {
   std::function<Result<void>(const std::string& path)> find_photo = {};
   std::vector<CellFix> fixes = {};
   std::vector<std::uint32_t> skipped = {};  ///< The numbers of rows to leave out.
+  bool no_header = false;                   ///< The first row is data, and `choices` name the columns by position.
+  bool skip_bad = false;                    ///< Bad rows are left out, and do not stop the import.
+  bool join_rows = false;                   ///< Rows with the same lot number are one mixed lot.
+  bool replace = false;                     ///< A row may turn a stored lot or person into another one.
 };
 
-Result<Table> table_in(const CatalogueFile& file, const Vocabulary& vocabulary = lot_vocabulary());
+/// Reads the file and matches its columns.
+Result<ColumnPlan> columns_in(const CatalogueFile& file, const Vocabulary& vocabulary);
 
 }  // namespace gavel::office

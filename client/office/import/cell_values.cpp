@@ -206,23 +206,30 @@ Result<void> read_steps(const Cell& cell, LotTerms& lot, Reading& reading) {
   return assign(lot.steps, parse_steps(cell.text, reading.currency));
 }
 
-/// Accepts only images, so that a catalogue cannot publish any other file of the user who imports it.
-/// Removes HTML image tags. They can be much longer than other tags, because they may contain the image.
-std::string without_images(std::string_view html) {
-  std::string out;
-  while (!html.empty()) {
-    const bool is_image = html.starts_with("<img ") || html.starts_with("<IMG ");
-    const std::size_t end = is_image ? html.find_first_of("<>", 1) : std::string_view::npos;
-    const bool is_tag = end != std::string_view::npos && html[end] == '>';
-    if (!is_tag) out += html.front();
-    html.remove_prefix(is_tag ? end + 1 : 1);
-  }
-  return out;
+/// A URL can contain a comma or a semicolon, so those end it only if another URL follows.
+std::string first_url_in(const std::string& list) {
+  std::size_t end = list.find('|');
+  for (const char* next : {" http", ",http", ";http"}) end = std::min(end, list.find(next));
+  if (end == std::string::npos || end == 0) return list;
+  return list.substr(0, list.find_last_not_of(" ,;", end - 1) + 1);
 }
 
+/// Text that the lot already has stays as it is, so that an export is imported without changes.
+Result<void> read_text(const Cell& cell, std::string& text, char line_break, const Reading& reading) {
+  if (cell.text == text) return {};
+  if (!reading.converts_html) return assign<std::string>(text, cell.text);
+  const auto plain = sheet::html_to_text(cell.text);
+  if (!plain) return tl::unexpected(plain.error());
+  text = tidied(*plain, line_break);
+  return {};
+}
+
+/// Accepts only images, so that a catalogue cannot publish any other file of the user who imports it.
 Result<void> read_picture(std::string path, LotTerms& lot, Reading& reading) {
   if (path.empty() || path.find("://") != std::string::npos) {
-    lot.picture = path;
+    lot.picture = first_url_in(path);
+    if (lot.picture != path)
+      reading.warnings.emplace_back("a lot can have only one picture URL, so the first one is used");
     lot.picture_hash.clear();
     return {};
   }
@@ -267,13 +274,9 @@ Result<void> read_field(const LotField& field, Cell cell, LotTerms& lot, Reading
   if (cell.text == "-" || cell.text == "–" || says_none(field, cell.text)) cell.text.clear();
   switch (field.type) {
     case FieldType::line:
-      lot.*field.member.text = cell.text;
-      break;
+      return read_text(cell, lot.*field.member.text, ' ', reading);
     case FieldType::paragraphs:
-      // Text that the lot already has stays as it is, so that an export is imported without changes.
-      if (std::string& text = lot.*field.member.text; cell.text != text)
-        text = reading.converts_html ? tidied(sheet::html_to_text(without_images(cell.text)), '\n') : cell.text;
-      break;
+      return read_text(cell, lot.*field.member.text, '\n', reading);
     case FieldType::amount:
       return assign(lot.*field.member.amount, amount_in(cell, reading));
     case FieldType::start:

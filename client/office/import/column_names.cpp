@@ -6,6 +6,8 @@
 #include <set>
 #include <vector>
 
+#include "common/unicode/unicode.hpp"
+
 namespace gavel::office {
 namespace {
 
@@ -34,6 +36,7 @@ constexpr std::string_view kOptionalInAmounts = "lot item auction price amount t
 constexpr auto kNamingRules = std::to_array<NamingRule>({
     {"lot", Match::words, "lot|catalogue number", "number auction sale"},
     {"lot", Match::vague_words, "number|id|item code|lot code|lot ref", "lot item object package basket"},
+    {"lot", Match::vague_words, "lot number|lot id|lot label", "number id txt text str string display full"},
     {"lot_suffix", Match::words, "lot extension|lot suffix|lot letter|sub lot", "number"},
     {"title", Match::words, "title|headline|titre|titolo|titulo",
      "lot item product object auction package artwork work"},
@@ -210,11 +213,24 @@ std::string take_currency(std::string& header) {
 
 }  // namespace
 
+std::vector<std::string> plain_words(const std::string& header) {
+  std::vector<std::string> words;
+  for (const std::string& piece : split_at(unicode::normalized(header, unicode::Form::nfd), " _-./()[]:,;&+*?'"))
+    for (const std::string& word : split_at_capitals(piece)) words.push_back(bare_word(word));
+  std::erase(words, "");
+  return words;
+}
+
+bool has_word(const std::string& header, std::string_view words) {
+  return std::ranges::any_of(plain_words(header), [words](const std::string& word) { return is_among(word, words); });
+}
+
 ColumnName recognize_column(const std::string& header) {
   constexpr std::size_t kLongestHeader = 200;
   if (header.empty() || header.size() > kLongestHeader) return {};
   std::string rest = header;
   const std::string unit = take_currency(rest);
+  rest = unicode::normalized(rest, unicode::Form::nfd);  // Words then lose an accent, and not the whole letter.
   ColumnName name = by_listed_name(rest);
   if (!unit.empty() && !name.field) name = by_listed_name(header);  // "Startpreis in EUR"
   if (!unit.empty()) name.unit = unit;

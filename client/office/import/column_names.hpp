@@ -25,8 +25,14 @@ struct ColumnName {
   std::string unit = {};       ///< The currency in "Start (USD)".
   bool per_piece = false;      ///< "Est. Min (Each)"
   bool is_money_term = false;  ///< Dropping the column could change what a buyer pays or a seller gets.
+  std::string group = {};      ///< Which of a person's addresses the column is part of, such as "home".
 };
 
 ColumnName recognize_column(const std::string& header);
+
+/// The words of a header in lower case and without accents: "LotID (Année)" has "lot", "id" and "annee".
+std::vector<std::string> plain_words(const std::string& header);
+/// `words` are separated by spaces.
+bool has_word(const std::string& header, std::string_view words);
 
 }  // namespace gavel::office

@@ -32,15 +32,15 @@ std::vector<std::size_t> headers_named(const std::string& typed, const std::vect
   return found;
 }
 
-std::vector<std::string> texts_of_line(const Line& line) {
+std::vector<std::string> texts_of_line(const SheetRow& line) {
   std::vector<std::string> texts;
-  for (const Cell& cell : line.cells) texts.push_back(tidied(cell.text, ' '));
+  for (std::size_t i = 0; i < line.cells.size(); ++i) texts.push_back(tidied(line.cells.at(i).text, ' '));
   return texts;
 }
 
 bool is_listed(const ColumnName& name) { return name.match == Match::name || name.match == Match::vague_name; }
 
-HeaderRow judge_as_header(const Table& table, std::size_t line, const std::vector<ColumnChoice>& choices,
+HeaderRow judge_as_header(const Sheet& table, std::size_t line, const std::vector<ColumnChoice>& choices,
                           const Vocabulary& vocabulary) {
   const auto texts = texts_of_line(table.lines[line]);
   const LotField* lot = &*std::ranges::find(vocabulary.fields, vocabulary.main_field, &LotField::key);
@@ -48,6 +48,7 @@ HeaderRow judge_as_header(const Table& table, std::size_t line, const std::vecto
   std::size_t listed = 0;
   bool lot_is_listed = false;
   bool has_number = false;
+  bool has_contact = false;
   HeaderRow row{.line = line};
   for (const std::string& text : texts) {
     const ColumnName name = vocabulary.recognize(text);
@@ -55,6 +56,7 @@ HeaderRow judge_as_header(const Table& table, std::size_t line, const std::vecto
     listed += is_listed(name) ? 1 : 0;
     lot_is_listed = lot_is_listed || (is_listed(name) && name.field == lot);
     has_number = has_number || (!text.empty() && text.find_first_not_of("0123456789.,") == std::string::npos);
+    has_contact = has_contact || (kinds_of({text}) & (kEmails | kPhones)) != 0;
     row.cells += text.empty() ? 0 : 1;
   }
   // A position fits every row, so it is no evidence.
@@ -65,27 +67,45 @@ HeaderRow judge_as_header(const Table& table, std::size_t line, const std::vecto
   row.fields = fields.size();
   if (lot_is_listed && listed > 1)
     row.evidence = Evidence::listed_names;
-  else if (row.fields > 1)
+  else if (row.fields > 1 && !has_contact)
     row.evidence = fields.contains(lot) ? Evidence::lot_column : Evidence::fields;
-  else if (!has_number && (row.cells > 1 || row.fields == 1))
+  else if (!has_number && !has_contact && (row.cells > 1 || row.fields == 1))
     row.evidence = Evidence::only_text;
   return row;
 }
 
-std::vector<ImportColumn> columns_below(const Table& table, const HeaderRow& header, const Vocabulary& vocabulary) {
+/// Some programs end every row but the header with further separators.
+std::size_t allowed_width(const ColumnPlan& plan) {
+  const std::size_t wanted = plan.table->lines[plan.header_line].cells.size();
+  std::size_t width = 0;
+  for (const SheetRow& row : plan.body()) {
+    if (row.cells.size() <= 1 || !row.cells.has_values()) continue;
+    if ((width != 0 && row.cells.size() != width) || row.cells.size() <= wanted || row.cells.filled().back() >= wanted)
+      return wanted;
+    width = row.cells.size();
+  }
+  return std::max(width, wanted);
+}
+
+std::vector<ImportColumn> columns_below(const ColumnPlan& plan, const Vocabulary& vocabulary) {
   constexpr std::size_t kSamples = 3;
   std::vector<ImportColumn> columns;
-  for (const std::string& text : texts_of_line(table.lines[header.line]))
+  for (const std::string& text : texts_of_line(plan.table->lines[plan.header_line])) {
     columns.push_back({vocabulary.recognize(text), columns.size(), text});
-  for (const Line& line : std::span(table.lines).subspan(header.line + 1)) {
-    for (std::size_t i = 0; i < line.cells.size(); ++i) {
-      if (i < columns.size() && columns[i].samples.size() == kSamples) continue;
-      const Cell& cell = line.cells[i];
+    columns.back().named = columns.back().field;
+  }
+  for (const SheetRow& line : plan.body()) {
+    if (!plan.fault_of(line).empty()) continue;
+    for (const std::size_t i : line.cells.filled()) {
+      if (i < columns.size() && columns[i].values.is_complete()) continue;
+      const Cell cell = line.cells.at(i);
       const std::string text = tidied(cell.shown.empty() ? cell.text : cell.shown, ' ');
       if (text.empty()) continue;
       while (columns.size() <= i) columns.push_back({{}, columns.size()});
+      if (text == columns[i].header) continue;
+      columns[i].values.add(cell);
       auto& samples = columns[i].samples;
-      if (text != columns[i].header && std::ranges::find(samples, text) == samples.end()) samples.push_back(text);
+      if (samples.size() < kSamples && std::ranges::find(samples, text) == samples.end()) samples.push_back(text);
     }
   }
   return columns;
@@ -101,20 +121,13 @@ Result<void> apply_choices(ColumnPlan& plan, const std::vector<ColumnChoice>& ch
       return fail(ErrorCode::not_found,
                   "there is no column " + gavel::quoted(choice.header) + "; the columns are " + all);
     for (const std::size_t i : named) {
+      if (columns[i].field != choice.field) columns[i].group.clear();
       columns[i].field = choice.field;
       columns[i].match = choice.field ? Match::mapped : Match::none;
       columns[i].ignored = choice.field == nullptr;
     }
   }
   return {};
-}
-
-/// In a catalogue of silver or porcelain, "Marks" describes hallmarks. Gavel's own export spells the header "marks".
-bool describes_hallmarks(const ImportColumn& column) {
-  constexpr std::size_t kLongestSymbol = 3;
-  return column.match == Match::words && column.field->key == "marks" && column.header != "marks" &&
-         std::ranges::any_of(column.samples,
-                             [](const std::string& text) { return bare_word(text).size() > kLongestSymbol; });
 }
 
 /// Headers such as "Image 2" and "Photos" name picture columns only where a lot can have several pictures.
@@ -149,37 +162,44 @@ void settle_rivals(ColumnPlan& plan, const LotField& field) {
           {OpenQuestion::Kind::rival_column,
            best->label() + " and " + column.label() + " both match the field " + std::string(field.key),
            "leave one out, for example with " + option_for_column(plan.columns, column.index), column.index});
-      column.is_money_term = false;  // One question about the column is enough.
     }
-    column.field = nullptr;
-    column.match = Match::none;
+    column.unmap();
   }
 }
 
-/// A vague header can put a consignor's name or a private valuation on the public page.
-void question_guess(ColumnPlan& plan, const ImportColumn& column) {
-  if (column.samples.empty() || (column.match != Match::vague_name && column.match != Match::vague_words)) return;
-  const bool only_digits = std::ranges::all_of(column.samples, [](const std::string& text) {
-    return text.find_first_not_of("0123456789") == std::string::npos;
-  });
-  const bool doubtful_title =
-      column.field->key == "title" &&
-      (only_digits || (is_among(bare_word(column.header), "name item") && plan.column_for("description")));
-  if (!doubtful_title && column.field->key != "fair_value") return;
-  plan.questions.push_back({OpenQuestion::Kind::guessed_column,
-                            column.label() + " is read as the public " + std::string(column.field->key) +
-                                ", for example " + gavel::quoted(column.samples.front()),
-                            "if that is wrong, use " + option_for_column(plan.columns, column.index, "FIELD") + " or " +
-                                option_for_column(plan.columns, column.index),
-                            column.index});
+void reject_contradicted(ImportColumn& column, const Vocabulary& vocabulary) {
+  if (column.field == nullptr || column.match == Match::mapped) return;
+  const ValueKinds wrong = vocabulary.wrong_kinds(column);
+  if (!column.values.are(wrong)) return;
+  column.named = column.field;
+  column.contradiction = column.values.first_among(wrong);
+  column.unmap();
+}
+
+/// The import continues if another column has the field, or if the column only has ticks that do not concern money. A
+/// missing lot number, title or name has a question of its own.
+void report_contradiction(ColumnPlan& plan, const ImportColumn& column) {
+  const std::string field(column.named->key);
+  const std::string problem = "is not read as " + field + ", because it contains " +
+                              std::string(name_of_kinds(column.contradiction)) + ", for example " +
+                              gavel::quoted(column.samples.front());
+  const ImportColumn* other = plan.column_for(field);
+  if ((other != nullptr && !other->samples.empty()) || is_among(field, "lot title name display_name") ||
+      (column.contradiction == kAnswers && !column.is_money_term))
+    plan.remarks.push_back(column.label() + " " + problem + "; to read it anyway, use " +
+                           option_for_column(plan.columns, column.index, field));
+  else
+    plan.ask_about(column, OpenQuestion::Kind::contradicted_column, problem);
+}
+
+void note_header_choice(ColumnPlan& plan, const HeaderRow& header) {
+  const std::string line = "line " + std::to_string(plan.table->lines[header.line].number);
+  if (header.line > 0) plan.remarks.push_back(line + " is the header, and the lines above it are skipped");
+  if (header.evidence == Evidence::only_text && header.fields == 0)
+    plan.remarks.push_back(line + " is read as the header; if it is data, use --no-header");
 }
 
 }  // namespace
-
-const Vocabulary& lot_vocabulary() {
-  static const Vocabulary kVocabulary{lot_fields(), recognize_column, "lot"};
-  return kVocabulary;
-}
 
 Result<ColumnChoice> parse_column_choice(const std::string& text, const Vocabulary& vocabulary) {
   const auto equals = text.rfind('=');
@@ -200,10 +220,9 @@ Result<ColumnChoice> parse_column_choice(const std::string& text, const Vocabula
   return choice;
 }
 
-HeaderRow find_header(const Table& table, const std::vector<ColumnChoice>& choices, const Vocabulary& vocabulary) {
-  constexpr std::size_t kMostTitleLines = 50;
+HeaderRow find_header(const Sheet& table, const std::vector<ColumnChoice>& choices, const Vocabulary& vocabulary) {
   HeaderRow best;
-  for (std::size_t i = 0; i < std::min(table.lines.size(), kMostTitleLines); ++i) {
+  for (std::size_t i = 0; i < std::min(table.lines.size(), sheet::kMostTitleLines); ++i) {
     const HeaderRow row = judge_as_header(table, i, choices, vocabulary);
     // A lot whose cells read "No" and "High" looks like a header too, but names fewer fields than the real one.
     if (row.evidence == Evidence::listed_names) return best.fields > row.fields ? best : row;
@@ -219,6 +238,53 @@ std::string ImportColumn::label() const {
   return header.empty() ? "column " + std::to_string(index + 1) : gavel::quoted(header);
 }
 
+void ImportColumn::unmap() {
+  field = nullptr;
+  match = Match::none;
+}
+
+std::string ColumnPlan::fault_of(const SheetRow& row) const {
+  const SheetRow& header = table->lines[header_line];
+  const std::size_t cells = row.cells.size();
+  if (!row.fault.empty() || !table->name.empty() || cells == header.cells.size() ||
+      (cells <= width && !row.has_stray_quote))
+    return row.fault;
+  return "the line has " + std::to_string(cells) + " cells, but " +
+         (header.number == 0 ? "most lines have " : "the header has ") + std::to_string(header.cells.size()) +
+         "; put quotes around any cell that contains the separator";
+}
+
+void ColumnPlan::note_missing_cells(const SheetRow& row) {
+  const std::size_t wanted = table->lines[header_line].cells.size();
+  if (table->name.empty() && row.cells.size() < wanted && fault_of(row).empty())
+    remarks.push_back("line " + std::to_string(row.number) + " has " + std::to_string(row.cells.size()) +
+                      " cells, but the header has " + std::to_string(wanted));
+}
+
+void ColumnPlan::note_unused_columns() {
+  std::string unused;
+  for (const ImportColumn& column : columns)
+    if (!column.field && !column.ignored && !column.samples.empty())
+      unused.append(unused.empty() ? "" : ", ").append(column.label());
+  if (!unused.empty()) remarks.push_back("columns that are not imported: " + unused);
+}
+
+void ColumnPlan::ask_about(const ImportColumn& column, OpenQuestion::Kind kind, const std::string& problem,
+                           std::string_view field) {
+  // One question about a column is enough.
+  if (std::ranges::count(questions, column.index, &OpenQuestion::column) > 0) return;
+  questions.push_back({kind, column.label() + " " + problem,
+                       (kind == OpenQuestion::Kind::guessed_column ? "if that is wrong, use " : "use ") +
+                           option_for_column(columns, column.index, field) + " or " +
+                           option_for_column(columns, column.index),
+                       column.index});
+}
+
+bool ColumnPlan::needs_answers() const {
+  return std::ranges::any_of(questions,
+                             [](const OpenQuestion& one) { return one.kind != OpenQuestion::Kind::guessed_column; });
+}
+
 const ImportColumn* ColumnPlan::column_for(std::string_view field) const {
   const auto found =
       std::ranges::find_if(columns, [field](const ImportColumn& one) { return one.field && one.field->key == field; });
@@ -231,23 +297,27 @@ std::vector<std::size_t> ColumnPlan::columns_named(const std::string& header) co
   return headers_named(header, headers);
 }
 
-Result<ColumnPlan> plan_columns(const Table& table, const HeaderRow& header, const std::vector<ColumnChoice>& choices,
+Result<ColumnPlan> plan_columns(Sheet table, const HeaderRow& header, const std::vector<ColumnChoice>& choices,
                                 bool many_pictures, const Vocabulary& vocabulary) {
-  ColumnPlan plan{columns_below(table, header, vocabulary), {}};
+  ColumnPlan plan;
+  plan.remarks = std::move(table.remarks);
+  plan.table = std::make_shared<const Sheet>(std::move(table));
+  plan.header_line = header.line;
+  plan.width = allowed_width(plan);
+  plan.columns = columns_below(plan, vocabulary);
+  note_header_choice(plan, header);
   if (many_pictures) std::ranges::for_each(plan.columns, recognize_further_picture);
   if (auto applied = apply_choices(plan, choices); !applied) return tl::unexpected(applied.error());
-  for (ImportColumn& column : plan.columns)
-    if (describes_hallmarks(column)) static_cast<ColumnName&>(column) = {};
+  for (ImportColumn& column : plan.columns) reject_contradicted(column, vocabulary);
+  vocabulary.refine(plan);
   for (const LotField& field : vocabulary.fields)
-    if (!many_pictures || field.type != FieldType::picture) settle_rivals(plan, field);
+    if (!(many_pictures && field.type == FieldType::picture) &&
+        !is_among(std::string(field.key), vocabulary.repeatable))
+      settle_rivals(plan, field);
   for (const ImportColumn& column : plan.columns) {
-    question_guess(plan, column);
-    if (column.field || column.ignored || !column.is_money_term || column.samples.empty()) continue;
-    plan.questions.push_back({OpenQuestion::Kind::money_column,
-                              column.label() + " looks like a money term but is not mapped to a field",
-                              "use " + option_for_column(plan.columns, column.index, "FIELD") + " or " +
-                                  option_for_column(plan.columns, column.index),
-                              column.index});
+    if (column.ignored || column.samples.empty()) continue;
+    vocabulary.question(plan, column);
+    if (column.contradiction != 0 && column.field == nullptr) report_contradiction(plan, column);
   }
   return plan;
 }

@@ -1,22 +1,35 @@
-// Finds a table's header row and decides which column supplies which field of a lot or a person.
+// Finds a table's header row and decides which column supplies which field of a lot or a person. A header
+// proposes a field, and the values below it can reject it or show that an unknown column matters.
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
 #include <vector>
 
 #include "client/office/import/column_names.hpp"
-#include "client/sheet/table.hpp"
+#include "client/office/import/column_values.hpp"
+#include "client/sheet/sheet.hpp"
 
 namespace gavel::office {
+
+struct ImportColumn;
+struct ColumnPlan;
 
 /// The fields that a kind of spreadsheet has. The import of people uses only the key and the names of each.
 struct Vocabulary {
   std::span<const LotField> fields;
   ColumnName (*recognize)(const std::string& header);
   std::string_view main_field;  ///< A header row that names this field and one more is certain.
+  std::string_view repeatable;  ///< The fields that several columns can have, separated by spaces.
+  /// The kinds of values that contradict the field of this column.
+  ValueKinds (*wrong_kinds)(const ImportColumn& column);
+  /// Decides what depends on several columns. It runs before rival columns are settled.
+  void (*refine)(ColumnPlan& plan);
+  /// Adds a question if this column, which has values, must not be dropped or guessed without notice.
+  void (*question)(ColumnPlan& plan, const ImportColumn& column);
 };
 const Vocabulary& lot_vocabulary();
 
@@ -33,11 +46,11 @@ struct HeaderRow {
   enum class Evidence : std::uint8_t { none, only_text, fields, lot_column, listed_names };
 
   Evidence evidence = Evidence::none;
-  std::size_t line = 0;    ///< The index in Table::lines.
+  std::size_t line = 0;    ///< The index in Sheet::lines.
   std::size_t fields = 0;  ///< How many different fields it names.
   std::size_t cells = 0;
 };
-HeaderRow find_header(const Table& table, const std::vector<ColumnChoice>& choices,
+HeaderRow find_header(const Sheet& table, const std::vector<ColumnChoice>& choices,
                       const Vocabulary& vocabulary = lot_vocabulary());
 
 struct ImportColumn : ColumnName {
@@ -45,7 +58,13 @@ struct ImportColumn : ColumnName {
   std::string header = {};
   std::vector<std::string> samples = {};  ///< The first three different values. Empty if the column has none.
   bool ignored = false;
+  ColumnValues values = {};
+  const LotField* named = nullptr;  ///< The field that the header names, even if the column does not supply it.
+  ValueKinds contradiction = 0;     ///< What the column contains instead of that field.
 
+  /// Whether it has values, and neither its header nor the user has decided what they are.
+  bool is_open() const { return field == nullptr && named == nullptr && !ignored && !samples.empty(); }
+  void unmap();
   /// "'Reserve'", or "column 7" if the header is empty.
   std::string label() const;
 };
@@ -55,6 +74,8 @@ struct OpenQuestion {
   enum class Kind : std::uint8_t {
     guessed_column,  ///< The only kind that does not stop an import.
     money_column,
+    contact_column,
+    contradicted_column,
     rival_column,
     no_title,
     no_lot_numbers,
@@ -66,20 +87,35 @@ struct OpenQuestion {
   Kind kind = Kind::guessed_column;
   std::string problem;
   std::string remedy;      ///< The options that settle it.
-  std::size_t column = 0;  ///< For the first three kinds.
+  std::size_t column = 0;  ///< For the kinds up to rival_column.
 };
 
 struct ColumnPlan {
   std::vector<ImportColumn> columns;  ///< One for each column up to the last that has a header or a value.
   std::vector<OpenQuestion> questions;
+  std::vector<std::string> remarks;
+  std::shared_ptr<const Sheet> table;
+  std::size_t header_line = 0;  ///< The index in Sheet::lines.
+  std::size_t width = 0;        ///< The most cells that a row of a text file may have.
 
+  std::span<const SheetRow> body() const { return std::span(table->lines).subspan(header_line + 1); }
+  /// Why the row cannot be read, or why its cells may not be under their headers. Empty if it is sound.
+  std::string fault_of(const SheetRow& row) const;
+  /// Adds a remark if a sound row has fewer cells than the header.
+  void note_missing_cells(const SheetRow& row);
+  /// Adds a remark that lists the columns which have values and no field.
+  void note_unused_columns();
+  /// `problem` follows the column's label. `field` is the one to suggest.
+  void ask_about(const ImportColumn& column, OpenQuestion::Kind kind, const std::string& problem,
+                 std::string_view field = "FIELD");
+  bool needs_answers() const;
   const ImportColumn* column_for(std::string_view field) const;
   /// The indexes of the columns that a ColumnChoice with this header applies to.
   std::vector<std::size_t> columns_named(const std::string& header) const;
 };
 /// Fails with ErrorCode::not_found if a choice names no column. With `many_pictures`, several columns can have the
 /// field `picture`.
-Result<ColumnPlan> plan_columns(const Table& table, const HeaderRow& header, const std::vector<ColumnChoice>& choices,
+Result<ColumnPlan> plan_columns(Sheet table, const HeaderRow& header, const std::vector<ColumnChoice>& choices,
                                 bool many_pictures = false, const Vocabulary& vocabulary = lot_vocabulary());
 
 /// The option that ignores this column and no other, quoted for a shell. With a field, the option that maps it.

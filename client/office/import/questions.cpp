@@ -46,6 +46,8 @@ std::string prompt_for(const OpenQuestion& question, const Comparison& plan) {
     case OpenQuestion::Kind::guessed_column:
       return "Press Enter to accept, or type another field or 'ignore':";
     case OpenQuestion::Kind::money_column:
+    case OpenQuestion::Kind::contact_column:
+    case OpenQuestion::Kind::contradicted_column:
     case OpenQuestion::Kind::rival_column:
     case OpenQuestion::Kind::no_name:
       return prompt_for_column(question, plan);
@@ -68,6 +70,8 @@ Result<std::string> apply_answer(const OpenQuestion& question, const std::string
   switch (question.kind) {
     case OpenQuestion::Kind::guessed_column:
     case OpenQuestion::Kind::money_column:
+    case OpenQuestion::Kind::contact_column:
+    case OpenQuestion::Kind::contradicted_column:
     case OpenQuestion::Kind::rival_column:
     case OpenQuestion::Kind::no_name:
       return apply_column_answer(question, answer, plan, file, lot_vocabulary());

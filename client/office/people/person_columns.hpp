@@ -10,7 +10,7 @@ namespace gavel::office {
 const Vocabulary& person_vocabulary();
 
 /// Turns the name of a country or a language into its code, such as "Germany" into "DE". Other text is returned as it
-/// is, so that people::check reports it.
+/// is, so that people::check reports it. A VAT number or a tax exemption such as "no" becomes empty.
 std::string normalized_detail(std::string_view key, const std::string& text);
 
 }  // namespace gavel::office

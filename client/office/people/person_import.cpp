@@ -6,8 +6,12 @@
 #include <set>
 #include <span>
 
+#include "client/office/import/name_likeness.hpp"
 #include "client/office/people/person_columns.hpp"
+#include "client/office/people/person_row.hpp"
 #include "client/office/people/person_search.hpp"
+#include "client/office/people/tax_warnings.hpp"
+#include "client/print/output.hpp"
 #include "common/text/person_details.hpp"
 #include "common/text/text.hpp"
 #include "common/unicode/unicode.hpp"
@@ -15,65 +19,59 @@
 namespace gavel::office {
 namespace {
 
-/// The cells of a row that are not empty, by field.
-using Values = std::map<std::string, std::string, std::less<>>;
+using Values = decltype(PersonRow::values);
 
-void append_value(Values& values, const char* to, const char* separator, const char* from) {
-  const auto part = values.extract(from);
-  if (!part || part.mapped() == "-") return;
-  std::string& whole = values[to];
-  whole.append(whole.empty() ? "" : separator).append(part.mapped());
-}
-
-/// Some programs write a column of digits as floating-point numbers: "101.0", or "4.94511E+10" with digits lost.
-Result<void> restore_digits(std::string& text) {
-  if (text.empty() || text.find_first_not_of("0123456789.,Ee+") != std::string::npos) return {};
-  if (text.find("E+") != std::string::npos || text.find("e+") != std::string::npos)
-    return fail(gavel::quoted(text) + " may have lost digits; format the column as text, and export the file again");
-  if (text.ends_with(".0") && text.find_first_not_of("0123456789") == text.size() - 2) text.resize(text.size() - 2);
-  return {};
-}
-
-Result<Values> values_in(const Line& line, const ColumnPlan& plan) {
-  if (!line.fault.empty()) return fail(line.fault);
-  Values values;
-  for (const ImportColumn& column : plan.columns) {
-    if (column.index >= line.cells.size() || column.field == nullptr) continue;
-    const Cell& cell = line.cells[column.index];
-    if (!cell.fault.empty()) return fail(column.label() + ": " + cell.fault);
-    const std::string_view key = column.field->key;
-    const bool multiline = key == "notes" || key.ends_with("_street");
-    std::string text = tidied(cell.shown.empty() ? cell.text : cell.shown, multiline ? '\n' : ' ');
-    if (key == "paddle" || key == "reference" || key == "phone" || key.ends_with("_postcode"))
-      if (const auto restored = restore_digits(text); !restored)
-        return fail(column.label() + ": " + restored.error().message);
-    if (!text.empty()) values.emplace(key, normalized_detail(key, unicode::normalized(text, unicode::Form::nfc)));
-  }
-  // Beside a column of first names, "Name" holds the last name.
-  if (plan.column_for("first_name") != nullptr && plan.column_for("last_name") == nullptr)
-    append_value(values, "last_name", "", "name");
-  if (!values.contains("name")) {
-    append_value(values, "name", " ", "first_name");
-    append_value(values, "name", " ", "last_name");
-  }
-  append_value(values, "billing_street", "\n", "billing_street_2");
-  append_value(values, "delivery_street", "\n", "delivery_street_2");
-  return values;
-}
-
-/// Returns the keys of the fields that have changed.
-std::string apply_values(const Values& values, people::Put& put) {
-  std::string changed;
-  const auto apply = [&](std::string_view key, std::string& stored) {
-    const auto given = values.find(key);
-    if (given == values.end()) return;
-    const std::string value = given->second == "-" ? "" : given->second;
-    if (std::exchange(stored, value) != value) changed.append(changed.empty() ? "" : ", ").append(key);
+void apply_row(const PersonRow& row, people::Put& put) {
+  const auto apply = [&row](std::string_view key, std::string& stored) {
+    if (const auto given = row.values.find(key); given != row.values.end())
+      stored = given->second == "-" ? "" : given->second;
   };
   for (const people::DetailField& field : people::kDetailFields) apply(field.key, field.in(put.details));
   apply("reference", put.staff.reference);
-  apply("notes", put.staff.notes);
-  return changed;
+  std::string& notes = put.staff.notes;
+  apply("notes", notes);
+  for (const std::string& line : row.further)
+    if (notes.find(line) == std::string::npos) notes.append(notes.empty() ? "" : "\n").append(line);
+}
+
+void record_changes(const people::Person& person, PersonLine& line) {
+  const auto compare = [&line](std::string_view key, const std::string& before, const std::string& after) {
+    if (before == after) return;
+    line.changes.push_back(field_change(key, before, after));
+    line.words.append(line.words.empty() ? "" : ", ").append(key);
+  };
+  for (const people::DetailField& field : people::kDetailFields)
+    compare(field.key, field.of(person.details), field.of(line.put.details));
+  compare("reference", person.staff.reference, line.put.staff.reference);
+  compare("notes", person.staff.notes, line.put.staff.notes);
+}
+
+/// Whether a row with a stored person's reference is somebody else, as when two lists both count from 1. The other
+/// person would get the bids, the invoices and the account.
+bool is_another_person(const people::Details& stored, const people::Details& given) {
+  bool shares_contact = false;
+  bool has_other_contact = false;
+  for (const auto& [before, after] : {std::pair(&stored.email, &given.email),
+                                      {&stored.phone, &given.phone},
+                                      {&stored.billing.street, &given.billing.street}})
+    if (!before->empty() && !after->empty())
+      (bare_word(*before) == bare_word(*after) ? shares_contact : has_other_contact) = true;
+  const bool contacts_conflict = has_other_contact && !shares_contact;
+  const bool has_name = !is_provisional_name(stored.name) && stored.name != stored.email;
+  const bool by_company = (!has_name || given.name.empty()) && !stored.company.empty() && !given.company.empty();
+  const std::string& before = by_company || !has_name ? stored.company : stored.name;
+  const std::string& after = by_company || given.name.empty() ? given.company : given.name;
+  if (after.empty()) return false;
+  if (before.empty()) return contacts_conflict;
+  const NameLikeness likeness = compare_names(before, after);
+  if (likeness >= NameLikeness::corrected) return likeness != NameLikeness::same && contacts_conflict;
+  // The row adds a company to a person, or a person to a company.
+  if (!by_company && (!has_name || given.name.empty())) return !shares_contact;
+  // A new last name keeps the first name and a contact. A spouse shares the contact, but not the first name.
+  const std::string first_name = before.substr(0, before.find(' ') + 1);
+  return !shares_contact || first_name.empty() || !after.starts_with(first_name) ||
+         first_name.find_first_of(",.") != std::string::npos ||
+         before.substr(before.rfind(' ')) == after.substr(after.rfind(' '));
 }
 
 Result<sale::Paddle> paddle_in(const Values& values) {
@@ -89,17 +87,20 @@ Result<sale::Paddle> paddle_in(const Values& values) {
 
 class PeoplePlanner {
  public:
-  PeoplePlanner(const std::vector<people::Person>& present, const std::vector<sale::BidderEntry>* bidders)
-      : present_(present), bidders_(bidders) {
+  PeoplePlanner(const std::vector<people::Person>& present, const std::vector<sale::BidderEntry>* bidders,
+                const ColumnPlan& columns, bool may_replace)
+      : present_(present), bidders_(bidders), columns_(columns), may_replace_(may_replace) {
     for (const people::Person& person : present) {
       index_.add(person.details);
-      if (!person.staff.reference.empty()) by_reference_.emplace(person.staff.reference, &person);
+      // A stored reference can have the apostrophe of the export that it came from.
+      if (const std::string& reference = person.staff.reference; !reference.empty())
+        by_reference_.emplace(reference.substr(reference.size() > 1 && reference.front() == '\'' ? 1 : 0), &person);
     }
   }
 
-  Result<void> plan(const Values& values, PersonLine& line) {
-    apply_values(values, line.put);
-    const auto paddle = bidders_ != nullptr ? paddle_in(values) : Result<sale::Paddle>(0);
+  Result<void> plan(const PersonRow& row, PersonLine& line) {
+    apply_row(row, line.put);
+    const auto paddle = bidders_ != nullptr ? paddle_in(row.values) : Result<sale::Paddle>(0);
     if (!paddle) return tl::unexpected(paddle.error());
     line.paddle = *paddle;
     if (const std::string& reference = line.put.staff.reference; !reference.empty()) {
@@ -107,12 +108,26 @@ class PeoplePlanner {
         return fail("line " + std::to_string(first->second) + " has the same reference");
       if (by_reference_.count(reference) > 1) return fail("several people have this reference; merge them first");
     }
+    const people::Details given = line.put.details;
+    // Address books and mailing lists, which have first and last names, also have entries with neither.
+    const bool is_nameless = given.name.empty() && given.company.empty();
+    if (is_nameless && columns_.column_for("first_name") != nullptr)
+      line.put.details.name = given.email.empty() ? given.phone : given.email;
     const auto similar = index_.similar_to(line.put.details);
     const people::Person* person = match(line, similar);
+    if (person == nullptr && !present_.empty()) person = match_other_form(row, line, similar, is_nameless);
     if (person != nullptr) {
       if (!matched_.insert(person->id).second) return fail("an earlier line is person " + std::to_string(person->id));
       line.put = {person->id, person->revision, person->details, person->staff};
-      line.words = apply_values(values, line.put);
+      apply_row(row, line.put);
+      record_changes(*person, line);
+      line.replaces = !line.changes.empty() && columns_.column_for("reference") != nullptr &&
+                      is_another_person(person->details, given);
+      if (line.replaces && !may_replace_)
+        return fail("the row would turn person " + std::to_string(person->id) +
+                    " into somebody else with the same reference; to add a new person, change the reference or use " +
+                    option_for_column(columns_.columns, columns_.column_for("reference")->index) +
+                    ", or to overwrite the record, use --replace");
     } else if (line.put.details.name.empty() && line.put.details.company.empty()) {
       return fail("a new person needs a name or a company");
     }
@@ -121,6 +136,8 @@ class PeoplePlanner {
     if (auto free = claim_paddle(line, person); !free) return free;
     line.finding = person == nullptr ? Finding::added : line.words.empty() ? Finding::same : Finding::changed;
     if (person == nullptr) note_new(line, similar);
+    if (person == nullptr && is_nameless)
+      line.words.append(line.words.empty() ? "" : "; ").append("has no name, so the contact is used as one");
     return {};
   }
 
@@ -142,6 +159,20 @@ class PeoplePlanner {
         return &person;
     }
     return nullptr;
+  }
+
+  /// Finds a person who is stored without the middle name or with an unsplit address, or whom the row does not name.
+  const people::Person* match_other_form(const PersonRow& row, PersonLine line, const std::vector<Resemblance>& similar,
+                                         bool is_nameless) const {
+    people::Details& details = line.put.details;
+    if (!row.short_name.empty()) details.name = row.short_name;
+    if (is_nameless && !details.email.empty() && similar.size() == 1 && similar.front().index < present_.size())
+      if (const people::Details& stored = present_[similar.front().index].details; stored.email == details.email)
+        details.name = stored.name;
+    details.billing.street = row.written_street;
+    if (columns_.column_for("billing_postcode") == nullptr && columns_.column_for("billing_city") == nullptr)
+      details.billing = {row.written_street};
+    return match(line, index_.similar_to(details));
   }
 
   Result<void> claim_paddle(PersonLine& line, const people::Person* person) {
@@ -170,6 +201,8 @@ class PeoplePlanner {
 
   const std::vector<people::Person>& present_;
   const std::vector<sale::BidderEntry>* bidders_;
+  const ColumnPlan& columns_;
+  bool may_replace_;
   DuplicateIndex index_;  ///< The stored people, followed by the new ones.
   std::vector<std::size_t> new_lines_;
   std::multimap<std::string, const people::Person*> by_reference_;
@@ -179,18 +212,43 @@ class PeoplePlanner {
 };
 
 bool repeats_header(const PersonLine& line, const ColumnPlan& plan) {
-  return std::ranges::equal(line.cells, plan.columns, {}, {}, &ImportColumn::header);
+  return std::ranges::all_of(plan.columns,
+                             [&line](const ImportColumn& column) { return line.text(column.index) == column.header; });
 }
 
-/// A row of punctuation, or a last row with only a word such as "Total" and numbers.
+/// A row of punctuation, or a last row with only a word such as "Total" and numbers, or with the time of a report.
 bool is_rule_or_total(const PersonLine& line, bool is_last) {
   std::string all;
-  for (const std::string& cell : line.cells) all += cell;
+  const auto filled = line.row->cells.filled();
+  for (const std::size_t column : filled) all += line.text(column);
+  if (is_last && filled.size() == 1 && all.find(':') != std::string::npos && has_word(all, "gmt utc am pm"))
+    return true;
   if (!unicode::is_ascii(all)) return false;
   std::string word = bare_word(all);
   if (word.empty()) return true;
   std::erase_if(word, [](char c) { return c >= '0' && c <= '9'; });
   return is_last && !word.empty() && is_among(word, "total totals grandtotal summe gesamt");
+}
+
+/// Reports the words that were not taken as a VAT number or a tax exemption.
+void note_tax_words(PeoplePlan& plan) {
+  constexpr std::size_t kMostWords = 10;
+  for (const ImportColumn& column : plan.columns) {
+    if (column.field == nullptr || !is_among(std::string(column.field->key), "vat_number tax_exemption")) continue;
+    std::set<std::string> seen{"", "-"};
+    std::vector<std::string> dropped;
+    std::vector<std::string> kept;
+    for (const PersonLine& line : plan.lines) {
+      const std::string text = line.text(column.index);
+      if (text.find_first_of("123456789") != std::string::npos || !seen.insert(text).second) continue;
+      auto& list = normalized_detail(column.field->key, text).empty() ? dropped : kept;
+      if (list.size() <= kMostWords) list.push_back(list.size() == kMostWords ? "…" : gavel::quoted(text));
+    }
+    if (!dropped.empty())
+      plan.remarks.push_back("these values of " + column.label() + " are read as none: " + cli::joined(dropped));
+    if (!kept.empty())
+      plan.remarks.push_back("these values of " + column.label() + " exempt a person from tax: " + cli::joined(kept));
+  }
 }
 
 }  // namespace
@@ -199,7 +257,13 @@ std::size_t PeoplePlan::count(Finding finding) const {
   return static_cast<std::size_t>(std::ranges::count(lines, finding, &PersonLine::finding));
 }
 
-bool PeoplePlan::can_be_imported() const { return count(Finding::bad) == 0 && questions.empty(); }
+bool PeoplePlan::can_be_imported() const {
+  return !needs_answers() && count(Finding::bad) < (skips_bad ? lines.size() : 1);
+}
+
+void PeoplePlan::drop_bad_lines() {
+  std::erase_if(lines, [](const PersonLine& line) { return line.finding == Finding::bad; });
+}
 
 bool is_registration_of(const people::Person& person, const sale::BidderEntry& entry) {
   if (!person.account.empty() && entry.name == person.account) return true;
@@ -217,37 +281,45 @@ const sale::BidderEntry* registration_of(const people::Person& person, const std
 
 Result<PeoplePlan> compare_people(const CatalogueFile& file, const std::vector<people::Person>& present,
                                   const std::vector<sale::BidderEntry>* bidders) {
-  const Vocabulary& vocabulary = person_vocabulary();
-  const auto table = table_in(file, vocabulary);
-  if (!table) return tl::unexpected(table.error());
-  const HeaderRow header = find_header(*table, file.choices, vocabulary);
-  if (header.evidence == HeaderRow::Evidence::none)
-    return fail("found no header row; add one with column names such as Name, E-mail and Phone");
-  auto columns = plan_columns(*table, header, file.choices, false, vocabulary);
+  auto columns = columns_in(file, person_vocabulary());
   if (!columns) return tl::unexpected(columns.error());
-  PeoplePlan plan{*std::move(columns), {}, table->remarks};
-  if (std::ranges::none_of(std::array{"name", "last_name", "company", "reference"},
+  PeoplePlan plan{*std::move(columns), {}, file.skip_bad};
+  plan.note_unused_columns();
+  for (std::string& warning : tax_warnings(present)) plan.remarks.push_back(std::move(warning));
+  if (std::ranges::none_of(std::array{"name", "last_name", "display_name", "company", "reference"},
                            [&plan](const char* key) { return plan.column_for(key) != nullptr; }))
     plan.questions.push_back({OpenQuestion::Kind::no_name, "no column has the names", "use --map \"HEADER=name\""});
   if (bidders == nullptr && plan.column_for("paddle") != nullptr)
     plan.remarks.emplace_back("the paddles are not used; to register the people for a sale, add --sale SALE");
 
-  PeoplePlanner planner(present, bidders);
-  for (const Line& row : std::span(table->lines).subspan(header.line + 1)) {
-    PersonLine line{row.number};
-    for (const Cell& cell : row.cells) line.cells.push_back(tidied(cell.text, ' '));
-    line.cells.resize(plan.columns.size());
+  PeoplePlanner planner(present, bidders, plan, file.replace);
+  const PersonRowReader reader(plan);
+  std::size_t with_further = 0;
+  plan.lines.reserve(plan.body().size());
+  for (const SheetRow& row : plan.body()) {
+    PersonLine line;
+    line.number = row.number;
+    line.row = &row;
     if (repeats_header(line, plan)) continue;
-    const auto values = values_in(row, plan);
-    if (values && is_rule_or_total(line, &row == &table->lines.back())) {
+    const auto values = reader.read(row);
+    if (values && is_rule_or_total(line, &row == &plan.body().back())) {
       plan.remarks.push_back("line " + std::to_string(row.number) + " is a total or a separator, and is skipped");
       continue;
     }
     const auto planned = values ? planner.plan(*values, line) : tl::unexpected(values.error());
+    if (planned && !values->further.empty()) ++with_further;
+    plan.note_missing_cells(row);
     if (!planned) line.words = planned.error().message;
     plan.lines.push_back(std::move(line));
   }
   if (plan.lines.empty()) return fail("there are no rows below the header");
+  if (bidders != nullptr && plan.lines.size() > sale::kMaxPaddle)
+    return fail(ErrorCode::too_large, "a sale can have at most " + std::to_string(sale::kMaxPaddle) +
+                                          " bidders; import the people without --sale");
+  note_tax_words(plan);
+  if (with_further > 0)
+    plan.remarks.push_back("further phone numbers, e-mail addresses and other details go into the staff notes of " +
+                           std::to_string(with_further) + (with_further == 1 ? " person" : " people"));
   return plan;
 }
 

@@ -12,21 +12,19 @@
 
 namespace gavel::office {
 
-struct PersonLine {
-  std::size_t number = 0;
-  Finding finding = Finding::bad;
-  people::Put put = {};                 ///< Its ID is 0 for a new person.
-  sale::Paddle paddle = 0;              ///< The paddle that the row chooses, or 0.
-  std::string words = {};               ///< What changes, what is wrong, or whom a new person resembles.
-  std::vector<std::string> cells = {};  ///< The text of the row, by column.
+struct PersonLine : PlannedLine {
+  people::Put put = {};     ///< Its ID is 0 for a new person.
+  sale::Paddle paddle = 0;  ///< The paddle that the row chooses, or 0.
 };
 
 struct PeoplePlan : ColumnPlan {
   std::vector<PersonLine> lines;
-  std::vector<std::string> remarks;
+  bool skips_bad = false;
 
   std::size_t count(Finding finding) const;
   bool can_be_imported() const;
+  /// Removes the bad lines, so that the others can be saved.
+  void drop_bad_lines();
 };
 
 /// A row is a stored person if it has their reference, or their name and one of their contacts, or their name and

@@ -4,6 +4,7 @@
 
 #include "client/office/import/questions.hpp"
 #include "client/office/people/person_columns.hpp"
+#include "client/office/people/tax_warnings.hpp"
 #include "client/staff/registrar.hpp"
 #include "client/web/office/tasks.hpp"
 
@@ -29,8 +30,12 @@ struct SheetImport {
   std::optional<std::uint64_t> edition = {};       ///< For lots: refuses if the catalogue has changed since.
   std::string sale = {};                           ///< For people: also registers them for this sale.
   bool commit = false;
+  bool no_header = false;
+  bool skip_bad_rows = false;
+  bool join_rows = false;  ///< For lots.
+  bool replace = false;
   GAVEL_FIELDS(file, sheet, encoding, decimal_mark, columns, fixes, skipped, number_from, default_start, reason,
-               edition, sale, commit);
+               edition, sale, commit, no_header, skip_bad_rows, join_rows, replace);
 };
 
 struct PlannedColumn {
@@ -51,9 +56,11 @@ struct PlannedRow {
   std::string lot = {};
   std::string title = {};
   std::string remark = {};
-  std::vector<std::string> cells = {};   ///< Only of a bad row.
+  std::vector<std::string> cells = {};   ///< Only of bad rows, and only the first 500,000 cells of those.
   std::vector<std::string> photos = {};  ///< The picture files that the row names.
-  GAVEL_FIELDS(row, finding, lot, title, remark, cells, photos);
+  std::vector<office::FieldChange> changes = {};
+  bool replaces = false;  ///< The row is bad unless `replace` is set.
+  GAVEL_FIELDS(row, finding, lot, title, remark, cells, photos, changes, replaces);
 };
 struct ImportPlan {
   std::vector<std::string> known_fields = {};
@@ -77,6 +84,10 @@ office::CatalogueFile spreadsheet_in(TaskCall& call, const SheetImport& request,
   file.default_start = request.default_start;
   file.fixes = request.fixes;
   file.skipped = request.skipped;
+  file.no_header = request.no_header;
+  file.skip_bad = request.skip_bad_rows;
+  file.join_rows = request.join_rows;
+  file.replace = request.replace;
   for (const auto& [column, field] : request.columns)
     file.choices.push_back(must(office::parse_column_choice(
         std::to_string(std::uint64_t{column} + 1) + '=' + (field.empty() ? "none" : field), vocabulary)));
@@ -97,14 +108,18 @@ ImportPlan plan_of(const office::ColumnPlan& columns, const office::Vocabulary& 
   return plan;
 }
 
-template <class Line>
-PlannedRow planned_row(const Line& line, const std::string& title) {
+void add_planned_row(ImportPlan& plan, const office::PlannedLine& line, const std::string& title, std::size_t& cells) {
+  constexpr std::size_t kMostCells = 500'000;
   constexpr std::array<const char*, 4> kFindings{"added", "changed", "same", "bad"};
   PlannedRow row{static_cast<std::uint32_t>(line.number), kFindings.at(static_cast<std::size_t>(line.finding))};
   row.title = title;
   row.remark = line.words;
-  if (line.finding == office::Finding::bad) row.cells = line.cells;
-  return row;
+  row.changes = line.changes;
+  row.replaces = line.replaces;
+  if (line.finding == office::Finding::bad && cells < kMostCells)
+    for (std::size_t column = 0; column < plan.columns.size(); ++column, ++cells)
+      row.cells.push_back(line.text(column));
+  plan.rows.push_back(std::move(row));
 }
 
 void require_ready(const ImportPlan& plan) {
@@ -124,8 +139,9 @@ ImportPlan import_lots(TaskCall& call, const SheetImport& request) {
   };
   const office::Comparison comparison = must(office::compare_catalogue(file, view.terms, must(sale.catalogue())));
   ImportPlan plan = plan_of(comparison, office::lot_vocabulary());
+  std::size_t cells = 0;
   for (const office::CatalogueLine& line : comparison.lines) {
-    plan.rows.push_back(planned_row(line, line.lot.title));
+    add_planned_row(plan, line, line.lot.title, cells);
     plan.rows.back().lot = line.lot.number;
     plan.rows.back().photos = line.photos;
   }
@@ -153,17 +169,28 @@ ImportPlan import_persons(TaskCall& call, const SheetImport& request) {
                                                           must(cli::PeopleCalls(call.cluster).all()),
                                                           registrar ? &registrar->bidders() : nullptr));
   ImportPlan plan = plan_of(people, office::person_vocabulary());
+  std::size_t cells = 0;
   for (const office::PersonLine& line : people.lines)
-    plan.rows.push_back(
-        planned_row(line, line.put.details.name.empty() ? line.put.details.company : line.put.details.name));
+    add_planned_row(plan, line, line.put.details.name.empty() ? line.put.details.company : line.put.details.name,
+                    cells);
   plan.remarks = people.remarks;
   plan.ready = people.can_be_imported();
   if (!request.commit) return plan;
 
   require_ready(plan);
+  people.drop_bad_lines();
   must(staff::save_people(call.cluster, people.lines));
   if (registrar) must(registrar->add_all(std::move(people.lines)));
   return plan;
+}
+
+struct IgnoredTaxValues {
+  std::vector<office::IgnoredTaxValue> values = {};
+  GAVEL_FIELDS(values);
+};
+
+IgnoredTaxValues list_ignored_tax_values(TaskCall& call, const NoFields& /*request*/) {
+  return {office::ignored_tax_values(must(cli::PeopleCalls(call.cluster).all()))};
 }
 
 }  // namespace
@@ -174,6 +201,9 @@ void add_import_tasks(OfficeTasks& tasks) {
   tasks.push_back(json_task("POST", "/api/people/import", TaskRole::clerk,
                             "Preview an import of people from a spreadsheet in base64, or `commit` it",
                             import_persons));
+  tasks.push_back(json_task("GET", "/api/people/invalid-tax", TaskRole::clerk,
+                            "List the VAT numbers and tax exemptions that are only a word for none",
+                            list_ignored_tax_values));
 }
 
 }  // namespace gavel::web

@@ -1,0 +1,51 @@
+#include "client/office/import/lot_changes.hpp"
+
+#include <algorithm>
+
+#include "client/office/books/sale_row.hpp"
+#include "client/office/import/cell_values.hpp"
+#include "client/office/import/name_likeness.hpp"
+
+namespace gavel::office {
+
+std::vector<FieldChange> changes_to_lot(const sale::LotTerms& before, const sale::LotTerms& after) {
+  if (before == after) return {};
+  const cli::Row old_row = SaleRow(before.start_price.currency).fields(before, kExported).row;
+  const cli::Row new_row = SaleRow(after.start_price.currency).fields(after, kExported).row;
+  std::vector<FieldChange> changes;
+  for (const LotField& field : lot_fields()) {
+    const auto text_in = [&field](const cli::Row& row) {
+      const cli::Row value = row.value(std::string(field.key), cli::Row());
+      return value.is_null() ? "" : value.is_string() ? value.get<std::string>() : cli::cell(value);
+    };
+    if (text_in(old_row) != text_in(new_row))
+      changes.push_back(field_change(field.key, text_in(old_row), text_in(new_row)));
+  }
+  return changes;
+}
+
+bool is_another_lot(const sale::LotTerms& before, const sale::LotTerms& after, bool has_titles,
+                    std::span<const sale::LotEntry> catalogue) {
+  if (is_provisional_name(before.title)) return false;
+  // A file without titles has them at the start of its descriptions.
+  sale::LotTerms untitled = before;
+  untitled.title.clear();
+  const bool is_derived = !has_titles && complete_new(untitled, true) && untitled.title == before.title;
+  const std::string title = is_derived && !after.description.empty()
+                                ? after.description.substr(0, after.description.find('\n'))
+                                : after.title;
+  if (is_derived && title.starts_with(before.title)) return false;
+  const NameLikeness likeness = compare_names(before.title, title);
+  if (likeness == NameLikeness::same) return false;
+  if (likeness == NameLikeness::different) return true;
+  const auto differs = [](const std::string& old_text, const std::string& new_text) {
+    return !old_text.empty() && compare_names(old_text, new_text) < NameLikeness::corrected;
+  };
+  const bool has_other_origin = differs(before.seller, after.seller) || differs(before.maker, after.maker);
+  if (likeness == NameLikeness::corrected) return has_other_origin && before.start_price != after.start_price;
+  return has_other_origin || before.start_price != after.start_price || before.estimate_low != after.estimate_low ||
+         (!is_derived && differs(before.description, after.description)) ||
+         std::ranges::any_of(catalogue, [&](const sale::LotEntry& other) { return other.terms.title == title; });
+}
+
+}  // namespace gavel::office

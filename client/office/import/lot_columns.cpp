@@ -1,0 +1,113 @@
+// What the column matcher knows about the values of a lot's fields.
+#include <algorithm>
+
+#include "client/office/import/price_columns.hpp"
+#include "common/text/text.hpp"
+
+namespace gavel::office {
+namespace {
+
+bool has_vague_header(const ImportColumn& column) { return column.match <= Match::vague_name; }
+
+ValueKinds wrong_for_lot_field(const ImportColumn& column) {
+  const std::string key(column.field->key);
+  constexpr ValueKinds kNeverText = kAnswers | kAmounts | kUrls;
+  if (column.field->is_money) return kAnswers | kDates | kUrls | kEmails;
+  if (key == "lot")
+    return kNeverText | kEmails | (has_word(column.header, "id objectid itemid lotid") ? kDatabaseIds : 0) |
+           (has_vague_header(column) ? kPhones : 0);
+  if (key == "title") return kAnswers | kUrls | kEmails | (has_vague_header(column) ? kNumbers | kAmounts | kDates : 0);
+  if (is_among(key, "seller maker category quantity")) return kNeverText;
+  if (is_among(key, "premium commission")) return kAnswers | kAmounts;
+  return key == "picture" ? kAnswers : 0;
+}
+
+/// In a catalogue of silver or porcelain, "Marks" describes hallmarks. Gavel's own export spells the header "marks".
+bool describes_hallmarks(const ImportColumn& column) {
+  constexpr std::size_t kLongestSymbol = 3;
+  return column.match == Match::words && column.field->key == "marks" && column.header != "marks" &&
+         std::ranges::any_of(column.samples,
+                             [](const std::string& text) { return bare_word(text).size() > kLongestSymbol; });
+}
+
+void guess_field(ColumnPlan& plan, ImportColumn& column, const char* field) {
+  column.field = find_field(field);
+  column.match = Match::words;
+  plan.ask_about(
+      column, OpenQuestion::Kind::guessed_column,
+      "is read as the public " + std::string(field) + ", for example " + gavel::quoted(column.samples.front()));
+}
+
+/// "Wine Name" names the goods, but "Client Name" is private. An unknown word counts only if nothing else has titles.
+void find_title_column(ColumnPlan& plan) {
+  if (plan.column_for("title") != nullptr) return;
+  std::vector<ImportColumn*> goods;
+  std::vector<ImportColumn*> unknown;
+  for (ImportColumn& column : plan.columns) {
+    if (!column.is_open() || column.values.are(kNumbers | kAmounts | kAnswers | kUrls | kEmails | kDates) ||
+        !has_word(column.header, "name title"))
+      continue;
+    if (plain_words(column.header).size() == 2 &&
+        (has_word(column.header, "wine whisky book coin stamp card horse watch artwork painting asset listing prize") ||
+         (has_word(column.header, "car vehicle") && has_word(column.header, "name"))))
+      goods.push_back(&column);
+    else if (!has_word(column.header,
+                       "first last full given family user client customer contact buyer bidder winner owner seller "
+                       "consignor vendor donor sponsor company business file image sale auction event location status"))
+      unknown.push_back(&column);
+  }
+  if (goods.empty() && plan.column_for("description") == nullptr) goods = unknown;
+  if (goods.size() == 1) guess_field(plan, *goods.front(), "title");
+}
+
+/// Beside "lot_id" or "lot_number_text", a plain "ID" is the database's own.
+void prefer_lot_over_id(ColumnPlan& plan) {
+  const auto is_lot = [](const ImportColumn& column) {
+    return column.field == find_field("lot") && !column.samples.empty();
+  };
+  const bool has_better = std::ranges::any_of(
+      plan.columns, [&](const ImportColumn& column) { return is_lot(column) && has_word(column.header, "lot"); });
+  for (ImportColumn& column : plan.columns)
+    if (has_better && is_lot(column) && column.match == Match::vague_words && !has_word(column.header, "lot"))
+      column.unmap();
+}
+
+void refine_lot_columns(ColumnPlan& plan) {
+  for (ImportColumn& column : plan.columns)
+    if (describes_hallmarks(column)) column.unmap();
+  prefer_lot_over_id(plan);
+  find_title_column(plan);
+}
+
+/// A vague header can put a consignor's name or a private valuation on the public page.
+bool is_doubtful_guess(const ImportColumn& column, const ColumnPlan& plan) {
+  if (!has_vague_header(column)) return false;
+  if (column.field->key == "lot") return has_word(column.header, "id") || column.values.are(kDatabaseIds);
+  if (column.field->key == "title")
+    return is_among(bare_word(column.header), "name item") && plan.column_for("description") != nullptr;
+  return column.field->key == "fair_value";
+}
+
+void question_lot_column(ColumnPlan& plan, const ImportColumn& column) {
+  using enum OpenQuestion::Kind;
+  const std::string example = ", for example " + gavel::quoted(column.samples.front());
+  if (column.field != nullptr) {
+    if (is_doubtful_guess(column, plan))
+      plan.ask_about(column, guessed_column, "is read as the public " + std::string(column.field->key) + example);
+  } else if (column.is_money_term && column.contradiction == 0) {
+    plan.ask_about(column, money_column, "looks like a money term but is not mapped to a field");
+  } else if (looks_like_prices(column, plan)) {
+    plan.ask_about(column, money_column, "is not mapped to a field but looks like prices" + example,
+                   plan.column_for("reserve") != nullptr ? "FIELD" : "reserve");
+  }
+}
+
+}  // namespace
+
+const Vocabulary& lot_vocabulary() {
+  static const Vocabulary kVocabulary{lot_fields(),       recognize_column,   "lot", "", wrong_for_lot_field,
+                                      refine_lot_columns, question_lot_column};
+  return kVocabulary;
+}
+
+}  // namespace gavel::office
