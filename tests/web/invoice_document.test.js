@@ -63,7 +63,7 @@ await inHouse({ nodes: 1, paymentOptions }, async (house, claim) => {
   });
 
   await house.gavel('ledger tax use de');
-  await house.gavel('ledger tax treatment gross --hammer 7 --premium 19 --quoted gross');
+  await house.gavel('ledger tax treatment gross --hammer 8.1875 --premium 8.1875 --quoted gross');
   await house.gavel('ledger tax treatment gross-margin --premium 19 --quoted gross --tax included');
   await house.sale('art', 6, '--premium', '25 1000:12.5', '--tax', '19', '--commission', '10');
   const { ids: [consignor] } = await ben.command('/api/person', { details: { name: 'Ben Okafor' } });

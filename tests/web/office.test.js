@@ -235,6 +235,24 @@ await inHouse({}, async (house, claim) => {
     assert.deepEqual([subjectsOf('edit_lot').slice(0, 4), subjectsOf('void_bid')], [['4', '2', '2', '4'], ['4']]);
   });
 
+  await claim('billing warns of a credited lot, and a lot that was taken back is not billed again', async () => {
+    const documents = async () => (await admin.get(`${winter}/documents`)).documents;
+    const { number, lots: [lot] } = (await documents()).find(one => one.recipient === 'Bo Berg');
+    await page.goto(`${url}/office#/sales/winter/invoices`);
+    await fillIn(page, `Credit: ${number}`, { 'Only these lots': lot, Reason: 'Returned' });
+    await press(page, 'Issue invoices');
+    await shows(page, 'dialog .wrong', `take them back first: ${lot}`);
+    await look(page, 'office-credited-lot');
+    await page.keyboard.press('Escape');
+    await fillIn(page, 'Take back a lot', { Lot: lot, Reason: 'Returned' });
+    assert.deepEqual(await admin.post(`${winter}/bill`, {}), { issued: false });
+    await fillIn(page, `Refund: ${number}`, { Amount: '207', Date: new Date(Date.now() - 3 * 86400000).toLocaleDateString('sv') });
+    await fillIn(page, `Write off: ${number}`, { Reason: 'Rounding' });
+    const { balance, payments } = (await documents()).find(one => one.number === number);
+    assert.deepEqual([balance.minor, payments.at(-1).amount], [0, -60]);
+    assert.ok(payments.at(-2).time < Date.now() - 86400000);
+  });
+
   await claim('the pages are in German too', async () => {
     const german = await open('/office#/sales/winter/invoices', { locale: 'de-DE', viewport: { width: 820, height: 1100 } });
     await shows(german, 'dt', 'Verkaufsquote');
