@@ -265,9 +265,9 @@ ClusterResult<void> ShopCalls::mark_shipped(const products::MarkShipped& mark) {
   return or_not_upgraded(tell<products::Done>(mark, {})).map([](const auto& /*done*/) {});
 }
 
-ClusterResult<std::vector<products::ShopItem>> ShopCalls::items_of(const std::string& seller) {
+template <class Ask>
+ClusterResult<std::vector<products::ShopItem>> ShopCalls::all_items(Ask question) {
   std::vector<products::ShopItem> all;
-  products::AskItemsOf question{seller, 0};
   for (;;) {
     auto page = ask<products::Items>(question);
     if (!page) return fail(page.error());
@@ -275,6 +275,22 @@ ClusterResult<std::vector<products::ShopItem>> ShopCalls::items_of(const std::st
     if (!page->next) return all;
     question.from = *page->next;
   }
+}
+
+ClusterResult<std::vector<products::ShopItem>> ShopCalls::managed_items(const shop::Caller& by) {
+  auto items = all_items(products::AskManagedItems{by});
+  // An older node does not know that query. The public list also works with an expired login.
+  if (items || (items.error().kind != ErrorKind::internal && items.error().kind != ErrorKind::not_allowed))
+    return items;
+  return items_of(by.account);
+}
+
+ClusterResult<std::vector<products::ShopItem>> ShopCalls::items_of(const std::string& seller) {
+  return all_items(products::AskItemsOf{seller, 0});
+}
+
+ClusterResult<std::vector<shop::Purchase>> ShopCalls::sales_for_others() {
+  return or_not_upgraded(all_purchases(products::AskSalesForOthers{}));
 }
 
 ClusterResult<std::vector<shop::Purchase>> ShopCalls::sales(const shop::Caller& by) {

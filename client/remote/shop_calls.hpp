@@ -69,7 +69,10 @@ class ShopCalls {
   ClusterResult<void> set_photos(const products::SetItemPhotos& set);
   ClusterResult<void> mark_shipped(const products::MarkShipped& mark);
   ClusterResult<std::vector<products::ShopItem>> items_of(const std::string& seller);
+  /// An admin manages all items. Below feature level 4, these are the items that the caller listed.
+  ClusterResult<std::vector<products::ShopItem>> managed_items(const shop::Caller& by);
   ClusterResult<std::vector<shop::Purchase>> sales(const shop::Caller& by);
+  ClusterResult<std::vector<shop::Purchase>> sales_for_others();
 
   // Buyers.
   struct Hit {
@@ -129,6 +132,8 @@ class ShopCalls {
   ClusterResult<Wanted> ask(wire::MessageRef<customers::Question> question);
   template <class Wanted>
   ClusterResult<Wanted> at_desk(const desk::Request& request, const Help& shows_in);
+  template <class Ask>
+  ClusterResult<std::vector<products::ShopItem>> all_items(Ask question);
   template <class Ask>
   ClusterResult<std::vector<shop::Purchase>> all_purchases(Ask ask);
 

@@ -198,7 +198,7 @@ std::string total_of(const std::vector<CartRow>& cart) {
   return sums.in_words();
 }
 
-Section sales_section(const std::vector<shop::Purchase>& sales, const std::string& seller) {
+Section sales_section(const std::vector<shop::Purchase>& sales) {
   Section section{"sales",
                   {{"purchase", "PURCHASE"},
                    {"time", "TIME", moment_in},
@@ -212,7 +212,6 @@ Section sales_section(const std::vector<shop::Purchase>& sales, const std::strin
                   "nothing sold yet; list your items with: gavel shop list"};
   for (const auto& sale : sales)
     for (const auto& line : sale.lines) {
-      if (line.seller != seller) continue;
       const Money amount = price_of(line.units, line.price);
       section.rows.push_back(with_minor_units({{"purchase", sale.number},
                                                {"time", iso(sale.made)},
@@ -221,6 +220,7 @@ Section sales_section(const std::vector<shop::Purchase>& sales, const std::strin
                                                {"units", line.units},
                                                {"amount", format(amount)},
                                                {"buyer", sale.buyer},
+                                               {"seller", line.seller},
                                                {"state", words_for(sale.state)},
                                                {"paid", is_paid(sale.state)}},
                                               {{"amount", amount}}));

@@ -41,7 +41,7 @@ Section bare_cart_section(const std::vector<customers::CartLine>& lines);
 std::string total_of(const std::vector<CartRow>& cart);
 
 /// What a seller sold, a row for each of their lines; and what of it was paid.
-Section sales_section(const std::vector<shop::Purchase>& sales, const std::string& seller);
+Section sales_section(const std::vector<shop::Purchase>& sales);
 std::string payout_of(const std::vector<shop::Purchase>& sales, const std::string& seller);
 
 /// "limit", null if there is none.

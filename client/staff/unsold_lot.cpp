@@ -1,18 +1,28 @@
 #include "client/staff/unsold_lot.hpp"
 
 #include "client/remote/shop_calls.hpp"
+#include "client/staff/lot_moves.hpp"
+#include "common/wire/shop/lot_category.hpp"
 
 namespace gavel::staff {
 namespace {
 
-/// A sale allows longer categories than the shop.
-std::string shop_category(std::string category) {
-  std::size_t characters = 0;
-  for (std::size_t i = 0; i < category.size(); ++i)
-    if ((static_cast<unsigned char>(category[i]) & 0xc0U) != 0x80U && ++characters > products::kMaxCategory)
-      category.resize(i);
-  category.erase(category.find_last_not_of(' ') + 1);
-  return category.empty() ? "Other" : category;
+/// For a cluster at feature level 3. The shop claims the lot from its sale after the upgrade.
+cli::ClusterResult<products::ShopItem> copy_to_shop(cli::ShopCalls& shop, const cli::SaleCalls& sale,
+                                                    cli::FileClient& files, const shop::Caller& seller,
+                                                    const sale::LotEntry& entry, const Money& amount) {
+  const sale::LotTerms& terms = entry.terms;
+  auto item = shop.list_lot({seller, sale.id(), terms.number, terms.title, terms.description,
+                             products::category_for_lot(terms.category), amount});
+  if (!item || entry.photos.empty() || item->seller != seller.account) return item;
+  const auto shown = shop.photos_of(item->id);
+  if (!shown) return cli::fail(shown.error());
+  if (!shown->empty()) return item;
+  const auto receipts = receipts_for(files, sale.listed().group, entry.photos);
+  if (!receipts) return cli::fail(receipts.error());
+  const auto copied = shop.set_photos({seller, item->id, entry.photos, false, *receipts});
+  if (!copied) return cli::fail(copied.error());
+  return item;
 }
 
 }  // namespace
@@ -48,18 +58,20 @@ cli::ClusterResult<products::ShopItem> list_in_shop(cli::Cluster& cluster, cli::
     return cli::fail(cli::ErrorKind::misused, "cannot list lot " + terms.number +
                                                   " without a price, because it has a reserve. Specify the price");
   const Money amount{price != 0 ? price : terms.start_price.minor, terms.start_price.currency};
+  if (amount.minor <= 0)
+    return cli::fail(cli::ErrorKind::misused, "cannot list lot " + terms.number + ": specify a price above 0");
   cli::ShopCalls shop(cluster);
-  auto item = shop.list_lot(
-      {seller, sale.id(), terms.number, terms.title, terms.description, shop_category(terms.category), amount});
-  if (!item || entry.photos.empty() || item->seller != seller.account) return item;
-  const auto shown = shop.photos_of(item->id);
-  if (!shown) return cli::fail(shown.error());
-  if (!shown->empty()) return item;
-  const auto receipts = receipts_for(files, sale.listed().group, entry.photos);
-  if (!receipts) return cli::fail(receipts.error());
-  const auto copied = shop.set_photos({seller, item->id, entry.photos, false, *receipts});
-  if (!copied) return cli::fail(copied.error());
-  return item;
+  const auto login = shop.stay(seller);
+  if (!login) return cli::fail(login.error());
+  LotMover mover(cluster, sale);
+  const auto moved = mover.move({entry},
+                                {.price = amount.minor,
+                                 .lister = seller.account,
+                                 .lister_manages = login->profile.role != shop::AccountRole::house},
+                                files);
+  if (mover.needs_upgrade()) return copy_to_shop(shop, sale, files, seller, entry, amount);
+  if (!moved) return cli::fail(moved.error());
+  return shop.item(moved->front().item);
 }
 
 }  // namespace gavel::staff

@@ -9,8 +9,8 @@
 
 namespace gavel::staff {
 
-/// The item belongs to `seller`, who must be an admin. A `price` of 0 means the start price, unless the lot has a
-/// reserve. Calling this again returns the same item, and copies the photographs if the item has none.
+/// Hands the lot over, and shows `seller` as its seller. A `price` of 0 means the start price, unless the lot has a
+/// reserve. Calling this again returns the same item.
 cli::ClusterResult<products::ShopItem> list_in_shop(cli::Cluster& cluster, cli::SaleCalls& sale, cli::FileClient& files,
                                                     const shop::Caller& seller, const std::string& lot,
                                                     sale::Amount price);

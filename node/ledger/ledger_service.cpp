@@ -11,6 +11,7 @@
 #include "node/ledger/holds.hpp"
 #include "node/ledger/obligations.hpp"
 #include "node/ledger/recipients.hpp"
+#include "node/ledger/shop_jobs.hpp"
 
 namespace gavel::ledger {
 namespace {
@@ -25,7 +26,14 @@ LedgerService::LedgerService(SQLite::Database& database)
       store_(database, sum_),
       office_(database, sum_, store_),
       sales_(store_, [this](Books& books) { office_.complete(books); }),
-      shop_(database, sum_, store_) {}
+      proceeds_(database, sum_, store_, [this](Books& books) { office_.complete(books); }),
+      shop_(database, sum_, store_, proceeds_),
+      credits_(database, sum_, store_, proceeds_),
+      moves_(database, sum_) {
+  store_.listen_to_refunds([this](const Context& context, const std::string& document, Amount amount) {
+    credits_.on_refund(context, document, amount);
+  });
+}
 
 Bytes LedgerService::apply(const Context& context, BytesView command, Events& events) {
   sum_.load();
@@ -39,10 +47,29 @@ Bytes LedgerService::dispatch(const Context& context, BytesView command, Events&
   const std::uint64_t kind = wire::claimed_kind(command).value_or(0);
   if (cards::is_card_kind(kind)) return store_.cards().apply(context, command, events);
   if (filing::is_filing_kind(kind)) return store_.files().apply(context, command);
+  if (has(context.level, Feature::lot_handover) && wire::claims_to_be<consigned::Command>(command))
+    return execute_consigned(context, command);
+  if (auto credited = credits_.apply(context, command)) return *std::move(credited);
   if (!kOfficeKinds.contains(kind)) return wire::encode_any(execute(context, command));
   Bytes reply = office_.apply(context, command);
   shop_.on_settings(context, office_.settings());
   return reply;
+}
+
+Bytes LedgerService::execute_consigned(const Context& context, BytesView bytes) {
+  const wire::Decoded<consigned::Command> command(bytes, context.level);
+  if (!command) return wire::encode_as<Reply>(Refused{"invalid ledger command: " + command.error().message});
+  if (const auto* settle = command.get_if<consigned::SettleShop>())
+    return wire::encode_any(proceeds_.on(context, *settle, office_.settings()));
+  if (context.session) return wire::encode_as<Reply>(Refused{"only a node can send this command to the ledger"});
+  if (const auto* record = command.get_if<consigned::RecordMoves>()) return moves_.on(*record);
+  if (const auto* read = command.get_if<consigned::ReadMoves>()) return moves_.on(*read);
+  if (const auto* sold = command.get_if<consigned::RecordShopSales>())
+    return wire::encode_any(shop_.on(context, sold->record, office_.settings(), sold->owners));
+  if (const auto* issue = command.get_if<consigned::IssueShopSettlements>())
+    return wire::encode_any(proceeds_.on(context, *issue, office_.settings()));
+  proceeds_.on(std::get<consigned::ReturnReported>(*command));
+  return wire::encode_as<Reply>(Done{});
 }
 
 Reply LedgerService::execute(const Context& context, BytesView bytes) {
@@ -61,7 +88,10 @@ Reply LedgerService::execute(const Context& context, BytesView bytes) {
   if (const auto* move = command.get_if<MoveInvoices>()) return sales_.on(context, *move);
   if (const auto* run = command.get_if<RunSaleRequest>()) return sales_.on(context, *run);
   if (const auto* record = command.get_if<RecordPurchases>()) return shop_.on(context, *record, office_.settings());
-  if (const auto* check = command.get_if<CheckUnpaid>()) return Unpaid{first_obligation(store_, *check)};
+  if (const auto* check = command.get_if<CheckUnpaid>()) {
+    std::string what = first_obligation(store_, *check);
+    return Unpaid{what.empty() ? proceeds_.first_obligation(*check) : std::move(what)};
+  }
   const auto& exported = std::get<ExportDocuments>(*command);
   return store_.page_of(store_.documents().select({.sale = exported.sale, .after = exported.after}));
 }
@@ -80,6 +110,7 @@ Reply LedgerService::record_payment(const Context& context, const RecordPayment&
   if (is_current && document.kind == DocumentKind::settlement && !payment.refund && !payment.force)
     if (auto why = hold_on(context, document); !why.empty()) return Refused{std::move(why)};
   store_.add_payment(*checked);
+  if (payment.refund) credits_.on_refund(context, document.number, -checked->amount);
   store_.reverse_write_off(context, document.number);
   if (is_current && payment.allow_excess && !payment.refund && !document.sale.empty())
     store_.offset(context, document.sale);
@@ -87,6 +118,7 @@ Reply LedgerService::record_payment(const Context& context, const RecordPayment&
 }
 
 std::string LedgerService::hold_on(const Context& context, const Document& settlement) const {
+  if (settlement.sale.empty()) return proceeds_.hold_on_payout(settlement);
   auto books = store_.books_of(settlement.sale, context.level);
   if (!books) return {};
   office_.complete(*books);
@@ -106,6 +138,7 @@ Bytes LedgerService::query(BytesView question) const {
   const std::uint64_t kind = wire::claimed_kind(question).value_or(0);
   if (cards::is_card_kind(kind)) return store_.cards().query(question);
   if (filing::is_filing_kind(kind)) return store_.files().query(question);
+  if (wire::claims_to_be<consigned::Question>(question)) return proceeds_.query(question);
   if (kOfficeKinds.contains(kind)) return office_.query(question);
   const wire::Decoded<Question> asked(question);
   if (!asked) return wire::encode_as<Answer>(Refused{"invalid ledger query: " + asked.error().message});
@@ -135,6 +168,7 @@ outbox::Sources job_sources() {
   sources.push_back(cards::job_source());
   sources.push_back(document_mail_jobs());
   sources.push_back(balance_alarms());
+  add_shop_jobs(sources);
   return sources;
 }
 

@@ -6,8 +6,10 @@
 #include <string>
 
 #include "node/ledger/booked_commands.hpp"
+#include "node/ledger/move_table.hpp"
 #include "node/ledger/office.hpp"
 #include "node/ledger/sale_requests.hpp"
+#include "node/ledger/shop_credits.hpp"
 #include "node/ledger/shop_invoices.hpp"
 #include "node/ledger/store.hpp"
 #include "node/outbox/job.hpp"
@@ -31,7 +33,8 @@ class LedgerService {
   Digest digest() const { return shop::digest_from(sum_.stored()); }
   /// The same digest, computed from all rows.
   Digest count_digest() const {
-    return shop::digest_from(store_.count() + office_.count() + shop_.count() + booked_.count());
+    return shop::digest_from(store_.count() + office_.count() + shop_.count() + proceeds_.count() + credits_.count() +
+                             moves_.count() + booked_.count());
   }
 
   bool shows_file(const std::string& key, const files::Hash& hash, bool staff) const {
@@ -43,6 +46,7 @@ class LedgerService {
 
  private:
   Bytes dispatch(const Context& context, BytesView command, Events& events);
+  Bytes execute_consigned(const Context& context, BytesView bytes);
   Reply execute(const Context& context, BytesView bytes);
   Reply record_payment(const Context& context, const RecordPayment& payment);
   Reply write_off(const Context& context, const WriteOff& command);
@@ -54,7 +58,10 @@ class LedgerService {
   Store store_;
   Office office_;
   SaleRequests sales_;
+  ProceedsBook proceeds_;
   ShopInvoices shop_;
+  ShopCredits credits_;
+  MoveTable moves_;
 };
 
 /// The ledger's outbox jobs: card payments and e-mail.

@@ -165,8 +165,8 @@ Result<void> SaleRequests::check_archive(const Context& context, const SaleState
       return fail("cannot archive the sale: " + std::string(words_for(one.document.kind)) + " " + one.document.number +
                   " is not settled");
   }
-  // Settlements are optional, but none can be issued after the sale is archived.
-  if (!has_settlements) return {};
+  // No settlement can be issued after the sale is archived.
+  if (!has_settlements && !has(context.level, Feature::lot_handover)) return {};
   if (const auto due = settlements_due(books, {}, context.time); !due || !due->empty())
     return fail("cannot archive the sale: some consignors are not settled");
   return {};

@@ -1,7 +1,10 @@
 #include "node/ledger/shop_invoices.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
+
+#include "common/ledger/shop_documents.hpp"
 
 namespace gavel::ledger {
 namespace {
@@ -26,7 +29,28 @@ void ShopInvoices::on_settings(const Context& context, const Settings& settings)
   if ((!issuer.name.empty() || !issuer.company.empty()) && !start_.find(1)) start_.insert({1, context.time});
 }
 
-Reply ShopInvoices::on(const Context& context, const RecordPurchases& record, const Settings& settings) {
+Document ShopInvoices::issue(const Context& context, const shop::Purchase& purchase, Document draft,
+                             const std::vector<consigned::GoodsOwner>& owners, const Settings& settings) {
+  // The journal recognizes another owner's goods by a line number together with the ownership `consigned`.
+  for (std::size_t i = 0; i < draft.lines.size() && has(context.level, Feature::lot_handover); ++i) {
+    draft.lines[i].extra = i + 1;
+    draft.lines[i].ownership = Ownership::own;
+  }
+  std::map<std::uint32_t, handover::Consignment> by_line;
+  for (const consigned::GoodsOwner& owner : owners) {
+    if (owner.purchase != purchase.number || owner.line >= draft.lines.size()) continue;
+    const handover::Consignment& goods = by_line[owner.line] = proceeds_.goods_of(purchase.lines[owner.line], owner);
+    draft.lines[owner.line].ownership = goods.lot.billing.ownership;
+    tax_as_lot(draft.lines[owner.line], goods, settings, draft.party);
+  }
+  auto invoice = store_.issue(context, std::move(draft));
+  if (!invoice) return {};
+  for (auto& [line, goods] : by_line) proceeds_.add(purchase, *invoice, line, std::move(goods));
+  return *std::move(invoice);
+}
+
+Reply ShopInvoices::on(const Context& context, const RecordPurchases& record, const Settings& settings,
+                       const std::vector<consigned::GoodsOwner>& owners) {
   if (record.restored_cluster) store_.numbering().on_restored_cluster(context);
   const auto start = start_.find(1);
   PartiesNeeded needed;
@@ -34,7 +58,10 @@ Reply ShopInvoices::on(const Context& context, const RecordPurchases& record, co
     const std::string key = shop::charge_key(purchase);
     if (recorded_.find(key)) continue;
     Document invoice;
-    if (start && purchase.made >= start->time && !purchase.lines.empty()) {
+    const bool has_lot = std::ranges::any_of(owners, [&purchase](const consigned::GoodsOwner& one) {
+      return one.purchase == purchase.number && one.consignment;
+    });
+    if (((start && purchase.made >= start->time) || has_lot) && !purchase.lines.empty()) {
       const auto buyer = std::ranges::find(record.parties, purchase.buyer, &Party::account);
       if (buyer == record.parties.end()) {
         needed.parties.push_back({0, purchase.buyer});
@@ -43,7 +70,7 @@ Reply ShopInvoices::on(const Context& context, const RecordPurchases& record, co
       invoice = invoice_for(purchase, *buyer, settings, context.time);
       invoice.zone = record.zone;
       // If the invoice is refused, the payment is still recorded, so that it can be refunded.
-      invoice = store_.issue(context, std::move(invoice)).value_or(Document());
+      invoice = issue(context, purchase, std::move(invoice), owners, settings);
       if (invoice.id != 0)
         store_.add_payment({.document = invoice.id,
                             .time = context.time,

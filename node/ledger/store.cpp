@@ -187,6 +187,7 @@ void Store::book(const Context& context, const cards::Entry& entry, Events& /*ev
     if (const auto attempt = unpaid_attempt(documents_.payments_of(row->id), entry.reference)) payment.id = attempt->id;
   payment.amount = entry.amount;
   documents_.put(std::move(payment));
+  if (entry.kind == cards::Entry::Kind::refund && on_refund_) on_refund_(context, row->number, -entry.amount);
 }
 
 std::int64_t Store::balance_of(const std::string& document) const {

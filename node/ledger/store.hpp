@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -48,6 +49,9 @@ class Store final : private cards::Invoices {
   /// Asks the payment service for the balance of an invoice. Only the account `payer` can read the checkout's address.
   void begin_card_payment(const Context& context, const Statement& invoice, const std::string& key,
                           const std::string& payer);
+  /// `listener` is called after each refund that the payment service reports, and may issue a credit note.
+  using RefundListener = std::function<void(const Context&, const std::string& document, Amount)>;
+  void listen_to_refunds(RefundListener listener) { on_refund_ = std::move(listener); }
   /// A page of documents from the rows of a search.
   Documents page_of(const std::vector<DocumentRow>& rows) const;
 
@@ -75,6 +79,7 @@ class Store final : private cards::Invoices {
   void on_card_changed(const Context& context, const cards::CardPayment& payment, Events& events) override;
   void cancel_card_payment(DocumentId document);
 
+  RefundListener on_refund_;
   Numbering numbering_;
   DocumentTable documents_;
   BalanceGuard balance_guard_;

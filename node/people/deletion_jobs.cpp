@@ -7,7 +7,7 @@
 #include <map>
 #include <utility>
 
-#include "common/wire/ledger/messages.hpp"
+#include "common/wire/ledger/consigned.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/auction.hpp"
 #include "common/wire/shop/customers.hpp"
@@ -104,31 +104,34 @@ Check check_purchases(const std::string& account, std::uint64_t before = 0) {
 }
 
 /// Sets the stock of the account's items to 0. The account cannot do so itself, because it has the role guest.
-Check check_stock(const std::string& account, std::uint64_t from = 0) {
+Check check_stock(const std::string& account, Level level, std::uint64_t from = 0) {
   const auto items_in = response_as<products::Items, products::Answer>;
-  return {
-      question_to(ServiceKind::products, {}, wire::encode_any(products::Question(products::AskItemsOf{account, from}))),
-      [items_in](const outbox::View& /*view*/, BytesView bytes) -> Obstacle {
-        const auto page = items_in(bytes);
-        if (!page) return {};
-        const bool in_stock = std::ranges::any_of(page->items, [](const auto& item) { return item.units != 0; });
-        return in_stock ? "the removal of items from the shop" : "";
-      },
-      [items_in, account](BytesView bytes) -> std::optional<Check> {
-        const auto page = items_in(bytes);
-        if (!page || !page->next) return {};
-        return check_stock(account, *page->next);
-      },
-      [items_in, account](BytesView bytes, outbox::Jobs& jobs) {
-        const products::Items page = items_in(bytes).value_or(products::Items{});
-        for (const auto& item : page.items) {
-          if (item.units == 0) continue;
-          const products::Command change =
-              products::ChangeUnits{{account, {}}, item.id, -static_cast<std::int64_t>(item.units)};
-          jobs.push_back({"remove item " + std::to_string(item.id),
-                          outbox::Command{ServiceKind::products, wire::encode_any(change)}});
-        }
-      }};
+  // The items that an admin listed for the house stay.
+  const auto ask = has(level, Feature::lot_handover)
+                       ? products::Question(products::AskManagedItems{{account, {}}, from})
+                       : products::Question(products::AskItemsOf{account, from});
+  return {question_to(ServiceKind::products, {}, wire::encode_any(ask)),
+          [items_in](const outbox::View& /*view*/, BytesView bytes) -> Obstacle {
+            const auto page = items_in(bytes);
+            if (!page) return {};
+            const bool in_stock = std::ranges::any_of(page->items, [](const auto& item) { return item.units != 0; });
+            return in_stock ? "the removal of items from the shop" : "";
+          },
+          [items_in, account, level](BytesView bytes) -> std::optional<Check> {
+            const auto page = items_in(bytes);
+            if (!page || !page->next) return {};
+            return check_stock(account, level, *page->next);
+          },
+          [items_in, account](BytesView bytes, outbox::Jobs& jobs) {
+            const products::Items page = items_in(bytes).value_or(products::Items{});
+            for (const auto& item : page.items) {
+              if (item.units == 0) continue;
+              const products::Command change =
+                  products::ChangeUnits{{account, {}}, item.id, -static_cast<std::int64_t>(item.units)};
+              jobs.push_back({"remove item " + std::to_string(item.id),
+                              outbox::Command{ServiceKind::products, wire::encode_any(change)}});
+            }
+          }};
 }
 
 /// Erases the account's delivery addresses, unless a seller still needs one.
@@ -141,6 +144,19 @@ Check check_deliveries(const std::string& account) {
           }};
 }
 
+Check check_consignments(const Person& person) {
+  return {question_to(
+              ServiceKind::products, {},
+              wire::encode_any(consigned::ShopQuestion(consigned::AskConsignedItem{ids_of(person), person.account}))),
+          [](const outbox::View& /*view*/, BytesView bytes) -> Obstacle {
+            const auto found = response_as<products::Items, products::Answer>(bytes);
+            if (!found) return {};
+            return found->items.empty()
+                       ? ""
+                       : "the sale or recall of consigned shop item " + std::to_string(found->items.front().id);
+          }};
+}
+
 Check check_ledger(const Person& person) {
   const ledger::Command ask = ledger::CheckUnpaid{ids_of(person), person.account};
   return {{ServiceKind::ledger, wire::encode_any(ask)}, [](const outbox::View& /*view*/, BytesView bytes) -> Obstacle {
@@ -149,7 +165,7 @@ Check check_ledger(const Person& person) {
           }};
 }
 
-Checks checks_for(const Person& person, const DirectoryState& directory) {
+Checks checks_for(const Person& person, const DirectoryState& directory, Level level) {
   Checks checks;
   for (const auto& [id, listed] : directory.sales)
     if (!listed.archived && !broken(Mistake::ignores_open_bids)) checks.push_back(check_sale(person, listed));
@@ -160,10 +176,12 @@ Checks checks_for(const Person& person, const DirectoryState& directory) {
     checks.push_back(check_purchases<products::AskPurchases>(person.account));
     checks.push_back(check_purchases<products::AskSales>(person.account));
   }
+  if (has(level, Feature::lot_handover) && directory.standing.contains("shop/products"))
+    checks.push_back(check_consignments(person));
   if (directory.standing.contains("house/ledger")) checks.push_back(check_ledger(person));
   // These come last, because cancelling the deletion brings back neither the addresses nor the stock.
   if (in_shop) checks.push_back(check_deliveries(person.account));
-  if (in_shop) checks.push_back(check_stock(person.account));
+  if (in_shop) checks.push_back(check_stock(person.account, level));
   return checks;
 }
 
@@ -181,7 +199,7 @@ class DeletionJobs final : public outbox::Source {
     schedules_ = std::move(schedules);
     for (const Person& person : deletions)
       if (view.time >= schedules_[person.id].next)
-        step(view, person, std::make_shared<const Checks>(checks_for(person, *view.directory)), 0, due);
+        step(view, person, std::make_shared<const Checks>(checks_for(person, *view.directory, view.level)), 0, due);
     return true;
   }
 

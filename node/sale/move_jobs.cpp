@@ -14,6 +14,7 @@
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/consigned.hpp"
 #include "node/directory/directory_state.hpp"
+#include "node/sale/parties.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
@@ -151,7 +152,12 @@ class MoveJobs final : public outbox::Source {
     handover::Consignment consignment{ledger::terms_of(book().terms()),
                                       ledger::result_of(terms, State::passed, 0, 0, {}), moves().epoch,
                                       book().billing().link().version};
-    consignment.lot.consignor.person = people::id_in(terms.seller);
+    consignment.lot.consignor.key = seller_key(book(), terms.seller);
+    // Each purchase passes the consignment on to the ledger, which does not need these.
+    for (std::string* text : {&consignment.terms.title, &consignment.terms.letterhead, &consignment.lot.title})
+      text->clear();
+    consignment.terms.premium.clear();
+    consignment.lot.billing.premium.reset();
     const auto photos = static_cast<std::uint32_t>(book().galleries().of(delivery.lot).size());
     return to_peer(delivery.group, handover::TakeLot{delivery.move, terms, std::move(consignment), photos},
                    [this, delivery](const handover::MoveReply& reply, Jobs& next) {

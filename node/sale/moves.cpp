@@ -11,6 +11,7 @@
 #include "common/text/text.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/shop/account.hpp"
+#include "node/sale/parties.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {
@@ -301,6 +302,7 @@ class SaleService::Mover {
       return "sale " + here.sale + " has no room for the lot's photographs. Remove some first";
     LotTerms terms = take.terms;
     terms.number = number;
+    terms.seller = adopt_seller(book_, terms.seller, take.consignment.lot.consignor.key);
     if (terms.billing.tax_treatment.empty()) terms.billing.tax_treatment = take.consignment.terms.tax_treatment;
     const Done done = std::get<Done>(sale_.put_lots(context_, {std::move(terms)}, {}, false, events_));
     book_.billing().link().touch();
@@ -313,7 +315,10 @@ class SaleService::Mover {
       moves_.arrivals.push_back({{key}, {}, kLotRecalled});
     if (arrival == nullptr || !arrival->refusal.empty()) return;
     arrival->refusal = kLotRecalled;
-    if (const auto index = book_.find(arrival->lot)) take_off_sale(*index, "returned to its earlier sale");
+    const auto index = book_.find(arrival->lot);
+    if (!index) return;
+    if (!is_archived()) book_.change(*index, [this](Lot& one) { one.withdraw(context_.time); });
+    take_off_sale(*index, "returned to its earlier sale");
   }
 
   SaleService& sale_;

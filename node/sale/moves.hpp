@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "common/wire/sale/handover.hpp"
+#include "common/wire/ledger/handover.hpp"
 
 namespace gavel::sale {
 

@@ -6,6 +6,7 @@
 #include "common/text/photo_rules.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/consigned.hpp"
+#include "common/wire/shop/lot_category.hpp"
 
 namespace gavel::shop {
 
@@ -44,16 +45,6 @@ struct ArrivalRow {
 };
 
 namespace {
-
-/// A sale allows longer categories than the shop.
-std::string shop_category(std::string category) {
-  std::size_t characters = 0;
-  for (std::size_t i = 0; i < category.size(); ++i)
-    if ((static_cast<unsigned char>(category[i]) & 0xc0U) != 0x80U && ++characters > products::kMaxCategory)
-      category.resize(i);
-  category.erase(category.find_last_not_of(' ') + 1);
-  return category.empty() ? "Other" : category;
-}
 
 /// If the sale never handed the lot over, this has only the sale's ID and the lot's number.
 handover::Consignment consignment_in(const OwnerRow& row) {
@@ -183,8 +174,9 @@ class ItemOwners::State : private Parts {
   products::Items consigned_by(const consigned::AskConsignedItem& ask) const {
     for (const OwnerRow& row : lots_.all()) {
       const ledger::LotResult lot = consignment_in(row).lot;
-      const bool is_theirs = lot.consignor.person != 0 ? std::ranges::count(ask.people, lot.consignor.person) > 0
-                                                       : !ask.account.empty() && lot.consignor.account == ask.account;
+      const PartyKey& owner = lot.consignor.key;
+      const bool is_theirs = owner.kind == PartyKind::person ? std::ranges::count(ask.people, owner.person) > 0
+                                                             : owner == PartyKey::of_account(ask.account);
       if (!is_theirs || lot.billing.ownership != sale::Ownership::consigned) continue;
       products::ShopItem item = shelf.find(row.item).value();
       const auto purchase = purchases.find(purchase_of(row));
@@ -226,7 +218,7 @@ class ItemOwners::State : private Parts {
     products::ShopItem item;
     item.seller = move.to.lister;
     item.name = take.terms.title;
-    item.category = shop_category(take.terms.category);
+    item.category = products::category_for_lot(take.terms.category);
     item.condition = products::Condition::used;
     item.price = {move.to.price, take.terms.start_price.currency};
     item.units = 1;

@@ -73,6 +73,8 @@ struct BilledRoom : Saleroom {
     REQUIRE(sale.restore(backup));
     sale.mark_restored(identity, slot, now);
     REQUIRE(sale.restore(*sale.snapshot().joined()));
+    deliver({ServiceKind::sale,
+             wire::encode_as<handover::Command>(handover::RecoverMoves{epoch_of(sale.book()), {}, true})});
     jobs = ledger_jobs(sale);
   }
   void restore_ledger(SQLite::Database& backup, std::uint64_t skipped_slots) {

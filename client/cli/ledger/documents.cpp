@@ -69,7 +69,11 @@ void credit_document(Context& context, const TypedWords& typed) {
   const std::string number = need(calls.tell(correct)).document;
   store_issued_files(context, original.sale);
   print_statement(context, need(calls.statement(number)));
-  if (correct.amount == 0)
+  if (original.sale.empty() && is_for_consignor(original.kind))
+    std::cerr << "gavel: the next gavel ledger settle --shop issues the cancelled lines again\n";
+  else if (original.sale.empty() && ledger::balance_of(need(calls.statement(original.number))) < 0)
+    std::cerr << "gavel: to pay the buyer back, run gavel ledger card refund " << original.number << '\n';
+  else if (!original.sale.empty() && correct.amount == 0)
     std::cerr << "gavel: the next " << (is_for_consignor(original.kind) ? "gavel ledger settle " : "gavel sale bill ")
               << original.sale
               << " issues the cancelled lines again. If a lot was returned or not paid for, run gavel lot cancel\n";
@@ -116,7 +120,7 @@ void add_ledger_documents(args::Command& ledger, Context& context) {
                   "ledger credit winter-0007 --reason \"Wrong address\"\n"
                   "ledger credit winter-0007 12A --amount 50 --reason \"Chipped in storage\"")
           .needs("DOCUMENT", "The number of the invoice or settlement")
-          .takes_many("LOT", "Credit only these lots (default: the whole document)")
+          .takes_many("LOT", "Credit only these lots, or these line numbers of a shop invoice (default: all)")
           .takes("--amount AMOUNT", "Take this amount, including tax, off an invoice, and cancel no line")
           .needs("--reason TEXT", "Give the reason, which the credit note prints"));
   takes_idempotency_key(

@@ -3,9 +3,11 @@
 #include <map>
 
 #include "client/cli/ledger/commands.hpp"
+#include "client/cli/ledger/shop_sales.hpp"
 #include "client/cli/sale/export.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/office/books/ledger_rows.hpp"
+#include "client/staff/shop_settlements.hpp"
 #include "common/ledger/totals.hpp"
 
 namespace gavel::cli {
@@ -40,7 +42,36 @@ std::map<std::string, sale::Amount> netted_invoices(Context& context, const Open
   return netted;
 }
 
+std::vector<ledger::Statement> settle_in_shop(Context& context, const TypedWords& typed,
+                                              const staff::ProceedsFilter& filter) {
+  if (typed.has("--preview")) return need(staff::preview_shop(context.cluster(), filter));
+  std::vector<ledger::Statement> issued;
+  {
+    ProgressLine progress("settling the shop's sales");
+    issued =
+        need(staff::settle_shop(context.cluster(), filter, [&](auto done, auto all) { progress.show(done, all); }));
+  }
+  if (!issued.empty()) store_issued_files(context, "");
+  return issued;
+}
+
+void print_settlements(Context& context, const std::vector<ledger::Statement>& statements, const std::string& advice) {
+  Section section =
+      sale_section("settlements", "settlement name lots hammer commission fees tax total open state corrects",
+                   "there is nothing left to settle. " + advice);
+  for (const ledger::Statement& statement : statements) section.rows.push_back(office::settlement_row(statement));
+  context.output().list(section);
+  warn_about_drafts(context, statements);
+}
+
 void settle_sale(Context& context, const TypedWords& typed) {
+  if (typed.has("--shop")) {
+    if (typed.has("--net")) fail_with(Exit::usage, "--net applies to a sale's invoices, so omit it with --shop");
+    if (typed.has("SALE")) need(SaleCalls::open(context.cluster(), typed["SALE"]));
+    return print_settlements(context, settle_in_shop(context, typed, {typed["SALE"], typed["--consignor"]}),
+                             "List the shop's sales with gavel ledger shop");
+  }
+  if (!typed.has("SALE")) fail_with(Exit::usage, "SALE is required, unless you settle the shop with --shop");
   auto opened = open_sale(context, typed["SALE"]);
   ledger::SettleOptions options{.paid_only = typed.has("--paid-only")};
   if (typed.has("--consignor")) options.only = consignor_named(opened, typed["--consignor"]);
@@ -59,12 +90,9 @@ void settle_sale(Context& context, const TypedWords& typed) {
   } else {
     statements = issue_typed_settlements(context, typed, opened, options);
   }
-  Section section =
-      sale_section("settlements", "settlement name lots hammer commission fees tax total open state corrects",
-                   "there is nothing left to settle. A lot is settled only after gavel sale bill has invoiced it");
-  for (const ledger::Statement& statement : statements) section.rows.push_back(office::settlement_row(statement));
-  context.output().list(section);
-  warn_about_drafts(context, statements);
+  for (auto& one : settle_in_shop(context, typed, {opened.id(), options.only ? options.only->account : ""}))
+    statements.push_back(std::move(one));
+  print_settlements(context, statements, "A lot is settled only after gavel sale bill has invoiced it");
   for (const sale::LotEntry& lot : need(opened.calls.catalogue()))
     if (!options.only && lot.view.state == sale::State::sold && lot.terms.seller.empty() &&
         lot.terms.billing.ownership == sale::Ownership::consigned) {
@@ -93,12 +121,14 @@ void record_payout(Context& context, const TypedWords& typed) {
 
 void add_ledger_settlements(args::Command& ledger, Context& context) {
   SaleCommand(ledger, context, settle_sale, "settle", "Issue consignors' settlements for invoiced lots",
-              "ledger settle winter --preview\nledger settle winter --paid-only --net")
-      .of_sale()
+              "ledger settle winter --preview\nledger settle winter --paid-only --net\nledger settle --shop")
+      .takes("SALE", "The sale ID, such as winter. Its lots that the shop has sold are settled too")
+      .flag("--shop", "Settle only what the shop has sold")
       .takes("--consignor NAME", "Settle only with this seller, given by name or by the person's ID")
       .flag("--paid-only", "Leave out lots whose buyer has not paid in full")
       .flag("--net", "Pay the consignors' own open invoices in this sale out of their settlements")
       .flag("--preview", "Show the settlements without issuing them");
+  add_ledger_shop_sales(ledger, context);
   SaleCommand payout(ledger, context, record_payout, "payout", "Record a payout to a consignor",
                      "ledger payout winter-S0001 --by bank --reference 2027-0042");
   takes_payment(payout.needs("SETTLEMENT", "The settlement's number, such as winter-S0001"),

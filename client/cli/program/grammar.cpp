@@ -6,6 +6,7 @@
 #include "client/cli/commands.hpp"
 #include "client/cli/program/confirmations.hpp"
 #include "client/cli/program/help.hpp"
+#include "client/cli/sale/moves.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -196,6 +197,7 @@ void add_commands(args::Command& app, Context& context) {
   for (const Spelling& spelling : kSpellings) place_under_noun(app, spare, spelling);
   add_cancel_command(*app.find_subcommand("shop"), context);
   add_listing_commands(app, context);
+  add_move_commands(app, context);
   add_staff_log_command(*app.find_subcommand("account"), context);
   add_sync_time_command(*app.find_subcommand("cluster"), context);
   add_recover_command(*app.find_subcommand("cluster"), context);

@@ -283,7 +283,7 @@ void add_sale_setup(const SaleGroups& under, Context& context) {
   SaleCommand(under.sale, context, archive_sale, "archive", "Close a sale's books permanently (staff only)",
               "sale archive winter")
       .of_sale()
-      .flag("--unsettled", "Archive it even if lots are unbilled or invoices are unpaid");
+      .flag("--unsettled", "Archive it even if lots are unbilled, invoices unpaid or consignors unsettled");
 }
 
 }  // namespace gavel::cli

@@ -59,7 +59,10 @@ void list_orders(Context& context, const TypedWords& typed) {
                   typed.has("--open") ? "no order waits for its shipment" : "no paid orders yet"};
   for (const shop::Purchase& sale : sales) {
     const products::Delivery& delivery = deliveries[sale.number];
-    if (typed.has("--open") && !delivery.shipments.empty()) continue;
+    const auto is_shipped = [&delivery](const shop::Line& line) {
+      return std::ranges::count(delivery.shipments, line.seller, &products::Shipment::seller) > 0;
+    };
+    if (typed.has("--open") && std::ranges::all_of(sale.lines, is_shipped)) continue;
     section.rows.push_back(row(sale));
     section.rows.back().update(row(delivery));
   }
@@ -69,7 +72,7 @@ void list_orders(Context& context, const TypedWords& typed) {
 void ship_order(Context& context, const TypedWords& typed) {
   Shopping shopping(context);
   const std::uint64_t number = typed.number("PURCHASE", INT64_MAX);
-  shopping.done(shopping.calls().mark_shipped({shopping.by(), number, typed["--tracking"]}));
+  shopping.done(shopping.calls().mark_shipped({shopping.by(), number, typed["--tracking"], typed["--seller"]}));
   context.output().record({{"purchase", number}, {"tracking", typed["--tracking"]}},
                           "marked purchase " + std::to_string(number) + " as shipped");
 }
@@ -105,14 +108,15 @@ void add_listing_commands(args::Command& app, Context& context) {
       .needs("ITEM", kItem);
   SaleCommand(shop, context, relist_item, "relist", "Put a delisted item on sale again", "shop relist 7")
       .needs("ITEM", kItem);
-  SaleCommand(shop, context, list_orders, "orders", "List the paid orders of your items, with their addresses",
+  SaleCommand(shop, context, list_orders, "orders", "List your paid orders with their addresses, or all as an admin",
               "shop orders --open")
       .flag("--open", "List only the orders that you have not shipped");
   SaleCommand(shop, context, ship_order, "ship", "Mark an order as shipped", "shop ship 12 --tracking \"DHL 00340434\"")
       .needs("PURCHASE", "The purchase number, from gavel shop orders")
-      .takes("--tracking TEXT", "Tell the buyer the carrier and the tracking number");
-  SaleCommand(*app.find_subcommand("lot"), context, list_unsold_lot, "shop",
-              "List an unsold lot in the shop, with its photographs (admin)", "lot shop winter/12A --price 400")
+      .takes("--tracking TEXT", "Tell the buyer the carrier and the tracking number")
+      .takes("--seller NAME", "Mark this seller's part of the order instead of the house's (admin)");
+  SaleCommand(*app.find_subcommand("lot"), context, list_unsold_lot, "shop", "Move an unsold lot to the shop (admin)",
+              "lot shop winter/12A --price 400")
       .of_lot()
       .takes("--price AMOUNT", "Set the price (default: the start price; required if the lot has a reserve)");
 }

@@ -72,7 +72,7 @@ void list_offers(Context& context) {
   Shopping shopping(context);
   Section section = shop_items_section(
       "you have no items for sale; add one with: gavel shop add \"A lamp\" --category Lamps --price 25");
-  for (const auto& item : need(shopping.calls().items_of(shopping.by().account))) section.rows.push_back(row(item));
+  for (const auto& item : need(shopping.calls().managed_items(shopping.by()))) section.rows.push_back(row(item));
   context.output().list(section);
 }
 
@@ -80,7 +80,7 @@ void list_sold(Context& context) {
   Shopping shopping(context);
   const auto& by = shopping.by();
   const auto sales = shopping.done(shopping.calls().sales(by));
-  context.output().list(sales_section(sales, by.account));
+  context.output().list(sales_section(sales));
   if (const auto payout = payout_of(sales, by.account); !payout.empty())
     context.output().text("paid to you: " + payout);
 }
@@ -143,7 +143,9 @@ void add_seller_commands(args::Command& app, Context& context) {
              "  gavel shop units 7 -2     remove two units\n"
              "  gavel shop units 7 10     set the stock to ten",
              "UNITS", "The new stock (10), or a change (+5, -2)", change_units);
-  seller->add_subcommand("items", "List the items that you sell\n\nExamples:\n  gavel shop list -o json")
+  seller
+      ->add_subcommand("items",
+                       "List the items that you sell, or all items as an admin\n\nExamples:\n  gavel shop list -o json")
       ->callback(context.deferred([&context] { list_offers(context); }));
   auto* sales = seller->add_subcommand("sales",
                                        "List your sales, their payments and your payout\n\n"

@@ -89,6 +89,7 @@ void add_shop(OperationTable& table) {
   table.add<AskItems, Items>(look, "/items", "Get items by ID");
   table.add<AskItemPhotos, ItemPhotos>(look, "/photos", "Get the photographs of items");
   table.add<AskItemsOf, Items>(look, "/sellers/{seller}", "List a seller's items");
+  table.add<AskManagedItems, Items>(ask, "/managed", "List the items that you can change; for an admin, all items");
   table.add<RegisterItem, ItemNow>(command, "/items", "Add an item for sale");
   table.add<ChangePrice, ItemNow>(command, "/items/{item}/price", "Change an item's price");
   table.add<ChangeUnits, ItemNow>(command, "/items/{item}/units", "Change an item's stock");

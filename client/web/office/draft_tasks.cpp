@@ -3,6 +3,7 @@
 #include <map>
 
 #include "client/office/new_sale.hpp"
+#include "client/staff/lot_moves.hpp"
 #include "client/staff/unsold_lot.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/sale/terms.hpp"
@@ -15,7 +16,7 @@ struct NewSale {
   std::string title = {};
   std::string currency = {};
   std::string copy_of = {};  ///< Takes the terms and the currency of this sale.
-  bool with_unsold = false;  ///< Also copies its lots that are not sold, with their photographs.
+  bool with_unsold = false;  ///< Also moves its unsold lots to the new sale.
   GAVEL_FIELDS(sale, title, currency, copy_of, with_unsold);
 };
 struct SaleChanged {
@@ -30,7 +31,7 @@ void copy_photos(TaskCall& call, const cli::SaleCalls& from, const sale::LotEntr
                                .receipts = must(staff::receipts_for(call.files, from.listed().group, lot.photos))}));
 }
 
-/// Adds only what `to` lacks, so that repeating an interrupted copy completes it.
+/// For a cluster at feature level 3. Adds only what `to` lacks, so that repeating an interrupted copy completes it.
 void copy_unsold_lots(TaskCall& call, cli::SaleCalls& from, cli::SaleCalls& to) {
   std::vector<sale::LotEntry> lots = must(from.catalogue());
   std::erase_if(lots, [](const sale::LotEntry& lot) {
@@ -50,6 +51,13 @@ void copy_unsold_lots(TaskCall& call, cli::SaleCalls& from, cli::SaleCalls& to) 
   if (!whole.lots.empty()) must(to.import(whole, pictures));
   for (const sale::LotEntry& lot : lots)
     if (!has_photos[lot.terms.number]) copy_photos(call, from, lot, to);
+}
+
+void move_unsold_lots(TaskCall& call, cli::SaleCalls& from, cli::SaleCalls& to) {
+  staff::LotMover mover(call.cluster, from);
+  auto moved = mover.move(must(mover.unsold(true)), {to.id()}, call.files);
+  if (mover.needs_upgrade()) return copy_unsold_lots(call, from, to);
+  must(std::move(moved));
 }
 
 /// An earlier attempt may have created the sale already.
@@ -75,7 +83,7 @@ SaleChanged add_draft(TaskCall& call, const NewSale& wanted) {
   must(sale::check_terms(terms));
   const bool copies_lots = original && wanted.with_unsold;
   cli::SaleCalls added = add_or_resume(call, terms, copies_lots);
-  if (copies_lots) copy_unsold_lots(call, *original, added);
+  if (copies_lots) move_unsold_lots(call, *original, added);
   return {added.id()};
 }
 

@@ -1,6 +1,7 @@
 // Issues and lists invoices and settlements, and offers the example tax tables.
 #include "client/office/books/tax_tables.hpp"
 #include "client/remote/ledger_calls.hpp"
+#include "client/staff/shop_settlements.hpp"
 #include "client/web/office/tasks.hpp"
 #include "common/ledger/totals.hpp"
 
@@ -29,7 +30,18 @@ DocumentsIssued bill_sale(TaskCall& call, const BillingRequest& request) {
 
 DocumentsIssued settle_sale(TaskCall& call, const SettlementRequest& request) {
   cli::SaleCalls sale = call.open_sale();
-  return {must(cli::issue_settlements(sale, {request.consignor, request.paid_only, request.net})) != 0};
+  const bool issued = must(cli::issue_settlements(sale, {request.consignor, request.paid_only, request.net})) != 0;
+  return {!must(staff::settle_shop(call.cluster, {sale.id(), request.consignor})).empty() || issued};
+}
+
+DocumentsIssued settle_shop_sales(TaskCall& call, const NoFields& /*none*/) {
+  return {!must(staff::settle_shop(call.cluster, {})).empty()};
+}
+
+consigned::ProceedsPage open_shop_proceeds(TaskCall& call, const NoFields& /*none*/) {
+  staff::ShopProceeds proceeds = must(staff::shop_proceeds(call.cluster, {}));
+  must(staff::name_owners(call.cluster, proceeds));
+  return {std::move(proceeds)};
 }
 
 /// A document without its lines.
@@ -70,6 +82,10 @@ DocumentSummaries documents_of_sale(TaskCall& call, const NoFields& /*none*/) {
   return summaries_of(call, {.sale = call.open_sale().id()});
 }
 
+DocumentSummaries documents_of_shop(TaskCall& call, const NoFields& /*none*/) {
+  return summaries_of(call, {.sale = ""});
+}
+
 DocumentSummaries documents_of_person(TaskCall& call, const NoFields& /*none*/) {
   const std::uint64_t person = number_in(call.named.at("person")).value_or(0);
   if (person == 0) throw TaskFailure(cli::ErrorKind::misused, "invalid person: expected a person's ID");
@@ -92,6 +108,12 @@ void add_ledger_tasks(OfficeTasks& tasks) {
                 json_task("POST", "/api/sales/{sale}/settle", admin, "Issue the settlements that are due", settle_sale),
                 json_task("GET", "/api/sales/{sale}/documents", admin,
                           "List a sale's invoices, credit notes and settlements", documents_of_sale),
+                json_task("POST", "/api/ledger/shop/settle", admin, "Settle what the shop has sold for others",
+                          settle_shop_sales),
+                json_task("GET", "/api/ledger/shop/proceeds", admin, "List the shop's sales that are not settled yet",
+                          open_shop_proceeds),
+                json_task("GET", "/api/ledger/shop/documents", admin,
+                          "List the shop's invoices, credit notes and settlements", documents_of_shop),
                 json_task("GET", "/api/people/{person}/documents", admin, "List a person's invoices and settlements",
                           documents_of_person),
                 json_task("GET", "/api/ledger/tax-examples/{country}", admin,

@@ -1,5 +1,6 @@
 // Tasks on a sale's lots and paddles.
 #include "client/office/import/photo_names.hpp"
+#include "client/staff/lot_moves.hpp"
 #include "client/staff/registrar.hpp"
 #include "client/staff/unsold_lot.hpp"
 #include "client/web/office/tasks.hpp"
@@ -15,6 +16,29 @@ struct ShopRequest {
 products::ItemNow move_to_shop(TaskCall& call, const ShopRequest& request) {
   cli::SaleCalls sale = call.open_sale();
   return {must(staff::list_in_shop(call.cluster, sale, call.files, call.caller, call.named.at("lot"), request.price))};
+}
+
+struct MoveRequest {
+  std::string to = {};      ///< The ID of the sale that receives the lot.
+  std::string number = {};  ///< The lot's number there. Empty: its current number.
+  GAVEL_FIELDS(to, number);
+};
+
+handover::LotMove move_to_sale(TaskCall& call, const MoveRequest& request) {
+  if (request.to.empty()) throw TaskFailure(cli::ErrorKind::misused, "set `to` to the sale that receives the lot");
+  cli::SaleCalls sale = call.open_sale();
+  const auto lots = must(sale.ask<sale::Catalogue>(sale::AskCatalogue{call.named.at("lot"), true})).lots;
+  return must(staff::LotMover(call.cluster, sale).move(lots, {request.to, request.number}, call.files)).at(0);
+}
+
+handover::LotMove recall_moved_lot(TaskCall& call, const NoFields& /*none*/) {
+  cli::SaleCalls sale = call.open_sale();
+  return must(staff::LotMover(call.cluster, sale).recall(call.named.at("lot")));
+}
+
+handover::LotMoves moves_of_sale(TaskCall& call, const NoFields& /*none*/) {
+  cli::SaleCalls sale = call.open_sale();
+  return {must(staff::LotMover(call.cluster, sale).list())};
 }
 
 struct PaddleRequest {
@@ -58,12 +82,18 @@ MatchedPhotos match_photos(TaskCall& call, const PhotoNames& files) {
 
 void add_sale_tasks(OfficeTasks& tasks) {
   using enum TaskRole;
-  tasks.insert(tasks.end(), {json_task("POST", "/api/sales/{sale}/lots/{lot}/shop", admin,
-                                       "List an unsold lot in the shop", move_to_shop),
-                             json_task("POST", "/api/sales/{sale}/paddles", clerk,
-                                       "Register a person, or change their paddle or limit", assign_paddle),
-                             json_task("POST", "/api/sales/{sale}/photo-names", admin,
-                                       "Match the names of picture files to lots", match_photos)});
+  tasks.insert(
+      tasks.end(),
+      {json_task("POST", "/api/sales/{sale}/lots/{lot}/shop", admin, "List an unsold lot in the shop", move_to_shop),
+       json_task("POST", "/api/sales/{sale}/lots/{lot}/move", admin, "Move an unsold lot to another sale",
+                 move_to_sale),
+       json_task("POST", "/api/sales/{sale}/lots/{lot}/recall", admin,
+                 "Bring a lot back from another sale or from the shop", recall_moved_lot),
+       json_task("GET", "/api/sales/{sale}/moves", admin, "List the lots that have left a sale", moves_of_sale),
+       json_task("POST", "/api/sales/{sale}/paddles", clerk, "Register a person, or change their paddle or limit",
+                 assign_paddle),
+       json_task("POST", "/api/sales/{sale}/photo-names", admin, "Match the names of picture files to lots",
+                 match_photos)});
 }
 
 }  // namespace gavel::web

@@ -10,8 +10,8 @@
 #include <variant>
 #include <vector>
 
+#include "common/wire/ledger/handover.hpp"
 #include "common/wire/ledger/messages.hpp"
-#include "common/wire/sale/handover.hpp"
 
 namespace gavel::consigned {
 

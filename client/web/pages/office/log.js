@@ -24,6 +24,7 @@ const actionNames = () => ({
   approve_person: t('Approved a person'), withdraw_approval: t('Withdrew an approval'), link_account: t('Linked an account'), merge_people: t('Merged two people'),
   delete_person: t('Requested a deletion'), cancel_deletion: t('Cancelled a deletion'), add_account: t('Added an account'), reset_password: t('Reset a password'),
   change_rights: t('Changed a role or limit'), reset_second_factor: t('Reset two-step login'), list_in_shop: t('Listed a lot in the shop'),
+  move_lots: t('Moved lots to another sale'), recall_lot: t('Recalled a lot'),
 });
 
 /** @param {string} [sale] shows only the changes to this sale @returns {Promise<Draw>} */

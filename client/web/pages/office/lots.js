@@ -7,9 +7,10 @@ import { linkConsignors, unknownConsignors } from './consignors.js';
 import { corrections, stateOf } from './corrections.js';
 import { listPeople, nameOf, personFinder, sum } from './data.js';
 import { amount, amountText, choice, count, edit, lines, merged, minorIn, reason, required, text } from './forms.js';
+import { lotsAway, moveActions, movedLot } from './moves.js';
 import { arrangePhotos, dropTarget, pickFiles, upload, uploadByName } from './photos.js';
 import { readLedgerSettings, treatmentOptions } from './tax.js';
-import { ListState, action, h, report, rowAction, runTask, screen, section, table } from './view.js';
+import { ListState, action, h, report, rowAction, screen, section, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
@@ -89,17 +90,9 @@ function pictures(sale, lot) {
     rowAction(first ? String(lot.photos.length || 1) : t('Add'), t('Photographs of lot {0}', lot.terms.number), () => arrangePhotos(sale, lot), lot.terms.number));
 }
 
-/** @param {Sale} sale @param {Api['LotEntry']} lot */
-const listInShop = (sale, { terms }) => edit(t('List lot {0} in the shop', terms.number), {
-  price: amount(t('Price'), terms.reserve ? 0 : terms.start_price.minor, sale.currency),
-}, async ({ price }) => {
-  const { item } = await runTask(`${sale.lotApi(terms.number)}/shop`, { price });
-  notice('lead', t('Listed in the shop'), `${item.name}, ${sale.money(item.price.minor)}`);
-}, { action: t('List in shop'), about: t('The lot becomes an item of your account. Delist it before you reopen, offer or copy the lot. A shop sale does not appear on the consignor’s settlement.') });
-
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function lotsTab(sale) {
-  const [people, unknown] = await Promise.all([listPeople(), unknownConsignors(sale)]);
+  const [people, unknown, away] = await Promise.all([listPeople(), unknownConsignors(sale), lotsAway(sale)]);
   const findPerson = personFinder(people);
   const sellerOf = (/** @type {Api['LotEntry']} */ { terms }) => {
     const person = findPerson(terms.seller);
@@ -124,7 +117,7 @@ export async function lotsTab(sale) {
       [t('Title'), lot => cell(sale, lot, t('Title'), lot.terms.title, title => ({ title: title.trim() }), 'input.serif')],
       [t('Consignor'), sellerOf, 'small'],
       amountColumn(t('Start price'), 'start_price'), amountColumn(t('Low estimate'), 'estimate_low'), amountColumn(t('High estimate'), 'estimate_high'), amountColumn(t('Reserve'), 'reserve'),
-      ['', lot => h('div.line', null, lot.view.state !== 'planned' && stateOf(lot.view), rowAction(t('Edit'), t('Lot {0}', lot.terms.number), () => editLot(sale, people, lot)), corrections(sale, lot),
-        lot.view.state === 'passed' && rowAction(t('List in shop'), t('Lot {0}', lot.terms.number), () => listInShop(sale, lot)))],
+      ['', lot => h('div.line', null, movedLot(sale, away.get(lot.terms.number)) ?? (lot.view.state !== 'planned' && stateOf(lot.view)),
+        rowAction(t('Edit'), t('Lot {0}', lot.terms.number), () => editLot(sale, people, lot)), !away.has(lot.terms.number) && [corrections(sale, lot), moveActions(sale, lot)])],
     ], { name: 'table.data.lot-table', props: lot => ({ key: lot.terms.number, ...dropTarget(files => upload(sale, [[lot.terms.number, files]])) }) })));
 }

@@ -1,4 +1,4 @@
-// A sale's invoices and settlements.
+// The invoices and settlements of a sale or of the shop.
 import { url } from '../all/config.js';
 import { el } from '../all/dom.js';
 import { confirmed, gavel, notice, whole } from '../all/site.js';
@@ -6,12 +6,12 @@ import { day, money, t } from '../all/words.js';
 import { listPeople, personFinder } from './data.js';
 import { amount, calendarDay, choice, count, edit, reason, required, text, tick } from './forms.js';
 import { results } from './results.js';
-import { ListState, action, h, orEmpty, rowAction, runTask, section, status, table } from './view.js';
+import { ListState, action, h, heading, orEmpty, rowAction, runTask, section, status, table } from './view.js';
 
 /** @import { Sale } from './data.js' @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 /** @typedef {Api['DocumentSummary']} Issued */
 
-const [invoiceList, settlementList] = [new ListState(), new ListState()];
+const [invoiceList, settlementList, shopList] = [new ListState(), new ListState(), new ListState()];
 const isSettlement = (/** @type {Issued} */ one) => one.kind.startsWith('settlement');
 const isCorrection = (/** @type {Issued} */ one) => one.kind === 'credit_note' || one.kind === 'settlement_correction';
 const isOverdue = (/** @type {Issued} */ one) => one.kind === 'invoice' && one.balance.minor > 0 && one.due > 0 && one.due + 86400000 < Date.now();
@@ -61,11 +61,11 @@ async function recordPayment(one, title, refund) {
 
 /** @param {Issued} one */
 const credit = one => edit(`${t('Credit note')}: ${one.number}`, {
-  lots: text(t('Only these lots, separated by spaces')),
+  lots: text(one.sale ? t('Only these lots, separated by spaces') : t('Only these line numbers, separated by spaces')),
   amount: amount(t('Only this amount, including tax'), 0, one.total.currency),
   reason: required(t('Reason (the credit note prints it)')),
 }, ({ lots, ...rest }) => gavel.command('/api/ledger/corrections', { document: one.number, lots: lots.split(/[\s,]+/).filter(Boolean), ...rest }),
-{ action: t('Issue'), about: `${t('Without lots or an amount, this cancels the whole invoice.')} ${t('Credited lots are invoiced again. For a return, use “Take back a lot”.')}` });
+{ action: t('Issue'), about: `${t('Without lots or an amount, this cancels the whole invoice.')} ${one.sale ? t('Credited lots are invoiced again. For a return, use “Take back a lot”.') : ''}` });
 
 /** @param {Issued} one */
 const writeOff = one => edit(`${t('Write off')}: ${one.number}`, {
@@ -106,8 +106,8 @@ function actionsFor(one) {
   const [payment, refund] = [isSettlement(one) ? t('Record payout') : t('Record payment'), isSettlement(one) ? t('Record repayment') : t('Refund')];
   return h('div.line', null,
     !isCorrection(one) && one.balance.minor > 0 && rowAction(payment, one.number, () => recordPayment(one, payment, false)),
-    !isCorrection(one) && (one.balance.minor < 0 || !one.sale) && rowAction(refund, one.number, () => recordPayment(one, refund, true)),
-    one.kind === 'invoice' && one.sale && rowAction(t('Credit'), one.number, () => credit(one)),
+    !isCorrection(one) && (one.balance.minor < 0 || (!one.sale && !isSettlement(one))) && rowAction(refund, one.number, () => recordPayment(one, refund, true)),
+    one.kind === 'invoice' && rowAction(t('Credit'), one.number, () => credit(one)),
     one.balance.minor !== 0 && one.payments.length > 0 && rowAction(t('Write off'), one.number, () => writeOff(one)),
     rowAction(t('Send'), one.number, () => sendAgain(one)));
 }
@@ -204,6 +204,21 @@ export async function settlementsTab(sale) {
   const settle = () => edit(t('Issue settlements'), {
     paid_only: tick(t('Only lots that their buyers have paid for'), true),
     net: tick(t('Deduct the consignors’ own unpaid invoices')),
-  }, values => issue(runTask(`${sale.api}/settle`, values)), { action: t('Issue') });
+  }, values => issue(runTask(`${sale.api}/settle`, values)), { action: t('Issue'), about: t('Lots that the shop has sold get their own settlements, which you find under Shop.') });
   return () => section(t('Settlements'), action(t('Issue settlements'), settle, 'button.main'), filteredTable(settlementList, t('Settlements'), settlements));
+}
+
+/** @returns {Promise<Draw>} */
+export async function shopScreen() {
+  /** @type {[Api['ProceedsPage'], Api['DocumentSummaries']]} */
+  const [{ proceeds }, { documents }] = await Promise.all([gavel.get('/api/ledger/shop/proceeds'), gavel.get('/api/ledger/shop/documents')]);
+  return () => [
+    heading(t('Shop'), null, h('a.button', { href: url('/shop') }, t('Items and orders'))),
+    section(t('Sold for others'), action(t('Issue settlements'), () => issue(runTask('/api/ledger/shop/settle', {})), 'button.main'), table(t('Sold for others'), proceeds, [
+      [t('Invoice'), one => one.invoice], [t('Title'), one => one.goods.lot.title],
+      [t('Consignor'), ({ goods: { lot: { consignor } } }) => consignor.company || consignor.name || consignor.account],
+      [t('Status'), one => one.state === 'on_hold' ? status('out', t('Payment disputed')) : status('watch', t('Not settled'))],
+      [t('Amount before tax'), ({ goods }) => money({ minor: goods.lot.hammer, currency: goods.terms.currency }, true), 'num fig'],
+    ], { empty: t('Nothing is waiting for a settlement.') })),
+    section(t('Invoices and settlements'), null, filteredTable(shopList, t('Invoices and settlements'), documents))];
 }

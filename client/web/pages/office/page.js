@@ -7,6 +7,7 @@ import { account, explain, isStaff, recognise } from '../all/site.js';
 import { t, translatePage } from '../all/words.js';
 import { peopleImport } from './import.js';
 import { logScreen } from './log.js';
+import { shopScreen } from './money.js';
 import { peopleScreen, personScreen } from './people.js';
 import { render } from './preact.js';
 import { saleScreen, salesScreen } from './sales.js';
@@ -29,6 +30,7 @@ async function load([area, id, tab]) {
   if (!isStaff() && !account.me?.profile.clerk) return await needsFirstAdmin() ? welcomeScreen() : loginScreen();
   if (isStaff() && (!area || area === 'setup')) return await setupScreen(Boolean(area)) || salesScreen();
   if (area === 'log') return logScreen(id);
+  if (area === 'shop') return shopScreen();
   if (area === 'settings') return settingsScreen();
   if (area === 'people') return id === 'import' ? peopleImport(tab) : id ? personScreen(Number(id)) : peopleScreen();
   return id ? saleScreen(id, tab) : salesScreen();
@@ -36,7 +38,7 @@ async function load([area, id, tab]) {
 
 function rail() {
   const current = location.hash.split('/')[1] || 'sales';
-  const areas = [['sales', t('Sales')], ['people', t('People')], ...isStaff() ? [['settings', t('Settings')], ['log', t('Staff log')]] : []];
+  const areas = [['sales', t('Sales')], ['people', t('People')], ...isStaff() ? [['shop', t('Shop')], ['settings', t('Settings')], ['log', t('Staff log')]] : []];
   return h('div', null, h('a.brand', { href: '#/sales' }, h('span', null, houseName, h('small', null, t('Back office')))),
     h('nav', { 'aria-label': t('Back office') }, areas.map(([area, label]) => h('a', { href: `#/${area}`, 'aria-current': area === current ? 'page' : undefined }, label))),
     h('p.user', null, account.me && h('b', null, account.me.account), h('a', { href: url('/') }, t('View site')), account.me && action(t('Log out'), logOut, 'button.link')));

@@ -23,7 +23,7 @@ async function addSale(sales) {
     sale: text(t('Short name for links and invoice numbers, such as winter-2027'), '', { required: '', autocapitalize: 'none' }),
     currency: text(t('Currency'), rules.limit.currency, { required: '', maxlength: 3 }),
     copy_of: choice(t('Copy the terms and the currency of'), [['', t('No other sale')], ...sales.map(one => /** @type {[string, string]} */ ([one.sale, one.title]))]),
-    with_unsold: tick(t('Also copy its unsold lots')),
+    with_unsold: tick(t('Also move its unsold lots here')),
   }, async values => {
     const { sale } = await runTask('/api/sales', { ...values, sale: values.sale.toLowerCase(), currency: values.currency.toUpperCase() });
     location.hash = `#/sales/${sale}`;

@@ -62,21 +62,25 @@ function change(item, listing) {
   });
 }
 
-/** @param {Api['Purchase']} order */
-const ship = order => ask(t('Order {0}', order.number), [field(t('Carrier and tracking number (optional)'), { name: 'tracking', maxlength: 200, required: false })],
-  t('Mark as shipped'), ({ tracking }) => gavel.command(`/api/shop/sold/${order.number}/ship`, { tracking: tracking.trim() }));
+/** @param {Api['Purchase']} order @param {string} [seller] for an admin, who sees the items of all sellers */
+const ship = (order, seller) => ask(t('Order {0}', order.number), [field(t('Carrier and tracking number (optional)'), { name: 'tracking', maxlength: 200, required: false })],
+  t('Mark as shipped'), ({ tracking }) => gavel.command(`/api/shop/sold/${order.number}/ship`, { tracking: tracking.trim(), seller }));
 
 /** The orders that are not shipped come first. */
 async function drawOrders() {
   /** @type {Api['Purchase'][]} */
   const orders = (await listed('/api/shop/sold', 'purchases', 'before')).filter(({ state }) => state === 'paid' || state === 'done');
   const deliveries = await deliveriesOf(orders);
-  const isOpen = (/** @type {Api['Purchase']} */ order) => deliveries.get(order.number)?.shipments.length === 0;
+  const sellersOf = (/** @type {Api['Purchase']} */ order) => [...new Set(order.lines.map(line => line.seller))];
+  const waitingFor = (/** @type {Api['Purchase']} */ order) => sellersOf(order).filter(seller => deliveries.get(order.number)?.shipments.every(one => one.seller !== seller));
+  const isOpen = (/** @type {Api['Purchase']} */ order) => waitingFor(order).length > 0;
   $('ordered').hidden = !orders.length;
   fill($('orders'), ...[...orders.filter(isOpen), ...orders.filter(order => !isOpen(order))].map(order => el('li.row',
     el('span.small', `${t('Order {0}', order.number)}, ${order.buyer}, ${date(order.made)}`), el('span.fig', money(order.total, true)),
     ...order.lines.map(({ units, name }) => el('span.line.serif', `${units} × ${name}`)), ...deliveryLines(deliveries.get(order.number)),
-    isOpen(order) && el('span.line', button('button', t('Mark as shipped'), () => ship(order).then(drawOrders))))));
+    isOpen(order) && el('span.line', ...waitingFor(order).map(seller => sellersOf(order).length > 1
+      ? button('button', `${t('Mark as shipped')}: ${seller}`, () => ship(order, seller).then(drawOrders))
+      : button('button', t('Mark as shipped'), () => ship(order).then(drawOrders)))))));
 }
 
 /** @param {() => Promise<unknown>} onchange */
@@ -87,7 +91,8 @@ export async function drawOwnItems(onchange) {
   // What everybody sees is up to a quarter of a second old.
   const again = () => setTimeout(() => Promise.all([drawOwnItems(onchange), onchange()]), 300);
   $('offer').onclick = () => offer().then(again);
-  const items = await listed(`/api/shop/sellers/${encodeURIComponent(seller)}`, 'items', 'from');
+  const items = await listed('/api/shop/managed', 'items', 'from')
+    .catch(() => listed(`/api/shop/sellers/${encodeURIComponent(seller)}`, 'items', 'from'));  // For a cluster that is not upgraded.
   const listings = await listingsOf(items);
   fill($('own'), ...items.map(item => rowOf(listings.get(item.id)?.listed === false ? { ...item, name: t('{0} (delisted)', item.name) } : item,
     button('button', t('Edit'), () => change(item, listings.get(item.id)).then(again)))));

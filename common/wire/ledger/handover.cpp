@@ -1,4 +1,4 @@
-#include "common/wire/sale/handover.hpp"
+#include "common/wire/ledger/handover.hpp"
 
 GAVEL_CODECS(, gavel::handover::Command);
 GAVEL_CODECS(, gavel::handover::Reply);

@@ -1,0 +1,38 @@
+#include "node/ledger/move_table.hpp"
+
+#include "common/wire/family.hpp"
+#include "node/ledger/stored.hpp"
+
+namespace gavel::ledger {
+
+MoveTable::MoveTable(SQLite::Database& database, shop::RowSum& sum)
+    : moves_(database, sum),
+      epochs_(database, sum),
+      of_sale_(database, "WHERE ? IN (source, target) AND key > ? ORDER BY key LIMIT ?"),
+      latest_epoch_(database, "WHERE sale = ? ORDER BY ordinal DESC LIMIT 1") {}
+
+bool MoveTable::enter_epoch(const std::string& sale, const std::string& epoch) {
+  const EpochRow latest = latest_epoch_.first(sale).value_or(EpochRow{});
+  if (latest.epoch == epoch) return true;
+  if (epoch.empty() || epochs_.find(sale, epoch)) return false;
+  epochs_.insert({sale, epoch, latest.ordinal + 1});
+  return true;
+}
+
+Bytes MoveTable::on(const consigned::RecordMoves& record) {
+  if (!enter_epoch(record.sale, record.epoch)) return wire::encode_as<Reply>(Stale{});
+  for (const handover::LotMove& move : record.moves)
+    if (const auto before = moves_.find(move.key); !before || before->version < move.version)
+      put_row(moves_, before, MoveRow{move.key, move.sale, move.to.sale, move.version, {wire::encode(move)}});
+  return wire::encode_as<Reply>(Done{});
+}
+
+Bytes MoveTable::on(const consigned::ReadMoves& read) {
+  if (!enter_epoch(read.sale, read.epoch)) return wire::encode_as<Reply>(Stale{});
+  handover::LotMoves page;
+  for (const MoveRow& row : of_sale_.all(read.sale, read.after, handover::kMovesPerMessage))
+    page.moves.push_back(decoded<handover::LotMove>(row.move));
+  return wire::encode_as<handover::Answer>(page);
+}
+
+}  // namespace gavel::ledger

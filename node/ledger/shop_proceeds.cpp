@@ -1,0 +1,269 @@
+#include "node/ledger/shop_proceeds.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "common/ledger/drafts.hpp"
+#include "common/ledger/lines.hpp"
+#include "common/ledger/shop_documents.hpp"
+#include "common/ledger/totals.hpp"
+#include "common/sale/mistakes.hpp"
+#include "common/sale/parties.hpp"
+#include "common/wire/family.hpp"
+#include "node/ledger/stored.hpp"
+
+namespace gavel::ledger {
+namespace {
+
+using consigned::ProceedsState;
+
+/// Bounds a page, and the work of one command.
+constexpr std::size_t kProceedsAtOnce = 500;
+constexpr std::size_t kShopOwnersAtOnce = 50;
+
+}  // namespace
+
+ProceedsBook::ProceedsBook(SQLite::Database& database, shop::RowSum& sum, Store& store,
+                           std::function<void(Books&)> complete)
+    : store_(store),
+      complete_(std::move(complete)),
+      rows_(database, sum,
+            "CREATE INDEX IF NOT EXISTS proceeds_by_invoice ON shop_proceeds (invoice, line);"
+            "CREATE INDEX IF NOT EXISTS proceeds_by_state ON shop_proceeds (state, settlement);"
+            "CREATE INDEX IF NOT EXISTS unreported_proceeds ON shop_proceeds (id) WHERE unreported = 1"),
+      page_(database, "WHERE id > ? ORDER BY id LIMIT ?"),
+      unsettled_(database, "WHERE state IN (0, 1) AND settlement = 0 AND id > ? ORDER BY id LIMIT ?"),
+      settling_(database, "WHERE state = 1 AND settlement = 0 ORDER BY id LIMIT ?"),
+      unreported_(database, "WHERE unreported = 1 ORDER BY id LIMIT 1"),
+      of_line_(database, "WHERE invoice = ? AND line = ?"),
+      of_settlement_(database, "WHERE state = 2 AND settlement = ? ORDER BY id"),
+      settlements_(database, "WHERE sale = '' AND number GLOB '*-S[0-9]*' ORDER BY id"),
+      last_id_(database, "SELECT max(id) FROM shop_proceeds") {}
+
+// Owners.
+
+/// Staff can correct a lot or agree on a commission after the lot has moved. Its invoice fixes its tax and ownership.
+void ProceedsBook::follow_sale(handover::Consignment& goods, bool is_invoiced, SaleBooks& cache) const {
+  const std::string id = goods.terms.sale;
+  const auto state = store_.results().sale(id);
+  const auto [entry, is_new] = cache.try_emplace(id);
+  Books& books = entry->second;
+  if (is_new && state) complete_(books = store_.books_of(id, handover::kHandoverLevel).value());
+  const auto result = std::ranges::find(books.results, goods.lot.lot, &LotResult::lot);
+  const bool was_handed_over = goods.lot.state != sale::State::planned;
+  if (state && result != books.results.end() &&
+      (!was_handed_over || (state->complete && state->epoch == goods.epoch && state->version > goods.version))) {
+    if (!is_invoiced) goods = {books.terms, *result, state->epoch, state->version};
+    if (!result->consignor.account.empty()) goods.lot.consignor = result->consignor;
+    goods.lot.billing.commission = result->billing.commission;
+  }
+  Party& owner = goods.lot.consignor;
+  owner.key = store_.parties().resolve(owner.key.is_set() ? owner.key : sale::typed_seller(owner.account));
+  for (const Agreement& one : books.agreements)
+    if (is_invoiced && !goods.lot.billing.commission && one.paddle == 0 && is_same_consignor(one.party, owner))
+      goods.lot.billing.commission = one.commission;
+}
+
+handover::Consignment ProceedsBook::goods_of(const shop::Line& line, const consigned::GoodsOwner& owner) const {
+  handover::Consignment goods = owner.consignment.value_or(handover::Consignment{});
+  if (owner.consignment) {
+    SaleBooks cache;
+    follow_sale(goods, false, cache);
+  } else {
+    // The seller of a single auction may be a typed name.
+    goods.lot.consignor = {.account = line.seller,
+                           .key = line.item == 0 ? sale::typed_seller(line.seller) : PartyKey::of_account(line.seller)};
+  }
+  if (goods.lot.consignor.account.empty() || sale::broken(sale::Mistake::shop_keeps_proceeds))
+    goods.lot.billing.ownership = Ownership::own;
+  goods.lot.buyer = {};
+  return goods;
+}
+
+void ProceedsBook::add(const shop::Purchase& purchase, const Document& invoice, std::uint32_t line,
+                       handover::Consignment goods) {
+  const Line& billed = invoice.lines.at(line);
+  goods.terms.currency = invoice.currency;
+  goods.terms.zone = invoice.zone;
+  goods.lot.title = billed.description;
+  goods.lot.quantity = billed.quantity;
+  goods.lot.ended = purchase.made;
+  const consigned::ShopProceeds sold{last_id_.value_or(std::uint64_t{0}) + 1,
+                                     purchase.number,
+                                     purchase.lines.at(line).item,
+                                     invoice.number,
+                                     std::move(goods),
+                                     billed.treatment};
+  rows_.insert({sold.id,
+                invoice.id,
+                line,
+                {wire::encode(sold)},
+                billed.amount,
+                billed.ownership == Ownership::consigned ? ProceedsState::due : ProceedsState::own});
+}
+
+/// Whether the buyer's bank has taken the payment back, or may do so.
+bool ProceedsBook::is_contested(const std::string& invoice) const {
+  return balance_of(store_.find(invoice).value()) > 0 || store_.cards().is_disputed(invoice);
+}
+
+consigned::ShopProceeds ProceedsBook::current(const Row& row, SaleBooks& cache) const {
+  auto sold = decoded<consigned::ShopProceeds>(row.record);
+  follow_sale(sold.goods, true, cache);
+  Party& owner = sold.goods.lot.consignor;
+  owner.person = owner.key.person;
+  // A typed name means one party only within its sale, and the shop sells for all sales.
+  if (owner.key.kind == PartyKind::name) owner.key.name = sold.goods.terms.sale + '/' + owner.key.name;
+  sold.goods.lot.hammer = row.amount;
+  sold.state = row.state == ProceedsState::due && is_contested(sold.invoice) ? ProceedsState::on_hold : row.state;
+  sold.settlement = store_.documents().row(row.settlement).value_or(DocumentRow{}).number;
+  return sold;
+}
+
+// Settlements.
+
+void ProceedsBook::set_state(std::uint64_t id, ProceedsState state, DocumentId settlement) {
+  const Row before = rows_.find(id).value();
+  Row now = before;
+  now.state = state;
+  now.settlement = settlement;
+  rows_.update(before, now);
+}
+
+Reply ProceedsBook::on(const Context& context, const consigned::SettleShop& settle, const Settings& settings) {
+  if (settle.proceeds.size() > kProceedsAtOnce)
+    return Refused{"cannot settle more than " + std::to_string(kProceedsAtOnce) + " shop sales in one request"};
+  SaleBooks cache;
+  std::vector<consigned::ShopProceeds> due;
+  for (const std::uint64_t id : settle.proceeds)
+    if (const auto row = rows_.find(id))
+      if (auto sold = current(*row, cache); sold.state == ProceedsState::due) due.push_back(std::move(sold));
+  if (const auto drafts = shop_settlements(due, settings, context.time); !drafts)
+    return Refused{drafts.error().message};
+  for (const consigned::ShopProceeds& sold : due) set_state(sold.id, ProceedsState::settling);
+  return Done{};
+}
+
+Reply ProceedsBook::on(const Context& context, const consigned::IssueShopSettlements& issue, const Settings& settings) {
+  SaleBooks cache;
+  PartiesNeeded needed;
+  std::vector<consigned::ShopProceeds> ready;
+  for (const Row& row : settling_.all(kProceedsAtOnce)) {
+    consigned::ShopProceeds sold = current(row, cache);
+    Party& owner = sold.goods.lot.consignor;
+    if (const auto known = std::ranges::find(issue.parties, owner.key, &Party::key); known != issue.parties.end()) {
+      owner = *known;
+      ready.push_back(std::move(sold));
+      set_state(row.id, ProceedsState::due);  // It stays due if its settlement is refused.
+    } else if (needed.parties.size() < kShopOwnersAtOnce &&
+               std::ranges::count(needed.parties, owner.key, &Party::key) == 0) {
+      needed.parties.push_back(owner);
+    }
+  }
+  for (Document& draft : shop_settlements(ready, settings, context.time).value_or(std::vector<Document>()))
+    if (const auto issued = store_.issue(context, std::move(draft)))
+      for (const Line& line : issued->lines) set_state(line.extra, ProceedsState::settled, issued->id);
+  if (!ready.empty()) offset_settlements(context);
+  if (needed.parties.empty()) return Done{};
+  return needed;
+}
+
+/// Takes what a seller has received in excess off their other settlements.
+void ProceedsBook::offset_settlements(const Context& context) {
+  const std::vector<DocumentRow> rows = settlements_.all();
+  const auto is_overpaid = [this](const DocumentRow& row) {
+    return row.credited != 0 && balance_of(store_.documents().statement(row)) < 0;
+  };
+  if (std::ranges::none_of(rows, is_overpaid)) return;
+  std::vector<Statement> statements;
+  statements.reserve(rows.size());
+  for (const DocumentRow& row : rows) statements.push_back(store_.documents().statement(row));
+  for (const Payment& payment : offsets_due(statements, context.time)) store_.add_payment(payment);
+}
+
+// Corrections.
+
+/// The rows are on one settlement.
+Result<Document> ProceedsBook::cancel_rows(const Context& context, const std::vector<Row>& rows,
+                                           const std::string& reason) {
+  const Document settlement =
+      store_.documents().statement(store_.documents().row(rows.front().settlement).value()).document;
+  Document draft = draft_correction(settlement, reason, context.time);
+  for (const Line& line : settlement.lines)
+    if (std::ranges::count(rows, line.extra, &Row::id) > 0) draft.lines.push_back(negated(line));
+  auto issued = store_.issue(context, std::move(draft));
+  if (!issued) return issued;
+  for (const Row& row : rows) set_state(row.id, ProceedsState::due);
+  offset_settlements(context);
+  return issued;
+}
+
+Result<Document> ProceedsBook::cancel(const Context& context, const Document& settlement, const std::string& reason) {
+  const std::vector<Row> rows = of_settlement_.all(settlement.id);
+  if (rows.empty()) return fail(settlement.number + " is already cancelled in full");
+  return cancel_rows(context, rows, reason);
+}
+
+void ProceedsBook::on_credited(const Context& context, DocumentId invoice, std::uint32_t line, const Line& rest,
+                               const std::string& reason) {
+  const auto found = of_line_.first(invoice, line);
+  if (!found) return;
+  const bool is_unsettled = found->settlement == 0 || cancel_rows(context, {*found}, reason).has_value();
+  const Row before = rows_.find(found->id).value();
+  Row now = before;
+  now.amount = rest.amount;
+  if (rest.total() == 0) {
+    if (is_unsettled) now.state = ProceedsState::refunded;
+    now.unreported = !decoded<consigned::ShopProceeds>(now.record).goods.terms.sale.empty();
+  }
+  rows_.update(before, now);
+}
+
+void ProceedsBook::on(const consigned::ReturnReported& reported) {
+  const auto before = rows_.find(reported.proceeds);
+  if (!before) return;
+  Row now = *before;
+  now.unreported = false;
+  rows_.update(*before, now);
+}
+
+// Queries.
+
+Bytes ProceedsBook::query(BytesView question) const {
+  const wire::Decoded<consigned::Question> asked(question);
+  if (!asked) return wire::encode_as<Answer>(Refused{"invalid ledger query: " + asked.error().message});
+  consigned::ProceedsPage page;
+  if (const auto* ask = asked.get_if<consigned::AskShopProceeds>()) {
+    SaleBooks cache;
+    for (const Row& row : (ask->unsettled ? unsettled_ : page_).all(ask->after, kProceedsAtOnce))
+      page.proceeds.push_back(current(row, cache));
+    if (page.proceeds.size() == kProceedsAtOnce) page.next = page.proceeds.back().id;
+  } else if (const auto row =
+                 asked.get_if<consigned::AskProceedsWork>()->returns ? unreported_.first() : settling_.first(1)) {
+    page.proceeds.push_back(decoded<consigned::ShopProceeds>(row->record));
+  }
+  return wire::encode_as<consigned::Answer>(page);
+}
+
+std::string ProceedsBook::hold_on_payout(const Document& settlement) const {
+  for (const Row& row : of_settlement_.all(settlement.id))
+    if (const std::string invoice = store_.documents().row(row.invoice).value().number; is_contested(invoice))
+      return "cannot pay out " + settlement.number + ": the payment of invoice " + invoice +
+             " is disputed or was taken back. Wait for the outcome, credit that invoice, or use --force";
+  return {};
+}
+
+std::string ProceedsBook::first_obligation(const CheckUnpaid& check) const {
+  SaleBooks cache;
+  for (const Row& row : unsettled_.all(0, -1)) {
+    auto sold = decoded<consigned::ShopProceeds>(row.record);
+    follow_sale(sold.goods, true, cache);
+    const PartyKey& owner = sold.goods.lot.consignor.key;
+    if (owner.kind == PartyKind::person ? std::ranges::count(check.people, owner.person) > 0
+                                        : owner == PartyKey::of_account(check.account))
+      return "the settlement of shop purchase " + std::to_string(sold.purchase);
+  }
+  return {};
+}
+
+}  // namespace gavel::ledger
