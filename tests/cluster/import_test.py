@@ -1,6 +1,7 @@
 """Catalogue imports on real processes: every sample file runs as a sale, and a terminal settles what is unclear."""
 
 import json
+import zipfile
 from decimal import Decimal
 
 import sales_test
@@ -94,6 +95,45 @@ class Commands(sales_test.SaleTest):
         with open(self.directory / "huge.csv", "wb") as huge:
             huge.truncate(65 << 20)
         self.assertIn("64 MiB", self.typed("sale import winter huge.csv", REJECTED))
+
+    def test_long_descriptions(self) -> None:
+        """a catalogue of long descriptions that exceeds one frame is imported and exported whole"""
+        texts = [("x" * (32_000 if lot % 2 else 24_000 - lot), "y" * 8_000) for lot in range(130)]
+        (self.directory / "cars.csv").write_text("Lot,Title,Start,Description,Condition\n" + "".join(
+            f"{lot},Car,5,{description},{condition}\n" for lot, (description, condition) in enumerate(texts, 1)))
+        self.typed("sale add winter Winter")
+        self.typed("sale import winter cars.csv")
+        self.assertTrue([(lot["description"], lot["condition"]) for lot in self.exported("catalogue")] == texts)
+
+    def test_options(self) -> None:
+        """options skip bad rows, join a mixed lot and read a file without a header, and a replacement shows both values"""
+        self.typed("sale add winter Winter")
+        (self.directory / "lots.csv").write_text("1,Clos,50\n1,Mont,50\n2,Hock,ten\n")
+        command = "sale import winter lots.csv --no-header --map 1=lot --map 2=title --map 3=start --join-rows"
+        self.assertIn("--skip-bad-rows", self.typed(command, REJECTED))
+        self.assertIn("1 skipped (line 3)", self.typed(command + " --skip-bad-rows"))
+        self.assertEqual([lot["title"] for lot in self.exported("catalogue")], ["Clos; Mont"])
+
+        self.typed("person add --name 'Gesa Thiel' --reference 1")
+        (self.directory / "people.csv").write_text("Consignor No,Name,Tax Exempt\n1,Hugo Marsh,no\n2,Ida Roe,no\n")
+        self.assertRegex(self.typed("person import people.csv --yes", REJECTED), "name +Gesa Thiel +Hugo Marsh")
+        self.typed("person import people.csv --skip-bad-rows --sale winter")
+        self.assertEqual([(one["name"], one["tax_exemption"]) for one in self.data("person list")],
+                         [("Gesa Thiel", None), ("Ida Roe", None)])
+        self.assertEqual(self.data("person import people.csv --replace")[0]["changes"][0]["old"], "Gesa Thiel")
+        self.assertEqual(self.data("person show 1")["name"], "Hugo Marsh")
+
+    def test_large_files(self) -> None:
+        """every row of a long list is read, and a small workbook that unpacks to gigabytes of cells is refused"""
+        (self.directory / "many.csv").write_text("Name\n" + "".join(f"Guest {number}\n" for number in range(20_100)))
+        self.assertIn("20100 new", self.typed("person import many.csv --dry-run")[-200:])
+        with zipfile.ZipFile(self.directory / "large.xlsx", "w", zipfile.ZIP_DEFLATED) as book:
+            book.writestr("xl/workbook.xml", "<workbook><sheets><sheet name='People' id='a'/></sheets></workbook>")
+            book.writestr("xl/_rels/workbook.xml.rels",
+                          "<Links><Link Id='a' Target='a.xml'/><Link Id='b' Type='/sharedStrings' Target='b.xml'/></Links>")
+            book.writestr("xl/b.xml", f"<sst><si><t>{'x' * 30_000}</t></si></sst>")
+            book.writestr("xl/a.xml", "<sheet><sheetData>" + "<row><c t='s'><v>0</v></c></row>" * 100_000 + "</sheetData></sheet>")
+        self.assertIn("100 MiB", self.typed("person import large.xlsx", REJECTED))
 
     def test_round_trip(self) -> None:
         """maker, category, condition, fair value and marks survive an export, in a currency with four decimals"""

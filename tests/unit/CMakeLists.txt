@@ -19,7 +19,8 @@ file(GLOB shop_tests CONFIGURE_DEPENDS shop_*.cpp)
 gavel_add_test(unit_shop LABEL unit SOURCES ${shop_tests} LIBRARIES gavel_shop)
 # A whole marketplace on a node: what it costs, and its way into a backup.
 gavel_add_test(unit_market LABEL unit SOURCES market_backup_test.cpp market_size_test.cpp LIBRARIES gavel_host)
-gavel_add_test(unit_import LABEL unit SOURCES import_test.cpp office_books_test.cpp LIBRARIES gavel_books xlsxwriter zip)
+gavel_add_test(unit_import LABEL unit SOURCES import_test.cpp import_values_test.cpp office_books_test.cpp
+               LIBRARIES gavel_books xlsxwriter zip)
 target_compile_definitions(unit_import PRIVATE GAVEL_CATALOGUES="${CMAKE_CURRENT_SOURCE_DIR}/catalogues")
 gavel_add_test(unit_catalogue LABEL unit SOURCES catalogue_state_test.cpp catalogue_import_test.cpp photo_scaling_test.cpp
                LIBRARIES gavel_sale_service gavel_directory gavel_shop gavel_books gavel_photo)

@@ -4,6 +4,7 @@
 #include "client/office/people/person_columns.hpp"
 #include "client/office/people/person_import.hpp"
 #include "client/office/people/person_search.hpp"
+#include "client/office/people/tax_warnings.hpp"
 #include "common/text/person_details.hpp"
 
 namespace gavel::office {
@@ -92,6 +93,156 @@ TEST_CASE("unknown and rival columns of people raise a question that a mapping s
   CHECK(compare_people(file, {}, nullptr).value().questions.at(0).kind == OpenQuestion::Kind::rival_column);
   file.choices.push_back({"Ref"});
   CHECK(compare_people(file, {}, nullptr).value().lines.at(0).put.staff.reference == "2");
+}
+
+/// The filled fields of each person. Importing the file a second time must change nothing.
+std::string people_in(const std::string& csv) {
+  CAPTURE(csv);
+  const PeoplePlan plan = plan_for(csv);
+  if (plan.needs_answers()) return plan.questions.front().problem + "; " + plan.questions.front().remedy;
+  std::string all;
+  for (const PersonLine& line : plan.lines) {
+    if (line.finding == Finding::bad) return line.words;
+    all += all.empty() ? "" : " // ";
+    for (const people::DetailField& field : people::kDetailFields)
+      if (!field.of(line.put.details).empty()) all += field.of(line.put.details) + '|';
+    all += line.put.staff.reference + line.put.staff.notes;
+  }
+  CHECK(plan_for(csv, stored_from(plan)).count(Finding::same) == plan.lines.size());
+  return all;
+}
+
+TEST_CASE("a Google export keeps its further contacts in the notes") {
+  CHECK(people_in("First Name,Middle Name,Last Name,Organization Name,Organization Title,E-mail 1 - Label,E-mail 1 - "
+                  "Value,Phone 1 - Label,Phone 1 - Value,Phone 2 - Value,Address 1 - Formatted,Address 1 - "
+                  "Street,Address 1 - City,Address 1 - Postal Code,Address 1 - Country\n"
+                  "Piet,van,Dam,Dam BV,Owner,* Home,p@example.org ::: q@example.org,Mobile,555-0101,555-0102,\"Dijk "
+                  "4\n2611 AA Delft\nNL\",Dijk 4,Delft,2611 AA,NL\n") ==
+        "Piet van Dam|Dam BV|p@example.org|555-0101|Dijk 4|2611 AA|Delft|NL|E-mail 1 - Value: q@example.org\nPhone 2 - "
+        "Value: 555-0102");
+}
+
+TEST_CASE("an Outlook export does not mix the parts of two addresses") {
+  CHECK(people_in("Title,First Name,Last Name,Suffix,Business Street,Business Street 2,Business City,Business "
+                  "Country/Region,Home Street,Home City,Home Postal Code,Business Fax,Business Phone,Mobile "
+                  "Phone,E-mail Address,E-mail Type,E-mail Display Name,E-mail 2 Address\n"
+                  "Mr.,Al,Orr,Jr.,1 Mill Rd,Unit 2,Troy,United States of America,9 Elm "
+                  "St,Rye,10580,555-0100,555-0101,,al@example.org,SMTP,Al (al@example.org),\n"
+                  ",Bo,Orr,,,,,Canada,9 Elm St,Rye,10580,,,555-0102,/o=Firm/cn=bo,EX,Bo,bo@example.org\n") ==
+        "Al Orr Jr.|al@example.org|555-0101|1 Mill Rd\nUnit 2|Troy|US|Other address: 9 Elm St, 10580, Rye // Bo "
+        "Orr|bo@example.org|555-0102|9 Elm St|10580|Rye|E-mail Address: /o=Firm/cn=bo");
+}
+
+TEST_CASE("a Shopify export loses its apostrophes and keeps its address") {
+  CHECK(people_in(
+            "Customer ID,First Name,Last Name,Email,Accepts Email Marketing,Default Address Company,Default Address "
+            "Address1,Default Address Address2,Default Address City,Default Address Province Code,Default Address "
+            "Country Code,Default Address Zip,Default Address Phone,Phone,Total Spent,Tax Exempt\n"
+            "'5501,Orla,Fen,o@example.org,yes,Fen LLC,4 Quay St,Apt 2,Boston,MA,US,'02110,'+16175550101,,10.00,no\n") ==
+        "Orla Fen|Fen LLC|o@example.org|+16175550101|4 Quay St\nApt 2|02110|Boston|MA|US|5501");
+}
+
+TEST_CASE("the exports of QuickBooks Online and Desktop have their addresses split") {
+  CHECK(
+      people_in("Old Rooms,,,,,\nCustomer Contact List,,,,,\n,Customer,Phone Numbers,Email,Full Name,Billing Address\n"
+                ",Birds Inc,Phone: 555-0101 Fax: 555-0102,\"a@example.org, b@example.org\",Amy Lau,\"4 Finch St.\nSan "
+                "Jose CA 95101\"\n"
+                "\"Monday, Jan 05, 2026 10:00:00 AM GMT-8\",,,,,\n") ==
+      "Amy Lau|a@example.org|555-0101|4 Finch St.|95101|San Jose|CA|Phone Numbers: Fax: 555-0102\nEmail: "
+      "b@example.org\nAlso known as: Birds Inc");
+  CHECK(people_in("Customer,Balance,First Name,M.I.,Last Name,Main Phone,Main Email,Bill to 1,Bill to 2,Bill to 3,Ship "
+                  "to 1,Ship to 2,Resale Num\n"
+                  "\"Abe, Kay\",0.00,Kay,,Abe,555-0101,k@example.org,Kay Abe,5 Hill Rd,\"Troy, NY 12180\",7 Dock "
+                  "Rd,\"Rye, NY 10580\",R-77\n") ==
+        "Kay Abe|k@example.org|555-0101|5 Hill Rd|12180|Troy|NY|7 Dock Rd|10580|Rye|NY|R-77|");
+}
+
+TEST_CASE("a Mailchimp export keeps subscribers without a name, and not their estimated location") {
+  CHECK(people_in("Email Address,First Name,Last Name,Address,Phone "
+                  "Number,MEMBER_RATING,OPTIN_TIME,OPTIN_IP,LATITUDE,CC,REGION,LEID\n"
+                  "a@example.org,Ann,Lee,12 High St  Troy  NY  12180  US,,2,2026-01-05 "
+                  "10:00:00,192.0.2.144,'42.7284000,de,by,1234567890\n"
+                  "b@example.org,,,,,2,,,,,,1234567891\n") ==
+        "Ann Lee|a@example.org|12 High St|12180|Troy|NY|US| // b@example.org|b@example.org|");
+}
+
+TEST_CASE("names, streets and phone numbers are put together from their columns") {
+  CHECK(people_in("Bidder,First Name,Last Name\n101,Nell,Frost") == "Nell Frost|");
+  CHECK(people_in("Name,First Name\nVic Stone,Vic\nVictor,Vic") == "Vic Stone| // Vic Victor|");
+  CHECK(people_in("Name,Surname\nVic,Stone") == "Vic Stone|");
+  CHECK(people_in("Name;Straße;Hausnummer\nGesa;Lindenweg;14a") == "Gesa|Lindenweg 14a|");
+  CHECK(people_in("Name,House No,Street\nHale &amp; Son,14,High St") == "Hale & Son|14 High St|");
+  CHECK(people_in("Name,Phone,Mobile\nWyn,555-0107,\nXan,n/a,555-0108") == "Wyn|555-0107| // Xan|555-0108|");
+  CHECK(people_in("Name,Mailing Address,City\nAnn,1 Low St,Troy") == "Ann|1 Low St|Troy|");
+}
+
+TEST_CASE("contacts that would be lost or misplaced stop the import") {
+  for (const auto& [csv, message] :
+       {std::pair("Name,Sähköposti\nAnn,a@example.org", "--map \"Sähköposti=email\""),
+        {"Name,Puhelin\nAnn,+358 40 555 0101", "--map \"Puhelin=phone\""},
+        {"Name,Adres\nAnn,Kerkstraat 4", "--map \"Adres=billing_street\""},
+        {"Name,Address\nAnn,a@example.org", "--map \"Address=email\""},
+        {"Name,City,ZIP\nAnn,12180,Troy", "not read as billing_city"},
+        {"Name,VAT\nAnn,19", "not read as vat_number"},
+        {"Consignor,Email\nC-17,a@example.org", "no column has the names"},
+        {"Name,Address,City\nYul,12 High St, Apt 4,Troy\nZed,1 Low St,Troy", "has 4 cells"}})
+    CHECK_THAT(people_in(csv), Catch::Contains(message));
+  CHECK(people_in("Name,Email,Referrer,Born,Fax,Spent\nAnn,a@example.org,b@example.org,01.02.1970,555-0100,12345.67") ==
+        "Ann|a@example.org|");
+  CHECK_FALSE(compare_people({"Ann,a@example.org\nBob,b@example.org"}, {}, nullptr));
+}
+
+TEST_CASE("countries are recognized by their short, former and native names") {
+  for (const auto& [name, code] : {std::pair("Hong Kong", "HK"),
+                                   {"Czech Republic", "CZ"},
+                                   {"U.K.", "GB"},
+                                   {"U.S.A", "US"},
+                                   {"The Netherlands", "NL"},
+                                   {"Ivory Coast", "CI"},
+                                   {"Cote d'Ivoire", "CI"},
+                                   {"Trinidad and Tobago", "TT"},
+                                   {"Saint Lucia", "LC"},
+                                   {"Türkiye", "TR"},
+                                   {"Myanmar", "MM"},
+                                   {"Suomi", "FI"},
+                                   {"日本", "JP"},
+                                   {"AND", "AD"},
+                                   {"no", "NO"},
+                                   {"N/A", "N/A"},
+                                   {"n.a.", "n.a."}})
+    CHECK(normalized_detail("billing_country", name) == code);
+}
+
+TEST_CASE("a word for none is no tax exemption or VAT number, and is pointed out in a stored record") {
+  for (const std::string word : {"no", "FALSE", "N/A", "keine", "0", "--", "Not exempt", "k.A.", "Taxable"}) {
+    CHECK(people_in(std::string("Name,Tax Exempt,VAT No\nAnn,").append(word).append(",").append(word)) == "Ann|");
+    const People stored{{.id = 7, .details = {.name = "Ann", .tax_exemption = word}, .staff = {.reference = "1"}}};
+    CHECK_THAT(tax_warnings(stored).at(0), Catch::Contains("person set 7 --tax-exemption none"));
+    CHECK(plan_for("Ref,Tax Exempt\n1," + word, stored).lines.at(0).put.details.tax_exemption.empty());
+  }
+  for (const std::string reason : {"yes", "Non-profit", "No. 4711"})
+    CHECK(people_in("Name,Tax Exempt\nAnn," + reason) == "Ann|" + reason + "|");
+}
+
+TEST_CASE("a row with a stored reference corrects the person, but does not turn them into another one") {
+  const std::string header = "Customer No,Name,Company,Email\n";
+  const People stored = stored_from(plan_for(header + "1,Maria Thiel,,m@example.org"));
+  for (const char* row :
+       {"1,Maria Thiel,,new@example.org", "1,Dr. Maria Theil,,", "1,Maria Rahn,,m@example.org", "1,,,new@example.org"})
+    CHECK(plan_for(header + row, stored).count(Finding::changed) == 1);
+  for (const char* row : {"1,Hugo Marsh,,", "1,Hugo Thiel,,m@example.org", "1,Mario Thiel,,x@example.org",
+                          "1,,Marsh Ltd,h@example.org"}) {
+    CAPTURE(row);
+    CHECK_THAT(plan_for(header + row, stored).lines.at(0).words, Catch::Contains("--ignore \"Customer No\""));
+    CHECK(compare_people({.bytes = header + row, .replace = true}, stored, nullptr).value().can_be_imported());
+  }
+}
+
+TEST_CASE("a person who is stored without a middle name or with an apostrophe is found again") {
+  const People stored{{.id = 1, .details = {.name = "Piet Dam", .email = "p@example.org"}},
+                      {.id = 2, .details = {.name = "Orla Fen"}, .staff = {.reference = "'5501"}}};
+  CHECK(plan_for("ID,First,Middle,Last,Email\n,Piet,van,Dam,p@example.org\n'5501,Orla,,Fen,", stored)
+            .count(Finding::changed) == 2);
 }
 
 TEST_CASE("namesakes with different contacts are not duplicates") {

@@ -242,6 +242,20 @@ TEST_CASE("a page of the catalogue fits into a frame, however long its texts are
   for (const Question& question : {Question{AskCatalogue{}}, Question{AskLots{}}})
     CHECK(wire::encode_any(room.any_answer(Query{wire::encode_any(question), kLevel, true})).size() <
           wire::kMaxFrameBytes);
+  // A client of level 2 would take a shorter page for the whole catalogue.
+  CHECK(std::holds_alternative<Refused>(room.any_answer(Query{wire::encode_any(Question{AskCatalogue{}}), 2, true})));
+}
+
+TEST_CASE("a description of more than 8,000 bytes waits for level 4") {
+  Saleroom room;
+  LotTerms lot = lot_from("1", 100);
+  lot.description.assign(kMaxShortDescription + 1, 'd');
+  const Bytes command = wire::encode_any(Command{PutLot{lot, {}}});
+  Events events;
+  CHECK_THAT(room.sale.apply({++room.slot, room.now, {}, {}, 3}, command, events),
+             Catch::Contains("at most 8000 bytes"));
+  room.done(PutLot{lot, {}});
+  CHECK(room.sale.book().lot(0).terms() == lot);
 }
 
 TEST_CASE("lines that a sale's room stored under a bidder's name show the paddle") {

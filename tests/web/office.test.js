@@ -50,7 +50,7 @@ await inHouse({}, async (house, claim) => {
     await follow(page, 'Lots');
     await follow(page, 'Import a spreadsheet');
     await page.getByLabel('Drop a spreadsheet').setInputFiles(sheet(['Lot;Title;Start;Estimate;Reserve;Seller;Category;Shelf;Picture',
-      '1;Brass <b>lamp</b>;100;200-300;;sue;Lighting;Oak;front.jpg', '2;Clock;about forty;100-150;;sue;Clocks;Teak;', '3;Vase;100;400-500;400;tom;Glass;;', '4;Rug;100;;;tom;;;', '5;Spare;10;;;;;;', ';Total;;;;;;;']));
+      '1;"Brass &lt;b&gt;lamp&lt;/b&gt;";100;200-300;;sue;Lighting;Oak;front.jpg', '2;Clock;about forty;100-150;;sue;Clocks;Teak;', '3;Vase;100;400-500;400;tom;Glass;;', '4;Rug;100;;;tom;;;', '5;Spare;10;;;;;;', ';Total;;;;;;;']));
     await shows(page, '.commit', '4 ready, 1 to fix');
     await look(page, 'office-import');
     await page.getByLabel('Field for column Shelf').selectOption('maker');

@@ -17,7 +17,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
   writeFileSync(inDirectory('winter.csv'), [
     'lot;title;maker;start;description',
     '1;Pocket watch;Bréguet;100;Gold case.',
-    '2;"German violin <b>""A""</b> {{text}}";;100;</script><script>alert(1)</script>',
+    '2;"German violin &lt;b>""A""&lt;/b> {{text}}";;100;"&lt;/script>&lt;script>alert(1)&lt;/script>"',
     '12A;Bow;;100;Made for a violin in Łódź.',
     '437;Map of a Straße;;100;Plate 1 of 2.',
   ].join('\n'));

@@ -42,12 +42,12 @@ export default {
   'All lots': 'Alle Lose',
   'All sales': 'Alle Auktionen',
   'All your devices are logged out. Log in with your new password.': 'Alle Ihre Geräte sind abgemeldet. Melden Sie sich mit dem neuen Passwort an.',
+  'Allow rows to replace a different lot or person': 'Zeilen dürfen ein anderes Los oder eine andere Person ersetzen',
   'Also move its unsold lots here': 'Auch ihre unverkauften Lose hierher verschieben',
   'Also replace invoices whose rates or ownership have changed': 'Auch Rechnungen ersetzen, deren Sätze oder Eigentumsangaben sich geändert haben',
   'Amount': 'Betrag',
   'Amount before tax': 'Nettobetrag',
-  'An xlsx or CSV file with a header row. Nothing changes until you confirm.':
-    'Eine xlsx- oder CSV-Datei mit Kopfzeile. Bis Sie bestätigen, ändert sich nichts.',
+  'An xlsx, ods or CSV file. Nothing changes until you confirm.': 'Eine xlsx-, ods- oder CSV-Datei. Bis Sie bestätigen, ändert sich nichts.',
   'Another account already uses this address. Log in to that account, or reset its password.':
     'Ein anderes Konto verwendet diese Adresse bereits. Melden Sie sich dort an, oder setzen Sie dessen Passwort zurück.',
   'Approve': 'Freigeben',
@@ -269,6 +269,7 @@ export default {
   'Failed': 'Fehlgeschlagen',
   'Fair market value': 'Marktwert',
   'Fee': 'Gebühr',
+  'Field': 'Feld',
   'Field for column {0}': 'Feld für Spalte {0}',
   'Filter': 'Filter',
   'First lot closes': 'Erstes Los endet',
@@ -326,6 +327,7 @@ export default {
   'Incorrect password. If you have forgotten the password of a new account, sign up again with this address.':
     'Das Passwort ist falsch. Wenn Sie das Passwort eines neuen Kontos vergessen haben, registrieren Sie sich mit dieser Adresse erneut.',
   'Increment': 'Schritt',
+  'Invalid tax details: {0}': 'Ungültige Steuerangaben: {0}',
   'Invoice details': 'Rechnungsangaben',
   'Invoice {0}': 'Rechnung {0}',
   'Invoice': 'Rechnung',
@@ -338,6 +340,7 @@ export default {
   'It has expired or was already used.': 'Er ist abgelaufen oder wurde schon verwendet.',
   'Items and orders': 'Artikel und Bestellungen',
   'Items': 'Artikel',
+  'Join rows with the same lot number': 'Zeilen mit derselben Losnummer zusammenfassen',
   'Journal for your accountant': 'Journal für die Buchhaltung',
   'Keep account': 'Konto behalten',
   'Keywords': 'Stichwörter',
@@ -406,8 +409,11 @@ export default {
   'Name': 'Name',
   'Name, if the buyer is not registered': 'Name, falls der Käufer nicht registriert ist',
   'New': 'Neu',
+  'New documents ignore these values. Check the tax on earlier documents, then clear or correct the values.':
+    'Neue Belege ignorieren diese Werte. Prüfen Sie die Steuer auf früheren Belegen, und löschen oder korrigieren Sie dann die Werte.',
   'New password': 'Neues Passwort',
   'New sale': 'Neue Auktion',
+  'New value': 'Neuer Wert',
   'Next': 'Als Nächstes',
   'Next lot': 'Nächstes Los',
   'Next lot closes in': 'Nächstes Los endet in',
@@ -447,6 +453,7 @@ export default {
   'Offer to the next bidder': 'Dem nächsten Bieter anbieten',
   'Offered': 'Angeboten',
   'Offered to you': 'Ihnen angeboten',
+  'Old value': 'Alter Wert',
   'On': 'Ein',
   'On the site': 'Auf der Website',
   'One tap bids the asking price. To leave a maximum bid, enter a higher amount.':
@@ -658,7 +665,9 @@ export default {
   'Simulate payment': 'Zahlung simulieren',
   'Six-digit code from the app': 'Sechsstelliger Code aus der App',
   'Skip': 'Überspringen',
+  'Skip rows that have errors': 'Fehlerhafte Zeilen überspringen',
   'Skip to content': 'Zum Inhalt springen',
+  'Skipped': 'Übersprungen',
   'Soft close': 'Verlängerung',
   'Soft close in minutes': 'Verlängerung in Minuten',
   'Sold for others': 'Für andere verkauft',
@@ -694,6 +703,7 @@ export default {
   'Take back': 'Zurücknehmen',
   'Take back a lot': 'Los zurücknehmen',
   'Tax': 'Steuer',
+  'Tax exemption': 'Steuerbefreiung',
   'Tax exemption: {0}': 'Steuerbefreiung: {0}',
   'Tax included in the invoice price': 'Im Rechnungspreis enthaltene Steuer',
   'Tax on premium and commission': 'Steuer auf Aufgeld und Provision',
@@ -727,6 +737,7 @@ export default {
   'The date of this sale will be announced.': 'Der Termin dieser Auktion wird noch bekannt gegeben.',
   'The fair market value is {0}. Only what you pay above it can count as a donation.':
     'Der Marktwert beträgt {0}. Nur was Sie darüber hinaus zahlen, kann als Spende gelten.',
+  'The file has no header row': 'Die Datei hat keine Kopfzeile',
   'The invoice includes tax, but does not show it separately.': 'Die Rechnung enthält die Steuer, weist sie aber nicht gesondert aus.',
   'The lot has just changed. Check the amounts and press the key again.':
     'Das Los hat sich gerade geändert. Prüfen Sie die Beträge und drücken Sie die Taste erneut.',
@@ -763,6 +774,8 @@ export default {
   'This person does not exist.': 'Diese Person gibt es nicht.',
   'This replaces your tax table. The examples are not tax advice, so ask your accountant to check them.':
     'Dies ersetzt Ihre Steuertabelle. Die Beispiele sind keine Steuerberatung. Lassen Sie sie von Ihrem Steuerberater prüfen.',
+  'This row would replace a different lot or person. Fix its number, skip it, or allow this in the import options.':
+    'Diese Zeile würde ein anderes Los oder eine andere Person ersetzen. Korrigieren Sie die Nummer, überspringen Sie die Zeile oder erlauben Sie es in den Importoptionen.',
   'This sale does not exist or has been archived.': 'Diese Auktion existiert nicht oder wurde archiviert.',
   'This sale has ended.': 'Diese Auktion ist beendet.',
   'This sale has no live lots to open.': 'Diese Auktion hat keine Lose zum Aufrufen.',

@@ -2,7 +2,7 @@
 import { el } from '../all/dom.js';
 import { notice } from '../all/site.js';
 import { t } from '../all/words.js';
-import { amount, choice, count, edit, text } from './forms.js';
+import { amount, choice, count, edit, text, tick } from './forms.js';
 import { dropTarget, pickFiles, uploadByName } from './photos.js';
 import { ListState, action, h, heading, report, runTask, screen, section, status, table } from './view.js';
 
@@ -29,7 +29,13 @@ const emptyRequest = () => ({
   file: '', sheet: '', encoding: '', decimal_mark: '',
   columns: /** @type {Api['ColumnMapping'][]} */ ([]), fixes: /** @type {Api['CellFix'][]} */ ([]), skipped: /** @type {number[]} */ ([]),
   number_from: /** @type {number | null} */ (null), default_start: /** @type {number | null} */ (null), reason: '',
+  no_header: false, skip_bad_rows: false, join_rows: false, replace: false,
 });
+
+/** @param {Api['PlannedRow']} row */
+const changesOf = row => row.changes.length > 0 && table(t('Row {0}', row.row), row.changes, [
+  [t('Field'), ({ field }) => fieldNames()[field] ?? field.replaceAll('_', ' ')], [t('Old value'), change => change.before], [t('New value'), change => change.after],
+]);
 
 class Import {
   request = emptyRequest();
@@ -74,7 +80,11 @@ class Import {
       decimal_mark: choice(t('Read amounts as'), [['', t('Detect')], ['.', '1,200.50'], [',', '1.200,50']], request.decimal_mark),
       sheet: text(t('Sheet of the workbook'), request.sheet),
       encoding: text(t('Character encoding'), request.encoding),
+      no_header: tick(t('The file has no header row'), request.no_header),
+      skip_bad_rows: tick(t('Skip rows that have errors'), request.skip_bad_rows),
+      replace: tick(t('Allow rows to replace a different lot or person'), request.replace),
       ...sale && {
+        join_rows: tick(t('Join rows with the same lot number'), request.join_rows),
         number_from: count(t('Number the lots, starting at'), request.number_from ?? 0),
         default_start: amount(t('Start price for lots without one'), request.default_start ?? 0, sale.currency),
         reason: text(t('Reason, if the lot is open or has bids (bidders can see it)'), request.reason),
@@ -99,7 +109,8 @@ class Import {
     screen.draw();
     try {
       /** @type {Api['ImportPlan']} */
-      const { rows } = await runTask(this.path, { ...this.request, ...this.fixed, edition: plan.edition, commit: true });
+      const done = await runTask(this.path, { ...this.request, ...this.fixed, edition: plan.edition, commit: true });
+      const rows = done.rows.filter(row => row.finding !== 'bad');
       if (this.sale && this.photos.length) await uploadByName(this.sale, this.photos, rows);
       addEventListener('hashchange', () => notice('lead', t('Done'), t('Rows imported: {0}', rows.length)), { once: true });
       location.hash = this.back;
@@ -132,13 +143,15 @@ class Import {
   /** @param {Api['ImportPlan']} plan */
   rows(plan) {
     /** @type {Record<string, import('./view.js').View>} */
-    const findings = { added: status('lead', t('New')), changed: status('move', t('Changed')), same: status('done', t('Unchanged')), bad: status('out', t('To fix')) };
+    const findings = { added: status('lead', t('New')), changed: status('move', t('Changed')), same: status('done', t('Unchanged')),
+      bad: status('out', this.request.skip_bad_rows ? t('Skipped') : t('To fix')) };
     const rows = plan.rows.toSorted((a, b) => Number(b.finding === 'bad') - Number(a.finding === 'bad'));
     return this.list.paged(rows, some => table(t('Rows'), some, [
       [t('Row'), row => row.row, 'fig'],
-      [this.sale ? t('Lot') : t('Name'), row => [`${row.lot} ${row.title}`, h('span.cap', null, row.remark)]],
+      [this.sale ? t('Lot') : t('Name'), row => [`${row.lot} ${row.title}`, h('span.cap', null, row.replaces && row.finding === 'bad'
+        ? t('This row would replace a different lot or person. Fix its number, skip it, or allow this in the import options.') : row.remark), changesOf(row)]],
       [t('Status'), row => findings[row.finding]],
-      ['', row => h('div.line', null, row.finding === 'bad' && action(t('Fix'), () => this.fix(plan, row), 'button.link'),
+      ['', row => h('div.line', null, row.cells.length > 0 && action(t('Fix'), () => this.fix(plan, row), 'button.link'),
         action(t('Skip'), () => this.update({ skipped: [...this.request.skipped, row.row] }), 'button.link'))],
     ], { props: row => ({ key: row.row }) }));
   }
@@ -147,21 +160,22 @@ class Import {
     const { plan, request } = this;
     const open = (/** @type {File[]} */ [file]) => this.open(file);
     const bad = plan?.rows.filter(row => row.finding === 'bad').length ?? 0;
+    const toFix = request.skip_bad_rows ? 0 : bad;
     const keepPhotos = (/** @type {File[]} */ files) => {
       this.photos = files;
       screen.draw();
       return false;
     };
     return [
-      h('div.drop', dropTarget(open), pickFiles(t('Drop a spreadsheet here, or choose a file'), open, { accept: '.xlsx,.csv,.tsv,.txt' }),
-        h('p.cap', null, this.name || t('An xlsx or CSV file with a header row. Nothing changes until you confirm.'))),
+      h('div.drop', dropTarget(open), pickFiles(t('Drop a spreadsheet here, or choose a file'), open, { accept: '.xlsx,.ods,.csv,.tsv,.txt' }),
+        h('p.cap', null, this.name || t('An xlsx, ods or CSV file. Nothing changes until you confirm.'))),
       this.name && section(t('Columns'), action(t('Import options'), () => this.editOptions()), plan && [
         plan.questions.filter(question => question.column === null).map(question => h('p.wrong', null, question.problem, '. ', t('Map a column, or use the import options.'))),
         this.columns(plan), plan.remarks.map(remark => h('p.cap', null, remark))]),
       plan && this.sale && h('div.drop', dropTarget(keepPhotos), pickFiles(t('Drop photographs here, or choose files'), keepPhotos, { multiple: true }),
         h('p.cap', null, t('Photographs to upload with the lots: {0}', this.photos.length))),
       plan && section(t('Rows'), request.skipped.length > 0 && action(t('Include the skipped rows again'), () => this.update({ skipped: [] })), this.rows(plan)),
-      plan && h('div.commit.spread', null, h('p', { role: 'status' }, t('{0} ready, {1} to fix, {2} skipped', plan.rows.length - bad, bad, request.skipped.length)),
+      plan && h('div.commit.spread', null, h('p', { role: 'status' }, t('{0} ready, {1} to fix, {2} skipped', plan.rows.length - bad, toFix, request.skipped.length + bad - toFix)),
         h('div.line', null, h('a.button', { href: this.back }, t('Cancel')),
           h('button.main', { type: 'button', disabled: !plan.ready || this.isBusy, onClick: () => this.commit(plan) }, t('Import')))),
     ];

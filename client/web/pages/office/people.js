@@ -9,6 +9,7 @@ import { ListState, action, facts, h, heading, rowAction, section, status, table
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
 
 const list = new ListState();
+const taxList = new ListState();
 
 /**
  * @param {string} title @param {Api['Person']} [person] absent for a new one
@@ -27,6 +28,7 @@ export function editPerson(title, person, then) {
     city: text(t('City'), details?.billing.city),
     country: text(t('Country code, such as DE'), details?.billing.country, { maxlength: 2 }),
     vat_number: text(t('VAT number'), details?.vat_number),
+    tax_exemption: text(t('Tax exemption'), details?.tax_exemption),
     reference: text(t('Customer number'), person?.staff.reference),
     notes: lines(t('Staff notes'), person?.staff.notes),
   }, async ({ street, postcode, city, country, reference, notes, ...rest }) => {
@@ -66,16 +68,35 @@ export function approvals(names, people) {
 export const personLink = (person, otherwise = '') => person
   ? [h('a', { href: `#/people/${person.id}` }, nameOf(person)), h('span.cap', null, person.details.email)] : otherwise;
 
+/** Lists those of the people whose VAT number or tax exemption is a word such as "no". @param {Api['Person'][]} people */
+async function invalidTaxValues(people) {
+  // The server reads every record, so it is asked only if some value has no number in it.
+  if (!people.some(({ details }) => [details.vat_number, details.tax_exemption].some(value => /^[^1-9]+$/.test(value)))) return () => null;
+  const byId = new Map(people.map(person => [person.id, person]));
+  /** @type {Api['IgnoredTaxValues']} */
+  const { values } = await gavel.get('/api/people/invalid-tax');
+  const rows = values.filter(one => byId.has(one.person));
+  const title = t('Invalid tax details: {0}', rows.length);
+  return () => rows.length > 0 && section(title, null, [
+    h('p', null, t('New documents ignore these values. Check the tax on earlier documents, then clear or correct the values.')),
+    taxList.paged(rows, some => table(title, some, [
+      [t('Name'), row => personLink(byId.get(row.person))],
+      [t('Field'), row => `${row.field === 'vat_number' ? t('VAT number') : t('Tax exemption')}: ${row.value}`],
+    ]))]);
+}
+
 /** @returns {Promise<Draw>} */
 export async function peopleScreen() {
   const people = await listPeople();
   const waiting = await waitingAccounts(people);
+  const taxWarning = await invalidTaxValues(people);
   const matches = (/** @type {Api['Person']} */ { details, account, staff }) =>
     list.matches(details.name, details.company, details.email, details.phone, details.billing.city, account, staff.reference);
   return () => [
     heading(t('People'), t('Bidders and consignors'), list.search(t('Search people')), h('a.button', { href: '#/people/import' }, t('Import a spreadsheet')),
       action(t('Add a person'), () => editPerson(t('Add a person')), 'button.main')),
     approvals(waiting, people),
+    taxWarning(),
     list.paged(people.filter(matches), some => table(t('People'), some, [
       [t('Name'), person => personLink(person)], [t('Company'), person => person.details.company], [t('City'), person => person.details.billing.city],
       [t('Phone'), person => person.details.phone], [t('Account'), person => person.account], [t('Customer number'), person => person.staff.reference],
@@ -105,12 +126,14 @@ export async function personScreen(id) {
   const person = (await listPeople()).find(one => one.id === id || one.merged_ids.includes(id));
   if (!person) throw new Error(t('This person does not exist.'));
   const [history, { documents }] = isStaff() ? await Promise.all([historyOf(person), gavel.get(`/api/people/${person.id}/documents`)]) : [[], { documents: [] }];
+  const taxWarning = await invalidTaxValues([person]);
   const { details, staff } = person;
   const { street, postcode, city, country } = details.billing;
   return () => [
     heading(nameOf(person), h('a', { href: '#/people' }, t('People')),
       action(person.approved ? t('Withdraw approval') : t('Approve'), () => approve(saleNameOf(person), !person.approved)),
       action(t('Edit'), () => editPerson(nameOf(person), person), 'button.main')),
+    taxWarning(),
     h('div.columns', null,
       facts([[t('Company'), details.company], [t('E-mail address'), details.email], [t('Phone'), details.phone],
         [t('Address'), [street, `${postcode} ${city}`.trim(), country].filter(Boolean).join('\n')]]),

@@ -1,0 +1,242 @@
+// An import of lots judges columns by their values, and drops or replaces nothing without saying so.
+#include <unistd.h>
+#include <zip.h>
+
+#include <catch2/catch.hpp>
+#include <filesystem>
+
+#include "client/office/import/catalogue.hpp"
+#include "client/sheet/markup.hpp"
+#include "client/sheet/number_format.hpp"
+
+namespace gavel::import_values {
+namespace {
+
+using Catch::Contains;
+using office::CatalogueFile, office::Comparison, office::Finding;
+
+Comparison compared(const CatalogueFile& file, const std::string& stored = {}) {
+  std::vector<sale::LotEntry> present;
+  if (!stored.empty())
+    for (const sale::LotTerms& lot : compared({stored}).lots_to_send()) present.emplace_back().terms = lot;
+  auto plan = office::compare_catalogue(file, {}, present);
+  if (!plan) FAIL(plan.error().message);
+  return *std::move(plan);
+}
+
+sale::LotTerms first_lot(const CatalogueFile& file) {
+  const Comparison plan = compared(file);
+  INFO(plan.lines.at(0).words << (plan.questions.empty() ? "" : plan.questions[0].problem));
+  CHECK(plan.can_be_imported());
+  return plan.lines.at(0).lot;
+}
+
+std::string refusal_of(const Bytes& file) {
+  const auto plan = office::compare_catalogue({file}, {}, {});
+  return plan ? "accepted" : plan.error().message;
+}
+
+/// Lots that start at 50, 900, 200 and 1,500, with a further column: its header and its values, separated by '|'.
+CatalogueFile with_column(const std::string& column) {
+  const std::vector<std::string> rows{"Lot;Title;Start;", "1;Jug;50;", "2;Desk;900;", "3;Rug;200;", "4;Clock;1500;"};
+  CatalogueFile file;
+  std::size_t row = 0;
+  for (const std::string& cell : sheet::split_at(column, "|")) file.bytes += rows.at(row++) + cell + '\n';
+  return file;
+}
+
+Bytes ods_with(const std::string& tables) {
+  const std::string xml =
+      "<o:document-content><o:automatic-styles><s:style s:name='off'><s:table-properties t:display='false'/></s:style>"
+      "</o:automatic-styles><o:body><o:spreadsheet>" +
+      tables + "</o:spreadsheet></o:body></o:document-content>";
+  const auto path = std::filesystem::temp_directory_path() / ("gavel-ods-" + std::to_string(::getpid()));
+  zip_t* archive = zip_open(path.c_str(), ZIP_CREATE | ZIP_TRUNCATE, nullptr);
+  zip_file_add(archive, "content.xml", zip_source_buffer(archive, xml.data(), xml.size(), 0), 0);
+  REQUIRE(zip_close(archive) == 0);
+  Bytes bytes = sheet::read_file(path, 1U << 20U).value();
+  std::filesystem::remove(path);
+  return bytes;
+}
+
+std::string ods_cell(const std::string& text, const std::string& attributes = {}) {
+  return "<t:table-cell " + attributes + "><x:p>" + text + "</x:p></t:table-cell>";
+}
+
+std::string ods_row(const std::string& cells, int repeats = 1) {
+  return "<t:table-row t:number-rows-repeated='" + std::to_string(repeats) + "'>" + cells +
+         "<t:table-cell t:number-columns-repeated='16000'/></t:table-row>";
+}
+
+TEST_CASE("prices under an unknown header stop the import until they are mapped or ignored") {
+  const std::string column = GENERATE("Limiet|400", "Einliefererlimit|60|1000|250|1800", "Riserva|geen|1.200,00| |geen",
+                                      "Bevakning|83|1494|332|2490", "底价|€ 7", "Schatting|80-120|1000-1500",
+                                      "Soglia| |1800| |2000", "Limiet|333", "Lowest hammer|60|950", "Net (€)|3|4",
+                                      "Limiet|400|950|1200|1500", "Cena minimalna|120 zł");
+  CAPTURE(column);
+  CatalogueFile file = with_column(column);
+  const Comparison plan = compared(file);
+  REQUIRE_FALSE(plan.can_be_imported());
+  const std::string header = plan.columns.at(3).header;
+  CHECK_THAT(plan.questions.at(0).remedy, Contains("--map \"" + header + "=reserve\" or --ignore \"" + header + '"'));
+  file.choices.push_back({header});
+  CHECK(compared(file).can_be_imported());
+}
+
+TEST_CASE("years, weights, stock numbers and past results stop nothing") {
+  const std::string column =
+      GENERATE("Year|1900|1950", "Rok|1890|1965|1820|2004", "Weight (g)|60|950|250", "Vikt|12.4|830.2|96.1|3.75",
+               "Stock No|100|1000|300", "Lager|1041|1042|1043|1044", "Lager|00120|00950", "Varenr|R100|R950",
+               "Lager|20417|31288|18733|40121", "Hammer|€60|€950", "Mileage|45,000|82,000", "Hal|1|2|1|3",
+               "Added|2026-01-05", "Maat|30x40|80x120", "Consignor ID|100|900");
+  CAPTURE(column);
+  CHECK(compared(with_column(column)).can_be_imported());
+}
+
+TEST_CASE("a column is not taken for a field that its values contradict") {
+  CHECK(first_lot({"object_id,lot_id_txt,title,start\n9004411,27,Bowl,400"}).number == "27");
+  CHECK(first_lot({"id,lot_id,title,start\n1,27,Bowl,400"}).number == "27");
+  CHECK(first_lot({"Lot,Title,Start\n90044,Bowl,400"}).number == "90044");
+  CHECK(first_lot({"Lot,Title,Start,Opening Bid\n1,Bowl,2026-03-01 10:00,40"}).start_price.minor == 4'000);
+  CHECK(first_lot({"Lot,Title,Start,Reserve,Reserve Price\n1,Bowl,40,Yes,90"}).reserve == 9'000);
+  CHECK_FALSE(compared({"Lot,Title,Start,Reserve\n1,Bowl,40,Yes"}).can_be_imported());
+  CatalogueFile file{"ID,Title,Start\n9004411,Bowl,400"};
+  CHECK_FALSE(compared(file).can_be_imported());
+  file.choices.push_back(office::parse_column_choice("ID=lot").value());
+  CHECK(first_lot(file).number == "9004411");
+}
+
+TEST_CASE("the name of the goods is the title, and the name of a client is not") {
+  CHECK(first_lot({"lot no,Wine Name,Description,Low Est\n1,2010 Clos,In a case,300"}).title == "2010 Clos");
+  CHECK(first_lot({"Lot,Client Name,Pigeon Name,Start\n1,Ann Lee,Blue Ace,300"}).title == "Blue Ace");
+  CHECK_FALSE(compared({"Lot,Client Name,Start\n1,Ann Lee,300"}).can_be_imported());
+  CHECK(first_lot({"Lot;Titre;Estimation;Réserve\n1;Commode;800 / 1 200 €;1000"}).reserve == 100'000);
+}
+
+TEST_CASE("a row corrects a stored lot, but turns it into another one only on request") {
+  const std::string stored = "Lot,Title,Start\n1,Oak chest of drawers,100\n2,Elm chest of drawers,100\n3,TBC,5";
+  for (const char* row : {"1,Oak chest of drawers,150", "1,A Georgian oak chest of drawers,150",
+                          "1,Oak chset of drawers,", "1,Ash chest of drawers,100", "3,Brass lamp,40"}) {
+    CAPTURE(row);
+    CHECK(compared({Bytes("Lot,Title,Start\n") + row}, stored).count(Finding::changed) == 1);
+  }
+  for (const char* row : {"1,Brass lamp,100", "1,Elm chest of drawers,100", "1,Ash chest of drawers,900"}) {
+    CAPTURE(row);
+    CatalogueFile file{Bytes("Lot,Title,Start\n") + row};
+    const Comparison plan = compared(file, stored);
+    CHECK_FALSE(plan.can_be_imported());
+    CHECK(plan.lines[0].changes.at(0).before == "Oak chest of drawers");
+    CHECK_THAT(row, Contains(plan.lines[0].changes.at(0).after));
+    file.replace = true;
+    CHECK(compared(file, stored).count(Finding::changed) == 1);
+  }
+  CHECK(compared({"Lot,Description\n1,Brass lamp"}, "Lot,Description,Start\n1,Oak chest,5").lines[0].replaces);
+}
+
+TEST_CASE("skipping bad rows leaves out only those, and never an unmapped price") {
+  const Comparison plan =
+      compared({.bytes = "Lot,Title,Start\n1,Jug,5\n2,Cup,ten\n3,Mug, blue,50\n4,Pot,", .skip_bad = true});
+  CHECK(plan.can_be_imported());
+  CHECK(plan.lots_to_send().size() == 1);
+  CHECK(plan.count(Finding::bad) == 3);
+  for (const char* text : {"Lot,Title,Start\n2,Cup,ten", "Lot,Title,Start,Limiet\n1,Jug,50,400"})
+    CHECK_FALSE(compared({.bytes = text, .skip_bad = true}).can_be_imported());
+}
+
+TEST_CASE("the rows of a mixed lot are joined on request, unless their prices differ") {
+  CatalogueFile file{"Lot,Title,Qty,Low Est\n3,Clos,1,800\n3,Mont,2,800\n,Port,3,\n4,Hock,6,90\n"};
+  CHECK_THAT(compared(file).lines.at(1).words, Contains("--join-rows"));
+  file.join_rows = true;
+  const sale::LotTerms lot = first_lot(file);
+  CHECK(lot.title == "Clos; Mont; Port");
+  CHECK(lot.description == "1 × Clos\n2 × Mont\n3 × Port");
+  CHECK((lot.quantity == 6 && lot.estimate_low == 80'000));
+  CHECK(compared(file).lines.size() == 2);
+  file.bytes += "4,Sack,1,70\n";
+  CHECK_THAT(compared(file).lines.at(1).words, Contains("differ in 'Low Est'"));
+}
+
+TEST_CASE("a file without a header keeps its first row") {
+  CatalogueFile file{"1;Jug, blue;5,50\n2;Cup;7\n"};
+  CHECK_THAT(refusal_of("1,Jug,5\n2,Cup,7\n"), Contains("--no-header"));
+  file.no_header = true;
+  for (const char* mapping : {"1=lot", "2=title", "3=start"})
+    file.choices.push_back(office::parse_column_choice(mapping).value());
+  CHECK(first_lot(file).title == "Jug, blue");
+  CHECK(first_lot(file).start_price.minor == 550);
+}
+
+TEST_CASE("HTML becomes plain text in every field") {
+  const sale::LotTerms lot =
+      first_lot({"Lot,Title,Maker,Start,PicURL\n1,<b>Cup</b> &amp; "
+                 "saucer,Ch&acirc;teau,5,\"https://example.org/w_1,h_2/a.jpg | https://example.org/b.jpg\""});
+  CHECK(lot.title == "Cup & saucer");
+  CHECK(lot.maker == "Château");
+  CHECK(lot.picture == "https://example.org/w_1,h_2/a.jpg");
+  for (const auto& [html, text] :
+       {std::pair("<style>p{color:red}</style><script>a<b</script>Jug<!-- draft -->", "Jug"),
+        {"<table><tr><td>Year</td>\n<td nowrap>1965</td></tr><tr><td>Miles<td>12</table>End",
+         "Year 1965\nMiles 12\nEnd"},
+        {"5<sup>1</sup>/<sub>2</sub> in, 10<sup>3</sup>, 19<sup>th</sup>", "5 1/2 in, 10³, 19th"},
+        {"<a href=\"x?a>b\" title=\"<\">Map</a><o:p></o:p> &#150; <label> &copy=1", "Map – <label> &copy=1"},
+        {"one\ntwo<br><br>three <ann@example.org>", "one\ntwo\n\nthree <ann@example.org>"}})
+    CHECK(sheet::html_to_text(html).value() == text);
+  std::string nested;
+  for (int i = 0; i <= 10'000; ++i) nested += "<div>";
+  CHECK_FALSE(sheet::html_to_text(nested));
+}
+
+TEST_CASE("percent, phone and postcode formats are read as displayed") {
+  const auto shown = [](const char* number, const char* format) {
+    return sheet::number_cell(number, sheet::NumberFormat(format)).shown;
+  };
+  const char* phone = R"([<=9999999]###\-####;\(###\)\ ###\-####)";
+  CHECK(shown("6175550109", phone) == "(617) 555-0109");
+  CHECK(shown("5550109", phone) == "555-0109");
+  CHECK(shown("21101234", "00000\\-0000") == "02110-1234");
+  CHECK(shown("612345678", R"(0#" "##" "##" "##" "##)") == "06 12 34 56 78");
+  CHECK(sheet::number_cell("0.145", sheet::NumberFormat("0%")).text == "14.5%");
+}
+
+TEST_CASE("an ods file is read as displayed, without its comments and hidden sheets") {
+  const std::string header =
+      ods_row(ods_cell("Lot") + ods_cell("Title") + ods_cell("Start") + ods_cell("Reserve") + ods_cell("Commission"));
+  const auto file = [&](const std::string& currency) {
+    return CatalogueFile{ods_with(
+        "<t:table t:name='Old' t:style-name='off'>" + header + "</t:table><t:table t:name='Lots'>" + header +
+        ods_row("", 3) +
+        ods_row(ods_cell("7,10", "o:value-type='float' o:value='7.1'") +
+                "<t:table-cell><o:annotation><x:p>secret</x:p></o:annotation><x:p>Blue<x:s/><x:span>jug</x:span></"
+                "x:p></t:table-cell>" +
+                ods_cell("1.200", "o:value-type='currency' o:value='1200' t:number-columns-repeated='2' o:currency='" +
+                                      currency + "'") +
+                ods_cell("15 %", "o:value-type='percentage' o:value='0.15'")) +
+        ods_row("", 1'000'000) + "</t:table>")};
+  };
+  const sale::LotTerms lot = first_lot(file("EUR"));
+  CHECK(lot.number + " " + lot.title == "7.10 Blue jug");
+  CHECK((lot.start_price.minor == 120'000 && lot.reserve == 120'000));
+  CHECK(lot.billing.commission.value().at(0).rate == sale::kWhole * 15 / 100);
+  CHECK(compared(file("EUR")).lines[0].number == 5);
+  CHECK_THAT(compared(file("USD")).lines[0].words, Contains("not in USD"));
+}
+
+TEST_CASE("a file is read whole or refused with the limit that it exceeds") {
+  const auto wide = [](std::size_t gap) {
+    return "Lot,Title,Start" + std::string(gap, ',') + "Reserve\n1,Jug,5" + std::string(gap, ',') + "400";
+  };
+  CHECK(first_lot({wide(sheet::kMostColumns - 3)}).reserve == 40'000);
+  CHECK_THAT(refusal_of(wide(sheet::kMostColumns - 2)), Contains("1024 columns"));
+  const std::string top = "<t:table>" + ods_row(ods_cell("Lot") + ods_cell("Title") + ods_cell("Start"));
+  const std::string endless = ods_row(ods_cell("1"), 2'000'000'000) + "</t:table>";
+  CHECK_THAT(refusal_of(ods_with(top + endless)), Contains("120000 rows"));
+  CHECK_THAT(refusal_of(ods_with(top + ods_row(ods_cell(std::string(30'000, 'x')), 5'000) + "</t:table>")),
+             Contains("100 MiB"));
+  // A large sheet that is not imported does no harm.
+  CHECK(first_lot({ods_with("<t:table>" + endless + top + ods_row(ods_cell("1") + ods_cell("Jug") + ods_cell("5")) +
+                            "</t:table>")})
+            .title == "Jug");
+}
+
+}  // namespace
+}  // namespace gavel::import_values

@@ -1,0 +1,47 @@
+// The back office's imports stop at lost prices and replaced records, and words for none do not remove tax.
+import assert from 'node:assert/strict';
+import { browserFor, fillIn, logIn, look, press, shows } from './browser.js';
+import { inHouse } from './house.js';
+
+/** @param {string[]} lines */
+const sheet = (...lines) => ({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) });
+
+await inHouse({ nodes: 1 }, async (house, claim) => {
+  for (const line of ['ledger house --name House --address Street', 'ledger tax use us', 'ledger tax set --checked',
+    'sale add winter Winter --currency USD --premium 25 --tax-treatment standard', 'lot add winter/1 --title Clock --start 1000']) await house.gavel(line);
+  const { url } = await house.web();
+  const page = await (await browserFor(house))(`${url}/office`);
+  await page.click('main button.main');
+  await logIn(page, 'office');
+  const admin = await house.client(url, 'office');
+
+  await claim('an unknown price column needs a decision, and a replacement shows both values', async () => {
+    await page.goto(`${url}/office#/sales/winter/import`);
+    await page.getByLabel('Drop a spreadsheet').setInputFiles(sheet('Lot,Title,Start,Limiet', '1,Brass lamp,40,', '2,Clos,50,400', '2,Mont,50,400'));
+    await shows(page, 'tr', /Limiet.*Decide/);
+    await shows(page, 'td tr', /Title ?Clock ?Brass lamp/);
+    await look(page, 'office-import-stopped');
+    await page.getByLabel('Field for column Limiet').selectOption('reserve');
+    await fillIn(page, 'Import options', { 'Skip rows': true, 'Join rows': true });
+    await shows(page, '.commit', '1 ready, 0 to fix, 1 skipped');
+    await press(page, 'Import');
+    await shows(page, 'h2', 'Lots: 2');
+    const { lots } = await admin.get('/api/sales/winter/catalogue');
+    assert.deepEqual(lots.map(({ terms }) => [terms.title, terms.reserve]), [['Clock', 0], ['Clos; Mont', 40000]]);
+  });
+
+  await claim('a stored exemption "no" is pointed out, and the invoice has its tax', async () => {
+    await admin.command('/api/people', { people: [{ details: { name: 'Orla Fen', tax_exemption: 'no' } }] });
+    assert.equal((await house.gavel('person list --invalid-tax'))[0].name, 'Orla Fen');
+    for (const line of ['sale register winter --person 1', 'sale start winter --duration 1h', 'bid winter/1 1000 --bidder person:1', 'sale end winter --reason over'])
+      await house.gavel(line);
+    assert.equal((await house.gavel('sale bill winter'))[0].total_minor, 136094);
+    await page.goto(`${url}/office#/people`);
+    await shows(page, 'tr', /Orla Fen.*Tax exemption: no/);
+    await look(page, 'office-invalid-tax');
+    await page.goto(`${url}/office#/people/1`);
+    await shows(page, 'h1', 'Orla Fen');
+    await fillIn(page, 'Edit', { 'Tax exemption': '' });
+    assert.deepEqual((await admin.get('/api/people/invalid-tax')).values, []);
+  });
+});
