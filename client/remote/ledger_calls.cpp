@@ -4,11 +4,14 @@
 #include <map>
 #include <utility>
 
+#include "client/remote/party_calls.hpp"
 #include "common/ledger/lines.hpp"
+#include "common/ledger/parties.hpp"
 #include "common/ledger/released.hpp"
 #include "common/sale/charges.hpp"
 #include "common/text/tax_ids.hpp"
 #include "common/text/text.hpp"
+#include "common/wire/ledger/person_ref.hpp"
 #include "common/wire/people/messages.hpp"
 
 namespace gavel::cli {
@@ -151,13 +154,24 @@ ClusterResult<ledger::Statement> LedgerCalls::statement(const std::string& numbe
   return std::move(found->front());
 }
 
+ClusterResult<std::vector<SaleParty>> LedgerCalls::recipients(const std::string& sale) {
+  return ask<ledger::Recipients, ledger::Answer>(wire::encode_as<ledger::Question>(ledger::AskRecipients{sale}))
+      .map([](auto all) { return std::move(all.parties); });
+}
+
+ClusterResult<void> LedgerCalls::record(const ledger::ConfirmRecipient& confirm) {
+  const auto outcome = command(wire::encode_as<ledger::Command>(confirm));
+  if (!outcome) return fail(outcome.error());
+  return expect_from_ledger<ledger::Done, ledger::Reply>(*outcome).map([](const ledger::Done& /*done*/) {});
+}
+
 ClusterResult<void> LedgerCalls::add_details(std::vector<ledger::Party*> parties) {
   const auto open = cluster_.standing("house/people");
   if (!open) return fail(open.error());
   for (std::size_t first = 0; *open && first < parties.size(); first += kPeoplePerQuery) {
     people::AskListedPeople ask;
     for (std::size_t i = first; i < std::min(first + kPeoplePerQuery, parties.size()); ++i)
-      ask.people.push_back({parties[i]->person, parties[i]->account});
+      ask.people.push_back(ledger::person_ref(*parties[i]));
     const auto found = expect<people::People, people::Answer>(
         cluster_.connection().query((*open)->group, wire::encode_as<people::Question>(ask)));
     if (!found) return fail(found.error());
@@ -165,6 +179,7 @@ ClusterResult<void> LedgerCalls::add_details(std::vector<ledger::Party*> parties
       const people::Person& person = found->people[i];
       ledger::Party& party = *parties[first + i];
       party.person = person.id;
+      if (party.key.is_set() && person.id != 0) party.key = PartyKey::of_person(person.id);
       party.name = person.details.name;
       party.company = person.details.company;
       party.vat_id = people::effective_vat_number(person.details.vat_number);
@@ -206,7 +221,13 @@ ClusterResult<ledger::Books> LedgerCalls::books_of(SaleCalls& sale) {
         ledger::result_of(lot.terms, lot.view.state, lot.view.leader, lot.view.price.minor, lot.view.end));
     books.results.back().buyer = buyers[books.results.back().paddle];
   }
+  auto in_sale = parties_in(cluster_, sale);
+  if (!in_sale) return fail(in_sale.error());
+  // The details that are added below resolve the keys.
+  ledger::identify(books, sale::Roster(*std::move(in_sale)), std::identity());
   std::vector<ledger::Party*> parties;
+  for (ledger::Agreement& agreement : books.agreements)
+    if (agreement.party.key.is_set()) parties.push_back(&agreement.party);
   for (ledger::LotResult& result : books.results)
     for (ledger::Party* party : {&result.buyer, &result.consignor})
       if (!party->account.empty()) parties.push_back(party);

@@ -33,12 +33,15 @@ class LedgerCalls {
   ClusterResult<std::vector<ledger::Statement>> statements(ledger::AskDocuments filter);
   /// Fails with ErrorKind::not_found if there is no such document.
   ClusterResult<ledger::Statement> statement(const std::string& number);
+  /// The parties to whom a sale has issued documents.
+  ClusterResult<std::vector<SaleParty>> recipients(const std::string& sale);
   /// What the ledger would compute the sale's next documents from. It changes nothing.
   ClusterResult<ledger::Books> books_of(SaleCalls& sale);
 
   ClusterResult<ledger::OfficeDone> tell(wire::MessageRef<ledger::OfficeCommand> command);
   ClusterResult<void> record(const ledger::RecordPayment& payment);
   ClusterResult<void> record(const ledger::WriteOff& write_off);
+  ClusterResult<void> record(const ledger::ConfirmRecipient& confirm);
   /// When the ledger last booked this encoded command. 0 if it has not, or if the cluster is too old to know.
   ClusterResult<WallTime> last_booked(const Bytes& encoded);
 

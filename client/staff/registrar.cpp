@@ -38,12 +38,16 @@ ClusterResult<sale::BidderEntry> Registrar::add(const people::Person& person, sa
     return fail(ErrorKind::rejected, "cannot register person " + std::to_string(person.id) + ": the record is " +
                                          (person.state == people::State::deleted ? "deleted" : "being deleted"));
   sale::Register registration{person.account.empty() ? people::name_for(person.id) : person.account, limit};
+  // A paddle with the same typed name may be someone else's.
+  if (const auto namesake = std::ranges::find(bidders_, registration.bidder, &sale::BidderEntry::name);
+      namesake != bidders_.end() && namesake->party.kind == PartyKind::name)
+    registration.bidder = people::name_for(person.id);
   registration.cover = account_limit(person.account);
   registration.paddle = paddle;
   registration.person = person.id;
-  // The sale does not know of merges. A paddle under a merged ID first passes to the person, under its old name.
+  // Below level 4 a sale knows no merges. A paddle under a merged ID first passes to the person, under its old name.
   const sale::BidderEntry* entry = office::registration_of(person, bidders_);
-  if (entry != nullptr && entry->person != 0 && entry->person != person.id) {
+  if (entry != nullptr && !entry->party.is_set() && entry->person != 0 && entry->person != person.id) {
     const auto passed =
         sale_->tell(sale::Register{.bidder = entry->name, .cover = registration.cover, .person = person.id});
     if (!passed) return fail(passed.error());

@@ -10,6 +10,7 @@
 #include "common/wire/people/links.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/unavailable.hpp"
+#include "node/gateway/older_clients.hpp"
 #include "node/host/cut_off.hpp"
 #include "node/host/node_setup.hpp"
 
@@ -537,6 +538,7 @@ void Gateway::answer_locally(Now now, BytesView routing_id, const Client& client
         wire::encode_any(directory::Answer(directory::Refused{directory::Refusal::unknown_node, std::move(objection)}));
   if (!hosted.machine().has_state()) return without_state();  // The database failed during this read.
   if (!node_named(routing_id)) Desk::fit_to_level(message.body, client.level);
+  if (!node_named(routing_id)) fit_documents_to_level(message.body, client.level);
   answer(routing_id, std::move(message));
 }
 
@@ -577,6 +579,7 @@ void Gateway::answer_waiter(const Waiter& waiter, wire::Answer&& message) {
   message.id = waiter.call;
   if (client->level < wire::kUnavailableSince && wire::is_unavailable(message)) message.body.clear();
   if (client->level < 3 && !node_named(waiter.routing_id)) Desk::fit_to_level(message.body, client->level);
+  if (client->level < kLevel && !node_named(waiter.routing_id)) fit_documents_to_level(message.body, client->level);
   answer(waiter.routing_id, std::move(message));
 }
 

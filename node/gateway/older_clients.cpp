@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "common/wire/family.hpp"
+#include "common/wire/ledger/messages.hpp"
+#include "common/wire/sale/messages.hpp"
 
 namespace gavel::gateway {
 namespace {
@@ -29,6 +31,22 @@ std::optional<wire::Answer> standing_for(const DirectoryState& directory, Slot a
   answer.slot = applied;
   answer.body = wire::encode_as<directory::Answer>(known);
   return answer;
+}
+
+void fit_documents_to_level(Bytes& response, Level level) {
+  if (has(level, Feature::party_ids)) return;
+  const std::uint64_t kind = wire::claimed_kind(response).value_or(0);
+  if (kind == ledger::Documents::kKind) {
+    if (const wire::Decoded<ledger::Answer> page(response); page) response = wire::encode_any_at(*page, level);
+  } else if (kind == filing::FoundDocument::kKind) {
+    if (const wire::Decoded<filing::Answer> found(response); found) response = wire::encode_any_at(*found, level);
+  } else if (kind == sale::ArchivedDocuments::kKind) {
+    const wire::Decoded<sale::Answer> answer(response);
+    if (auto* copy = answer.get_if<sale::ArchivedDocuments>()) {
+      fit_documents_to_level(copy->page, level);
+      response = wire::encode_as<sale::Answer>(*copy);
+    }
+  }
 }
 
 }  // namespace gavel::gateway

@@ -16,4 +16,7 @@ bool has_groups_above(const DirectoryState& directory, Level level);
 std::optional<wire::Answer> standing_for(const DirectoryState& directory, Slot applied, Level level,
                                          const wire::Call& call);
 
+/// Removes the fields of documents that a client of this level cannot decode.
+void fit_documents_to_level(Bytes& response, Level level);
+
 }  // namespace gavel::gateway

@@ -255,6 +255,8 @@ std::vector<SaleParty> parties_of(const SaleBook& book) {
 
 Parties page_of_parties(const SaleBook& book, const AskParties& ask) {
   constexpr std::size_t kPartiesPerPage = 4'096;
+  // An empty list tells the client that names still decide, as they do below level 4.
+  if (!book.record().parties.keyed) return {};
   std::vector<SaleParty> all = parties_of(book);
   Parties page;
   std::size_t i = ask.from;

@@ -25,7 +25,10 @@ class PartyJobs final : public outbox::Sequence {
     if (!std::exchange(listed_, true))
       for (SaleParty& party : parties_of(sale_.book()))
         if (party.unconfirmed) waiting_.push_back(std::move(party));
-    if (waiting_.empty()) return;
+    if (waiting_.empty()) {
+      if (!sale_.book().record().parties.keyed && sale_.book().size() + sale_.book().bidders() > 0) record({});
+      return;
+    }
     if (!view.is_open(ServiceKind::customers)) return record({});
     customers::AskNamedAccounts question;
     for (std::size_t i = batch_start(); i < waiting_.size(); ++i) question.names.push_back(waiting_[i].name);
@@ -50,7 +53,7 @@ class PartyJobs final : public outbox::Sequence {
         decided.parties.push_back({party.paddle, party.name, PartyKey::of_account(party.name, account->person)});
     }
     waiting_.resize(batch_start());
-    if (decided.parties.empty()) return;
+    if (decided.parties.empty() && sale_.book().record().parties.keyed) return;
     send(ServiceKind::sale, wire::encode_as<Command>(decided),
          [](const outbox::View& /*view*/, BytesView /*reply*/) {});
   }

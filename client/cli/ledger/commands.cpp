@@ -6,6 +6,7 @@
 #include "client/cli/sale/export.hpp"
 #include "client/office/books/books.hpp"
 #include "client/print/zones.hpp"
+#include "client/remote/people_calls.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/text/text.hpp"
 #include "common/wire/people/person.hpp"
@@ -30,12 +31,21 @@ ledger::Party buyer_with(OpenedSale& opened, sale::Paddle paddle) {
   return {.person = page.front().person, .account = page.front().name};
 }
 
-ledger::Party consignor_named(OpenedSale& opened, const std::string& name) {
+ledger::Party consignor_named(Context& context, OpenedSale& opened, const std::string& name) {
   const auto lots = need(opened.calls.catalogue());
   for (const std::string& wanted : {name, std::string(people::kPersonPrefix) + name})
     for (const sale::LotEntry& lot : lots)
       if (office::seller_key(lot.terms.seller) == office::seller_key(wanted))
         return {.person = people::id_in(lot.terms.seller), .account = lot.terms.seller};
+  // The lots may name an ID that was merged.
+  if (const auto id = std::max(people::id_in(name), people::id_in(std::string(people::kPersonPrefix) + name));
+      id != 0) {
+    people::Person person = PeopleCalls(context.cluster()).find({id}).value_or(people::Person{id});
+    person.merged_ids.push_back(person.id);
+    for (const sale::LotEntry& lot : lots)
+      if (std::ranges::count(person.merged_ids, people::id_in(lot.terms.seller)) > 0)
+        return {.person = people::id_in(lot.terms.seller), .account = lot.terms.seller};
+  }
   fail_with(Exit::not_found, "no lot of " + opened.id() + " has the seller " + gavel::quoted(name) +
                                  ". List the sellers with gavel sale export " + opened.id() + " settlements");
 }

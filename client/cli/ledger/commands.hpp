@@ -26,7 +26,7 @@ std::vector<std::string> typed_list(const TypedWords& typed, const char* name);
 sale::Paddle typed_paddle(const TypedWords& typed, const char* name);
 /// The party for a paddle or a consignor of the sale, without details. Fails if the sale has none.
 ledger::Party buyer_with(OpenedSale& opened, sale::Paddle paddle);
-ledger::Party consignor_named(OpenedSale& opened, const std::string& name);
+ledger::Party consignor_named(Context& context, OpenedSale& opened, const std::string& name);
 
 /// For an export. It is empty without a ledger, or for a user who is not staff. An archive has only the documents.
 ledger::Books ledger_books_of(Context& context, OpenedSale& opened, bool is_live);

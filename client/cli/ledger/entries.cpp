@@ -25,7 +25,7 @@ void set_buyer(Context& context, const TypedWords& typed) {
 
 void set_consignor(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
-  ledger::Agreement agreement{.sale = opened.id(), .party = consignor_named(opened, typed["NAME"])};
+  ledger::Agreement agreement{.sale = opened.id(), .party = consignor_named(context, opened, typed["NAME"])};
   if (typed["--commission"] != "none")
     agreement.commission = typed_right("--commission", office::parse_bands(typed["--commission"], opened.currency()));
   need(LedgerCalls(context.cluster()).tell(ledger::PutAgreement{agreement}));
@@ -51,13 +51,14 @@ void add_extra(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
   const sale::Paddle paddle = typed_paddle(typed, "--paddle");
   const auto kind = std::ranges::find(ledger::kLineKindNames, typed["TYPE"]) - ledger::kLineKindNames.begin();
-  ledger::Extra extra{.sale = opened.id(),
-                      .paddle = paddle,
-                      .party = paddle != 0 ? buyer_with(opened, paddle) : consignor_named(opened, typed["--consignor"]),
-                      .kind = static_cast<ledger::LineKind>(kind),
-                      .description = typed["--text"],
-                      .amount = typed.amount("AMOUNT", opened.currency()),
-                      .treatment = typed["--tax-treatment"]};
+  ledger::Extra extra{
+      .sale = opened.id(),
+      .paddle = paddle,
+      .party = paddle != 0 ? buyer_with(opened, paddle) : consignor_named(context, opened, typed["--consignor"]),
+      .kind = static_cast<ledger::LineKind>(kind),
+      .description = typed["--text"],
+      .amount = typed.amount("AMOUNT", opened.currency()),
+      .treatment = typed["--tax-treatment"]};
   const ledger::AddExtra add{extra, typed[kIdempotencyKey]};
   check_for_repeat(context, typed, wire::encode_as<ledger::OfficeCommand>(add));
   extra.id = need(LedgerCalls(context.cluster()).tell(add)).extra;

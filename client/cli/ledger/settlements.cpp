@@ -7,6 +7,7 @@
 #include "client/cli/sale/export.hpp"
 #include "client/cli/sale/rows.hpp"
 #include "client/office/books/ledger_rows.hpp"
+#include "client/remote/party_calls.hpp"
 #include "client/staff/shop_settlements.hpp"
 #include "common/ledger/totals.hpp"
 
@@ -73,12 +74,19 @@ void settle_sale(Context& context, const TypedWords& typed) {
   }
   if (!typed.has("SALE")) fail_with(Exit::usage, "SALE is required, unless you settle the shop with --shop");
   auto opened = open_sale(context, typed["SALE"]);
+  for (const SaleParty& party : need(parties_in(context.cluster(), opened.calls)))
+    if (party.paddle == 0 && party.unconfirmed)
+      std::cerr << "gavel: the seller " << harmless(party.name)
+                << " counts as a typed name until you confirm its account. See gavel person review " << opened.id()
+                << '\n';
   ledger::SettleOptions options{.paid_only = typed.has("--paid-only")};
-  if (typed.has("--consignor")) options.only = consignor_named(opened, typed["--consignor"]);
+  if (typed.has("--consignor")) options.only = consignor_named(context, opened, typed["--consignor"]);
   std::vector<ledger::Statement> statements;
   if (typed.has("--preview")) {
-    const auto drafts = ledger::settlements_due(need(LedgerCalls(context.cluster()).books_of(opened.calls)), options,
-                                                need(context.cluster().now()));
+    const ledger::Books books = need(LedgerCalls(context.cluster()).books_of(opened.calls));
+    for (const ledger::LotResult& lot : books.results)
+      if (options.only && lot.consignor.account == options.only->account) options.only->key = lot.consignor.key;
+    const auto drafts = ledger::settlements_due(books, options, need(context.cluster().now()));
     if (!drafts) fail_with(Exit::rejected, harmless(drafts.error().message));
     for (const ledger::Document& draft : *drafts) statements.push_back({draft});
   } else if (typed.has("--net")) {

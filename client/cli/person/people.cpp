@@ -10,6 +10,7 @@
 #include "client/remote/shop_calls.hpp"
 #include "client/sheet/text_file.hpp"
 #include "common/text/text.hpp"
+#include "common/wire/ledger/person_ref.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -108,7 +109,8 @@ void list_people(Context& context, const TypedWords& typed) {
     need(open_sale(context, typed["--sale"]).calls.more_bidders(bidders));
     std::erase_if(bidders, [](const sale::BidderEntry& entry) { return entry.name.empty(); });
     std::vector<people::PersonRef> refs;
-    for (const sale::BidderEntry& entry : bidders) refs.push_back({entry.person, entry.name});
+    for (const sale::BidderEntry& entry : bidders)
+      refs.push_back(ledger::person_ref({.person = entry.person, .account = entry.name, .key = entry.party}));
     auto found = need(calls.listed(refs));
     for (std::size_t i = 0; i < bidders.size(); ++i) {
       if (found[i].id == 0) found[i].details.name = bidders[i].name;
@@ -142,13 +144,6 @@ void merge_people(Context& context, const TypedWords& typed) {
   confirm(context, "merge " + describe_person(duplicate) + " into " + describe_person(into) + " permanently?");
   update_paddles(context, change_person(context, people::MergePeople{duplicate.id, into.id},
                                         "merged person " + std::to_string(duplicate.id) + " into {}"));
-}
-
-void require_account(Context& context, const std::string& name) {
-  const auto accounts = need(ShopCalls(context.cluster()).accounts());
-  if (std::ranges::count(accounts, name, &customers::Account::name) == 0)
-    fail_with(Exit::not_found,
-              "there is no account " + gavel::quoted(name) + ". To list them, run: gavel account list");
 }
 
 void link_person(Context& context, const TypedWords& typed) {
@@ -208,6 +203,13 @@ SaleCommand of_person(SaleCommand command) { return command.needs("PERSON", "A p
 
 }  // namespace
 
+void require_account(Context& context, const std::string& name) {
+  const auto accounts = need(ShopCalls(context.cluster()).accounts());
+  if (std::ranges::count(accounts, name, &customers::Account::name) == 0)
+    fail_with(Exit::not_found,
+              "there is no account " + gavel::quoted(name) + ". To list them, run: gavel account list");
+}
+
 void add_person_commands(args::Command& app, Context& context) {
   args::Command& person =
       SaleCommand::group(app, "person", "Manage the records of bidders and consignors",
@@ -234,6 +236,7 @@ void add_person_commands(args::Command& app, Context& context) {
       .flag("--invalid-tax", "List only people whose VAT number or tax exemption is a word such as 'no'")
       .flag("--deleting", "List only people whose deletion is waiting, with the reason");
   add_person_import(person, context);
+  add_party_commands(person, context);
   const SaleCommand duplicates(person, context, list_duplicates, "duplicates",
                                "List records that are probably the same person (staff)", "person duplicates");
   SaleCommand(person, context, merge_people, "merge", "Merge a duplicate into another record (admin)",

@@ -17,6 +17,10 @@ std::string describe_person(const people::Person& person);
 /// Writes the data download to a file, or to stdout if `file` is empty. `own`: the caller is that person.
 void export_person(Context& context, const people::Person& person, bool own, const std::string& file);
 
+/// Exits if there is no such account.
+void require_account(Context& context, const std::string& name);
+
+void add_party_commands(args::Command& person, Context& context);
 void add_person_import(args::Command& person, Context& context);
 void add_own_person_commands(args::Command& account, Context& context);
 

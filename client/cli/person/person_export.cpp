@@ -14,13 +14,14 @@
 namespace gavel::cli {
 namespace {
 
-/// The names under which a sale may know the person.
-std::vector<std::string> names_in_sales(const people::Person& person, bool own) {
+/// The names under which the sale knows the person. Only staff can list its bidders.
+std::vector<std::string> names_in_sale(OpenedSale& opened, const people::Person& person, bool own) {
+  if (own) return {person.account};
+  std::vector<sale::BidderEntry> bidders;
+  need(opened.calls.more_bidders(bidders));
   std::vector<std::string> names;
-  if (!person.account.empty()) names.push_back(person.account);
-  if (own) return names;
-  names.push_back(people::name_for(person.id));
-  for (const people::PersonId id : person.merged_ids) names.push_back(people::name_for(id));
+  for (const sale::BidderEntry& entry : bidders)
+    if (office::is_registration_of(person, entry)) names.push_back(entry.name);
   return names;
 }
 
@@ -30,7 +31,7 @@ void add_sales(Context& context, const people::Person& person, bool own, Row& da
     if (listed.archived) continue;
     auto opened = open_sale(context, listed.id);
     std::set<sale::Paddle> paddles{0};
-    for (const std::string& name : names_in_sales(person, own)) {
+    for (const std::string& name : names_in_sale(opened, person, own)) {
       const sale::Mine mine = need(opened.calls.mine(name));
       if (!paddles.insert(mine.paddle).second) continue;
       Row entry = SaleRow(opened.currency())
@@ -71,9 +72,16 @@ std::vector<ledger::Statement> documents_of(Cluster& cluster, const people::Pers
   if (!person.account.empty()) filters.push_back({.account = person.account});
   std::vector<ledger::Statement> all;
   std::set<std::string> numbers;
+  // The search by name also finds the documents of a typed namesake.
+  const auto is_own = [&person](const ledger::Document& document) {
+    const PartyKey& key = document.party.key;
+    if (!key.is_set()) return document.party.person != 0 || !is_for_consignor(document.kind);
+    return key == PartyKey::of_account(person.account);
+  };
   for (const ledger::AskDocuments& filter : filters)
     for (ledger::Statement& statement : need(LedgerCalls(cluster).statements(filter)))
-      if (numbers.insert(statement.document.number).second) all.push_back(std::move(statement));
+      if ((filter.account.empty() || is_own(statement.document)) && numbers.insert(statement.document.number).second)
+        all.push_back(std::move(statement));
   return all;
 }
 

@@ -1,4 +1,4 @@
-// person import, match-sellers.
+// person import.
 #include "client/office/people/person_import.hpp"
 
 #include <algorithm>
@@ -11,7 +11,6 @@
 #include "client/office/import/questions.hpp"
 #include "client/office/people/person_columns.hpp"
 #include "client/office/people/person_json.hpp"
-#include "client/office/people/person_search.hpp"
 
 namespace gavel::cli {
 namespace {
@@ -98,45 +97,6 @@ void import_people(Context& context, const TypedWords& typed) {
       (registrar ? "\nTo list the paddles, run: gavel person list --sale " + harmless(typed["--sale"]) : ""));
 }
 
-void match_sellers(Context& context, const TypedWords& typed) {
-  auto opened = open_sale(context, typed["SALE"]);
-  const auto everyone = need(PeopleCalls(context.cluster()).all());
-  std::map<std::string, std::vector<sale::LotTerms>> by_seller;
-  for (sale::LotEntry& lot : need(opened.calls.catalogue()))
-    if (!lot.terms.seller.empty() && people::id_in(lot.terms.seller) == 0)
-      by_seller[lot.terms.seller].push_back(std::move(lot.terms));
-  sale::Import change;
-  change.edition = opened.view.edition;
-  change.reason = "the consignor's record was linked";
-  Section section = sale_section("sellers", "seller lots person name what", "every seller is already a person");
-  const office::ConsignorIndex consignors(everyone);
-  for (auto& [seller, lots] : by_seller) {
-    const auto matches = consignors.find(seller);
-    const people::Person* person = matches.size() == 1 ? matches.front() : nullptr;
-    section.rows.push_back(SaleRow()
-                               .text("seller", seller)
-                               .count("lots", lots.size())
-                               .number("person", person != nullptr ? person->id : 0)
-                               .text("name", person != nullptr ? office::display_name(*person) : "")
-                               .text("what", person != nullptr ? ""
-                                             : matches.empty() ? "no person matches"
-                                                               : "several people match")
-                               .row);
-    if (person == nullptr) continue;
-    for (sale::LotTerms& lot : lots) {
-      lot.seller = people::name_for(person->id);
-      change.lots.push_back(std::move(lot));
-    }
-  }
-  context.output().list(section);
-  if (change.lots.empty() || typed.has("--dry-run")) return context.output().text("no lot was changed");
-  const std::string lots = plural(change.lots.size(), "lot");
-  if (!typed.has("--yes") && somebody_is_there(context) && !agrees(context, "change the seller of " + lots + "?"))
-    fail_with(Exit::rejected, "no lot was changed");
-  need(opened.calls.import(change));
-  context.output().text("changed the seller of " + lots);
-}
-
 }  // namespace
 
 void add_person_import(args::Command& person, Context& context) {
@@ -159,12 +119,6 @@ void add_person_import(args::Command& person, Context& context) {
       .takes("--encoding NAME", "Read the file in this encoding, such as MACINTOSH (default: Unicode or Windows-1252)");
   for (const char* repeatable : {"--map", "--ignore"})
     person.find_subcommand("import")->find_option(repeatable)->join('\n');
-  SaleCommand(person, context, match_sellers, "match-sellers",
-              "Replace the sellers of a sale's lots with the people who have that reference or name (admin)",
-              "person match-sellers winter --dry-run\nperson match-sellers winter")
-      .of_sale()
-      .flag("--dry-run", "Show the matches and change nothing")
-      .flag("--yes", "Do not prompt for confirmation");
 }
 
 }  // namespace gavel::cli

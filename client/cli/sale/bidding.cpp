@@ -40,6 +40,7 @@ void register_by_house(Context& context, OpenedSale& opened, const TypedWords& t
   sale::Register registration{typed["--for"]};
   registration.limit = limit_in(typed, opened);
   registration.paddle = typed_paddle(typed);
+  if (typed.has("--link")) registration.without_account = false;
   if (const auto rules = need(context.cluster().house_rules()); rules.accounts_required) {
     const auto accounts = need(ShopCalls(context.cluster()).accounts());
     const auto account = std::ranges::find(accounts, registration.bidder, &customers::Account::name);
@@ -49,7 +50,7 @@ void register_by_house(Context& context, OpenedSale& opened, const TypedWords& t
     if (has_none)
       std::cerr << "gavel: " << harmless(registration.bidder)
                 << " has no account: only an admin can bid with this paddle\n";
-    if (has_none || typed.has("--link")) registration.without_account = has_none;
+    if (has_none) registration.without_account = true;
     registration.cover = has_none ? rules.limit : shop::in_effect(account->profile, rules).limit;
   }
   need(opened.calls.tell(registration));

@@ -2,6 +2,7 @@
 #include "client/cli/sale/export.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "client/cli/ledger/commands.hpp"
 #include "client/cli/sale/book_file.hpp"
@@ -62,12 +63,18 @@ Documents printed_documents(Context& context, OpenedSale& opened, office::Book b
     return documents;
   }
   for (const ledger::Statement& one : issued) {
-    const std::wstring seller = office::seller_key(one.document.party.account);
+    // After a match or a merge, the catalogue names the consignor differently than the settlement does.
+    std::set<std::wstring> names{office::seller_key(one.document.party.account)};
+    if (const PartyKey& key = one.document.party.key; key.kind == PartyKind::person)
+      names.insert(office::seller_key(key.text()));
     if (!is_for_consignor(one.document.kind) ||
-        (!records.seller.empty() && seller != office::seller_key(records.seller)))
+        (!records.seller.empty() && !names.contains(office::seller_key(records.seller))))
       continue;
     documents.push_back(office::ledger_document(one, source.options_for(one.document)));
-    std::erase_if(book.rows, [&](const Row& row) { return office::seller_key(cell(row.at("seller"))) == seller; });
+    std::erase_if(book.rows, [&](const Row& row) {
+      return names.contains(office::seller_key(cell(row.at("seller")))) ||
+             std::ranges::count(one.document.lines, cell(row.at("lot")), &ledger::Line::lot) > 0;
+    });
   }
   if (book.name == "catalogue") fetch_pictures(context, opened, records, is_live);
   for (office::Document& list : documents_of(book, records, bus::wall_now()))

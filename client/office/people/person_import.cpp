@@ -146,6 +146,20 @@ class PeoplePlanner {
     return person != nullptr && bidders_ != nullptr ? registration_of(*person, *bidders_) : nullptr;
   }
 
+  /// The holder of an account can type any details. A row is theirs only if it has their verified address, or if it
+  /// gives them nothing new.
+  bool is_safe_for_account(const PersonLine& line, const people::Person& person) const {
+    const people::Put& row = line.put;
+    if (person.email_verified && people::email_key(person.details.email) == people::email_key(row.details.email))
+      return true;
+    const sale::BidderEntry* entry = registration(&person);
+    if (bidders_ != nullptr && (entry == nullptr || (line.paddle != 0 && line.paddle != entry->paddle))) return false;
+    return row.staff.reference.empty() && (row.staff.notes.empty() || row.staff.notes == person.staff.notes) &&
+           std::ranges::all_of(people::kDetailFields, [&](const people::DetailField& field) {
+             return field.of(row.details).empty() || field.of(row.details) == field.of(person.details);
+           });
+  }
+
   const people::Person* match(const PersonLine& line, const std::vector<Resemblance>& similar) const {
     const std::string& reference = line.put.staff.reference;
     if (const auto found = by_reference_.find(reference); found != by_reference_.end()) return found->second;
@@ -153,6 +167,7 @@ class PeoplePlanner {
       if (one.index >= present_.size() || !one.same_name) continue;
       const people::Person& person = present_[one.index];
       if (matched_.contains(person.id) || (!reference.empty() && !person.staff.reference.empty())) continue;
+      if (!person.account.empty() && !is_safe_for_account(line, person)) continue;
       if (one.same_contact) return &person;
       const sale::BidderEntry* entry = registration(&person);
       if (entry != nullptr && line.paddle != 0 ? entry->paddle == line.paddle : person.details == line.put.details)
@@ -266,6 +281,9 @@ void PeoplePlan::drop_bad_lines() {
 }
 
 bool is_registration_of(const people::Person& person, const sale::BidderEntry& entry) {
+  if (const PartyKey& key = entry.party; key.is_set())
+    return key == PartyKey::of_account(person.account) || key == PartyKey::of_person(person.id) ||
+           std::ranges::count(person.merged_ids, key.person) > 0;
   if (!person.account.empty() && entry.name == person.account) return true;
   return entry.person != 0 && (entry.person == person.id || std::ranges::count(person.merged_ids, entry.person) > 0);
 }

@@ -105,18 +105,32 @@ std::vector<DuplicatePair> likely_duplicates(const std::vector<people::Person>& 
 
 ConsignorIndex::ConsignorIndex(const std::vector<people::Person>& everyone) {
   for (const people::Person& person : everyone) {
-    const std::set<std::string> keys{"reference " + person.staff.reference, "account " + person.account,
-                                     "name " + name_key(person.details),
-                                     "name " + name_key({.name = person.details.company})};
+    std::set<std::string> keys{"reference " + person.staff.reference,
+                               "number " + unicode::folded(person.staff.reference)};
+    if (person.account.empty() || person.email_verified)
+      keys.insert("email " + people::email_key(person.details.email));
+    for (const std::string& name : {person.details.name, person.details.company, person.account})
+      if (const std::string key = name_key({.name = name}); !key.empty())
+        keys.insert((person.account.empty() ? "name " : "unverified ") + key);
     for (const std::string& key : keys) by_key_[key].push_back(&person);
   }
-  by_key_.erase("name ");
 }
 
 std::vector<const people::Person*> ConsignorIndex::find(const std::string& seller) const {
-  for (const std::string& key : {"reference " + seller, "account " + seller, "name " + name_key({.name = seller})})
+  for (const std::string& key :
+       {"reference " + seller, "number " + unicode::folded(seller), "email " + people::email_key(seller)})
     if (const auto found = by_key_.find(key); found != by_key_.end()) return found->second;
-  return {};
+  const auto named = by_key_.find("name " + name_key({.name = seller}));
+  if (named == by_key_.end()) return {};
+  // A namesake with an account may be the real consignor, so staff must choose.
+  std::vector<const people::Person*> all = named->second;
+  for (const people::Person* person : find_unverified(seller)) all.push_back(person);
+  return all;
+}
+
+std::vector<const people::Person*> ConsignorIndex::find_unverified(const std::string& seller) const {
+  const auto found = by_key_.find("unverified " + name_key({.name = seller}));
+  return found == by_key_.end() ? std::vector<const people::Person*>() : found->second;
 }
 
 }  // namespace gavel::office

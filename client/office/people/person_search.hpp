@@ -48,8 +48,11 @@ std::vector<DuplicatePair> likely_duplicates(const std::vector<people::Person>& 
 class ConsignorIndex {
  public:
   explicit ConsignorIndex(const std::vector<people::Person>& everyone);
-  /// Tries the references first, then the accounts, and then the names and companies.
+  /// Tries customer numbers first, then e-mail addresses, and then names and companies. The holder of an account can
+  /// type any details, so only their customer number and a verified address count.
   std::vector<const people::Person*> find(const std::string& seller) const;
+  /// The holders of accounts whose name, company or account resembles the seller.
+  std::vector<const people::Person*> find_unverified(const std::string& seller) const;
 
  private:
   std::map<std::string, std::vector<const people::Person*>> by_key_;

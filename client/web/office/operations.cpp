@@ -36,6 +36,7 @@ void add_person_records(OperationTable& table) {
   table.add<AskPeople, People>(ask, "", "List bidders and consignors (staff only)");
   table.add<PutPeople, Saved>(command, "", "Add people, or replace their details (staff only)");
   table.add<ApprovePerson, Saved>(command, "/approve", "Approve a bidder, or withdraw the approval (staff only)");
+  table.add<MergePeople, Saved>(command, "/merge", "Merge a duplicate into another record (admins only)");
   table.add<mail::AskMailPause, mail::MailPause>(ask, "/mail/pause", "Get why e-mail is paused (admins only)");
   table.add<mail::AskMailStatus, mail::MailStatus>(ask, "/mail", "Get the state of the mail queue (admins only)");
 }

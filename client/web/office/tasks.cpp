@@ -146,8 +146,8 @@ class TaskRunner {
 const OfficeTasks& office_tasks() {
   static const OfficeTasks kAll = [] {
     OfficeTasks tasks;
-    for (const auto add :
-         {add_draft_tasks, add_sale_tasks, add_ledger_tasks, add_cluster_tasks, add_import_tasks, add_export_tasks})
+    for (const auto add : {add_draft_tasks, add_sale_tasks, add_party_tasks, add_ledger_tasks, add_cluster_tasks,
+                           add_import_tasks, add_export_tasks})
       add(tasks);
     return tasks;
   }();

@@ -74,6 +74,7 @@ OfficeTask json_task(std::string_view method, std::string_view path, TaskRole ro
 
 void add_draft_tasks(OfficeTasks& tasks);
 void add_sale_tasks(OfficeTasks& tasks);
+void add_party_tasks(OfficeTasks& tasks);
 void add_ledger_tasks(OfficeTasks& tasks);
 void add_cluster_tasks(OfficeTasks& tasks);
 void add_import_tasks(OfficeTasks& tasks);

@@ -3,6 +3,7 @@ import { gavel, isStaff, notice } from '../all/site.js';
 import { t } from '../all/words.js';
 import { listPeople, nameOf, personFinder } from './data.js';
 import { amount, choice, count, edit, onlyChanged, required } from './forms.js';
+import { doubts, identify, reviewParties } from './parties.js';
 import { approvals, editPerson, personLink, waitingAccounts } from './people.js';
 import { ListState, action, h, rowAction, section, table } from './view.js';
 
@@ -28,7 +29,7 @@ const registerKnown = (sale, people) => edit(t('Register a returning bidder'), {
 const editPaddle = (sale, bidder, person) => edit(t('Paddle {0}', bidder.paddle), {
   paddle: count(t('Paddle'), bidder.paddle),
   limit: amount(t('Bidding limit'), bidder.limit, sale.currency),
-}, values => person ? register(sale, { person: person.id, ...onlyChanged(bidder, values) })
+}, values => person && bidder.person ? register(sale, { person: person.id, ...onlyChanged(bidder, values) })
   : gavel.command(`${sale.api}/bidders`, { bidder: bidder.name, ...onlyChanged(bidder, values) }));
 
 /** @param {Sale} sale @param {Api['BidderEntry']} bidder */
@@ -45,13 +46,16 @@ const absenteeBid = (sale, bidder) => edit(t('Absentee bid for paddle {0}', bidd
 
 /** @param {Sale} sale @returns {Promise<Draw>} */
 export async function biddersTab(sale) {
-  const [bidders, people] = await Promise.all([sale.bidders(), listPeople()]);
+  const [bidders, people, review] = await Promise.all([sale.bidders(), listPeople(), reviewParties(sale)]);
   const waiting = await waitingAccounts(people);
   const findPerson = personFinder(people);
-  const rows = bidders.map(bidder => ({ bidder, person: findPerson(bidder.person ? `person:${bidder.person}` : bidder.name) }));
+  const rows = bidders.map(bidder => {
+    const id = bidder.party.person || bidder.person;
+    return { bidder, person: bidder.party.kind === 'name' ? undefined : findPerson(id ? `person:${id}` : bidder.name) };
+  });
   const registered = new Set(rows.map(row => row.person));
   const others = people.filter(person => !registered.has(person) && person.state === 'active');
-  return () => [approvals(waiting, people), section(t('Registered for this sale: {0}', rows.length), [list.search(t('Search people')),
+  return () => [approvals(waiting, people), doubts(sale, review, people), section(t('Registered for this sale: {0}', rows.length), [list.search(t('Search people')),
     h('a.button', { href: `#/people/import/${sale.id}` }, t('Import a spreadsheet')),
     others.length > 0 && action(t('Register a returning bidder'), () => registerKnown(sale, others)),
     action(t('Register a walk-in'), () => editPerson(t('Register a walk-in'), undefined, person => register(sale, { person })), 'button.main')],
@@ -61,6 +65,7 @@ export async function biddersTab(sale) {
     [t('Registered'), row => row.bidder.accepted ? t('Online') : t('By staff')],
     [t('Bidding limit'), row => row.bidder.limit > 0 && sale.money(row.bidder.limit), 'num fig'],
     ['', ({ bidder, person }) => h('div.line', null, rowAction(t('Absentee bid'), t('Paddle {0}', bidder.paddle), () => absenteeBid(sale, bidder)),
+      isStaff() && bidder.party.kind === 'name' && rowAction(t('Identify'), t('Paddle {0}', bidder.paddle), () => identify(sale, bidder, people)),
       isStaff() && rowAction(t('Edit'), t('Paddle {0}', bidder.paddle), () => editPaddle(sale, bidder, person)))],
   ], { props: row => ({ key: row.bidder.paddle }) })))];
 }

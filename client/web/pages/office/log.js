@@ -22,6 +22,7 @@ const actionNames = () => ({
   change_agreement: t('Changed a tax status or commission'), mark_lots: t('Marked lots as collected or shipped'),
   send_documents: t('Sent documents'), send_reminders: t('Sent reminders'), save_people: t('Saved personal details'),
   approve_person: t('Approved a person'), withdraw_approval: t('Withdrew an approval'), link_account: t('Linked an account'), merge_people: t('Merged two people'),
+  confirm_party: t('Identified a bidder or consignor'),
   delete_person: t('Requested a deletion'), cancel_deletion: t('Cancelled a deletion'), add_account: t('Added an account'), reset_password: t('Reset a password'),
   change_rights: t('Changed a role or limit'), reset_second_factor: t('Reset two-step login'), list_in_shop: t('Listed a lot in the shop'),
   move_lots: t('Moved lots to another sale'), recall_lot: t('Recalled a lot'),

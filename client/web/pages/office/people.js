@@ -4,6 +4,7 @@ import { day, money, t } from '../all/words.js';
 import { Sale, listAccounts, listPeople, listSales, nameOf, personFinder, saleNameOf } from './data.js';
 import { edit, lines, merged, required, text } from './forms.js';
 import { documentTable } from './money.js';
+import { duplicates } from './parties.js';
 import { ListState, action, facts, h, heading, rowAction, section, status, table } from './view.js';
 
 /** @import { Draw } from './view.js' @import { Api } from '../all/words.js' */
@@ -87,7 +88,7 @@ async function invalidTaxValues(people) {
 
 /** @returns {Promise<Draw>} */
 export async function peopleScreen() {
-  const people = await listPeople();
+  const [people, similar] = await Promise.all([listPeople(), gavel.get('/api/people/duplicates')]);
   const waiting = await waitingAccounts(people);
   const taxWarning = await invalidTaxValues(people);
   const matches = (/** @type {Api['Person']} */ { details, account, staff }) =>
@@ -96,6 +97,7 @@ export async function peopleScreen() {
     heading(t('People'), t('Bidders and consignors'), list.search(t('Search people')), h('a.button', { href: '#/people/import' }, t('Import a spreadsheet')),
       action(t('Add a person'), () => editPerson(t('Add a person')), 'button.main')),
     approvals(waiting, people),
+    duplicates(similar.duplicates, people),
     taxWarning(),
     list.paged(people.filter(matches), some => table(t('People'), some, [
       [t('Name'), person => personLink(person)], [t('Company'), person => person.details.company], [t('City'), person => person.details.billing.city],
@@ -112,7 +114,7 @@ async function historyOf(person) {
   const rows = [];
   for (const listed of await listSales()) {
     const sale = await Sale.load(listed.sale);
-    const bidder = (await sale.bidders()).find(one => one.person === person.id || isOwn(one.name));
+    const bidder = (await sale.bidders()).find(one => one.person === person.id || (one.party.kind !== 'name' && isOwn(one.name)));
     /** @type {Api['MyLot'][]} */
     const bids = bidder ? (await gavel.get(`${sale.api}/mine`, { bidder: bidder.name })).lots : [];
     rows.push(...bids.map(({ title, view, fate }) => ({ sale, title, view, role: fates[fate] })),

@@ -1,0 +1,84 @@
+#include "client/staff/parties.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "client/remote/ledger_calls.hpp"
+#include "client/remote/party_calls.hpp"
+#include "client/remote/people_calls.hpp"
+#include "client/remote/shop_calls.hpp"
+
+namespace gavel::staff {
+namespace {
+
+/// Below feature level 4, only the lots change.
+cli::ClusterResult<void> replace_sellers(cli::SaleCalls& sale, const std::vector<office::SellerMatch>& matches) {
+  const auto view = sale.view();
+  if (!view) return cli::fail(view.error());
+  auto lots = sale.catalogue();
+  if (!lots) return cli::fail(lots.error());
+  sale::Import change;
+  change.edition = view->edition;
+  change.reason = "the consignor's record was linked";
+  for (sale::LotEntry& lot : *lots) {
+    const auto match = std::ranges::find(matches, lot.terms.seller, &office::SellerMatch::seller);
+    if (match == matches.end() || match->person == 0) continue;
+    lot.terms.seller = people::name_for(match->person);
+    change.lots.push_back(std::move(lot.terms));
+  }
+  return sale.import(change);
+}
+
+}  // namespace
+
+cli::ClusterResult<office::SalePeople> read_people(cli::Cluster& cluster) {
+  auto everyone = cli::PeopleCalls(cluster).all();
+  if (!everyone) return cli::fail(everyone.error());
+  office::SalePeople known{.people = *std::move(everyone)};
+  const auto open = cluster.standing("shop/customers");
+  if (!open) return cli::fail(open.error());
+  if (!*open) return known;
+  const auto accounts = cli::ShopCalls(cluster).accounts();
+  if (!accounts) return cli::fail(accounts.error());
+  for (const customers::Account& account : *accounts) known.accounts.push_back(account.name);
+  return known;
+}
+
+cli::ClusterResult<void> read_parties(cli::Cluster& cluster, cli::SaleCalls& sale, office::SalePeople& known) {
+  const bool is_archived = sale.listed().archived.has_value();
+  auto parties = is_archived ? cli::LedgerCalls(cluster).recipients(sale.id()) : cli::parties_in(cluster, sale);
+  if (!parties) return cli::fail(parties.error());
+  known.parties = *std::move(parties);
+  known.lots.clear();
+  if (is_archived) return {};
+  return sale.catalogue().map([&known](auto lots) { known.lots = std::move(lots); });
+}
+
+cli::ClusterResult<void> confirm_party(cli::Cluster& cluster, cli::SaleCalls& sale, const sale::ConfirmParty& confirm) {
+  if (!has(cluster.connection().client().level(), Feature::party_ids))
+    return cli::fail(cli::ErrorKind::rejected,
+                     "cannot confirm a bidder or a seller: this needs feature level 4. Finish the upgrade first");
+  if (sale.listed().archived)
+    return cli::LedgerCalls(cluster).record(
+        ledger::ConfirmRecipient{sale.id(), confirm.paddle, confirm.seller, confirm.person, confirm.account});
+  if (const auto done = sale.tell(confirm); !done) return cli::fail(done.error());
+  // Returns only once the documents have followed.
+  return sale.tell(sale::PassResults{}).map([](const sale::Done& /*done*/) {});
+}
+
+cli::ClusterResult<void> link_sellers(cli::Cluster& cluster, cli::SaleCalls& sale,
+                                      const std::vector<office::SellerMatch>& matches,
+                                      const cli::SaleCalls::Progress& progress) {
+  const auto parties = cli::parties_in(cluster, sale);
+  if (!parties) return cli::fail(parties.error());
+  if (parties->empty()) return replace_sellers(sale, matches);
+  for (std::size_t i = 0; i < matches.size(); ++i) {
+    if (matches[i].person == 0) continue;
+    const auto done = sale.tell(sale::ConfirmParty{.seller = matches[i].seller, .person = matches[i].person});
+    if (!done) return cli::fail(done.error());
+    if (progress) progress(i + 1, matches.size());
+  }
+  return sale.tell(sale::PassResults{}).map([](const sale::Done& /*done*/) {});
+}
+
+}  // namespace gavel::staff

@@ -1,0 +1,23 @@
+// Matches a sale's sellers to people, and records staff's decisions about who a bidder or a seller is.
+#pragma once
+
+#include <vector>
+
+#include "client/office/people/party_review.hpp"
+#include "client/remote/sale_calls.hpp"
+
+namespace gavel::staff {
+
+/// Reads the people and the accounts. They can serve for several sales.
+cli::ClusterResult<office::SalePeople> read_people(cli::Cluster& cluster);
+/// Replaces the parties and lots. For an archived sale, the parties are the recipients of its documents.
+cli::ClusterResult<void> read_parties(cli::Cluster& cluster, cli::SaleCalls& sale, office::SalePeople& known);
+
+/// Also works for the documents of an archived sale.
+cli::ClusterResult<void> confirm_party(cli::Cluster& cluster, cli::SaleCalls& sale, const sale::ConfirmParty& confirm);
+/// Makes each matched person the seller. Their agreements, extra lines and settlements follow.
+cli::ClusterResult<void> link_sellers(cli::Cluster& cluster, cli::SaleCalls& sale,
+                                      const std::vector<office::SellerMatch>& matches,
+                                      const cli::SaleCalls::Progress& progress = {});
+
+}  // namespace gavel::staff

@@ -1,0 +1,99 @@
+// Tasks that decide who a bidder or a seller is.
+#include "client/office/people/person_search.hpp"
+#include "client/remote/people_calls.hpp"
+#include "client/staff/parties.hpp"
+#include "client/web/office/tasks.hpp"
+#include "common/sale/parties.hpp"
+
+namespace gavel::web {
+namespace {
+
+office::SalePeople people_of(TaskCall& call, cli::SaleCalls& sale) {
+  office::SalePeople known = must(staff::read_people(call.cluster));
+  must(staff::read_parties(call.cluster, sale, known));
+  return known;
+}
+
+struct PartyReview {
+  std::vector<office::SellerMatch> sellers = {};
+  std::vector<office::PartyFinding> findings = {};
+  GAVEL_FIELDS(sellers, findings);
+};
+
+PartyReview review_sale(TaskCall& call, const NoFields& /*none*/) {
+  cli::SaleCalls sale = call.open_sale();
+  const office::SalePeople known = people_of(call, sale);
+  return {office::match_sellers(known), office::review_parties(known)};
+}
+
+struct MatchRequest {
+  bool add_missing = false;  ///< Adds a person for each typed name that resembles no record.
+  GAVEL_FIELDS(add_missing);
+};
+
+PartyReview match_sale_sellers(TaskCall& call, const MatchRequest& request) {
+  cli::SaleCalls sale = call.open_sale();
+  std::vector<office::SellerMatch> matches = office::match_sellers(people_of(call, sale));
+  std::map<std::string, people::PersonId> added;
+  for (office::SellerMatch& match : matches) {
+    if (match.is_account) match.person = 0;  // Without a preview, an account stays the seller.
+    if (!request.add_missing || match.person != 0 || match.is_account || !match.candidates.empty()) continue;
+    people::PersonId& id = added[sale::folded_seller(match.seller)];
+    const people::Put put{.details = {.name = match.seller}};
+    if (id == 0) id = must(cli::PeopleCalls(call.cluster).tell(people::PutPeople{{put}})).ids.at(0);
+    match.person = id;
+  }
+  must(staff::link_sellers(call.cluster, sale, matches));
+  return review_sale(call, {});
+}
+
+/// As sale::ConfirmParty.
+struct PartyChoice {
+  sale::Paddle paddle = 0;
+  std::string seller = {};
+  std::uint64_t person = 0;
+  std::string account = {};
+  GAVEL_FIELDS(paddle, seller, person, account);
+};
+
+PartyReview confirm_choice(TaskCall& call, const PartyChoice& choice) {
+  cli::SaleCalls sale = call.open_sale();
+  must(staff::confirm_party(call.cluster, sale, {choice.paddle, choice.seller, choice.person, choice.account}));
+  return review_sale(call, {});
+}
+
+struct LikelyDuplicate {
+  std::uint64_t id = 0;
+  std::uint64_t other_id = 0;  ///< The older record.
+  std::string reason = {};
+  GAVEL_FIELDS(id, other_id, reason);
+};
+struct LikelyDuplicates {
+  std::vector<LikelyDuplicate> duplicates = {};
+  GAVEL_FIELDS(duplicates);
+};
+
+LikelyDuplicates find_duplicates(TaskCall& call, const NoFields& /*none*/) {
+  const auto everyone = must(cli::PeopleCalls(call.cluster).all());
+  LikelyDuplicates found;
+  for (const office::DuplicatePair& pair : office::likely_duplicates(everyone))
+    found.duplicates.push_back({pair.newer->id, pair.older->id, pair.reason});
+  return found;
+}
+
+}  // namespace
+
+void add_party_tasks(OfficeTasks& tasks) {
+  using enum TaskRole;
+  tasks.insert(tasks.end(),
+               {json_task("GET", "/api/sales/{sale}/parties/review", admin,
+                          "List unmatched sellers, and bidders and sellers whose identity is in doubt", review_sale),
+                json_task("POST", "/api/sales/{sale}/parties/match", admin, "Match a sale's sellers to people",
+                          match_sale_sellers),
+                json_task("POST", "/api/sales/{sale}/parties/confirm", admin, "Confirm who a paddle or a seller is",
+                          confirm_choice),
+                json_task("GET", "/api/people/duplicates", clerk, "List records that are probably the same person",
+                          find_duplicates)});
+}
+
+}  // namespace gavel::web
