@@ -160,9 +160,9 @@ bool Operation::is_in_path(std::string_view field) const {
 
 Shape Operation::given() const {
   // This server or the gateway fills them in.
-  constexpr std::array<std::string_view, 14> kFilled{
-      "account",      "by",   "count",    "cover", "from_level_2", "identified", "seller_accounts", "keeps_email",
-      "keeps_emails", "logo", "receipts", "room",  "session",      "thing",      "vouched",         "who"};
+  constexpr std::array<std::string_view, 16> kFilled{
+      "account", "by",       "count", "cover",           "from_level_2", "identified", "keeps_email", "keeps_emails",
+      "logo",    "receipts", "room",  "seller_accounts", "session",      "thing",      "vouched",     "who"};
   Shape shape = request;
   std::erase_if(shape.parts, [&](const Shape& part) {
     return std::ranges::binary_search(kFilled, part.field) || is_in_path(part.field);
