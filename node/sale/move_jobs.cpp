@@ -38,6 +38,8 @@ class MoveJobs final : public outbox::Source {
                                     : to_self(handover::RecoverMoves{epoch_of(book()), {}, true})});
       return true;
     }
+    if (!moves().epoch.empty() && read_at_ && view.time >= *read_at_ && view.is_open(ServiceKind::ledger))
+      due.push_back({"recover", read_ledger({})});
     if (idle_at_ == seen_) return true;
     const bool moving = list_departures(view, due);
     if (const bool reminding = list_reminders(view, due); !moving && !reminding) idle_at_ = seen_;
@@ -178,17 +180,22 @@ class MoveJobs final : public outbox::Source {
 
   // After a restore.
 
-  outbox::Command read_ledger(const std::string& after) const {
+  /// This sale may have confirmed a recall just before its restore, so it reads again until no recall is undecided.
+  outbox::Command read_ledger(const std::string& after, bool undecided = false) {
     const std::string epoch = epoch_of(book());
-    auto then = [this, epoch](const View& /*view*/, BytesView bytes, Jobs& next) {
+    auto then = [this, epoch, undecided](const View& /*view*/, BytesView bytes, Jobs& next) {
       const wire::Decoded<handover::Answer> answer(bytes);
       const auto* page = answer.get_if<handover::LotMoves>();
       if (page == nullptr) return;
       outbox::Command apply = to_self(handover::RecoverMoves{epoch, page->moves, page->moves.empty()});
-      if (!page->moves.empty())
-        apply.then = [this, last = page->moves.back().key](const View& /*view*/, BytesView /*reply*/, Jobs& more) {
-          more.push_back({"recover", read_ledger(last)});
-        };
+      const bool again = undecided || std::ranges::count(page->moves, handover::MoveState::recalling, &Move::state) > 0;
+      const std::string last = page->moves.empty() ? "" : page->moves.back().key;
+      apply.then = [this, last, again](const View& now, BytesView /*reply*/, Jobs& more) {
+        if (last.empty())
+          read_at_ = again ? std::optional(now.time + 2s) : std::nullopt;
+        else
+          more.push_back({"recover", read_ledger(last, again)});
+      };
       next.push_back({"recover", std::move(apply)});
     };
     return {ServiceKind::ledger,
@@ -222,8 +229,9 @@ class MoveJobs final : public outbox::Source {
   }
 
   const SaleService& sale_;
-  std::uint64_t seen_ = 0;                ///< Moves::changes at the last listing.
-  std::optional<std::uint64_t> idle_at_;  ///< The same, at the last listing that found nothing to do.
+  std::uint64_t seen_ = 0;                        ///< Moves::changes at the last listing.
+  std::optional<std::uint64_t> idle_at_;          ///< The same, at the last listing that found nothing to do.
+  std::optional<WallTime> read_at_ = WallTime{};  ///< When a restored sale reads the ledger next.
   std::set<std::string> reminded_;
 };
 

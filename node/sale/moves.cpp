@@ -180,7 +180,7 @@ class SaleService::Mover {
       if (broken(Mistake::restore_forgets_moves)) break;
       if (move.sale == book_.terms().sale)
         recover_departure(move);
-      else if (move.state >= MoveState::recalling)  // This sale may have confirmed the recall before the restore.
+      else if (!is_away(move.state))
         surrender(move.key);
     }
     if (recover.last && recover.epoch == epoch_of(book_)) moves_.epoch = recover.epoch;
@@ -265,6 +265,7 @@ class SaleService::Mover {
     departure.move.state = state;
     departure.move.reason = reason;
     ++departure.move.version;
+    book_.billing().link().touch();  // An archiving that the ledger has approved must be checked again.
     if (!is_away(state)) release(departure);
   }
 

@@ -60,7 +60,8 @@ class LedgerUpgrade(SaleTest, upgrade_test.MixedClusterTest):
         self.assertEqual(self.old("sale paid winter-0003 --by cash")["state"], "settled")
         self.assertEqual(list(self.payment.journal().values()), ["approved"] * 2)
         self.typed("verify house/ledger")
-        self.old("sale archive winter")
+        self.old("sale archive winter", 3)  # Its consignors are not settled.
+        self.old("sale archive winter --unsettled")
 
 
 class LedgerDocuments(SaleTest):

@@ -132,7 +132,8 @@ class Week(SaleTest):
                          [("ann", "outbid"), ("bob", "revoked"), ("ann", "leads"), ("ann", "won"), ("ann", "won"), ("ann", "revoked"),
                           ("bob", "offered"), ("bob", "won")])
 
-        self.typed("sale archive winter")
+        self.assertIn("consignors are not settled", self.typed("sale archive winter", REJECTED))
+        self.typed("sale archive winter --unsettled")
         archive = self.cluster.live()[0].data / "archive" / "winter.gavel"
         wait_until("its archive is written", archive.exists, 20)
         self.assertIn("--file", self.typed("sale show winter", NOT_FOUND))

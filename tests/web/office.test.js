@@ -191,9 +191,25 @@ await inHouse({}, async (house, claim) => {
     await look(page, 'office-labels');
   });
 
+  await claim('an unsold lot moves to the shop once, with its photograph, and returns', async () => {
+    await page.goto(`${url}/office#/sales/winter/lots`);
+    await fillIn(page, 'List in shop: Lot 3', { Price: '450' });
+    const { item } = await admin.post(`${winter}/lots/3/shop`, { price: 1 });
+    assert.deepEqual([item.id, item.name, item.price, item.units], [1, 'Vase', eur(450), 1]);
+    await until(async () => (await admin.get('/api/shop/photos', { items: [1] })).items[0].photos.length === 1);
+    await assert.rejects(admin.post(`${winter}/lots/1/shop`, {}), { message: /ended unsold/ });
+    await shows(page, 'tr', /In the shop/);
+    await look(page, 'office-moved-lot');
+    await press(page, 'Recall: Lot 3');
+    await page.getByRole('button', { name: 'List in shop: Lot 3' }).waitFor();
+    await follow(page, 'Shop');
+    await shows(page, 'h2', 'Sold for others');
+    await look(page, 'office-shop');
+  });
+
   await claim('a copy has the unsold lots, and the desk jumps, opens low, and sells below the reserve to a walk-in', async () => {
     await follow(page, 'Sales');
-    await fillIn(page, 'New sale', { Title: 'Spring sale', 'Short name': 'spring', 'Copy the terms': 'winter', 'Also copy': true });
+    await fillIn(page, 'New sale', { Title: 'Spring sale', 'Short name': 'spring', 'Copy the terms': 'winter', 'Also move': true });
     await admin.post('/api/sales', { sale: 'spring', title: 'Spring sale', copy_of: 'winter', with_unsold: true });
     await fillIn(page, 'Schedule', { 'Kind of sale': 'live' });
     assert.equal((await termsOf('3', '/api/sales/spring')).photos.length, 1);
@@ -214,13 +230,13 @@ await inHouse({}, async (house, claim) => {
     assert.deepEqual([view.state, view.price, view.leader], ['sold', eur(80), 1]);
   });
 
-  await claim('an unsold lot moves to the shop once, with its photograph', async () => {
+  await claim('a moved lot is for sale only at its target, until it is recalled', async () => {
+    await assert.rejects(admin.post(`${winter}/lots/3/shop`, { price: 1 }), { message: /has moved to sale spring/ });
     await page.goto(`${url}/office#/sales/winter/lots`);
-    await fillIn(page, 'List in shop: Lot 3', { Price: '450' });
-    const { item } = await admin.post(`${winter}/lots/3/shop`, { price: 1 });
-    assert.deepEqual([item.id, item.name, item.price, item.units], [1, 'Vase', eur(450), 1]);
-    await until(async () => (await admin.get('/api/shop/photos', { items: [1] })).items[0].photos.length === 1);
-    await assert.rejects(admin.post(`${winter}/lots/1/shop`, {}), { message: /ended unsold/ });
+    await press(page, 'Recall: Lot 4');
+    await fillIn(page, 'Move: Lot 4', { Sale: 'spring', 'Lot number': '40' });
+    const stateOf = async lot => (await termsOf(lot, '/api/sales/spring')).view.state;
+    assert.deepEqual([await stateOf('4'), await stateOf('40')], ['withdrawn', 'planned']);
   });
 
   await claim('the log says who changed what, and omits what was refused', async () => {

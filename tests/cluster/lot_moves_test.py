@@ -1,0 +1,67 @@
+"""Lots that move between sales and to the shop, and the shop's books, on real nodes."""
+
+from typing import Any
+
+import people_test
+from examples_test import commands
+from local_cluster import LocalCluster
+from payment_test import Service
+from people_test import NOT_AUTHORISED, REJECTED, USAGE
+from processes import wait_until
+
+PAGE = "tools/docs/how-to/move-unsold-lots.md"
+
+
+class LotMoves(people_test.PeopleTest):
+    RECORDS = False
+
+    def make_cluster(self) -> LocalCluster:
+        cluster = super().make_cluster()
+        self.keygen("--from", self.path("house.key"), "--payment", self.path("pay.key"))
+        payment = Service(self.directory)
+        payment.start("--cluster", cluster.name, "--approve", "100", "--key", str(self.path("pay.key")))
+        self.addCleanup(payment.kill)
+        cluster.options += ["--payment", str(payment.address())]
+        return cluster
+
+    def follow(self, who: str, heading: str, page: str = PAGE) -> None:
+        for command in commands(page, heading):
+            self.gavel(who, command.removeprefix("gavel "))
+
+    def column(self, line: str, key: str) -> list[Any]:
+        return [row[key] for row in self.data("office", line)]
+
+    def test_moves(self) -> None:
+        """a lot moves, returns and sells in the shop after its sale is archived, and its consignor is settled and corrected"""
+        self.gavel("ops", "account add former --role house")
+        self.gavel("former", "login former")
+        self.sign_up("ann")
+        for line in ("ledger house --name Auctions", "ledger tax use de", "person add --name 'Carl Roe'", "sale add spring Spring",
+                     "lot add winter/1 --title Vase --start 10 --seller person:1 --tax-treatment margin-art --commission 10",
+                     "lot add winter/2 --title Jug --start 10", "sale end winter --reason over --yes"):
+            self.gavel("office", line)
+        self.gavel("ann", "lot move winter/1 spring", NOT_AUTHORISED)
+        self.gavel("office", "lot move winter spring", USAGE)
+        self.follow("office", "Move lots to another sale")
+        self.assertEqual(self.column("lot list spring", "lot"), ["2", "40"])
+        self.assertIn("has moved", self.gavel("office", "lot shop winter/1", REJECTED))
+        self.follow("office", "Recall a lot")
+        self.assertIn("--number", self.gavel("office", "lot move winter/1 spring --number 2", REJECTED))
+        self.gavel("office", "sale archive winter --yes")
+        self.follow("former", "Sell a lot in the shop")
+
+        self.gavel("office", "account set former --role bidder")
+        self.gavel("ann", "shop buy 1")
+        wait_until("the former admin sees no orders", lambda: self.data("former", "shop orders") == [], 30, interval=0.2)
+        self.assertEqual(self.column("shop list", "item"), [1])
+        self.assertEqual(self.column("shop orders --open", "buyer"), ["ann"])
+        wait_until("the sale is invoiced", lambda: self.column("ledger shop", "seller") == ["Carl Roe"], 30, interval=0.2)
+        self.follow("office", "Settlements", "tools/docs/reference/shop.md")
+        settlement = self.data("office", "ledger show SHOP-S0001")
+        self.assertEqual((settlement["name"], settlement["paid"]), ("Carl Roe", "352.40 EUR"))  # 400 less 10% and its tax
+        self.assertEqual(self.data("office", "ledger shop --earlier"), [])
+
+        self.gavel("office", "lot recall winter/1", REJECTED)
+        self.follow("office", "Refunds", "tools/docs/reference/shop.md")
+        wait_until("only the payout is open", lambda: self.column("ledger list --open", "open") == ["-352.40 EUR"], 30, interval=0.2)
+        self.wait_for_exit("office", "lot recall winter/1")
