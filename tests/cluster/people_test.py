@@ -116,6 +116,41 @@ class Records(PeopleTest):
         self.assertIn("a verified e-mail address", self.gavel("john", "sale register winter --accept", NOT_AUTHORISED))
 
 
+class Parties(PeopleTest):
+    RECORDS = False
+
+    def test_namesakes(self) -> None:
+        """a later account gets a typed name's documents only after a confirmation, and they then follow a merge"""
+        def documents(who: str) -> list[str]:
+            return [one["document"] for one in self.data(who, "account export")["documents"]]
+
+        for line in ("lot add winter/1 --title Lamp --start 10 --seller miller", "sale start winter --duration 1h",
+                     "sale register winter --bidder jones --paddle 12", "bid winter/1 10 --bidder jones"):
+            self.gavel("office", line)
+        for who in ("miller", "jones"):
+            self.sign_up(who)
+            self.gavel(who, f"account details --name 'Alex {who}'")
+        self.gavel("miller", "sale register winter --accept")
+        for line in ("sale end winter --reason over --yes", "sale bill winter", "ledger settle winter"):
+            self.gavel("office", line)
+        self.assertEqual(documents("miller") + documents("jones"), [])
+        self.assertEqual(self.data("office", "person export miller")["documents"], [])
+        self.assertEqual([(row["name"], row["finding"]) for row in self.data("office", "person review")], [("miller", "like_consignor")])
+        self.gavel("miller", "person confirm winter --seller miller --no-account", NOT_AUTHORISED)
+        self.gavel("office", "person confirm winter --seller miller", USAGE)
+
+        self.gavel("office", "person add --name 'Alex Miller'")
+        for command in commands(PAGE, "Confirm who a name is"):
+            self.gavel("office", command.removeprefix("gavel "))
+        self.assertEqual(documents("jones"), ["winter-0001"])
+        self.gavel("office", "person merge 3 1")
+        wait_until("the settlement follows the merge", lambda: documents("miller") == ["winter-S0001"], 60)
+        self.assertEqual(self.data("office", "ledger settle winter --consignor 1 --preview"), [])
+        self.gavel("office", "sale bill winter")
+        self.gavel("office", "ledger settle winter")
+        self.assertEqual(len(self.data("office", "ledger list")), 2)
+
+
 class ErasureTest(PeopleTest):
     def traces(self, node: Node) -> list[str]:
         files = {**contents_under(node.data), node.log: node.log.read_bytes()}
