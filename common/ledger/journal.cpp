@@ -136,6 +136,7 @@ std::vector<Summary> summaries_of(const std::vector<Statement>& statements) {
       if (row.account == Account::unsettled) summary.unsettled -= row.amount;
       if (row.account == Account::tax) summary.tax -= row.amount;
       if (row.account == Account::royalties) summary.royalties -= row.amount;
+      if (row.account == Account::write_offs) summary.written_off += row.amount;
       if (row.account == Account::buyers) summary.buyers_owe += row.amount;
       if (row.account == Account::consignors) summary.owed_to_consignors -= row.amount;
     }

@@ -75,6 +75,7 @@ struct Summary {
   Amount royalties = 0;
   Amount buyers_owe = 0;
   Amount owed_to_consignors = 0;
+  Amount written_off = 0;  ///< What the house has lost by write-offs. `income` is before this.
 };
 /// One for each currency.
 std::vector<Summary> summaries_of(const std::vector<Statement>& statements);

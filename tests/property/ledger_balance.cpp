@@ -261,7 +261,8 @@ class Play {
       require(sums.buyers_owe == 0 && sums.owed_to_consignors == 0, "nothing stays open");
       require(sums.invoiced == sums.settled + sums.income + sums.tax + sums.royalties,
               "what buyers owe equals payouts, income, tax and royalties");
-      require(money_ == sums.income + sums.tax + sums.royalties, "the house keeps its income, the tax and royalties");
+      require(money_ + sums.written_off == sums.income + sums.tax + sums.royalties,
+              "the house keeps its income, the tax and royalties");
     }
     require(service_.digest() == service_.count_digest(), "the digest covers all rows");
   }

@@ -150,6 +150,7 @@ cli::Row summary_row(const ledger::Summary& summary) {
       .money("royalties", summary.royalties)
       .money("buyers_owe", summary.buyers_owe)
       .money("to_pay_out", summary.owed_to_consignors)
+      .money("written_off", summary.written_off)
       .row;
 }
 
