@@ -59,7 +59,8 @@ std::string heif_obstacle(BytesView head, const std::string& output) {
            "libheif-plugin-dav1d for AVIF, or export the picture as JPEG";
   // Since iOS 18, an HDR photograph has an item of the type "tmap".
   if (head.substr(0, head.find("mdat")).find("tmap") != BytesView::npos ||
-      reports("Too many auxiliary image references") || reports("Metadata not correctly assigned"))
+      reports("Too many auxiliary image references") || reports("Metadata not correctly assigned") ||
+      reports("Metadata assigned to non-existing image"))
     return "this machine's libheif cannot read HDR pictures such as those of iOS 18 and later. Export the picture as "
            "JPEG, or install libheif 1.18 or later (on Debian 12, from bookworm-backports)";
   return {};

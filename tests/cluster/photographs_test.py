@@ -183,6 +183,41 @@ class Photographs(PhotographTest):
         self.typed("--as ann lot photos winter/1 logo.png", NOT_AUTHORIZED)
 
 
+class ReleasedColours(PhotographTest, upgrade_test.MixedClusterTest):
+    NODES = 1
+    COBALT = (0, 71, 171)
+
+    def make_cluster(self) -> MixedCluster:
+        return MixedCluster(self.directory, self.OPTIONS, released.FORMAT_3)
+
+    def colour_error(self, lot: str) -> int:
+        self.typed(f"lot picture {lot} saved.jpg")
+        pixel = subprocess.check_output(["vips", "getpoint", self.directory / "saved.jpg", "5", "5"], timeout=60).split()
+        return max(abs(int(found) - wanted) for found, wanted in zip(pixel, self.COBALT))
+
+    def test_import_again(self) -> None:
+        """importing the same files again replaces the copies of 1.1.0 with true colours, before and after the upgrade"""
+        self.picture("photos/1-2.jpg", 21)
+        (self.directory / "blue.ppm").write_bytes(b"P6 32 32 255\n" + bytes(self.COBALT) * 32 * 32)
+        subprocess.run(["vips", "copy", "blue.ppm", "photos/1.jpg"], cwd=self.directory, check=True, timeout=60)
+        shutil.copy(self.directory / "photos/1.jpg", self.directory / "photos/2.jpg")
+        (self.directory / "lots.csv").write_text("Lot,Title,Start\n1,Vase,10\n2,Jug,10\n")
+        line = "sale import winter lots.csv --pictures photos"
+        self.typed("sale add winter Winter")
+        self.run_with(line, program=str(self.cluster.released / "gavel"))
+        self.typed("lot photos winter/2 photos/2.jpg")
+        self.assertEqual(self.photos("winter/2"), [("2.jpg", 32)])
+        self.assertLessEqual(self.colour_error("winter/2"), 5)
+        self.typed("sale start winter --duration 1h")
+
+        self.upgrade(self.cluster.nodes[0])
+        wait_until("all groups are upgraded", lambda: min(row["level"] for row in self.client.status()["groups"]) > 3, 30, 0.2)
+        self.assertIn("2 added (2 in place of outdated copies), 1 unchanged", self.typed(line))
+        self.assertEqual(self.photos("winter/1"), [("1.jpg", 32), ("1-2.jpg", 21)])
+        self.assertLessEqual(self.colour_error("winter/1"), 5)
+        self.assertIn("0 added, 3 unchanged", self.typed("sale photos winter photos"))
+
+
 class ReleasedPictures(PhotographTest, upgrade_test.MixedClusterTest):
     NODES = 1
 
@@ -209,7 +244,7 @@ class ReleasedPictures(PhotographTest, upgrade_test.MixedClusterTest):
         self.assertEqual([row["sale"] for row in self.data("sale list")], ["winter"])
 
         self.upgrade(self.cluster.nodes[0])
-        wait_until("all groups are at level 3", lambda: {row["level"] for row in self.client.status()["groups"]} == {3}, 30, 0.2)
+        wait_until("all groups are upgraded", lambda: {row["level"] for row in self.client.status()["groups"]} == {4}, 30, 0.2)
         self.assertIn("0 added, 1 unchanged", self.typed("sale import winter lots.csv"))
         self.typed("lot photos winter/1 lamp.png")
         check_stored_as_is("winter/1", vase)

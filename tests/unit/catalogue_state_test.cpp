@@ -242,7 +242,8 @@ TEST_CASE("the public reads all descriptions in pages that fit into a frame, wit
   PhotographedSale room;
   for (int number = 1; number <= 300; ++number) {
     sale::LotTerms lot = sale::lot_from(std::to_string(number), 100);
-    lot.description = lot.condition = std::string(sale::kMaxDescription, 'x');
+    lot.description = std::string(sale::kMaxDescription, 'x');
+    lot.condition = std::string(sale::kMaxConditionReport, 'x');
     lot.reserve = 50'000;
     room.done(sale::PutLot{lot, {}});
   }
