@@ -69,9 +69,11 @@ bool Recovery::is_ours(const json& session) const {
 void Recovery::recover(const json& session, WallTime now) {
   const auto id = session.at("id").get<std::string>();
   if (const auto known = journal_.find_remote(id)) {
+    // An open checkout may have been paid since the copy was made.
     // Version 1.1.0 recorded inquiries and prevented disputes as ordinary open ones.
     Entry entry = *known;
-    if (std::ranges::count(entry.details.disputes, DisputeState::open, &DisputeStatus::state) > 0) wake(entry, now);
+    if (entry.details.open || std::ranges::count(entry.details.disputes, DisputeState::open, &DisputeStatus::state) > 0)
+      wake(entry, now);
     return journal_.update(*known, entry, now);
   }
   const Money amount = amount_in(session, "amount_total");
