@@ -77,7 +77,8 @@ Reply LedgerService::execute(const Context& context, BytesView bytes) {
   if (!command) return Refused{"invalid ledger command: " + command.error().message};
   if (const auto* payment = command.get_if<RecordPayment>()) return record_payment(context, *payment);
   if (const auto* write = command.get_if<WriteOff>()) return write_off(context, *write);
-  if (const auto* confirm = command.get_if<ConfirmRecipient>()) return confirm_recipient(store_, *confirm);
+  if (const auto* confirm = command.get_if<ConfirmRecipient>())
+    return confirm_recipient(store_, *confirm, context.session != SessionId{});
   if (context.session) return Refused{"only a node can send this command to the ledger"};
   if (const auto* links = command.get_if<FollowLinks>()) return LinksFollowed{store_.parties().follow(links->changes)};
   if (const auto* offer = command.get_if<OfferResults>()) {
@@ -169,6 +170,7 @@ outbox::Sources job_sources() {
   sources.push_back(document_mail_jobs());
   sources.push_back(balance_alarms());
   add_shop_jobs(sources);
+  sources.push_back(recipient_jobs());
   return sources;
 }
 

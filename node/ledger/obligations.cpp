@@ -37,7 +37,12 @@ std::string document_to_issue(const Store& store, const std::string& id, const C
   std::vector<PassedLot> lots = store.results().lots_of(id);
   if (const sale::Roster roster = store.results().roster_of(id); !roster.empty()) {
     const ResolveKey resolve = store.parties().resolver();
-    for (PassedLot& lot : lots) identify(lot.result, roster, resolve);
+    for (PassedLot& lot : lots) {
+      identify(lot.result, roster, resolve);
+      // A seller from before level 4 may be the account with that name, until staff confirm who it is.
+      const SaleParty* seller = roster.seller(lot.result.consignor.account);
+      if (seller != nullptr && seller->unconfirmed) lot.result.consignor.key = {};
+    }
   }
   std::erase_if(
       lots, [&](const PassedLot& lot) { return lot.result.state != sale::State::sold || !(buys(lot) || sells(lot)); });

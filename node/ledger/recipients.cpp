@@ -37,13 +37,13 @@ Recipients recipients_of(const Store& store, const std::string& sale_id) {
   return all;
 }
 
-Reply confirm_recipient(Store& store, const ConfirmRecipient& confirm) {
+Reply confirm_recipient(Store& store, const ConfirmRecipient& confirm, bool by_staff) {
   if ((confirm.paddle == 0) == confirm.seller.empty()) return Refused{"specify either a paddle or a seller"};
   const auto state = store.results().sale(confirm.sale);
   if (state && !state->closed) return Refused{"the sale is not archived, so confirm the party in the sale itself"};
   bool found = false;
   for (const DocumentRow& row : state ? store.documents().rows_of(confirm.sale) : std::vector<DocumentRow>()) {
-    if (row.paddle != confirm.paddle) continue;
+    if (row.paddle != confirm.paddle || (!by_staff && !store.parties().recipient(row).unconfirmed)) continue;
     if (row.paddle == 0 && sale::folded_seller(row.account) != sale::folded_seller(confirm.seller)) continue;
     const bool is_typed = confirm.person == 0 && confirm.account.empty();
     store.parties().assign(

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "node/ledger/store.hpp"
+#include "node/outbox/job.hpp"
 
 namespace gavel::ledger {
 
@@ -14,7 +15,10 @@ void follow_roster(Store& store, const std::string& sale_id);
 /// Handles an offer, and calls follow_roster() once all changed pages have arrived.
 Reply accept_results(Store& store, const OfferResults& offer);
 Recipients recipients_of(const Store& store, const std::string& sale_id);
-Reply confirm_recipient(Store& store, const ConfirmRecipient& confirm);
+/// A job changes only documents that are still unconfirmed, so that it cannot undo a decision by staff.
+Reply confirm_recipient(Store& store, const ConfirmRecipient& confirm, bool by_staff);
+/// In sales that were archived below feature level 4, turns each buyer who has no account into a typed name.
+std::unique_ptr<outbox::Source> recipient_jobs();
 
 /// The details that a sale's leader has looked up. Parties are found by key, or below feature level 4 by name.
 class KnownParties {

@@ -5,6 +5,7 @@
 
 #include "common/ledger/totals.hpp"
 #include "node/access/party_attribution.hpp"
+#include "node/ledger/recipients.hpp"
 #include "node/people/link_changes.hpp"
 #include "node/people/people_service.hpp"
 #include "node/sale/party_jobs.hpp"
@@ -58,6 +59,7 @@ struct PartyRoom : BilledRoom {
 
   Bytes read(ServiceKind service, BytesView bytes) const {
     if (service == ServiceKind::people) return records.query(bytes);
+    if (service == ServiceKind::ledger) return ledger->query(bytes);
     const wire::Decoded<customers::Question> asked(bytes);
     customers::NamedAccounts found;
     for (const std::string& name : asked.get_if<customers::AskNamedAccounts>()->names)
@@ -84,6 +86,7 @@ struct PartyRoom : BilledRoom {
   void catch_up() {
     drain(*link_jobs);
     drain(*party_jobs(sale));
+    drain(*ledger::recipient_jobs());
     drain(*jobs);
     REQUIRE(sale.restore(*sale.snapshot().joined()));
     REQUIRE(ledger->digest() == ledger->count_digest());

@@ -306,24 +306,43 @@ TEST_CASE("the upgrade changes no document, and lists the links that rest on a n
   CHECK(as_released() == before);
 }
 
+TEST_CASE("billing after the upgrade pays an invoice that a merge had reissued") {
+  PartyRoom room;
+  room.level = 3;
+  room.add_person("Dora");
+  room.trade("1", "", "person:1");
+  room.bill_and_settle();
+  room.done(EnterPayment{1, 0, false, Method::bank, {}});
+  room.change(people::MergePeople{1, room.sign_up("dora", "Dora")});
+  for (const char* name : {"person:1", "dora"}) room.done(Register{.bidder = name, .person = 2});
+  REQUIRE(room.bill_and_settle() == Totals{-100, 100});
+  room.level = kLevel;
+  room.catch_up();
+  CHECK(room.bill_and_settle().empty());
+  for (const auto& one : room.statements()) CHECK(ledger::balance_of(one) == 0);
+}
+
 TEST_CASE("the documents of a sale that was archived before the upgrade follow merges and confirmations") {
   PartyRoom room;
   room.level = 3;
   room.add_person("Dora");
   room.trade("1", "miller", "person:1");
+  room.trade("2", "miller", "late");
   room.sign_up("miller", "A Stranger");
   room.bill_and_settle();
   room.done(Archive{true});
-  room.metadata.sales.clear();
+  room.metadata.sales["winter"].archived = room.now;
   room.change(people::MergePeople{1, room.sign_up("dora", "Dora")});
   REQUIRE(room.documents_of("dora").empty());
   room.level = kLevel;
   room.catch_up();
   CHECK(room.documents_of("dora") == Numbers{"winter-0001"});
+  room.sign_up("late");
+  CHECK(room.documents_of("late").empty());
   const wire::Decoded<ledger::Answer> answer(
       room.ledger->query(wire::encode_as<ledger::Question>(ledger::AskRecipients{"winter"})));
   CHECK(unconfirmed_in(answer.get_if<ledger::Recipients>()->parties) == Numbers{"miller"});
-  room.to_ledger(wire::encode_as<ledger::Command>(ledger::ConfirmRecipient{"winter", 0, "miller"}));
+  room.to_ledger(wire::encode_as<ledger::Command>(ledger::ConfirmRecipient{"winter", 0, "miller"}), SessionId{7});
   CHECK(room.documents_of("miller").empty());
 }
 
