@@ -269,6 +269,14 @@ await inHouse({}, async (house, claim) => {
     assert.ok(payments.at(-2).time < Date.now() - 86400000);
   });
 
+  await claim('People lists a likely duplicate, and an admin merges it', async () => {
+    const twin = { details: { name: 'Tess Twin', email: 'tess@example.org' } };
+    const { ids } = await admin.command('/api/people', { people: [twin, twin] });
+    await follow(page, 'People');
+    await fillIn(page, 'Merge: Tess Twin');
+    await until(async () => (await admin.get('/api/people')).people.find(one => one.id === ids[0]).merged_ids.includes(ids[1]));
+  });
+
   await claim('the pages are in German too', async () => {
     const german = await open('/office#/sales/winter/invoices', { locale: 'de-DE', viewport: { width: 820, height: 1100 } });
     await shows(german, 'dt', 'Verkaufsquote');
