@@ -71,8 +71,8 @@ std::string ods_row(const std::string& cells, int repeats = 1) {
 TEST_CASE("prices under an unknown header stop the import until they are mapped or ignored") {
   const std::string column = GENERATE("Limiet|400", "Einliefererlimit|60|1000|250|1800", "Riserva|geen|1.200,00| |geen",
                                       "Bevakning|83|1494|332|2490", "底价|€ 7", "Schatting|80-120|1000-1500",
-                                      "Soglia| |1800| |2000", "Limiet|333", "Lowest hammer|60|950", "Net (€)|3|4",
-                                      "Limiet|400|950|1200|1500", "Cena minimalna|120 zł");
+                                      "Soglia| |1800| |2000", "Limiet|333", "Limiet| | | |1825", "Lowest hammer|60|950",
+                                      "Net (€)|3|4", "Limiet|400|950|1200|1500", "Cena minimalna|120 zł");
   CAPTURE(column);
   CatalogueFile file = with_column(column);
   const Comparison plan = compared(file);
@@ -88,7 +88,8 @@ TEST_CASE("years, weights, stock numbers and past results stop nothing") {
       GENERATE("Year|1900|1950", "Rok|1890|1965|1820|2004", "Weight (g)|60|950|250", "Vikt|12.4|830.2|96.1|3.75",
                "Stock No|100|1000|300", "Lager|1041|1042|1043|1044", "Lager|00120|00950", "Varenr|R100|R950",
                "Lager|20417|31288|18733|40121", "Hammer|€60|€950", "Mileage|45,000|82,000", "Hal|1|2|1|3",
-               "Added|2026-01-05", "Maat|30x40|80x120", "Consignor ID|100|900");
+               "Gross|60 kgs|950 KGS", "Span|60 ft", "Gold|18K", "Added|2026-01-05", "Maat|30x40|80x120",
+               "Consignor ID|100|900");
   CAPTURE(column);
   CHECK(compared(with_column(column)).can_be_imported());
 }

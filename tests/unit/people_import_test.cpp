@@ -173,6 +173,7 @@ TEST_CASE("names, streets and phone numbers are put together from their columns"
   CHECK(people_in("Name;Straße;Hausnummer\nGesa;Lindenweg;14a") == "Gesa|Lindenweg 14a|");
   CHECK(people_in("Name,House No,Street\nHale &amp; Son,14,High St") == "Hale & Son|14 High St|");
   CHECK(people_in("Name,Phone,Mobile\nWyn,555-0107,\nXan,n/a,555-0108") == "Wyn|555-0107| // Xan|555-0108|");
+  CHECK(people_in("Name,Home Street,Company Address,Country\nAnn,,1 Low St,UK") == "Ann|1 Low St|GB|");
   CHECK(people_in("Name,Mailing Address,City\nAnn,1 Low St,Troy") == "Ann|1 Low St|Troy|");
 }
 

@@ -72,25 +72,30 @@ bool is_address_like(const std::string& text) {
          (postcode != std::string::npos && pattern.find('9') < postcode && pattern.back() != '9');
 }
 
+/// Units such as "ft", "kgs" and "K" are also the signs or codes of currencies.
+bool is_evident_currency(const std::string& word) {
+  const std::string letters = bare_word(word);
+  if (is_among(letters, "eur euro euros usd dollars gbp chf sfr kr sek nok dkk rs")) return true;
+  const bool is_code = word.size() == 3 && word.back() < 'a' && word != "KGS";
+  return (is_code || letters.size() != word.size()) && sheet::names_currency(word);
+}
+
 /// Returns kNumbers or kAmounts if the text is a number or a range with no other word than a currency.
 ValueKinds numeric_kind(std::string text) {
   for (const char* separator : {"–", "—", "’", " to ", " bis "}) sheet::replace_all(text, separator, "-");
   const auto words = split_at(text, "0123456789.,'-/: ");
   if (words.empty()) return kNumbers;
-  // "R100" and "TOP-17" are stock numbers, although R and TOP are currencies.
+  // "TOP-17" is a stock number, although TOP is a currency.
   const bool is_code = bare_word(words.front()).size() == words.front().size() && text.starts_with(words.front()) &&
                        text.find_first_of(" .,") == std::string::npos && !is_among(words.front(), "EUR USD GBP CHF");
-  const auto is_currency = [](const std::string& word) {
-    return sheet::names_currency(word) || is_among(bare_word(word), "euro euros dollars");
-  };
-  return !is_code && std::ranges::all_of(words, is_currency) ? kAmounts : 0;
+  return !is_code && std::ranges::all_of(words, is_evident_currency) ? kAmounts : 0;
 }
 
 }  // namespace
 
 ValueKinds kinds_of(const sheet::Cell& cell) {
   if (cell.fault == sheet::kTurnedIntoDate) return kDates;
-  if (!cell.unit.empty()) return kAmounts;
+  if (!cell.unit.empty()) return is_evident_currency(cell.unit) ? kAmounts : kNumbers;
   if (cell.text.size() > kLongestJudged) return 0;
   std::string text = sheet::tidied(cell.shown.empty() ? cell.text : cell.shown, ' ');
   if (text.starts_with('\'')) text.erase(0, 1);

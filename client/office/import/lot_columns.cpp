@@ -14,8 +14,7 @@ ValueKinds wrong_for_lot_field(const ImportColumn& column) {
   constexpr ValueKinds kNeverText = kAnswers | kAmounts | kUrls;
   if (column.field->is_money) return kAnswers | kDates | kUrls | kEmails;
   if (key == "lot")
-    return kNeverText | kEmails | (has_word(column.header, "id objectid itemid lotid") ? kDatabaseIds : 0) |
-           (has_vague_header(column) ? kPhones : 0);
+    return kNeverText | kEmails | (has_word(column.header, "id objectid itemid lotid") ? kDatabaseIds : 0);
   if (key == "title") return kAnswers | kUrls | kEmails | (has_vague_header(column) ? kNumbers | kAmounts | kDates : 0);
   if (is_among(key, "seller maker category quantity")) return kNeverText;
   if (is_among(key, "premium commission")) return kAnswers | kAmounts;

@@ -56,7 +56,7 @@ bool is_round_price(double value) {
 /// A start price can be a token amount, so a round number may lie far above it.
 bool lies_near_prices(const PricedValue& one) {
   if (one.highest == 0) return is_round_price(one.value) && one.value >= 10;
-  const double reach = one.has_estimate ? 4 : is_round_price(one.value) ? 1'000 : 20;
+  const double reach = one.has_estimate ? 4 : is_round_price(one.value) ? 20'000 : 20;
   return one.value >= one.lowest / (one.value < 10 ? 1 : 3) && one.value <= one.highest * reach;
 }
 
@@ -79,6 +79,10 @@ bool follows_prices(PricedValues values) {
 }
 
 bool are_years(const PricedValues& values) {
+  const auto could_be_reserve = [](const PricedValue& one) {
+    return is_round_price(one.value) && one.value >= one.lowest / 2 && one.value <= one.highest * 2;
+  };
+  if (std::ranges::all_of(values, could_be_reserve)) return false;
   return share_of_values(values,
                          [](const PricedValue& one) {
                            return one.value >= 1500 && one.value <= 2050 && std::fmod(one.value, 1) == 0;
@@ -86,9 +90,8 @@ bool are_years(const PricedValues& values) {
          share_of_values(values, [](const PricedValue& one) { return std::fmod(one.value, 50) != 0; }) > 0;
 }
 
-/// Stock numbers are padded, long or dense. Weights have odd decimals. Among enough rows, both are rarely round.
+/// Stock numbers are long or dense. Weights have odd decimals. Among enough rows, both are rarely round.
 bool are_counted_or_measured(const PricedValues& values) {
-  if (share_of_values(values, [](const PricedValue& one) { return one.is_padded; }) >= 0.5) return true;
   if (share_of_values(values, [](const PricedValue& one) { return is_round_price(one.value); }) > 0.5) return false;
   std::set<double> distinct;
   for (const PricedValue& one : values) distinct.insert(one.value);
@@ -145,6 +148,7 @@ bool looks_like_prices(const ImportColumn& column, const ColumnPlan& plan) {
   if (column.named != nullptr || names_measure(column.header)) return false;
   const PricedValues values = priced_values(column, plan);
   if (values.empty() || share_of_values(values, lies_near_prices) < 0.5) return false;
+  if (share_of_values(values, [](const PricedValue& one) { return one.is_padded; }) >= 0.5) return false;
   return follows_prices(values) || (!are_years(values) && !are_counted_or_measured(values));
 }
 

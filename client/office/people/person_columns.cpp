@@ -120,13 +120,16 @@ ColumnName qualified_column(const std::string& word, const std::string& stripped
   if (const LotField* field = unqualified_field(word, stripped))
     return {field, is_among(word, "address formatted") ? Match::vague_words : Match::words};
   if (depth == 0) return {};
-  for (const std::string& qualifier : kQualifiers) {
-    if (!word.starts_with(qualifier) && !word.ends_with(qualifier)) continue;
-    ColumnName name = qualified_column(
-        word.substr(word.starts_with(qualifier) ? qualifier.size() : 0, word.size() - qualifier.size()), qualifier,
-        depth - 1);
+  // Leading qualifiers come first, because "Address Company" is a company and "Company Address" is an address.
+  for (std::size_t i = 0; i < 2 * kQualifiers.size(); ++i) {
+    const bool leads = i < kQualifiers.size();
+    const std::string& qualifier = kQualifiers[i % kQualifiers.size()];
+    if (leads ? !word.starts_with(qualifier) : !word.ends_with(qualifier)) continue;
+    ColumnName name = qualified_column(word.substr(leads ? qualifier.size() : 0, word.size() - qualifier.size()),
+                                       qualifier, depth - 1);
     if (name.field == nullptr) continue;
     const std::string_view key = name.field->key;
+    if (key == "company" && !leads) continue;
     if (is_among(qualifier, kAddressQualifiers)) name.group = qualifier;
     if (!is_among(qualifier, kDeliveryQualifiers)) return name;
     // "Shipping Company" can be a carrier, and the recipient can be another person.

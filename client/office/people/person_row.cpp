@@ -110,9 +110,10 @@ class PersonAssembler {
   PersonRow finish(const ColumnPlan& plan) {
     for (const std::string& key : cleared_) row_.values.try_emplace(key, "-");
     join_name(plan);
-    // An address with a street is better than a country alone, which Outlook fills in by default.
-    std::stable_partition(addresses_.begin(), addresses_.end(),
-                          [](const AddressCells& cells) { return !cells.address.street.empty(); });
+    // An address with a street or a city is better than a country alone, which Outlook fills in by default.
+    std::stable_partition(addresses_.begin(), addresses_.end(), [](const AddressCells& cells) {
+      return !cells.address.street.empty() || !cells.address.city.empty();
+    });
     for (const char* prefix : {"billing_", "delivery_"}) {
       bool is_first = true;
       for (const AddressCells& cells : addresses_)
@@ -201,6 +202,11 @@ class PersonAssembler {
 
   people::Address complete_address(const AddressCells& cells) {
     people::Address address = cells.address;
+    // A plain "Country" without a street of its own applies to the home and the work address.
+    for (const AddressCells& plain : addresses_)
+      if (address.country.empty() && plain.prefix == cells.prefix && plain.group.starts_with('/') &&
+          plain.address.street.empty())
+        address.country = plain.address.country;
     std::string& street = address.street;
     if (const std::string& number = cells.house_number; !number.empty() && number != "-" && !is_among(number, street)) {
       const bool comes_first = address.country.empty()
