@@ -67,6 +67,8 @@ ClusterResult<client::Outcome> LedgerCalls::command(const Bytes& command) {
 }
 
 ClusterResult<std::vector<ledger::AccountNumber>> LedgerCalls::account_numbers() {
+  // The gateway's level is known only after a first request.
+  if (const auto open = cluster_.standing(std::string(ledger::kGroupName)); !open) return fail(open.error());
   if (!has(cluster_.connection().client().level(), Feature::journal_accounts)) return {};
   auto now = ask<ledger::AccountNumbers, ledger::OfficeAnswer>(
       wire::encode_as<ledger::OfficeQuestion>(ledger::AskAccountNumbers{}));

@@ -123,6 +123,11 @@ class StripeTrouble(StripeTest):
         self.assertIn("already belongs", self.typed(f"ledger card assign lost {refused}", REJECTED))
         self.assertEqual((self.balances(), self.flags()), ({refused: "100.00 EUR", lost: "0.00 EUR"}, {}))
 
+        for _ in range(2):
+            self.typed(f"ledger card refund {lost} 10 --idempotency-key scratch")
+        self.assertEqual(["warning" in self.run_line(f"ledger card refund {lost} 5").stderr for _ in range(2)], [False, True])
+        self.assertEqual(self.stripe.movements("Invoice old-0002"), [10000, -1000, -500, -500])
+
 
 class WithStripe(StripeTest):
     def test_kills(self) -> None:

@@ -104,7 +104,9 @@ class InvoiceRecords(SaleTest):
         self.assertNotEqual(restored, recovered)
         self.assertIn("restored", self.typed("sale pay winter-0002 --as bob", NOT_FOUND))
         self.typed(f"sale pay {restored} --as bob")
-        self.typed("sale pay winter-0001 --as ann")
+        wait_until("the payments of the lost invoices are flagged", lambda: len(self.data("ledger card list --flagged")) == 2, 60,
+                   interval=0.3)
+        self.assertEqual(self.data("sale invoices winter")[0]["state"], "settled")
         for line in ("sale show winter", "audit winter", "audit winter/12A"):
             self.assertIn("restored from a backup", self.typed(line))
         self.typed("verify winter")
