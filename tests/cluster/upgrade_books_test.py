@@ -18,6 +18,7 @@ GROUPS = ("directory", "house/people", "house/ledger", "shop/customers", "shop/p
 class UpgradeWithBooks(upgrade_test.MixedClusterTest):
     LANE = "patient"
     RECORDS = False
+    maxDiff = None
 
     def make_cluster(self) -> MixedCluster:
         cluster = MixedCluster(self.directory, self.OPTIONS, released.FORMAT_3)
@@ -49,6 +50,7 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         self.gavel("cluster settings --accounts required")
         self.gavel("ledger house --name Moor --address 'Musterkai 12'")
         self.gavel("account details --name 'Ann Lee' --street '1 High Street' --city Bremen --country DE", "ann")
+        self.gavel("account details --name 'Sue Roth'", "sue")
         self.gavel("shop add Lamp --category Lamps --price 25 --units 9", "sue")
 
     def bill_sale(self, sale: str) -> None:
@@ -66,11 +68,13 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         for line in (f"bid {sale}/4 103 --for person:{duplicate}", f"sale end {sale} --reason over",
                      f"ledger consignor {sale} {consignor} --commission 10", f"ledger extra add {sale} shipping 12.13 --paddle 900",
                      f"sale bill {sale}", f"ledger credit {sale}-0002 4 --amount 5 --reason chipped",
-                     f"sale paid {sale}-0002 50 --by cash", f"person merge {duplicate} {walk_in}"):
+                     f"sale paid {sale}-0002 50 --by cash"):
             self.gavel(line)
         self.gavel(f"sale pay {sale}-0001", "ann")
         self.gavel(f"ledger settle {sale}")
         self.gavel(f"ledger payout {sale}-S0001 --by bank")
+        self.assertEqual(self.gavel(f"ledger summary {sale}")[0]["unsettled_minor"], 0)
+        self.gavel(f"person merge {duplicate} {walk_in}")  # After this, 1.1.0 would issue the walk-in's invoice again.
 
     def work(self, sale: str) -> None:
         """Runs commands whose effects differ at level 4, and compares all replicas."""
@@ -91,7 +95,7 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         lines = ["ledger journal", "ledger card list", *(f"ledger summary {sale}" for sale in self.sales),
                  *(f"ledger show {number}" for number in documents)]
         return {"documents": documents, **{line: self.gavel(line) for line in lines},
-                "ann": self.gavel("account export", "ann")["documents"]}
+                **{who: self.gavel("account export", who)["documents"] for who in ("ann", "sue")}}
 
     def test_node_by_node(self) -> None:
         """nodes of 1.1.0 are upgraded one by one while the office works, replicas agree, and no document or balance changes"""
@@ -109,18 +113,15 @@ class UpgradeWithBooks(upgrade_test.MixedClusterTest):
         self.assertEqual(self.levels(), {3})
         self.uses_released_client = True
         before = self.books()
-        self.assertEqual(len(before["documents"]), 21)
-        self.uses_released_client = False
-        settlements = self.gavel("account export", "sue")["documents"]
-        self.assertEqual(len(settlements), 3)
+        self.assertEqual([len(before[key]) for key in ("documents", "ann", "sue")], [21, 6, 3])
 
         self.upgrade(third)
         wait_until("all groups are at level 4", lambda: self.levels() == {4}, 60)
+        self.uses_released_client = False
         self.assertEqual(released.lost(before, self.books()), [])
         for sale in self.sales:
             self.gavel(f"sale bill {sale}")
             self.gavel(f"ledger settle {sale}")
-        self.assertEqual(self.gavel("account export", "sue")["documents"], settlements)
         self.uses_released_client = True
         self.assertEqual(released.lost(before, self.books()), [])
         self.work("winter")
