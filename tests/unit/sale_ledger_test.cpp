@@ -108,9 +108,9 @@ TEST_CASE("a restored sale keeps the ledger's documents, and its next billing cr
   room.done(EnterPayment{1, 0, false, Method::cash, {}});
   const auto old_steps = room.delivered;
 
+  room.now = then;
   room.restore_sale(backup, 11);
   CHECK(room.invoices().size() == 1);
-  room.now = then;
   CHECK(room.done(Register{"emil", 0}).paddle == room.invoices().at(0).paddle);
   room.bid("1", "emil", 100);
   room.pass(2h);
@@ -220,7 +220,10 @@ TEST_CASE("an archived sale has its documents, even if a result changed while th
   room.done(IssueInvoices{});
   const Bytes before = wire::encode(Invoices{room.invoices()});
   room.done(Archive{true});
-  room.ask_ledger = {};
+  room.ask_ledger = [&room](BytesView question) {  // As for an archive file, which has no ledger.
+    const wire::Decoded<ledger::Question> asked(question);
+    return wire::encode_any(archived_invoices(room.sale.book(), *asked.get_if<ledger::AskSaleInvoices>()));
+  };
   REQUIRE(room.sale.restore(*room.sale.snapshot().joined()));
   CHECK(wire::encode(Invoices{room.invoices()}) == before);
   CHECK(room.invoices("bob").size() == 2);
