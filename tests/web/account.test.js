@@ -136,6 +136,7 @@ await inHouse({ nodes: 1 }, async (house, claim) => {
     await press(page, 'Save details');
     await shows(page, '#verified', 'Your address changes to typo@example.org');
     assert.equal(await page.inputValue('[name=email]'), email);
+    await page.focus('[name=email]');
     await look(page, 'new-address');
     await nextMail(email, /^A new e-mail address/);
     await elsewhere.signIn({ name: email, password: newPassword });

@@ -159,6 +159,13 @@ void open_for(Link& link, const wire::Visitor& visitor, GroupId group, Link::Don
   link.connection().begin_for({visitor, {0, group, wire::CallKind::open, {}, {}, {}}}, Link::kTimeout, std::move(done));
 }
 
+/// A sign-up that times out may still create its account, and a guest cannot safely repeat it. It therefore gets more
+/// time on a slow node.
+Duration timeout_for(const wire::Call& call) {
+  constexpr Duration kSignUpTimeout = 14s;
+  return wire::claims_to_be<std::variant<desk::SignUp, desk::Enrol>>(call.body) ? kSignUpTimeout : Link::kTimeout;
+}
+
 /// False: the header is there, and names none.
 bool take_request_name(const Request& request, wire::Call& call) {
   const auto parts = split(request.header("gavel-request"), '/');
@@ -172,7 +179,8 @@ bool take_request_name(const Request& request, wire::Call& call) {
 
 void call_for(Link& link, wire::VisitorCall visit, const Link::Done& done) {
   if (visit.call.kind != wire::CallKind::command || visit.call.session) {
-    link.connection().begin_for(std::move(visit), Link::kTimeout, done);
+    const Duration timeout = timeout_for(visit.call);
+    link.connection().begin_for(std::move(visit), timeout, done);
     return;
   }
   open_for(link, visit.who, visit.call.group, [&link, visit, done](const client::Outcome& opened) mutable {

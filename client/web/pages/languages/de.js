@@ -160,7 +160,7 @@ export default {
   'Condition report': 'Zustandsbericht',
   'Conditions of sale': 'Versteigerungsbedingungen',
   'Confirm': 'Bestätigen',
-  'Confirm that you created an account at {0} with this address.': 'Bestätigen Sie, dass Sie mit dieser Adresse ein Konto bei {0} angelegt haben.',
+  'Confirm that you entered this address for your account at {0}.': 'Bestätigen Sie, dass Sie diese Adresse für Ihr Konto bei {0} angegeben haben.',
   'Confirm your bid on lot {0}': 'Gebot auf Los {0} bestätigen',
   'Confirm your order': 'Bestellung bestätigen',
   'Confirm your password': 'Passwort bestätigen',

@@ -78,7 +78,7 @@ async function unsubscribe(all) {
 
 startPage(() => {});
 if (config.page === 'verify')
-  offer(t('Verify your e-mail address'), t('Confirm that you created an account at {0} with this address.', houseName), [], t('Verify my address'), verify,
+  offer(t('Verify your e-mail address'), t('Confirm that you entered this address for your account at {0}.', houseName), [], t('Verify my address'), verify,
     button('button', t('Request a new link'), () => account.me ? location.assign(url('/account/settings#details')) : askForReset()));
 else if (config.page === 'reset')
   offer(t('Choose a new password'), '', [newPasswordField(t('New password'), 'password')], t('Save'), reset, button('button', t('Request a new link'), askForReset));
