@@ -200,10 +200,13 @@ class Scaler {
     const auto named = profile_named_in(head_);
     Result<std::string> made;
     if (header.is_cmyk) {
-      // The thumbnail operation ignores a CMYK file's own profile.
-      made = run("vips", {"icc_transform", std::string(kOriginal) + "[fail_on=truncated]", "srgb.v", "srgb",
-                          "--embedded", "--input-profile", "cmyk"});
-      if (made) made = shrink("srgb.v", to, kLargeEdge);
+      // The thumbnail operation ignores a CMYK file's own profile. Some profiles have only the perceptual intent.
+      for (const char* intent : {"relative", "perceptual"}) {
+        made = run("vips", {"icc_transform", std::string(kOriginal) + "[fail_on=truncated]", "srgb.tif", "srgb",
+                            "--embedded", "--input-profile", "cmyk", "--intent", intent});
+        if (!made || made->find("does not support") == std::string::npos) break;
+      }
+      if (made) made = shrink("srgb.tif", to, kLargeEdge);
     } else if (embedded) {
       made = shrink(kOriginal, to, kLargeEdge, {"--export-profile", "srgb"});
     } else if (named) {

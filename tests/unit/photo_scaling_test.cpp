@@ -143,12 +143,24 @@ TEST_CASE("grey keeps its colour, by its profile if that fits") {
 }
 
 TEST_CASE("CMYK keeps its colours, with and without a profile") {
+  using namespace std::string_literals;
   const Studio studio;
   constexpr Colour kPrintable{170, 110, 80};
   studio.paint(kWide, 32, "a.ppm", kPrintable);
   studio.output_of(
       "vips icc_transform a.ppm 'own.jpg[Q=95]' cmyk --input-profile srgb && vips copy own.jpg 'bare.jpg[Q=95,strip]'");
   for (const char* name : {"own.jpg", "bare.jpg"}) studio.check_colour(name, kPrintable);
+  // This profile has only a perceptual table, which turns every mix of inks into the same grey: L* = 50.
+  Bytes table = "mft1\0\0\0\0\4\3\2\0"s + Bytes(36, '\0');
+  Bytes ramp;
+  for (int i = 0; i < 256; ++i) ramp += static_cast<char>(i);
+  table += ramp + ramp + ramp + ramp + Bytes(48, '\x80') + ramp + ramp + ramp;
+  Bytes profile = profile_named_in("colrnclx\0\x0c"s).value().substr(0, 128);
+  profile.replace(0, 24, "\0\0\x07\xf0\0\0\0\0\2\0\0\0scnrCMYKLab "s);
+  studio.write("grey.icc", profile + "\0\0\0\1A2B0\0\0\0\x90\0\0\x07\x60"s + table);
+  studio.output_of("vips copy bare.jpg 'other.jpg[profile=grey.icc]'");
+  studio.check_colour("other.jpg", {119, 119, 119});
+
   const Bytes whole = studio.read("bare.jpg");
   studio.write("cut.jpg", whole.substr(0, whole.size() * 3 / 4));
   CHECK(studio.error("cut.jpg").code == ErrorCode::corrupt);
