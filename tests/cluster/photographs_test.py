@@ -136,7 +136,7 @@ class Photographs(PhotographTest):
     def test_house(self) -> None:
         """a draft and its photographs are hidden from bidders and from clients of 1.0.0, and profile, watchlist and shop pictures work"""
         old = str(released.programs(self.directory / "released", released.FORMAT_2) / "gavel")
-        for name, role in (("office", "house"), ("ann", "seller")):
+        for name, role in (("office", "house"), ("ben", "seller"), ("ann", "seller")):
             self.run_with(f"account add {name} --role {role}", text="going-twice\n")
             self.run_with(f"login {name}", text="going-twice\n")
         self.picture("logo.png", 40)
@@ -178,8 +178,9 @@ class Photographs(PhotographTest):
 
         self.typed("--as ann shop add Vase --category Vases --price 25")
         self.typed("--as ann shop photos 1 vase.jpg logo.png")
-        self.typed("--as office shop photos 1 --remove 1", NOT_AUTHORIZED)
+        self.typed("--as ben shop photos 1 --remove 1", NOT_AUTHORIZED)
         self.assertEqual([row["name"] for row in self.data("--as ann shop photos 1 --first 2")], ["logo.png", "vase.jpg"])
+        self.assertEqual([row["name"] for row in self.data("--as office shop photos 1 --remove 1")], ["vase.jpg"])
         self.typed("--as ann lot photos winter/1 logo.png", NOT_AUTHORIZED)
 
 
