@@ -149,7 +149,7 @@ class Billing(ManualTest):
         (self.directory / "books.csv.rules").write_text(page.split("```text\n")[1].split("```")[0])
 
         def balances(command: str) -> dict[str, Decimal]:
-            done = self.shell(f"LANG=C.UTF-8 {command} --no-total -O csv")
+            done = self.shell(f"export LANG=C.UTF-8; {command} --no-total -O csv")
             self.assertEqual(done.returncode, 0, done.stderr)
             return {row["account"]: Decimal(row["balance"].split()[0]) * 100 for row in csv.DictReader(done.stdout.splitlines())}
         trial, unbalanced, input_tax = map(balances, re.findall(r"\$ (hledger .*)", page))
