@@ -248,7 +248,8 @@ await inHouse({}, async (house, claim) => {
     await look(page, 'office-log');
     const { changes } = await admin.get('/api/accounts/log', { sale: 'winter' });
     const subjectsOf = action => changes.filter(change => change.action === action).map(change => change.subject);
-    assert.deepEqual([subjectsOf('edit_lot').slice(0, 4), subjectsOf('void_bid')], [['4', '2', '2', '4'], ['4']]);
+    assert.deepEqual([subjectsOf('edit_lot'), subjectsOf('void_bid')], [['4', '2', '2'], ['4']]);
+    assert.deepEqual(subjectsOf('confirm_party'), ['person:2', 'person:1']);
   });
 
   await claim('billing warns of a credited lot, and a lot that was taken back is not billed again', async () => {
