@@ -110,7 +110,7 @@ class Billing(ManualTest):
         self.gavel("verify house/ledger")
 
     def check_repeats_and_dates(self) -> None:
-        credit = "ledger credit winter-0004 --amount 1 --reason dusty"
+        credit = "ledger credit winter-0001 --amount 1 --reason dusty"
         for options, note in (("--idempotency-key k", "^$"), ("--idempotency-key k", "not booked again"), ("", "warning: an identical")):
             self.assertRegex(self.shell(f"gavel --timeout 30 {credit} {options}").stderr, note)
         terminal = Terminal([f"{self.cluster.programs}/gavel", *credit.split()], HOME=str(self.directory), **self.cluster.environment())
@@ -118,9 +118,9 @@ class Billing(ManualTest):
         terminal.type("n\n")
         self.assertEqual(terminal.wait_for_end(), REJECTED)
         day = datetime.date.today() - datetime.timedelta(days=3)
-        self.gavel("sale paid winter-0004 --by bank --refund --date 2026-02-30", USAGE)
-        self.gavel(f"sale paid winter-0004 --by bank --refund --date {day}")
-        refund = self.data("ledger show winter-0004")["payments"][-1]
+        self.gavel("sale paid winter-0001 --by bank --refund --date 2026-02-30", USAGE)
+        self.gavel(f"sale paid winter-0001 --by bank --refund --date {day}")
+        refund = self.data("ledger show winter-0001")["payments"][-1]
         self.assertEqual((refund["amount_minor"], refund["time"][:10]), (-200, str(day)))
         self.assertIn("8.1875%", self.gavel("ledger tax treatment local --hammer 8.1875"))
 
@@ -149,7 +149,7 @@ class Billing(ManualTest):
         (self.directory / "books.csv.rules").write_text(page.split("```text\n")[1].split("```")[0])
 
         def balances(command: str) -> dict[str, Decimal]:
-            done = self.shell(f"export LANG=C.UTF-8; {command} --no-total -O csv")
+            done = self.shell(f"LANG=C.UTF-8 {command} --no-total -O csv")
             self.assertEqual(done.returncode, 0, done.stderr)
             return {row["account"]: Decimal(row["balance"].split()[0]) * 100 for row in csv.DictReader(done.stdout.splitlines())}
         trial, unbalanced, input_tax = map(balances, re.findall(r"\$ (hledger .*)", page))
