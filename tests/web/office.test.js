@@ -159,6 +159,12 @@ await inHouse({}, async (house, claim) => {
     await colleague.click('dialog[open] button.main');
     await shows(colleague, 'dialog .wrong', 'not overpaid');
     await colleague.close();
+    const [card] = (await admin.get(`/api/ledger/cards?payment=${anns}`)).payments;
+    assert.equal(card.refunds[0].amount, 1000);
+    assert.equal((await admin.post('/api/ledger/assignments', { payment: card.key, document: anns })).payment.document, anns);
+    const numbers = [{ account: 'bank', tax_code: '', number: '1800' }];
+    await admin.post('/api/ledger/accounts', { numbers });
+    assert.deepEqual((await admin.get('/api/ledger/accounts')).numbers, numbers);
     await until(async () => (await admin.get(`${winter}/documents`)).documents.find(one => one.number === anns).balance.minor === 0);
     await follow(page, 'Settlements');
     await fillIn(page, 'Issue settlements');
