@@ -47,7 +47,9 @@ Help help_for(shop::Refusal refusal) {
 template <class T>
 ClusterResult<T> or_not_upgraded(ClusterResult<T> result) {
   if (result || result.error().kind != ErrorKind::internal) return result;
-  return fail(ErrorKind::rejected, std::string("the cluster cannot do this yet: ") + kNotUpgraded);
+  return fail(ErrorKind::rejected,
+              "the cluster cannot do this yet: not every node has been upgraded. Finish the upgrade (gavel cluster "
+              "nodes shows the versions)");
 }
 
 }  // namespace

@@ -152,7 +152,7 @@ TEST_CASE("market: a seller's and a buyer's day") {
   CHECK(market.type({"buyer", "feedback", "1", "up"}).code == Exit::rejected);
   CHECK(market.data({"buyer", "rating", "sue"})["thumbs_up"] == 1);
   const auto sold = market.typed_well({"seller", "sales", "--as", "sue"}).out;
-  CHECK(sold.find("paid to you: 45.00 EUR") != std::string::npos);
+  CHECK(sold.find("buyers paid for your items: 45.00 EUR") != std::string::npos);
 }
 
 TEST_CASE("market: what is refused has its exit code, and says what would be right") {

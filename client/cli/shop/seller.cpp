@@ -82,7 +82,7 @@ void list_sold(Context& context) {
   const auto sales = shopping.done(shopping.calls().sales(by));
   context.output().list(sales_section(sales));
   if (const auto payout = payout_of(sales, by.account); !payout.empty())
-    context.output().text("paid to you: " + payout);
+    context.output().text("buyers paid for your items: " + payout);
 }
 
 void show_rating(Context& context, const std::string& seller) {
