@@ -43,7 +43,8 @@ class PaymentFailures(sales_test.SaleTest):
         return [line for line in output.splitlines() if "[refund_failed]" in line]
 
     def wait_for_alarm(self, key: str, subject: str) -> None:
-        alarms = wait_until("health reports the refund", self.refund_alarms, 60, interval=0.5)
+        # A former leader reports the refund too, but only the current one knows its subject.
+        alarms = wait_until("health reports the refund", lambda: [one for one in self.refund_alarms() if subject in one], 60, interval=0.5)
         self.say(alarms[0])
         self.assertIn(f"payment for {subject}: the payment service reports \"the merchant's balance is too low", alarms[0])
         self.assertIn(f"the key {key}.", alarms[0])
