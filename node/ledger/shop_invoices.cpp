@@ -58,10 +58,12 @@ Reply ShopInvoices::on(const Context& context, const RecordPurchases& record, co
     const std::string key = shop::charge_key(purchase);
     if (recorded_.find(key)) continue;
     Document invoice;
-    const bool has_lot = std::ranges::any_of(owners, [&purchase](const consigned::GoodsOwner& one) {
-      return one.purchase == purchase.number && one.consignment;
-    });
-    if (((start && purchase.made >= start->time) || has_lot) && !purchase.lines.empty()) {
+    const auto is_consigned_lot = [&](const consigned::GoodsOwner& one) {
+      return one.purchase == purchase.number && one.consignment && one.line < purchase.lines.size() &&
+             proceeds_.goods_of(purchase.lines[one.line], one).lot.billing.ownership == Ownership::consigned;
+    };
+    if (((start && purchase.made >= start->time) || std::ranges::any_of(owners, is_consigned_lot)) &&
+        !purchase.lines.empty()) {
       const auto buyer = std::ranges::find(record.parties, purchase.buyer, &Party::account);
       if (buyer == record.parties.end()) {
         needed.parties.push_back({0, purchase.buyer});
