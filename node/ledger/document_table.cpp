@@ -48,6 +48,7 @@ DocumentTable::DocumentTable(SQLite::Database& database, shop::RowSum& sum)
       invoices_(database,
                 "WHERE sale = ?1 AND position >= max(?3, 1) AND (?2 = '' OR account = ?2 OR person = nullif(?4, 0))" +
                     page_by("position")),
+      shop_settlements_(database, "WHERE sale = '' AND for_account = 0 ORDER BY id"),
       payments_of_(database, "WHERE document = ? ORDER BY id"),
       last_document_(database, "SELECT max(id) FROM documents"),
       last_position_(database, "SELECT max(position) FROM documents WHERE sale = ?"),

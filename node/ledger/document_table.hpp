@@ -52,6 +52,8 @@ class DocumentTable {
   /// The same for one party.
   std::vector<DocumentRow> invoices(const std::string& sale, const SaleParty& party, std::uint32_t from) const;
   std::vector<DocumentRow> rows_of(const std::string& sale, Paddle only = 0) const;
+  /// The shop's settlements and their corrections.
+  std::vector<DocumentRow> shop_settlements() const { return shop_settlements_.all(); }
   /// All documents of a sale, or only those of one buyer.
   std::vector<Statement> of_sale(const std::string& sale, Paddle only = 0) const;
 
@@ -101,6 +103,7 @@ class DocumentTable {
   shop::Selection<DocumentRow> anywhere_;
   shop::Selection<DocumentRow> of_recipient_;
   shop::Selection<DocumentRow> invoices_;
+  shop::Selection<DocumentRow> shop_settlements_;
   shop::Selection<PaymentRow> payments_of_;
   shop::Statement last_document_;
   shop::Statement last_position_;

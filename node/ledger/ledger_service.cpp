@@ -82,6 +82,7 @@ Reply LedgerService::execute(const Context& context, BytesView bytes) {
   if (context.session) return Refused{"only a node can send this command to the ledger"};
   if (const auto* links = command.get_if<FollowLinks>()) return LinksFollowed{store_.parties().follow(links->changes)};
   if (const auto* offer = command.get_if<OfferResults>()) {
+    if (moves_.has_ended(offer->stamp.sale, offer->stamp.epoch)) return Stale{};
     if (offer->restored_cluster) store_.numbering().on_restored_cluster(context);
     return accept_results(store_, *offer);
   }

@@ -1,5 +1,7 @@
 #include "node/ledger/move_table.hpp"
 
+#include <algorithm>
+
 #include "common/wire/family.hpp"
 #include "node/ledger/stored.hpp"
 
@@ -11,11 +13,17 @@ MoveTable::MoveTable(SQLite::Database& database, shop::RowSum& sum)
       of_sale_(database, "WHERE ? IN (source, target) AND key > ? ORDER BY key LIMIT ?"),
       latest_epoch_(database, "WHERE sale = ? ORDER BY ordinal DESC LIMIT 1") {}
 
-bool MoveTable::enter_epoch(const std::string& sale, const std::string& epoch) {
+bool MoveTable::has_ended(const std::string& sale, const std::string& epoch) const {
+  const auto latest = latest_epoch_.first(sale);
+  return latest && latest->epoch != epoch && (epoch.empty() || epochs_.find(sale, epoch));
+}
+
+bool MoveTable::enter_epoch(const std::string& sale, const std::string& epoch, GroupId group) {
   const EpochRow latest = latest_epoch_.first(sale).value_or(EpochRow{});
   if (latest.epoch == epoch) return true;
-  if (epoch.empty() || epochs_.find(sale, epoch)) return false;
-  epochs_.insert({sale, epoch, latest.ordinal + 1});
+  // After two restores, the first message of the earlier one can arrive last.
+  if (has_ended(sale, epoch) || (group && group.value < latest.sale_group)) return false;
+  epochs_.insert({sale, epoch, latest.ordinal + 1, std::max<std::uint64_t>(group.value, latest.sale_group)});
   return true;
 }
 
@@ -28,7 +36,7 @@ Bytes MoveTable::on(const consigned::RecordMoves& record) {
 }
 
 Bytes MoveTable::on(const consigned::ReadMoves& read) {
-  if (!enter_epoch(read.sale, read.epoch)) return wire::encode_as<Reply>(Stale{});
+  if (!enter_epoch(read.sale, read.epoch, read.group)) return wire::encode_as<Reply>(Stale{});
   handover::LotMoves page;
   for (const MoveRow& row : of_sale_.all(read.sale, read.after, handover::kMovesPerMessage))
     page.moves.push_back(decoded<handover::LotMove>(row.move));

@@ -18,6 +18,8 @@ class MoveTable {
   /// Both return the encoded reply.
   Bytes on(const consigned::RecordMoves& record);
   Bytes on(const consigned::ReadMoves& read);
+  /// Whether the sale is known to have been restored since this epoch.
+  bool has_ended(const std::string& sale, const std::string& epoch) const;
 
   std::uint64_t count() const { return moves_.count() + epochs_.count(); }
 
@@ -40,11 +42,12 @@ class MoveTable {
     std::string sale = {};
     std::string epoch = {};
     std::uint64_t ordinal = 0;
-    GAVEL_FIELDS(sale, epoch, ordinal);
+    std::uint64_t sale_group = 0;  ///< The highest group number that the sale has reported.
+    GAVEL_FIELDS(sale, epoch, ordinal, sale_group);
   };
 
   /// An unknown epoch becomes the sale's current one. Returns false for an earlier one.
-  bool enter_epoch(const std::string& sale, const std::string& epoch);
+  bool enter_epoch(const std::string& sale, const std::string& epoch, GroupId group = {});
 
   shop::Table<MoveRow> moves_;
   shop::Table<EpochRow> epochs_;

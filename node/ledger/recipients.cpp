@@ -1,5 +1,6 @@
 #include "node/ledger/recipients.hpp"
 
+#include <algorithm>
 #include <set>
 #include <utility>
 
@@ -12,12 +13,44 @@ std::string search_key(const Party& party) { return party.key.is_set() ? party.k
 
 bool lacks_details(const Party& party) { return party.name.empty() && party.company.empty() && party.address.empty(); }
 
+/// Whether a settlement of the shop has only lots that came from this sale.
+bool is_from_sale(const Store& store, const DocumentRow& row, const std::string& sale_id) {
+  const std::string prefix = sale_id + '/';
+  return std::ranges::all_of(store.documents().statement(row).document.lines,
+                             [&prefix](const Line& line) { return line.lot.starts_with(prefix); });
+}
+
+/// The sale's documents, followed by the shop's settlements of its lots.
+std::vector<DocumentRow> documents_about(const Store& store, const std::string& sale_id) {
+  std::vector<DocumentRow> rows = store.documents().rows_of(sale_id);
+  for (DocumentRow& row : store.documents().shop_settlements())
+    if (is_from_sale(store, row, sale_id)) rows.push_back(std::move(row));
+  return rows;
+}
+
+void follow_into_shop(Store& store, const std::string& sale_id, const sale::Roster& roster) {
+  for (const DocumentRow& row : store.documents().shop_settlements()) {
+    const SaleParty* seller = roster.seller(row.account);
+    if (seller == nullptr || seller->former.empty()) continue;
+    const PartyKey owner = store.parties().recipient(row).key;
+    const auto is_owner = [&](const PartyKey& key) { return key_in_shop(key, sale_id) == owner; };
+    if (std::ranges::any_of(seller->former, is_owner) && is_from_sale(store, row, sale_id))
+      store.parties().assign(row.id, key_in_shop(seller->key, sale_id));
+  }
+}
+
 }  // namespace
+
+PartyKey key_in_shop(PartyKey key, const std::string& sale_id) {
+  if (key.kind == PartyKind::name) key.name = sale_id + '/' + key.name;
+  return key;
+}
 
 void follow_roster(Store& store, const std::string& sale_id) {
   const sale::Roster roster = store.results().roster_of(sale_id);
   if (roster.empty()) return;
   for (const DocumentRow& row : store.documents().rows_of(sale_id)) store.parties().follow(row, roster);
+  follow_into_shop(store, sale_id, roster);
 }
 
 Reply accept_results(Store& store, const OfferResults& offer) {
@@ -32,7 +65,7 @@ Recipients recipients_of(const Store& store, const std::string& sale_id) {
   Recipients all;
   if (sale_id.empty()) return all;
   std::set<std::pair<Paddle, std::string>> seen;
-  for (const DocumentRow& row : store.documents().rows_of(sale_id))
+  for (const DocumentRow& row : documents_about(store, sale_id))
     if (seen.emplace(row.paddle, row.account).second) all.parties.push_back(store.parties().recipient(row));
   return all;
 }
@@ -42,12 +75,13 @@ Reply confirm_recipient(Store& store, const ConfirmRecipient& confirm, bool by_s
   const auto state = store.results().sale(confirm.sale);
   if (state && !state->closed) return Refused{"the sale is not archived, so confirm the party in the sale itself"};
   bool found = false;
-  for (const DocumentRow& row : state ? store.documents().rows_of(confirm.sale) : std::vector<DocumentRow>()) {
+  for (const DocumentRow& row : state ? documents_about(store, confirm.sale) : std::vector<DocumentRow>()) {
     if (row.paddle != confirm.paddle || (!by_staff && !store.parties().recipient(row).unconfirmed)) continue;
     if (row.paddle == 0 && sale::folded_seller(row.account) != sale::folded_seller(confirm.seller)) continue;
     const bool is_typed = confirm.person == 0 && confirm.account.empty();
-    store.parties().assign(
-        row.id, is_typed ? PartyKey::of_name(row.account) : PartyKey::of_account(confirm.account, confirm.person));
+    const PartyKey key =
+        is_typed ? PartyKey::of_name(row.account) : PartyKey::of_account(confirm.account, confirm.person);
+    store.parties().assign(row.id, row.sale.empty() ? key_in_shop(key, confirm.sale) : key);
     found = true;
   }
   if (found) return Done{};

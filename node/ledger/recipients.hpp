@@ -10,7 +10,9 @@
 
 namespace gavel::ledger {
 
-/// Makes the sale's documents follow the parties that the sale has passed.
+/// A typed name means one party only within its sale, and the shop sells for all sales.
+PartyKey key_in_shop(PartyKey key, const std::string& sale_id);
+/// Makes the sale's documents, and the shop's settlements of its lots, follow the parties that the sale has passed.
 void follow_roster(Store& store, const std::string& sale_id);
 /// Handles an offer, and calls follow_roster() once all changed pages have arrived.
 Reply accept_results(Store& store, const OfferResults& offer);

@@ -10,6 +10,7 @@
 #include "common/sale/mistakes.hpp"
 #include "common/sale/parties.hpp"
 #include "common/wire/family.hpp"
+#include "node/ledger/recipients.hpp"
 #include "node/ledger/stored.hpp"
 
 namespace gavel::ledger {
@@ -112,8 +113,7 @@ consigned::ShopProceeds ProceedsBook::current(const Row& row, SaleBooks& cache) 
   follow_sale(sold.goods, true, cache);
   Party& owner = sold.goods.lot.consignor;
   owner.person = owner.key.person;
-  // A typed name means one party only within its sale, and the shop sells for all sales.
-  if (owner.key.kind == PartyKind::name) owner.key.name = sold.goods.terms.sale + '/' + owner.key.name;
+  owner.key = key_in_shop(owner.key, sold.goods.terms.sale);
   sold.goods.lot.hammer = row.amount;
   sold.state = row.state == ProceedsState::due && is_contested(sold.invoice) ? ProceedsState::on_hold : row.state;
   sold.settlement = store_.documents().row(row.settlement).value_or(DocumentRow{}).number;

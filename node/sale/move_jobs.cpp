@@ -33,13 +33,14 @@ class MoveJobs final : public outbox::Source {
     if (!has(view.level, Feature::lot_handover)) return true;
     seen_ = moves().changes;
     if (!knows_its_moves(book())) {
+      const directory::Sale* own = listed(view, book().terms().sale);
       due.push_back({"recover", view.is_open(ServiceKind::ledger)
-                                    ? read_ledger({})
+                                    ? read_ledger(own ? own->group : GroupId{}, {})
                                     : to_self(handover::RecoverMoves{epoch_of(book()), {}, true})});
       return true;
     }
     if (!moves().epoch.empty() && read_at_ && view.time >= *read_at_ && view.is_open(ServiceKind::ledger))
-      due.push_back({"recover", read_ledger({})});
+      due.push_back({"recover", read_ledger({}, {})});
     if (idle_at_ == seen_) return true;
     const bool moving = list_departures(view, due);
     if (const bool reminding = list_reminders(view, due); !moving && !reminding) idle_at_ = seen_;
@@ -181,25 +182,25 @@ class MoveJobs final : public outbox::Source {
   // After a restore.
 
   /// This sale may have confirmed a recall just before its restore, so it reads again until no recall is undecided.
-  outbox::Command read_ledger(const std::string& after, bool undecided = false) {
+  outbox::Command read_ledger(GroupId own, const std::string& after, bool undecided = false) {
     const std::string epoch = epoch_of(book());
-    auto then = [this, epoch, undecided](const View& /*view*/, BytesView bytes, Jobs& next) {
+    auto then = [this, own, epoch, undecided](const View& /*view*/, BytesView bytes, Jobs& next) {
       const wire::Decoded<handover::Answer> answer(bytes);
       const auto* page = answer.get_if<handover::LotMoves>();
       if (page == nullptr) return;
       outbox::Command apply = to_self(handover::RecoverMoves{epoch, page->moves, page->moves.empty()});
       const bool again = undecided || std::ranges::count(page->moves, handover::MoveState::recalling, &Move::state) > 0;
       const std::string last = page->moves.empty() ? "" : page->moves.back().key;
-      apply.then = [this, last, again](const View& now, BytesView /*reply*/, Jobs& more) {
+      apply.then = [this, own, last, again](const View& now, BytesView /*reply*/, Jobs& more) {
         if (last.empty())
           read_at_ = again ? std::optional(now.time + 2s) : std::nullopt;
         else
-          more.push_back({"recover", read_ledger(last, again)});
+          more.push_back({"recover", read_ledger(own, last, again)});
       };
       next.push_back({"recover", std::move(apply)});
     };
     return {ServiceKind::ledger,
-            wire::encode_as<consigned::Command>(consigned::ReadMoves{book().terms().sale, epoch, after}),
+            wire::encode_as<consigned::Command>(consigned::ReadMoves{book().terms().sale, epoch, after, own}),
             std::move(then)};
   }
 

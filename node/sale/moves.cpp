@@ -303,7 +303,7 @@ class SaleService::Mover {
       return "sale " + here.sale + " has no room for the lot's photographs. Remove some first";
     LotTerms terms = take.terms;
     terms.number = number;
-    terms.seller = adopt_seller(book_, terms.seller, take.consignment.lot.consignor.key);
+    terms.seller = adopt_seller(book_, terms.seller, take.consignment.lot.consignor.key, take.move.sale);
     if (terms.billing.tax_treatment.empty()) terms.billing.tax_treatment = take.consignment.terms.tax_treatment;
     const Done done = std::get<Done>(sale_.put_lots(context_, {std::move(terms)}, {}, false, events_));
     book_.billing().link().touch();

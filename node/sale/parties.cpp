@@ -299,20 +299,28 @@ void enter_sellers(SaleBook& book, const std::vector<LotTerms>& lots, const Sell
   for (const LotTerms& lot : lots) enter(lot, PartyKey::of_name(lot.seller));
 }
 
-std::string adopt_seller(SaleBook& book, const std::string& name, const PartyKey& key) {
-  const PartyKey party = current_key(book, key);
+std::string adopt_seller(SaleBook& book, const std::string& name, const PartyKey& key, const std::string& from_sale) {
+  PartyKey party = current_key(book, key);
   if (!party.is_set()) return name;
   book.record().parties.keyed = true;
   if (party.kind == PartyKind::person) return people::name_for(party.person);
+  if (party.kind == PartyKind::name) {
+    // A typed name identifies a party only in the sale where it was typed. In any other, its key is "SALE/NAME".
+    if (folded_seller(party.name) == folded_seller(name))
+      party.name = from_sale + '/' + party.name;
+    else if (const std::string here = book.terms().sale + '/'; party.name.starts_with(here))
+      party.name.erase(0, here.size());
+    for (const SaleParty& seller : book.record().parties.sellers)
+      if (has_had(seller, party)) return seller.name;
+  }
   const auto present = sellers_of_lots(book);
   std::string chosen = name;
   for (int copy = 2; entered_seller(book, chosen) != nullptr || present.contains(folded_seller(chosen)); ++copy) {
-    const PartyKey known = seller_key(book, chosen);
-    if (known == party || (known.kind == PartyKind::name && party.kind == PartyKind::name)) return chosen;
+    if (seller_key(book, chosen) == party) return chosen;
     const std::string suffix = " (" + std::to_string(copy) + ")";
     chosen = (name.size() + suffix.size() <= kMaxName ? name : "Consignor") + suffix;
   }
-  seller_entry(book, chosen).key = party.kind == PartyKind::name ? PartyKey::of_name(chosen) : party;
+  seller_entry(book, chosen).key = party;
   return chosen;
 }
 

@@ -26,7 +26,7 @@ bool is_own_lot(const SaleBook& book, Paddle paddle, const LotTerms& lot);
 void enter_sellers(SaleBook& book, const std::vector<LotTerms>& lots, const SellerAccounts& accounts);
 /// For a lot that arrives from elsewhere with its consignor's key. Returns the seller's name in this sale, which
 /// differs from `name` if that already stands for another party.
-std::string adopt_seller(SaleBook& book, const std::string& name, const PartyKey& key);
+std::string adopt_seller(SaleBook& book, const std::string& name, const PartyKey& key, const std::string& from_sale);
 
 /// How to carry out a registration.
 struct Admission {

@@ -328,4 +328,45 @@ TEST_CASE("archiving waits for the consignors, and later payments show in the sa
   CHECK(house.winter.question<Invoices>(AskInvoices{}).invoices.at(0).payments.size() == 1);
 }
 
+TEST_CASE("a moved lot's typed seller stays apart from a namesake in the target", "[handover]") {
+  MovingHouse house;
+  house.spring.done(PutLot{lot_from("9", 100), {}});
+  for (const char* number : {"1", "2"}) house.leave_unsold(lot_from(number, 100));
+  house.complete(handover::MoveLots{{"1", "2"}, {"spring"}});
+  house.spring.put_up(lot_from("9", 100));
+  for (const char* number : {"1", "2", "9"}) house.spring.bid(number, "ann", 100);
+  house.spring.pass(1h);
+  house.spring.done(IssueInvoices{});
+  house.spring.done(IssueSettlements{});
+  CHECK(ledger::balance_of(house.document("spring-S0001")) == 180'00);
+  CHECK(ledger::balance_of(house.document("spring-S0002")) == 90'00);
+}
+
+TEST_CASE("a settlement of the shop follows the match of its seller, also in an archived sale", "[handover]") {
+  MovingHouse house;
+  house.leave_unsold();
+  house.complete(kToShop);
+  house.buy({1});
+  house.settle_shop();
+  if (GENERATE(false, true)) {
+    house.winter.done(Archive{});
+    house.to_ledger(wire::encode_as<ledger::Command>(ledger::ConfirmRecipient{"winter", 0, "selma", 7}));
+  } else {
+    house.winter.done(ConfirmParty{0, "selma", 7, {}, {PartyKey::of_person(7), {7}}});
+    house.run_jobs();
+  }
+  CHECK(house.document("SHOP-S0001").document.party.key == PartyKey::of_person(7));
+}
+
+TEST_CASE("a late message from an earlier restore does not lock a sale out of the ledger", "[handover]") {
+  MovingHouse house;
+  house.leave_unsold();
+  house.restore(house.winter, *house.winter.sale.snapshot().joined());
+  house.run_jobs();
+  house.deliver(
+      {ServiceKind::ledger, wire::encode_as<consigned::Command>(consigned::ReadMoves{"winter", "R0", {}, GroupId{9}})});
+  house.complete(kToSpring);
+  CHECK(house.last_move().state == MoveState::moved);
+}
+
 }  // namespace gavel::sale

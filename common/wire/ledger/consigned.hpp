@@ -95,7 +95,8 @@ struct ReadMoves {
   std::string sale = {};
   std::string epoch = {};
   std::string after = {};  ///< The last key of the previous page.
-  GAVEL_FIELDS(sale, epoch, after);
+  GroupId group = {};      ///< The sale's group. Its number rises with each restore, so it puts the epochs in order.
+  GAVEL_FIELDS(sale, epoch, after, group);
 };
 using Command = std::variant<SettleShop, IssueShopSettlements, RecordShopSales, ReturnReported, RecordMoves, ReadMoves>;
 
