@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "common/wire/archive.hpp"
+#include "common/wire/kind_ranges.hpp"
 #include "common/wire/limits.hpp"
 #include "common/wire/msgpack.hpp"
 #include "common/wire/recovery.hpp"
@@ -14,10 +15,9 @@ namespace {
 
 /// Requests with a password (WIRE.md, "Kinds"), which a gateway hashes one after the other, on purpose slowly.
 bool has_password(BytesView body) {
-  constexpr std::uint64_t kFirst = 420;
-  constexpr std::uint64_t kLast = 439;
+  constexpr wire::ServiceKinds kDesk = *std::ranges::find(wire::kServiceKinds, "desk", &wire::ServiceKinds::service);
   const auto kind = wire::claimed_kind(body);
-  return kind && *kind >= kFirst && *kind <= kLast;
+  return kind && kDesk.contains(*kind);
 }
 
 std::string address_of(const std::string& endpoint) {

@@ -64,7 +64,9 @@ TEST_CASE("client: a living gateway that does not get a command answered is left
 
 TEST_CASE("client: a living gateway has more time for a password than for another command") {
   Script s({kA});
-  s.client.command(s.now, kGroup, wire::encode_any(desk::Request(desk::Enter{"ann", {"secret word"}, {}})), 20s);
+  const desk::Request request = GENERATE(false, true) ? desk::Request(desk::SignUp{"ann", {"secret word"}})
+                                                      : desk::Request(desk::Enter{"ann", {"secret word"}, {}});
+  s.client.command(s.now, kGroup, wire::encode_any(request), 20s);
   s.welcome({kB});
   s.open_session(77);
   s.expect<wire::Call>();
