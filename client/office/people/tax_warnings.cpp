@@ -23,7 +23,7 @@ std::vector<std::string> tax_warnings(std::span<const people::Person> everyone) 
   std::vector<std::string> warnings;
   for (const IgnoredTaxValue& one : std::span(values).first(std::min(values.size(), kMostWarnings))) {
     const bool is_vat = one.field == "vat_number";
-    warnings.push_back("person " + std::to_string(one.person) + " has " + gavel::quoted(one.value) +
+    warnings.push_back("person " + std::to_string(one.person) + " has " + gavel::quoted(one.text) +
                        (is_vat ? " as a VAT number" : " as a tax exemption") +
                        ", which new documents ignore. Check the tax on earlier ones, then run: gavel person set " +
                        std::to_string(one.person) + (is_vat ? " --vat-number none" : " --tax-exemption none"));

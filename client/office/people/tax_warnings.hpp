@@ -12,8 +12,8 @@ namespace gavel::office {
 struct IgnoredTaxValue {
   people::PersonId person = 0;
   std::string field = {};  ///< "vat_number" or "tax_exemption".
-  std::string value = {};
-  GAVEL_FIELDS(person, field, value);
+  std::string text = {};
+  GAVEL_FIELDS(person, field, text);
 };
 std::vector<IgnoredTaxValue> ignored_tax_values(std::span<const people::Person> everyone);
 

@@ -82,7 +82,7 @@ async function invalidTaxValues(people) {
     h('p', null, t('New documents ignore these values. Check the tax on earlier documents, then clear or correct the values.')),
     taxList.paged(rows, some => table(title, some, [
       [t('Name'), row => personLink(byId.get(row.person))],
-      [t('Field'), row => `${row.field === 'vat_number' ? t('VAT number') : t('Tax exemption')}: ${row.value}`],
+      [t('Field'), row => `${row.field === 'vat_number' ? t('VAT number') : t('Tax exemption')}: ${row.text}`],
     ]))]);
 }
 
