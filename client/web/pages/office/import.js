@@ -148,7 +148,7 @@ class Import {
     const rows = plan.rows.toSorted((a, b) => Number(b.finding === 'bad') - Number(a.finding === 'bad'));
     return this.list.paged(rows, some => table(t('Rows'), some, [
       [t('Row'), row => row.row, 'fig'],
-      [this.sale ? t('Lot') : t('Name'), row => [`${row.lot} ${row.title}`, h('span.cap', null, row.replaces && row.finding === 'bad'
+      [this.sale ? t('Lot') : t('Name'), row => [`${row.lot} ${row.title}`, h('span.cap', null, row.replaces && !this.request.replace
         ? t('This row would replace a different lot or person. Fix its number, skip it, or allow this in the import options.') : row.remark), changesOf(row)]],
       [t('Status'), row => findings[row.finding]],
       ['', row => h('div.line', null, row.cells.length > 0 && action(t('Fix'), () => this.fix(plan, row), 'button.link'),
