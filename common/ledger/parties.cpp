@@ -75,12 +75,17 @@ void identify(LotResult& lot, const sale::Roster& roster, const ResolveKey& reso
 void identify(Books& books, const sale::Roster& roster, const ResolveKey& resolve) {
   if (roster.empty()) return;
   for (LotResult& lot : books.results) identify(lot, roster, resolve);
+  std::set<std::uint64_t> unregistered;
   for (Extra& extra : books.extras) {
     if (identify(extra.party, extra.paddle, roster, resolve)) continue;
+    unregistered.insert(extra.id);
     // A restored sale may have lost the registration of a buyer who already has an invoice for this line.
     for (const Statement& one : books.statements)
       if (std::ranges::count(one.document.lines, extra.id, &Line::extra) > 0) extra.party.key = one.document.party.key;
   }
+  // A paddle is billed to the party of its first line, which must be its current holder.
+  std::stable_partition(books.extras.begin(), books.extras.end(),
+                        [&unregistered](const Extra& one) { return !unregistered.contains(one.id); });
   for (Agreement& one : std::exchange(books.agreements, {}))
     if (identify(one.party, one.paddle, roster, resolve)) books.agreements.push_back(std::move(one));
   share_tax_statuses(books);

@@ -128,9 +128,7 @@ void PartyTable::follow(const DocumentRow& row, const sale::Roster& roster) {
   const auto is_successor = [&](const SaleParty& party) {
     if (sale::has_had(party, owner)) return true;
     if (party.paddle != 0 && party.name != row.account) return false;
-    if (owner.kind == PartyKind::name)
-      return is_older || sale::folded_seller(party.key.text()) == sale::folded_seller(owner.text());
-    return is_older || owner.kind != party.key.kind;
+    return is_older || sale::folded_seller(resolve(party.key).text()) == sale::folded_seller(resolve(owner).text());
   };
   const SaleParty* party = is_of_seller(row) ? roster.seller(row.account) : roster.holder(row.paddle);
   if (party != nullptr && !is_successor(*party)) party = nullptr;

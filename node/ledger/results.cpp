@@ -12,6 +12,7 @@ Results::Results(SQLite::Database& database, shop::RowSum& sum)
     : sales_(database, sum),
       pages_(database, sum),
       pieces_(database, sum),
+      confirmed_(database, sum),
       all_sales_(database, "ORDER BY sale"),
       pages_of_(database, "WHERE sale = ? ORDER BY page"),
       pieces_of_(database, "WHERE sale = ? ORDER BY start"),
@@ -53,6 +54,8 @@ sale::Roster Results::roster_of(const std::string& id) const {
         for (SaleParty& party : page.parties) all.push_back(std::move(party));
       },
       id);
+  if (const auto state = sale(id); state && !state->epoch.empty())
+    for (SaleParty& party : all) confirmed_.recall(id, party);
   return sale::Roster(std::move(all));
 }
 
@@ -99,6 +102,7 @@ Reply Results::on(const PutResults& put_results) {
   const PageRow row{id, put_results.index, {wire::encode(put_results.page)}};
   if (before && before->lots.bytes == row.lots.bytes) return Done{};
   put_row(pages_, before, row);
+  confirmed_.remember(id, put_results.page.parties);
   state->complete = false;
   put(*state);
   return Done{};

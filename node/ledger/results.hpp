@@ -10,6 +10,7 @@
 
 #include "common/sale/parties.hpp"
 #include "common/wire/ledger/messages.hpp"
+#include "node/ledger/confirmed_names.hpp"
 #include "node/shop/table.hpp"
 
 namespace gavel::ledger {
@@ -55,7 +56,7 @@ class Results {
   /// Joins and removes the pieces.
   Bytes take_pieces(const std::string& id);
 
-  std::uint64_t count() const { return sales_.count() + pages_.count() + pieces_.count(); }
+  std::uint64_t count() const { return sales_.count() + pages_.count() + pieces_.count() + confirmed_.count(); }
 
  private:
   struct SaleRow {
@@ -89,6 +90,7 @@ class Results {
   shop::Table<SaleRow> sales_;
   shop::Table<PageRow> pages_;
   shop::Table<PieceRow> pieces_;
+  ConfirmedNames confirmed_;
   shop::Selection<SaleRow> all_sales_;
   shop::Selection<PageRow> pages_of_;
   shop::Selection<PieceRow> pieces_of_;

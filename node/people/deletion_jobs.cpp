@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "common/wire/family.hpp"
 #include "common/wire/ledger/consigned.hpp"
 #include "common/wire/sale/messages.hpp"
 #include "common/wire/services/auction.hpp"
@@ -185,6 +186,16 @@ Checks checks_for(const Person& person, const DirectoryState& directory, Level l
   return checks;
 }
 
+/// The group of the sale or running auction that was restored last.
+GroupId latest_restored_group(const DirectoryState& directory) {
+  GroupId latest;
+  for (const auto& [id, listed] : directory.sales)
+    if (listed.restored) latest = std::max(latest, listed.group);
+  for (const std::string& id : directory.running)
+    if (const auto& listed = directory.auctions.at(id); listed.restored) latest = std::max(latest, listed.group);
+  return latest;
+}
+
 class DeletionJobs final : public outbox::Source {
  public:
   DeletionJobs() : Source({.interval = std::chrono::seconds(1)}) {}
@@ -197,6 +208,11 @@ class DeletionJobs final : public outbox::Source {
       schedules[person.id] = known != schedules_.end() ? known->second : Schedule{view.time};
     }
     schedules_ = std::move(schedules);
+    if (deletions.empty()) return true;
+    // A check may wait for a group that a restore has replaced. Listing nothing makes the outbox start all checks
+    // again.
+    if (const GroupId latest = latest_restored_group(*view.directory); std::exchange(restored_, latest) != latest)
+      return true;
     for (const Person& person : deletions)
       if (view.time >= schedules_[person.id].next)
         step(view, person, std::make_shared<const Checks>(checks_for(person, *view.directory, view.level)), 0, due);
@@ -266,6 +282,7 @@ class DeletionJobs final : public outbox::Source {
   }
 
   std::map<PersonId, Schedule> schedules_;
+  GroupId restored_;
 };
 
 }  // namespace

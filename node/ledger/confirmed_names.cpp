@@ -1,0 +1,40 @@
+#include "node/ledger/confirmed_names.hpp"
+
+#include "common/sale/parties.hpp"
+#include "node/ledger/stored.hpp"
+
+namespace gavel::ledger {
+namespace {
+
+constexpr std::size_t kMostRecalledKeys = 16;
+
+/// The typed name that the party is or was. Empty if there is none.
+std::string typed_name_of(const SaleParty& party) {
+  for (const PartyKey& key : party.former)
+    if (key.kind == PartyKind::name) return key.name;
+  return party.key.kind == PartyKind::name ? party.key.name : std::string();
+}
+
+}  // namespace
+
+void ConfirmedNames::remember(const std::string& sale_id, const std::vector<SaleParty>& parties) {
+  for (SaleParty party : parties) {
+    const std::string name = typed_name_of(party);
+    if (name.empty() || party.former.empty()) continue;
+    recall(sale_id, party);
+    put_row(rows_, rows_.find(sale_id, party.paddle, name), Row{sale_id, party.paddle, name, {wire::encode(party)}});
+  }
+}
+
+void ConfirmedNames::recall(const std::string& sale_id, SaleParty& party) const {
+  const std::string name = typed_name_of(party);
+  const auto row = name.empty() ? std::nullopt : rows_.find(sale_id, party.paddle, name);
+  if (!row) return;
+  auto known = decoded<SaleParty>(row->party);
+  if (party.former.empty()) party.key = known.key;
+  known.former.push_back(known.key);
+  for (const PartyKey& key : known.former)
+    if (!sale::has_had(party, key) && party.former.size() < kMostRecalledKeys) party.former.push_back(key);
+}
+
+}  // namespace gavel::ledger

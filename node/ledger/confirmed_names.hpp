@@ -1,0 +1,41 @@
+// Remembers whom staff have confirmed each typed name of a sale to be. A restore of the sale can lose a confirmation.
+// Without this table, the next billing would then credit a paid invoice and issue it again, unpaid, to the typed name.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "common/wire/party.hpp"
+#include "node/shop/table.hpp"
+
+namespace gavel::ledger {
+
+class ConfirmedNames {
+ public:
+  ConfirmedNames(SQLite::Database& database, shop::RowSum& sum) : rows_(database, sum) {}
+
+  /// Takes the parties as the sale has passed them. There are none below feature level 4.
+  void remember(const std::string& sale_id, const std::vector<SaleParty>& parties);
+  /// Adds the keys that the sale has lost. A newer confirmation takes precedence.
+  void recall(const std::string& sale_id, SaleParty& party) const;
+
+  std::uint64_t count() const { return rows_.count(); }
+
+ private:
+  struct Row {
+    static constexpr std::string_view kTable = "confirmed_names";
+    static constexpr std::size_t kKeys = 3;
+    static constexpr std::size_t kFixed = 3;
+    std::string sale = {};
+    std::uint32_t paddle = 0;  ///< 0 for a seller.
+    std::string name = {};
+    shop::Blob party = {};
+    GAVEL_FIELDS(sale, paddle, name, party);
+  };
+
+  shop::Table<Row> rows_;
+};
+
+}  // namespace gavel::ledger
