@@ -171,6 +171,10 @@ mutants-tests: deps-tests
 release-check: ## run the checks for a release: packages, lintian, large trials, fuzzing and sanitizers (hours; needs root)
 	@$(MAKE) --no-print-directory --keep-going -j1 lintian check-package trials fuzz asan tsan SECONDS=$(or $(SECONDS),120)
 
+trials: deps-tests ## run the model test of the whole house over SEEDS (default 1..2000: about ten minutes)
+	@$(call targets,quick,property_house,$(with_tests))
+	@GAVEL_HOUSE_SEEDS=$(SEEDS) build/quick/tests/property_house '[seeds]'
+
 lintian: package
 	@lintian --allow-root --fail-on error,warning build/package/*.deb
 

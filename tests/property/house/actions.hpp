@@ -1,0 +1,31 @@
+// What staff, visitors, banks and operators do. An action changes the facts only if the house accepted its command.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "tests/property/house/paperwork.hpp"
+
+namespace gavel::house {
+
+struct Action {
+  std::string name;
+  int weight = 0;
+  bool (*perform)(World&) = nullptr;  ///< Returns whether it succeeded.
+};
+using Actions = std::vector<Action>;
+
+Actions people_actions();
+Actions lot_actions();
+Actions shop_actions();
+Actions billing_actions();
+Actions payment_actions();
+Actions operator_actions();
+
+/// Issues all invoices and settlements that are due in a sale.
+void bill_and_settle(World& world, Sale& in);
+bool settle_shop(World& world);
+/// Records a bank transfer. A negative amount goes in the opposite direction of the document.
+bool transfer(World& world, const Paper& paper, Amount amount);
+
+}  // namespace gavel::house

@@ -1,0 +1,114 @@
+// What really happened, which the services never see. Every bid has its own amount, and every object and fee has its
+// own title. So the lines of a document reveal whom it concerns, whatever party the ledger has written on it.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "common/wire/ledger/records.hpp"
+
+namespace gavel::house {
+
+using sale::Amount;
+struct Identity;
+
+inline constexpr sale::Rate kUsualCommission = 20'000;
+
+struct Human {
+  std::string name = {};      ///< Unique. The name in each of their records starts with it.
+  sale::Rate commission = 0;  ///< What they pay if they have an agreement.
+  Identity* account = nullptr;
+  /// By sale, or "" for the shop: what they paid for invoices by bank, less what they got back.
+  std::map<std::string, Amount> paid = {};
+  Amount paid_out = 0;  ///< What they received for settlements, less what they returned.
+};
+
+/// One way in which the house knows a human: an account, a customer record, or a name that was typed in one sale.
+struct Identity {
+  Human* human = nullptr;
+  PartyKind kind = PartyKind::none;
+  std::string name = {};  ///< What staff type to refer to it.
+  std::uint64_t record = 0;
+  Identity* joined = nullptr;  ///< What it was linked to, merged into or confirmed as.
+  int joined_in_round = 0;
+  Identity* confirmed_as = nullptr;  ///< Staff repeat this confirmation if a restore loses it.
+  bool changed_paddle = false;
+
+  /// A restore lost its confirmation, and it has had another paddle. The house cannot tell it from a namesake.
+  bool is_in_doubt() const { return confirmed_as != nullptr && joined == nullptr && changed_paddle; }
+  /// Two identities have the same root once the house has been told that they are one party.
+  Identity* root() { return joined != nullptr ? joined->root() : this; }
+  /// The same, without what the house was told in this round, which jobs may still be passing on.
+  Identity* root_before(int round) {
+    return joined != nullptr && joined_in_round < round ? joined->root_before(round) : this;
+  }
+  std::string text() const {
+    return human->name + " (" + (kind == PartyKind::person ? "" : std::string(words_for(kind)) + ' ') + name + ')';
+  }
+};
+
+struct Object {
+  std::string title = {};
+  Identity* owner = nullptr;    ///< Null for the house's stock.
+  std::string first_sale = {};  ///< Empty if it was only ever in the shop.
+  std::string treatment = {};
+  bool donated = false;
+  bool has_moved = false;
+  /// It moved to another sale under a typed name. Staff match the sellers of each sale separately.
+  bool needs_new_match = false;
+  // Whether something in this round justifies a correction.
+  bool invoice_may_change = false;
+  bool settlement_may_change = false;
+
+  void result_changed() { invoice_may_change = settlement_may_change = true; }
+};
+
+struct PlacedBid {
+  Identity* bidder = nullptr;
+  Object* object = nullptr;
+  Amount reduction = 0;  ///< What staff took off the invoice for it.
+};
+
+struct Fee {
+  Identity* payer = nullptr;
+  std::string sale = {};
+  bool may_lapse = false;  ///< A restore may have lost the payer's paddle or lot.
+};
+
+/// An export status of a buyer, or a commission of a consignor.
+struct AgreedTerm {
+  Identity* with = nullptr;
+  std::string sale = {};
+  bool is_export = false;
+  WallTime since = {};
+  bool may_lapse = false;  ///< A restore may have lost the confirmation of a typed name.
+};
+
+struct ShopOrder {
+  Identity* buyer = nullptr;
+  Object* object = nullptr;
+};
+
+/// The facts that a restore of the sale takes back.
+struct SaleFacts {
+  std::map<sale::Paddle, Identity*> paddles = {};
+  std::map<std::string, Identity*> sellers = {};  ///< By the name that staff entered, in lower case.
+  std::set<Amount> cancelled_bids = {};
+  std::set<Identity*> confirmed = {};
+  std::set<Object*> donated = {};
+};
+
+struct Facts {
+  std::deque<Human> humans;
+  std::deque<Identity> identities;
+  std::map<std::string, Object> objects;  ///< By title.
+  std::map<Amount, PlacedBid> bids;
+  std::map<std::string, Fee> fees;  ///< By description.
+  std::vector<AgreedTerm> terms;
+  std::map<std::string, ShopOrder> orders;  ///< By payment key.
+};
+
+}  // namespace gavel::house

@@ -1,0 +1,118 @@
+// The model test of the whole house. See "The whole house" in tests/sim/README.md.
+#include <catch2/catch.hpp>
+#include <cstdlib>
+#include <iostream>
+#include <sstream>
+
+#include "common/sale/mistakes.hpp"
+#include "node/shop/mistakes.hpp"
+#include "tests/property/house/run.hpp"
+
+namespace gavel::house {
+namespace {
+
+constexpr std::uint64_t kUsualSeeds = 48;
+constexpr std::uint64_t kSeedsToFindBug = 300;
+
+std::pair<std::uint64_t, std::uint64_t> chosen_seeds() {
+  const char* chosen = std::getenv("GAVEL_HOUSE_SEEDS");
+  if (chosen == nullptr) return {1, kUsualSeeds};
+  std::istringstream text(chosen);
+  std::int64_t first = 0;
+  std::int64_t last = 0;
+  if (!(text >> first) || text.get() != '.' || text.get() != '.' || !(text >> last) || !text.eof() || first < 0 ||
+      last < first)
+    FAIL("invalid GAVEL_HOUSE_SEEDS '" << chosen << "': expected a range such as 1..2000");
+  return {static_cast<std::uint64_t>(first), static_cast<std::uint64_t>(last)};
+}
+
+/// Runs seeds with only one rule's checker, until it reports a violation that contains `symptom`.
+Options find_violation(Rule rule, const std::string& symptom, Level level) {
+  for (Options options{1, level, rule}; options.seed <= kSeedsToFindBug; ++options.seed) {
+    const Report report = run(options);
+    if (report.broken != rule || report.failure.find(symptom) == std::string::npos) continue;
+    SUCCEED("seed " << options.seed << ": " << report.failure);
+    return options;
+  }
+  FAIL_CHECK("no seed reports '" << symptom << "'");
+  return {};
+}
+
+/// The seed that fails with the bug must pass without it.
+template <class Mistake>
+void check_catches(Rule rule, Mistake bug, const std::string& symptom) {
+  Mistake& active = std::get<Mistake&>(std::tie(sale::active_mistake(), shop::active_mistake()));
+  active = bug;
+  const Options failing = find_violation(rule, symptom, kLevel);
+  active = Mistake::none;
+  CHECK(run(failing).failure == "");
+}
+
+}  // namespace
+
+TEST_CASE("every cent reaches the right person, whatever staff, visitors and jobs do", "[seeds]") {
+  const auto [first, last] = chosen_seeds();
+  std::map<std::string, int> successes;
+  int failures = 0;
+  for (std::uint64_t seed = first; seed <= last; ++seed) {
+    const Report report = run({seed});
+    for (const auto& [name, count] : report.successes) successes[name] += count;
+    if (seed % 100 == 0) std::cout << "reached seed " << seed << " of " << last << std::endl;
+    if (first == last || (!report.failure.empty() && failures == 0)) std::cout << report.story;
+    if (report.failure.empty()) continue;
+    ++failures;
+    std::cout << "GAVEL_HOUSE_SEEDS=" << seed << ".." << seed << " fails: " << report.failure << std::endl;
+  }
+  REQUIRE(failures == 0);
+  if (first != 1 || last < kUsualSeeds) return;  // A few seeds need not cover everything.
+  for (const auto& [name, count] : successes) {
+    INFO(name);
+    CHECK(count > 0);
+  }
+}
+
+TEST_CASE("a run ends the same whether or not new leaders start from snapshots") {
+  for (std::uint64_t seed = 1; seed <= 6; ++seed) {
+    CAPTURE(seed);
+    const Report reloaded = run({.seed = seed, .reloads = true});
+    const Report continued = run({.seed = seed, .reloads = false});
+    CHECK(reloaded.story == continued.story);
+    CHECK((reloaded.digests == continued.digests));
+  }
+}
+
+TEST_CASE("the rule about people catches its injected bugs") {
+  check_catches(Rule::person, sale::Mistake::bills_cancelled_lot, "is wrongly billed");
+  check_catches(Rule::person, sale::Mistake::ignores_idempotency_key, "but their documents show");
+  check_catches(Rule::person, shop::Mistake::ignores_other_refunds, "more than they paid");
+  check_catches(Rule::person, sale::Mistake::trusts_namesakes, " sees ");
+  check_catches(Rule::person, sale::Mistake::ignores_merges, "cannot see");
+}
+
+TEST_CASE("the rule about objects catches its injected bugs") {
+  check_catches(Rule::object, sale::Mistake::moved_lot_stays, "is both");
+  check_catches(Rule::object, sale::Mistake::recall_needs_no_reply, "is both");
+  check_catches(Rule::object, sale::Mistake::restore_forgets_moves, "is both");
+  check_catches(Rule::object, sale::Mistake::shop_keeps_proceeds, "is owed");
+}
+
+TEST_CASE("the rule about billing again catches its injected bugs") {
+  check_catches(Rule::billing, sale::Mistake::rate_reissues, "nothing about it has changed");
+  check_catches(Rule::billing, sale::Mistake::drops_reductions, "lacks a reduction");
+}
+
+TEST_CASE("the rule about balances catches its injected bugs") {
+  check_catches(Rule::balance, sale::Mistake::loses_credit, "its lines and payments leave");
+  check_catches(Rule::balance, sale::Mistake::unbalanced_document, "cannot issue");
+}
+
+TEST_CASE("the model finds the faults of version 1.1.0 at feature level 3") {
+  constexpr Level kReleased = 3;
+  find_violation(Rule::person, "but is addressed to", kReleased);
+  find_violation(Rule::person, "more than they paid", kReleased);
+  find_violation(Rule::object, "is both", kReleased);
+  find_violation(Rule::object, "is owed", kReleased);
+  find_violation(Rule::billing, "nothing about it has changed", kReleased);
+}
+
+}  // namespace gavel::house

@@ -1,0 +1,27 @@
+// The checkers of the four rules in run.hpp. The `check_` functions that take papers expect that all jobs have ended,
+// and that staff have just billed and settled everything.
+#pragma once
+
+#include <set>
+#include <string>
+
+#include "tests/property/house/paperwork.hpp"
+
+namespace gavel::house {
+
+void check_people(World& world, const Papers& papers);
+/// The numbers of the documents in a visitor's account. None may be another person's, even while jobs are running.
+std::set<std::string> documents_seen_by(World& world, const Papers& papers, const Human& human, const Login& login);
+
+void check_objects(World& world, const Papers& papers);
+/// This holds after every action.
+void check_single_offer(World& world);
+
+/// Checks the documents from the position `first_new` on, which are those of this round.
+void check_billing(World& world, const Papers& papers, std::size_t first_new);
+
+/// Pays, refunds, pays out and reclaims what the ledger shows as open, without --force and without write-offs.
+void clear_balances(World& world);
+void check_balances(World& world, const Papers& papers);
+
+}  // namespace gavel::house

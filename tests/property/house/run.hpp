@@ -1,0 +1,40 @@
+// One seeded run of a whole auction house.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "common/base/digest.hpp"
+#include "common/base/level.hpp"
+
+namespace gavel::house {
+
+enum class Rule : std::uint8_t {
+  person,   ///< A person pays for a lot once, gets back no more than they paid, and sees exactly their own documents.
+  object,   ///< An object has at most one buyer, and its owner is owed the proceeds.
+  billing,  ///< Billing again changes nothing unless a result or an agreed term changed.
+  balance   ///< Every balance can be brought to zero by documented commands.
+};
+
+struct Options {
+  std::uint64_t seed = 1;
+  Level level = kLevel;
+  std::optional<Rule> only = {};  ///< Ignores violations of the other rules.
+  bool reloads = true;            ///< A new leader starts from a snapshot.
+};
+
+struct Report {
+  std::string failure = {};         ///< Empty if the run passed.
+  std::optional<Rule> broken = {};  ///< Not set for other failures, such as a job that never ends.
+  std::string story = {};
+  /// How often each action succeeded, and each of their later effects was seen. It also lists those that never were.
+  std::map<std::string, int> successes = {};
+  std::vector<Digest> digests = {};  ///< Of each group at the end.
+};
+
+Report run(const Options& options);
+
+}  // namespace gavel::house
