@@ -10,13 +10,19 @@ namespace {
 const SaleParty* entered_buyer(const Party& party, Paddle paddle, const sale::Roster& roster,
                                const ResolveKey& resolve) {
   const SaleParty* holder = roster.holder(paddle);
-  if (party.person == 0) {
+  if (party.person == 0 && !party.key.is_set()) {
     if (holder != nullptr && (party.account.empty() || party.account == holder->name)) return holder;
     return roster.bidder(paddle, {PartyKey::of_name(party.account), PartyKey::of_account(party.account)});
   }
-  const PartyKey person = PartyKey::of_person(party.person);
-  if (holder != nullptr && resolve(holder->key) == resolve(person)) return holder;
-  return roster.bidder(paddle, {person, resolve(person)});
+  const PartyKey key = party.key.is_set() ? party.key : PartyKey::of_person(party.person);
+  if (holder != nullptr && resolve(holder->key) == resolve(key)) return holder;
+  return roster.bidder(paddle, {key, resolve(key)});
+}
+
+/// After a restore, the name may stand for another party than the one whose key was entered.
+const SaleParty* entered_consignor(const Party& party, const sale::Roster& roster) {
+  const SaleParty* seller = roster.seller(party.account);
+  return seller != nullptr && (!party.key.is_set() || sale::has_had(*seller, party.key)) ? seller : nullptr;
 }
 
 /// Whether the paddle's latest invoice with lots has none of the treatments that this tax status selects.
@@ -53,11 +59,13 @@ void share_tax_statuses(Books& books) {
 }  // namespace
 
 bool identify(Party& party, Paddle& paddle, const sale::Roster& roster, const ResolveKey& resolve) {
-  const SaleParty* known = paddle == 0 ? roster.seller(party.account) : entered_buyer(party, paddle, roster, resolve);
+  const SaleParty* known =
+      paddle == 0 ? entered_consignor(party, roster) : entered_buyer(party, paddle, roster, resolve);
   if (known == nullptr) {
-    party.key = resolve(party.person != 0 ? PartyKey::of_person(party.person)
-                        : paddle == 0     ? sale::typed_seller(party.account)
-                                          : PartyKey::of_name(party.account));
+    party.key = resolve(party.key.is_set()  ? party.key
+                        : party.person != 0 ? PartyKey::of_person(party.person)
+                        : paddle == 0       ? sale::typed_seller(party.account)
+                                            : PartyKey::of_name(party.account));
     return paddle == 0;
   }
   party.key = resolve(known->key);
@@ -77,9 +85,10 @@ void identify(Books& books, const sale::Roster& roster, const ResolveKey& resolv
   for (LotResult& lot : books.results) identify(lot, roster, resolve);
   std::set<std::uint64_t> unregistered;
   for (Extra& extra : books.extras) {
-    if (identify(extra.party, extra.paddle, roster, resolve)) continue;
+    const bool lacks_seller = extra.paddle == 0 && roster.seller(extra.party.account) == nullptr;
+    if (identify(extra.party, extra.paddle, roster, resolve) && !lacks_seller) continue;
     unregistered.insert(extra.id);
-    // A restored sale may have lost the registration of a buyer who already has an invoice for this line.
+    // A restored sale may have lost a buyer or a seller who already has a document for this line.
     for (const Statement& one : books.statements)
       if (std::ranges::count(one.document.lines, extra.id, &Line::extra) > 0) extra.party.key = one.document.party.key;
   }

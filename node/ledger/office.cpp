@@ -1,6 +1,7 @@
 #include "node/ledger/office.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "common/base/check.hpp"
@@ -85,7 +86,9 @@ Result<void> check_sale(const std::string& sale) {
 }
 
 /// Only issued documents keep a person's details.
-Party without_details(const Party& party) { return {.person = party.person, .account = party.account}; }
+Party without_details(const Party& party) {
+  return {.person = party.person, .account = party.account, .key = party.key};
+}
 
 bool have_one_party(Agreement one, Agreement other, const sale::Roster& roster, const ResolveKey& resolve) {
   if ((one.paddle == 0) != (other.paddle == 0)) return false;
@@ -95,6 +98,25 @@ bool have_one_party(Agreement one, Agreement other, const sale::Roster& roster, 
   if (one.party.key == PartyKey::of_name({}) || other.party.key == PartyKey::of_name({}))
     return one.paddle == other.paddle;
   return one.paddle == 0 ? is_same_consignor(one.party, other.party) : is_same_buyer(one.party, other.party);
+}
+
+Paddle current_paddle(Agreement agreement, const sale::Roster& roster, const ResolveKey& resolve) {
+  identify(agreement.party, agreement.paddle, roster, resolve);
+  return agreement.paddle;
+}
+
+/// A restore can lose the paddle or the seller of an extra line. Its name alone does not say who that was, so the line
+/// waits until the sale has the party again.
+void postpone_orphaned_extras(Books& books, const sale::Roster& roster, const ResolveKey& resolve) {
+  std::set<std::uint64_t> issued;
+  for (const Statement& one : books.statements)
+    for (const Line& line : one.document.lines) issued.insert(line.extra);
+  std::erase_if(books.extras, [&](Extra extra) {
+    if (extra.party.person != 0 || (extra.paddle == 0 && extra.party.key.is_set()) || issued.contains(extra.id))
+      return false;
+    return extra.paddle == 0 ? roster.seller(extra.party.account) == nullptr
+                             : !identify(extra.party, extra.paddle, roster, resolve);
+  });
 }
 
 std::string name_of(const Agreement& agreement) {
@@ -129,7 +151,12 @@ void Office::complete(Books& books) const {
   books.settings = settings();
   books.extras = tables_->all<Extra>("extra", books.terms.sale);
   books.agreements = tables_->all<Agreement>("agreement", books.terms.sale);
-  identify(books, store_.results().roster_of(books.terms.sale), store_.parties().resolver());
+  const sale::Roster roster = store_.results().roster_of(books.terms.sale);
+  const ResolveKey resolve = store_.parties().resolver();
+  if (has(books.level, Feature::party_ids) &&
+      !store_.results().sale(books.terms.sale).value_or(SaleState()).epoch.empty())
+    postpone_orphaned_extras(books, roster, resolve);
+  identify(books, roster, resolve);
 }
 
 std::uint64_t Office::count() const { return tables_->rows.count(); }
@@ -178,7 +205,15 @@ OfficeReply Office::on(const Context& context, const PutAgreement& put) {
     const ResolveKey resolve = store_.parties().resolver();
     for (const OfficeRow& row :
          tables_->page.all(std::string("agreement"), agreement.sale, std::int64_t{-1}, std::int64_t{0})) {
-      if (row.name != name && !have_one_party(Tables::decoded<Agreement>(row), agreement, roster, resolve)) continue;
+      auto earlier = Tables::decoded<Agreement>(row);
+      if (row.name != name && !have_one_party(earlier, agreement, roster, resolve)) continue;
+      // After a merge, the status that was agreed for the person's other paddle must not lapse.
+      if (!agreement.tax_status.empty() &&
+          current_paddle(earlier, roster, resolve) != current_paddle(agreement, roster, resolve)) {
+        earlier.tax_status = agreement.tax_status;
+        tables_->put({row.kind, row.sale, row.name, {wire::encode(earlier)}});
+        continue;
+      }
       tables_->rows.remove(row);
       existed = true;
     }

@@ -193,6 +193,7 @@ Result<void> SaleRequests::enter(const Context& context, const SaleState& state,
       context.time);
   if (!checked) return fail(checked.error().message);
   store_.add_payment(*checked);
+  store_.reverse_write_off(context, invoice->document.number);
   return {};
 }
 

@@ -204,6 +204,8 @@ std::string Store::invoice_for(const payment::Status& payment) const {
 }
 
 void Store::on_card_changed(const Context& context, const cards::CardPayment& payment, Events& /*events*/) {
+  // Money that comes back, such as a reversed chargeback, must not turn a write-off into a refund.
+  reverse_write_off(context, payment.document);
   if (has(context.level, Feature::card_safeguards) && !cards::is_under_way(payment.state))
     for (const Payment& moved : offsets_after_card_change(documents_, payment.document, context.time))
       add_payment(moved);

@@ -208,11 +208,7 @@ class DeletionJobs final : public outbox::Source {
       schedules[person.id] = known != schedules_.end() ? known->second : Schedule{view.time};
     }
     schedules_ = std::move(schedules);
-    if (deletions.empty()) return true;
-    // A check may wait for a group that a restore has replaced. Listing nothing makes the outbox start all checks
-    // again.
-    if (const GroupId latest = latest_restored_group(*view.directory); std::exchange(restored_, latest) != latest)
-      return true;
+    if (!deletions.empty()) restored_ = latest_restored_group(*view.directory);
     for (const Person& person : deletions)
       if (view.time >= schedules_[person.id].next)
         step(view, person, std::make_shared<const Checks>(checks_for(person, *view.directory, view.level)), 0, due);
@@ -226,7 +222,10 @@ class DeletionJobs final : public outbox::Source {
     std::uint64_t clear_at_revision = 0;       ///< The person's revision if the last check found nothing, or 0.
   };
 
-  static std::string key_of(const Person& person) { return "delete " + std::to_string(person.id); }
+  /// A restore starts the checks again under a new key, because one may be waiting for the group that it replaced.
+  std::string key_of(const Person& person) const {
+    return "delete " + std::to_string(person.id) + " after " + std::to_string(restored_.value);
+  }
 
   void step(const outbox::View& view, const Person& person, const std::shared_ptr<const Checks>& checks,
             std::size_t index, outbox::Jobs& jobs) {
@@ -245,7 +244,9 @@ class DeletionJobs final : public outbox::Source {
   void ask(const Person& person, const std::shared_ptr<const Checks>& checks, std::size_t index, const Check& check,
            outbox::Jobs& jobs) {
     outbox::Command request = check.request;
-    request.then = [this, person, checks, index, check](const outbox::View& now, BytesView bytes, outbox::Jobs& next) {
+    request.then = [this, person, checks, index, check, restored = restored_](const outbox::View& now, BytesView bytes,
+                                                                              outbox::Jobs& next) {
+      if (restored != restored_) return;
       const Obstacle obstacle = check.read(now, bytes);
       if (obstacle && obstacle->empty()) {
         if (const auto page = check.next_page ? check.next_page(bytes) : std::nullopt)

@@ -28,7 +28,7 @@ ledger::Party buyer_with(OpenedSale& opened, sale::Paddle paddle) {
   if (page.empty() || page.front().paddle != paddle)
     fail_with(Exit::not_found, opened.id() + " has no paddle " + std::to_string(paddle) +
                                    ". List the paddles with gavel sale bidders " + opened.id());
-  return {.person = page.front().person, .account = page.front().name};
+  return {.person = page.front().person, .account = page.front().name, .key = page.front().party};
 }
 
 ledger::Party consignor_named(Context& context, OpenedSale& opened, const std::string& name) {

@@ -6,10 +6,20 @@
 #include "client/cli/sale/rows.hpp"
 #include "client/office/books/ledger_rows.hpp"
 #include "client/office/import/cell_values.hpp"
+#include "client/remote/party_calls.hpp"
 #include "common/ledger/standing_lines.hpp"
+#include "common/sale/parties.hpp"
 
 namespace gavel::cli {
 namespace {
+
+/// The key keeps an entry with its consignor, even if a restore gives the name to someone else.
+ledger::Party consignor_with_key(Context& context, OpenedSale& opened, const std::string& name) {
+  ledger::Party party = consignor_named(context, opened, name);
+  const sale::Roster roster(need(parties_in(context.cluster(), opened.calls)));
+  if (const SaleParty* seller = roster.seller(party.account)) party.key = seller->key;
+  return party;
+}
 
 void set_buyer(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
@@ -25,7 +35,7 @@ void set_buyer(Context& context, const TypedWords& typed) {
 
 void set_consignor(Context& context, const TypedWords& typed) {
   auto opened = open_sale(context, typed["SALE"]);
-  ledger::Agreement agreement{.sale = opened.id(), .party = consignor_named(context, opened, typed["NAME"])};
+  ledger::Agreement agreement{.sale = opened.id(), .party = consignor_with_key(context, opened, typed["NAME"])};
   if (typed["--commission"] != "none")
     agreement.commission = typed_right("--commission", office::parse_bands(typed["--commission"], opened.currency()));
   need(LedgerCalls(context.cluster()).tell(ledger::PutAgreement{agreement}));
@@ -54,7 +64,7 @@ void add_extra(Context& context, const TypedWords& typed) {
   ledger::Extra extra{
       .sale = opened.id(),
       .paddle = paddle,
-      .party = paddle != 0 ? buyer_with(opened, paddle) : consignor_named(context, opened, typed["--consignor"]),
+      .party = paddle != 0 ? buyer_with(opened, paddle) : consignor_with_key(context, opened, typed["--consignor"]),
       .kind = static_cast<ledger::LineKind>(kind),
       .description = typed["--text"],
       .amount = typed.amount("AMOUNT", opened.currency()),

@@ -1,4 +1,5 @@
 // Invoices, settlements, agreements, credits and archiving.
+#include "node/sale/parties.hpp"
 #include "tests/property/house/actions.hpp"
 
 namespace gavel::house {
@@ -70,13 +71,17 @@ struct Customer {
 Customer pick_buyer(World& world) {
   Sale& in = world.pick_sale();
   const auto [paddle, holder] = world.pick(in.facts.paddles);
-  return {in.id(), holder, paddle, {in.book().bidder(paddle).person, in.book().bidder(paddle).name}};
+  Customer buyer{in.id(), holder, paddle, {in.book().bidder(paddle).person, in.book().bidder(paddle).name}};
+  if (has(world.options.level, Feature::party_ids)) buyer.party.key = holder_of(in.book(), paddle).key;
+  return buyer;
 }
 
 Customer pick_consignor(World& world) {
   const ListedLot listed = world.pick_lot([](const ListedLot& one) { return !one.object->needs_new_match; });
   const std::string& seller = listed.lot->terms().seller;
-  return {listed.in->id(), listed.object->owner, 0, {people::id_in(seller), seller}};
+  Customer consignor{listed.in->id(), listed.object->owner, 0, {people::id_in(seller), seller}};
+  if (has(world.options.level, Feature::party_ids)) consignor.party.key = seller_key(listed.in->book(), seller);
+  return consignor;
 }
 
 bool agree_on_export(World& world) {

@@ -137,7 +137,7 @@ const addExtra = sale => edit(t('Add a charge'), {
 }, async extra => {
   const bidder = (await sale.bidders()).find(one => one.paddle === extra.paddle);
   if (!bidder) throw new Error(t('Paddle {0} is not registered for this sale.', extra.paddle));
-  await gavel.command('/api/ledger/extras', { extra: { ...extra, sale: sale.id, party: { person: bidder.person, account: bidder.name } } });
+  await gavel.command('/api/ledger/extras', { extra: { ...extra, sale: sale.id, party: { person: bidder.person, account: bidder.name, key: bidder.party } } });
 }, { about: t('The buyer’s next invoice includes this line.') });
 
 /** @param {Sale} sale @param {Api['Extra'][]} extras */
