@@ -172,8 +172,9 @@ bool archive_sale(World& world) {
 }  // namespace
 
 void bill_and_settle(World& world, Sale& in) {
+  const bool nets = world.options.seed % 4 == 2;  // Some houses always do.
   if (!run_in_ledger(world, in, "bill", sale::IssueInvoices{}) ||
-      !run_in_ledger(world, in, "settle", sale::IssueSettlements{}))
+      !run_in_ledger(world, in, nets ? "settle and net" : "settle", sale::IssueSettlements{.net = nets}))
     world.violated(Rule::balance, "staff cannot issue the documents of " + in.id());
 }
 

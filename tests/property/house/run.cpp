@@ -13,6 +13,7 @@ constexpr int kActionsPerRound = 32;
 
 /// The actions that a seed favours, so that they often meet on one lot or payment.
 std::set<std::string> theme_of(std::uint64_t seed) {
+  if (seed % 8 == 0) return {"consign", "move to the shop", "buy", "take back an item", "restock", "settle the shop"};
   switch (seed % 6) {
     case 0:
       return {"sign up",          "enter details",  "link",       "merge", "delete",
