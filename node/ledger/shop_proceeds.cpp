@@ -59,6 +59,12 @@ void ProceedsBook::follow_sale(handover::Consignment& goods, bool is_invoiced, S
     goods.lot.billing.commission = result->billing.commission;
   }
   Party& owner = goods.lot.consignor;
+  // A restored sale's result may be older than the consignment, but its match of this seller still counts.
+  if (state && state->epoch != goods.epoch && owner.key.kind == PartyKind::name) {
+    const sale::Roster roster = store_.results().roster_of(id);
+    if (const SaleParty* seller = roster.seller(owner.account); seller && sale::has_had(*seller, owner.key))
+      owner.key = seller->key;
+  }
   owner.key = store_.parties().resolve(owner.key.is_set() ? owner.key : sale::typed_seller(owner.account));
   for (const Agreement& one : books.agreements)
     if (is_invoiced && !goods.lot.billing.commission && one.paddle == 0 && is_same_consignor(one.party, owner))
