@@ -33,7 +33,7 @@ gavel_add_test(unit_domains LABEL unit LIBRARIES gavel_small_world gavel_remote
 gavel_add_test(unit_integrity LABEL unit SOURCES integrity_database_test.cpp integrity_log_test.cpp LIBRARIES gavel_host)
 gavel_add_test(unit_people LABEL unit SOURCES people_import_test.cpp people_paddles_test.cpp people_purge_test.cpp
                LIBRARIES gavel_people_office gavel_sale_service gavel_store)
-gavel_add_test(unit_parties LABEL unit SOURCES parties_test.cpp parties_gateway_test.cpp parties_review_test.cpp
+gavel_add_test(unit_parties LABEL unit SOURCES parties_test.cpp ../property/parties_gateway_test.cpp parties_review_test.cpp
                LIBRARIES gavel_small_world gavel_people_office)
 gavel_add_test(unit_mail LABEL unit SOURCES mail_message_test.cpp mail_queue_test.cpp
                LIBRARIES gavel_mail gavel_people gavel_sale_service)

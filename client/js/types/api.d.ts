@@ -198,11 +198,15 @@ export interface components {
             hammer_rate: number;
             /** @description Thousandths of a percent */
             premium_rate: number;
+            /** @description The fourth decimal of hammer_rate */
+            hammer_tenths?: number;
+            /** @description The fourth decimal of premium_rate */
+            premium_tenths?: number;
             /** @description An invoice includes the tax in its amounts and does not show it */
             included: boolean;
             /** @description The quoted premium already contains its tax */
             gross_premium: boolean;
-            /** @description The sale's tax rate applies, and is rounded once on the sum */
+            /** @description The sale's tax rate applies */
             is_single_rate: boolean;
             wording: string;
             royalty: components["schemas"]["RoyaltyScale"];
@@ -328,6 +332,7 @@ export interface components {
             endorsement: components["schemas"]["Bytes"];
             full_disclosure: boolean;
             tax_treatment: string;
+            tax_tenths: number;
         };
         Note: {
             slot: components["schemas"]["Id"];
@@ -564,6 +569,7 @@ export interface components {
             /** @enum {string} */
             taxed: "premium" | "both";
             tax_rate: number;
+            tax_tenths: number;
         };
         Payment: {
             time: components["schemas"]["Time"];
@@ -615,12 +621,19 @@ export interface components {
             rules: components["schemas"]["RoomRules"];
             message: string;
         };
+        PartyKey: {
+            /** @enum {string} */
+            kind: "none" | "person" | "account" | "name";
+            person: number;
+            name: string;
+        };
         BidderEntry: {
             paddle: number;
             name: string;
             limit: number;
             accepted: components["schemas"]["Time"];
             person: number;
+            party: components["schemas"]["PartyKey"];
         };
         Bidders: {
             total: number;
@@ -874,6 +887,9 @@ export interface components {
             ids: number[];
             changed: boolean;
         };
+        AddressChange: {
+            email: string;
+        };
         LinkOutcome: {
             /** @enum {string} */
             verdict: "ok" | "link_invalid" | "no_address" | "already_verified" | "address_taken" | "wait";
@@ -934,6 +950,7 @@ export interface components {
             vat_id: string;
             tax_exemption: string;
             language: string;
+            key: components["schemas"]["PartyKey"];
         };
         Issuer: {
             party: components["schemas"]["Party"];
@@ -959,6 +976,10 @@ export interface components {
             payout_rate: number;
             wording: string;
             translations: components["schemas"]["Translation"][];
+            hammer_tenths: number;
+            premium_tenths: number;
+            commission_tenths: number;
+            payout_tenths: number;
         };
         LedgerLine: {
             /** @enum {string} */
@@ -1024,6 +1045,9 @@ export interface components {
         Catalogue: {
             lots: components["schemas"]["LotEntry"][];
         };
+        PhotoRef: {
+            hash: components["schemas"]["Bytes"];
+        };
         Put: {
             id: number;
             revision: number;
@@ -1033,6 +1057,12 @@ export interface components {
         PersonRef: {
             id: number;
             name: string;
+        };
+        MailPause: {
+            paused: boolean;
+            since: components["schemas"]["Time"];
+            next_attempt: components["schemas"]["Time"];
+            reason: string;
         };
         MailStatus: {
             waiting: number;
@@ -1108,6 +1138,14 @@ export interface components {
             without_address: string[];
             skipped: string[];
         };
+        AccountNumber: {
+            account: string;
+            tax_code: string;
+            number: string;
+        };
+        AccountNumbers: {
+            numbers: components["schemas"]["AccountNumber"][];
+        };
         CardNow: {
             payment: components["schemas"]["CardPayment"];
             refund: string;
@@ -1164,6 +1202,30 @@ export interface components {
         SaleChanged: {
             sale: string;
         };
+        Destination: {
+            sale: string;
+            number: string;
+            price: number;
+            lister: string;
+            lister_manages: boolean;
+        };
+        LotMove: {
+            key: string;
+            sale: string;
+            lot: string;
+            to: components["schemas"]["Destination"];
+            started: components["schemas"]["Time"];
+            follows: string;
+            /** @enum {string} */
+            state: "moving" | "moved" | "recalling" | "refused" | "recalled";
+            version: number;
+            item: number;
+            reason: string;
+        };
+        LotMoves: {
+            moves: components["schemas"]["LotMove"][];
+            next: number;
+        };
         LotPhotoNames: {
             lot: string;
             names: string[];
@@ -1171,6 +1233,34 @@ export interface components {
         MatchedPhotos: {
             lots: components["schemas"]["LotPhotoNames"][];
             unmatched: string[];
+        };
+        SellerMatch: {
+            seller: string;
+            lots: number;
+            person: number;
+            name: string;
+            is_account: boolean;
+            candidates: number[];
+            what: string;
+        };
+        PartyFinding: {
+            finding: string;
+            paddle: number;
+            name: string;
+            other: string;
+            what: string;
+        };
+        PartyReview: {
+            sellers: components["schemas"]["SellerMatch"][];
+            findings: components["schemas"]["PartyFinding"][];
+        };
+        LikelyDuplicate: {
+            id: number;
+            other_id: number;
+            reason: string;
+        };
+        LikelyDuplicates: {
+            duplicates: components["schemas"]["LikelyDuplicate"][];
         };
         DocumentsIssued: {
             issued: boolean;
@@ -1199,9 +1289,76 @@ export interface components {
             total: components["schemas"]["Money"];
             balance: components["schemas"]["Money"];
             payments: components["schemas"]["SalesPayment"][];
+            lots: string[];
         };
         DocumentSummaries: {
             documents: components["schemas"]["DocumentSummary"][];
+        };
+        SaleTerms: {
+            sale: string;
+            title: string;
+            currency: string;
+            zone: string;
+            letterhead: string;
+            premium: components["schemas"]["Band"][];
+            commission: components["schemas"]["Band"][];
+            tax: number;
+            tax_treatment: string;
+            tax_tenths: number;
+        };
+        LotResult: {
+            lot: string;
+            title: string;
+            quantity: number;
+            /** @enum {string} */
+            state: "planned" | "open" | "paused" | "sold" | "passed" | "withdrawn";
+            ended: components["schemas"]["Time"];
+            hammer: number;
+            paddle: number;
+            buyer: components["schemas"]["Party"];
+            consignor: components["schemas"]["Party"];
+            /** @enum {string} */
+            taxed: "premium" | "both";
+            fair_value: number;
+            billing: components["schemas"]["LotBilling"];
+        };
+        Consignment: {
+            terms: components["schemas"]["SaleTerms"];
+            lot: components["schemas"]["LotResult"];
+            epoch: string;
+            version: number;
+        };
+        ShopProceeds: {
+            id: number;
+            purchase: number;
+            item: number;
+            invoice: string;
+            goods: components["schemas"]["Consignment"];
+            treatment: components["schemas"]["Treatment"];
+            /** @enum {string} */
+            state: "due" | "settling" | "settled" | "refunded" | "own" | "on_hold";
+            settlement: string;
+        };
+        ProceedsPage: {
+            proceeds: components["schemas"]["ShopProceeds"][];
+            next: number;
+        };
+        LedgerDocumentSummary: {
+            number: string;
+            /** @enum {string} */
+            kind: "invoice" | "credit_note" | "settlement" | "settlement_correction";
+            sale: string;
+            recipient: string;
+            paddle: number;
+            issued: components["schemas"]["Time"];
+            due: components["schemas"]["Time"];
+            total: components["schemas"]["Money"];
+            balance: components["schemas"]["Money"];
+            payments: components["schemas"]["LedgerPayment"][];
+            lots: string[];
+        };
+        LedgerDocumentSummaries: {
+            documents: components["schemas"]["LedgerDocumentSummary"][];
         };
         PeoplePayment: {
             id: number;
@@ -1227,6 +1384,7 @@ export interface components {
             total: components["schemas"]["Money"];
             balance: components["schemas"]["Money"];
             payments: components["schemas"]["PeoplePayment"][];
+            lots: string[];
         };
         PeopleDocumentSummaries: {
             documents: components["schemas"]["PeopleDocumentSummary"][];
@@ -1245,6 +1403,11 @@ export interface components {
             column: number | null;
             blocks: boolean;
         };
+        FieldChange: {
+            field: string;
+            before: string;
+            after: string;
+        };
         PlannedRow: {
             row: number;
             finding: string;
@@ -1253,6 +1416,8 @@ export interface components {
             remark: string;
             cells: string[];
             photos: string[];
+            changes: components["schemas"]["FieldChange"][];
+            replaces: boolean;
         };
         ImportPlan: {
             known_fields: string[];
@@ -1271,6 +1436,14 @@ export interface components {
             row: number;
             column: number;
             text: string;
+        };
+        IgnoredTaxValue: {
+            person: number;
+            field: string;
+            text: string;
+        };
+        IgnoredTaxValues: {
+            values: components["schemas"]["IgnoredTaxValue"][];
         };
         LotLabel: {
             lot: string;
@@ -1307,7 +1480,7 @@ export interface components {
         Token: "1";
     };
     requestBodies: {
-        /** @description A JPEG, PNG, GIF, WebP, TIFF or HEIC file of up to 50 MB and 100 megapixels */
+        /** @description A JPEG, PNG, GIF, WebP, TIFF, HEIC or AVIF file of up to 50 MB and 100 megapixels */
         Photograph: {
             content: {
                 "application/octet-stream": string;

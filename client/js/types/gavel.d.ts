@@ -68,7 +68,19 @@ export class Gavel {
         device?: string;
     }): Promise<Api["LoggedIn"]>;
     /**
-     * Creates an account and logs in. The request is sent once.
+     * Logs in to the account that requested a verification link. Then send the token to `/api/person/verify`.
+     * @param {{token: string, password: string, code?: string, remember?: boolean, device?: string}} fields
+     * @returns {Promise<Api['LoggedIn']>}
+     */
+    signInByLink(fields: {
+        token: string;
+        password: string;
+        code?: string;
+        remember?: boolean;
+        device?: string;
+    }): Promise<Api["LoggedIn"]>;
+    /**
+     * Creates an account and logs in. The request is sent once. In a crowd, it can take up to a minute.
      * @param {{name?: string, password: string, remember?: boolean, device?: string}} fields without `name`, the cluster generates one
      * @returns {Promise<Api['LoggedIn']>}
      */
