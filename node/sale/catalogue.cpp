@@ -26,6 +26,20 @@ std::string too_many_lots() {
 /// Somebody may rely on its terms.
 bool is_on_offer(const Lot& lot) { return lot.state() != State::planned || lot.size() > 0; }
 
+/// The ledger ignores this sale's results for such a lot, because the backup may be older than the move.
+bool entered_shop_before_restore(const SaleBook& book, const std::string& number) {
+  if (book.record().restores.empty()) return false;
+  const std::string& sale = book.terms().sale;
+  return std::ranges::any_of(book.record().moves.departures, [&](const Departure& one) {
+    const handover::LotMove& move = one.move;
+    if (!move.to.sale.empty() || !is_away(move.state) || compare_lot_numbers(move.lot, number) != 0) return false;
+    // The key of a move that the shop requested has no epoch.
+    if (move.key.starts_with(sale + '/' + move.lot + "/item/"))
+      return move.started <= book.record().restores.back().time;
+    return !move.key.starts_with(sale + '/' + epoch_of(book) + '/');
+  });
+}
+
 Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::string& reason, bool imported) {
   if (auto sound = check_lot(after, book.terms()); !sound) return sound;
   if (!after.picture_hash.empty() && book.pictures().find(after.picture_hash).empty())
@@ -39,6 +53,13 @@ Result<void> check_put(const SaleBook& book, const LotTerms& after, const std::s
   if (auto fits = (imported ? check_imported : check_correction)(lot.terms(), lot.state(), lot.size() > 0, after);
       !fits)
     return fits;
+  if (const LotTerms& before = lot.terms();
+      (after.seller != before.seller || after.billing.commission != before.billing.commission ||
+       after.billing.ownership != before.billing.ownership) &&
+      entered_shop_before_restore(book, after.number))
+    return fail("cannot change the seller, commission or ownership of lot " + after.number +
+                ": it moved to the shop before this sale was restored. Run gavel lot recall " + book.terms().sale +
+                '/' + after.number + ", correct the lot, and list it again");
   const Bands& usual = book.terms().premium;
   if (lot.size() > 0 && is_dearer(after.billing.premium.value_or(usual), lot.terms().billing.premium.value_or(usual)))
     return fail("cannot raise the buyer's premium of lot " + after.number +
