@@ -11,7 +11,7 @@ PREFIX  ?= /usr/local
 DEMO_CPU_SECONDS = 1080
 
 sources  = $(shell find common node client tools tests -name node_modules -prune -o -name '*.[ch]pp' -print)
-slow     = ^(sim|mutants|cluster|fuzz|toolchain)$$
+slow     = ^(sim|cluster|fuzz|toolchain)$$
 shipped  = gavel-node gavel gavel-web gavel-payment gavel-mail gavel-pdf gavel-sniff gavel-bench
 cluster  = tools/cluster/cluster
 install  = tools/install-packages tools/packages.txt
@@ -69,7 +69,7 @@ house: deps-quick
 	@$(call targets,quick,gavel-node gavel gavel-sniff)
 
 all: deps modules ## build the programs and all tests
-	@$(call targets,quick,quick-tests mutants-tests,$(with_tests))
+	@$(call targets,quick,quick-tests,$(with_tests))
 	@$(call targets,release,$(shipped) gavel-sim sim-tests,$(with_tests))
 
 demo: export NINJA_STATUS = [%f/%t steps, %es]$(subst ,, )
@@ -153,7 +153,7 @@ test-programs: deps-tests tests/web/node_modules
 	@$(call targets,quick,quick-tests $(filter-out gavel-bench,$(shipped)),$(with_tests))
 
 check long-tests: ## run the long tests: 2,000 simulator seeds, injected bugs, real clusters with faults, a browser
-	@$(MAKE) --no-print-directory --keep-going -j1 mutants-tests cluster-tests sim-tests
+	@$(MAKE) --no-print-directory --keep-going -j1 cluster-tests sim-tests
 
 # The parts of check, which .ci/run starts separately.
 # Cluster tests mostly wait, and their locks limit how many run at once, so they get one more job.
@@ -163,10 +163,6 @@ cluster-tests: deps modules build
 sim-tests: deps build
 	@cmake --build --preset release -j $(JOBS) --target sim-tests
 	@$(call ctest,build/release) -L '^(sim|toolchain)$$'
-
-mutants-tests: deps-tests
-	@$(call targets,quick,mutants-tests,$(with_tests))
-	@$(call ctest,build/quick) -L '^mutants$$'
 
 release-check: ## run the checks for a release: packages, lintian, large trials, fuzzing and sanitizers (hours; needs root)
 	@$(MAKE) --no-print-directory --keep-going -j1 lintian check-package trials fuzz asan tsan SECONDS=$(or $(SECONDS),120)
@@ -227,4 +223,4 @@ check-package: package ## install, use, upgrade and remove the packages in Debia
 clean: ## remove all build output
 	@rm -rf build $(modules)
 
-.PHONY: help quick test-programs mutants-tests release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean
+.PHONY: help quick test-programs release-check lintian trials deps-quick deps deps-programs deps-tests modules deps-peers build house all demo up shop sale web down status kill-leader kill partition slow drop heal rolling-restart chaos soak field bench bench-limits bench-peers bench-programs logs test long-tests cluster-tests sim-tests check sim fuzz-programs fuzz asan tsan lint tidy format install install-lib package check-package clean

@@ -6,12 +6,12 @@ if(GAVEL_FUZZ)
 endif()
 
 include(${PROJECT_SOURCE_DIR}/tests/catch2.cmake)
+include(${PROJECT_SOURCE_DIR}/tests/mutants.cmake)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
-# The long tests have the labels cluster, fuzz, sim, mutants and toolchain. All others are the quick tests.
+# The long tests have the labels cluster, fuzz, sim and toolchain. All others are the quick tests.
 # Each of these targets builds what its tests need.
 add_custom_target(sim-tests)
-add_custom_target(mutants-tests)
 add_custom_target(quick-tests)
 add_dependencies(quick-tests gavel gavel-node gavel-web gavel-payment gavel-mail gavel-sniff gavel_group)
 
@@ -22,11 +22,17 @@ gavel_add_precompiled(gavel_test_headers <filesystem> <fstream> <thread> <catch2
 target_link_libraries(gavel_test_headers PRIVATE gavel_catch2)
 target_compile_definitions(gavel_test_headers PRIVATE CATCH_CONFIG_FAST_COMPILE)
 
+find_program(GAVEL_LINKER NAMES ld.lld ld.gold)
+if(GAVEL_LINKER MATCHES "ld\\.(lld|gold)$" AND NOT GAVEL_SANITIZE)
+  add_link_options(-fuse-ld=${CMAKE_MATCH_1})
+endif()
+
 function(gavel_use_catch name)
   target_link_libraries(${name} PRIVATE gavel_catch2)
   target_precompile_headers(${name} REUSE_FROM gavel_test_headers)
   target_compile_definitions(${name} PRIVATE CATCH_CONFIG_FAST_COMPILE)
   target_compile_options(${name} PRIVATE -Wno-parentheses)  # Catch2 turns it off, but GCC forgets that in a precompiled header
+  gavel_optimize_less(${name} -Og)
   gavel_unity(${name})
 endfunction()
 
@@ -41,7 +47,9 @@ gavel_use_catch(gavel_small_world)
 function(gavel_add_test name)
   cmake_parse_arguments(PARSE_ARGV 1 test "" "LABEL" "SOURCES;LIBRARIES;PROPERTIES")
   add_executable(${name} ${test_SOURCES})
-  target_link_libraries(${name} PRIVATE ${test_LIBRARIES})
+  # Catch2's library needs members of std::string. They must come from libstdc++, and not from an object that
+  # gavel_link_mutants replaces.
+  target_link_libraries(${name} PRIVATE stdc++ ${test_LIBRARIES})
   gavel_use_catch(${name})
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests)
   if(TARGET ${test_LABEL}-tests)
@@ -49,7 +57,7 @@ function(gavel_add_test name)
   else()
     add_dependencies(quick-tests ${name})
   endif()
-  if(GAVEL_SANITIZE)  # they take up to ten times as long
+  if(GAVEL_SANITIZE OR GAVEL_QUICK)  # they take up to ten times as long
     list(APPEND test_PROPERTIES TIMEOUT 900)
   endif()
   catch_discover_tests(${name} TEST_PREFIX "${name}: " DISCOVERY_MODE PRE_TEST EXTRA_ARGS --warn NoTests

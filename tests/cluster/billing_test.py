@@ -136,7 +136,8 @@ class Billing(ManualTest):
         money = sum(Decimal(row["debit"] or 0) - Decimal(row["credit"] or 0) for row in rows
                     if row["account"] in ("bank", "cash", "card terminal"))
         [summary] = self.data("ledger summary winter")
-        self.assertEqual(money * 100 + summary["written_off_minor"], summary["income_minor"] + summary["tax_minor"] + summary["royalties_minor"])
+        self.assertEqual(money * 100 + summary["written_off_minor"],
+                         summary["income_minor"] + summary["tax_minor"] + summary["royalties_minor"])
 
     def check_hledger(self) -> None:
         for wrong in ("bank", "bnak=1", "tax:output-19.0=1", "bank==1+1"):

@@ -5,6 +5,10 @@ set_target_properties(property_services PROPERTIES UNITY_BUILD_BATCH_SIZE 3)
 # The group that they trouble.
 target_sources(property_order PRIVATE ${PROJECT_SOURCE_DIR}/tests/unit/order_pipe.cpp)
 gavel_add_test(property_spread LABEL property SOURCES spread_test.cpp LIBRARIES gavel_directory)
+# Drawn recoveries of a lost quorum, on whole nodes with bugs that can be injected.
+gavel_add_test(property_recovery LABEL sim LIBRARIES gavel_small_world
+               SOURCES recovery_model.cpp)
+gavel_link_mutants(property_recovery node/services node/host)
 
 # The remaining tests prove their checkers with injected bugs.
 if(NOT GAVEL_MUTANTS)
@@ -19,9 +23,6 @@ gavel_add_test(property_sale LABEL property SOURCES sale_model.cpp sale_play.cpp
 # Who may do what, on whole nodes with mistakes that can be switched on.
 gavel_add_test(property_access LABEL property LIBRARIES gavel_small_world
                SOURCES access_cases.cpp access_drafts.cpp access_model.cpp)
-# Drawn recoveries of a lost quorum, on whole nodes with bugs that can be injected.
-gavel_add_test(property_recovery LABEL mutants LIBRARIES gavel_small_world
-               SOURCES recovery_model.cpp)
 # People, their accounts and a sale, connected by the real outbox jobs over a network that loses and repeats.
 gavel_add_test(property_people LABEL property SOURCES people_model.cpp LIBRARIES gavel_people gavel_sale_service gavel_directory)
 # Passwords, links and second factors, with bugs that can be injected.

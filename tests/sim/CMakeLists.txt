@@ -1,4 +1,5 @@
-# The simulator is a library, used by the program gavel-sim (tools/sim) and by the tests here.
+# The simulator is a library, used by the program gavel-sim (tools/sim) and by the tests here. It comes twice: with
+# production code as it is, and with one in which a mistake can be switched on, for proving that the checkers fire.
 add_library(gavel_simulator_parts OBJECT
   abandoned.cpp aimed_faults.cpp clients.cpp disk.cpp divergence.cpp fault_injector.cpp faults.cpp group_checks.cpp group_world.cpp group_world_end.cpp
   group_world_nodes.cpp group_world_return.cpp group_world_step.cpp ledger.cpp ledger_file.cpp membership_faults.cpp network.cpp partial_partition.cpp plan.cpp run.cpp scenario.cpp
@@ -26,14 +27,16 @@ add_library(gavel_simulator STATIC
   mistakes_made.cpp $<TARGET_OBJECTS:gavel_simulator_cluster> $<TARGET_OBJECTS:gavel_simulator_parts>)
 target_link_libraries(gavel_simulator PUBLIC gavel_host gavel_services gavel_client gavel_store gavel_order)
 
+add_library(gavel_simulator_mutants STATIC
+  mistakes_made.cpp $<TARGET_OBJECTS:gavel_simulator_cluster> $<TARGET_OBJECTS:gavel_simulator_parts>)
+target_link_libraries(gavel_simulator_mutants PUBLIC gavel_host gavel_services gavel_client gavel_store gavel_order)
+gavel_link_mutants(gavel_simulator_mutants common node)
+
 gavel_add_test(sim_checkers LABEL sim SOURCES checkers_test.cpp directory_replay_test.cpp cluster_checks_test.cpp cluster_moments_test.cpp cluster_placement_test.cpp purchase_checks_test.cpp room_checks_test.cpp LIBRARIES gavel_simulator)
 gavel_add_test(sim_distance LABEL sim SOURCES distance_test.cpp LIBRARIES gavel_simulator PROPERTIES TIMEOUT 300)
 gavel_add_test(sim_domains LABEL sim SOURCES domains_test.cpp LIBRARIES gavel_simulator PROPERTIES TIMEOUT 300)
-gavel_fast_malloc(sim_checkers sim_distance sim_domains)
+gavel_add_test(sim_mutants LABEL sim SOURCES mutants_test.cpp mail_test.cpp LIBRARIES gavel_simulator_mutants PROPERTIES TIMEOUT 300)
 
-if(GAVEL_MUTANTS)
-  gavel_add_test(sim_mutants LABEL mutants SOURCES mutants_test.cpp mail_test.cpp LIBRARIES gavel_simulator PROPERTIES TIMEOUT 900)
-  # The sniffer's watch over what simulated nodes send.
-  gavel_add_test(sim_watch LABEL mutants SOURCES watch_test.cpp LIBRARIES gavel_simulator gavel_sniffer PROPERTIES TIMEOUT 900)
-  gavel_fast_malloc(sim_mutants sim_watch)
-endif()
+# The sniffer's watch over what simulated nodes send.
+gavel_add_test(sim_watch LABEL sim SOURCES watch_test.cpp LIBRARIES gavel_simulator_mutants gavel_sniffer PROPERTIES TIMEOUT 300)
+gavel_fast_malloc(sim_checkers sim_distance sim_domains sim_mutants sim_watch)

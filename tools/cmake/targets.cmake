@@ -34,6 +34,25 @@ function(gavel_unity)
   set_target_properties(${ARGN} PROPERTIES UNITY_BUILD ${GAVEL_UNITY} UNITY_BUILD_BATCH_SIZE 16)
 endfunction()
 
+# For test code in an optimized build, which would take longer to compile at -O2 than it runs.
+function(gavel_optimize_less target level)
+  if(GAVEL_QUICK)
+    return()
+  endif()
+  target_compile_options(${target} PRIVATE ${level})
+  # GCC 13 and later imply these flags at -O2, and reject a precompiled header in a unit that lacks them.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13 AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+    target_compile_options(${target} PRIVATE -munroll-only-small-loops -mvzeroupper)
+  endif()
+endfunction()
+
+# Optimizes these sources even in the quick build, because the tests spend much of their time in them.
+function(gavel_always_optimize)
+  if(GAVEL_QUICK)
+    set_source_files_properties(${ARGN} PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
+  endif()
+endfunction()
+
 set(standard_headers
     <algorithm> <array> <charconv> <chrono> <concepts> <cstdint> <deque> <functional> <limits> <map> <memory> <optional>
     <set> <span> <sstream> <string> <string_view> <tl/expected.hpp> <type_traits> <unordered_map> <utility> <variant> <vector>)

@@ -74,7 +74,7 @@ Result<void> read_mistake([[maybe_unused]] const std::string& name) {
 #undef X
   return fail("unknown injected bug '" + name + "'; see --list");
 #else
-  return fail("--mistake requires gavel-sim-mutants; run make quick TARGETS=gavel-sim-mutants");
+  return fail("--mistake requires gavel-sim-mutants; build the CMake target of that name");
 #endif
 }
 
