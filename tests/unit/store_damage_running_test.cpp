@@ -54,7 +54,6 @@ void hurt(const std::string& directory, Random& random) {
 }
 
 TEST_CASE("a store whose files are hurt under it goes on or fails, and forgets nothing in silence") {
-  int failed = 0;
   int found_later = 0;
   int unharmed = 0;
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
@@ -79,7 +78,6 @@ TEST_CASE("a store whose files are hurt under it goes on or fails, and forgets n
     }
     DurableStore again(directory, small());
     const auto kept = again.recover();
-    failed += fails ? 1 : 0;
     if (kept) {
       // A round that failed may be there all the same: it was never said to be durable.
       if (!fails) CHECK(same(*kept, synced));

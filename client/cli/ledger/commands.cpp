@@ -51,10 +51,16 @@ ledger::Party consignor_named(Context& context, OpenedSale& opened, const std::s
 }
 
 ledger::Books ledger_books_of(Context& context, OpenedSale& opened, bool is_live) {
-  if (!is_live) return {.statements = need(archived_statements(opened.calls))};
-  if (!need(context.cluster().standing(std::string(ledger::kGroupName)))) return {};
+  if (!is_live) {
+    ledger::Books archived{.statements = need(archived_statements(opened.calls))};
+    // A sale that issued its invoices without the ledger rounded the tax of each line.
+    if (archived.statements.empty()) archived.level = kFirstLevel;
+    return archived;
+  }
+  const auto without_ledger = [&] { return ledger::Books{.level = context.cluster().connection().client().level()}; };
+  if (!need(context.cluster().standing(std::string(ledger::kGroupName)))) return without_ledger();
   auto books = LedgerCalls(context.cluster()).books_of(opened.calls);
-  if (!books && books.error().kind == ErrorKind::not_allowed) return {};
+  if (!books && books.error().kind == ErrorKind::not_allowed) return without_ledger();
   return need(std::move(books));
 }
 
