@@ -18,9 +18,8 @@ await inHouse({ nodes: 1, withAdmin: false }, async (house, claim) => {
     for (const wrong of ['', '0'.repeat(32)]) assert.equal((await signUp('mallory', wrong)).status, 401);
     await fillIn(page, 'Enter the setup token', { 'Setup token': token, 'User name': 'office', Password: password });
     await shows(page, 'p', 'Your admin account is ready');
-    await house.gavel('account set office --role bidder');
+    await assert.rejects(house.gavel('account set office --role bidder'), { code: 3, message: /last admin/ });
     assert.equal((await signUp('mallory', token)).status, 409);
-    await house.gavel('account set office --role house');
     assert.deepEqual((await house.gavel('account list')).map(one => one.account), ['office']);
     assert.throws(() => execFileSync('grep', ['-rq', token, `${house.directory}/n1`]), { status: 1 });
   });
