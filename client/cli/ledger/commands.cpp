@@ -57,10 +57,9 @@ ledger::Books ledger_books_of(Context& context, OpenedSale& opened, bool is_live
     if (archived.statements.empty()) archived.level = kFirstLevel;
     return archived;
   }
-  const auto without_ledger = [&] { return ledger::Books{.level = context.cluster().connection().client().level()}; };
-  if (!need(context.cluster().standing(std::string(ledger::kGroupName)))) return without_ledger();
+  if (!need(context.cluster().standing(std::string(ledger::kGroupName)))) return {.level = kFirstLevel};
   auto books = LedgerCalls(context.cluster()).books_of(opened.calls);
-  if (!books && books.error().kind == ErrorKind::not_allowed) return without_ledger();
+  if (!books && books.error().kind == ErrorKind::not_allowed) return {};
   return need(std::move(books));
 }
 

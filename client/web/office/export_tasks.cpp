@@ -56,7 +56,7 @@ Export sale_export(TaskCall& call, cli::SaleCalls& sale, office::SaleRecords& re
     staff::name_bidders(call.cluster, records.bidders);
     return {office::bids_in_parts(records), office::printed_bids(records, printed_at.value_or(WallTime()))};
   }
-  records.ledger.level = call.cluster.connection().client().level();
+  records.ledger.level = kFirstLevel;  // Without a ledger, a sale rounds the tax of each line.
   if ((type->needs & office::kNeedsLedger) != 0 && must(call.cluster.standing(std::string(ledger::kGroupName))))
     records.ledger = must(cli::LedgerCalls(call.cluster).books_of(sale));
   if (!printed_at) office::name_photos(records);
