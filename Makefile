@@ -8,7 +8,7 @@ RUNS    ?= 2
 PREFIX  ?= /usr/local
 
 # The CPU time of a first `make demo` on a 2 GHz Xeon. The demo derives its estimate from it.
-DEMO_CPU_SECONDS = 1080
+DEMO_CPU_SECONDS = 540
 
 sources  = $(shell find common node client tools tests -name node_modules -prune -o -name '*.[ch]pp' -print)
 slow     = ^(sim|cluster|fuzz|toolchain)$$
