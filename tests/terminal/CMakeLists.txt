@@ -69,3 +69,9 @@ set_tests_properties("terminal: the commands, flags, targets and links of the ma
 set(name "terminal: gavel-bench and gavel-sim have the commands and flags that the manual names")
 add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/manual_test.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} --tools)
 set_tests_properties(${name} PROPERTIES LABELS sim TIMEOUT 120)
+
+# These tests start the programs hundreds of times, which takes longer without optimization.
+if(GAVEL_QUICK)
+  get_property(tests DIRECTORY PROPERTY TESTS)
+  set_tests_properties(${tests} PROPERTIES TIMEOUT 900)
+endif()
