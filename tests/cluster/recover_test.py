@@ -203,11 +203,12 @@ class Backups(RecoveryTest):
 
     def test_photographs(self) -> None:
         """a backup on stdout restores photographs, a schedule keeps the newest backups, and old clients are told their age"""
-        self.open_sale()
         enter(self, "sue")
+        self.old_backup(released.FORMAT_2, works=True)
+        self.open_sale()
         self.typed("bid winter/1 20 --as ann")
         self.old_backup(released.FORMAT_1, works=False)
-        self.old_backup(released.FORMAT_2, works=True)
+        self.old_backup(released.FORMAT_2, works=False)  # It cannot read the keys of the sale's parties.
         self.typed(f"lot photos winter/1 {PHOTOGRAPH}")
         self.old_backup(released.FORMAT_2, works=False)
         node = self.cluster.nodes[0]

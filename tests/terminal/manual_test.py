@@ -95,6 +95,9 @@ class Manual(unittest.TestCase):
     def test_a_cluster_test_causes_every_code(self) -> None:
         codes = re.findall(r'(?m)^inline constexpr .* = "(.*)";', (ROOT / "common/wire/finding_codes.hpp").read_text())
         tests = "".join(path.read_text() for path in (ROOT / "tests/cluster").glob("*_test.py"))
+        # Only an injected bug causes this finding, and the programs that the cluster tests run have none.
+        codes.remove("document_unbalanced")
+        self.assertIn('"document_unbalanced"', (ROOT / "tests/unit/sale_corrections_test.cpp").read_text())
         self.assertEqual([code for code in codes if not re.search(rf'["\[]{code}\\?["\]]', tests)], [])
 
     def test_alarms_take_their_codes_from_the_list(self) -> None:
