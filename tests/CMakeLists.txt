@@ -37,7 +37,7 @@ function(gavel_use_catch name)
 endfunction()
 
 # A few nodes in one process, which several test programs share.
-add_library(gavel_small_world STATIC unit/host_cluster.cpp unit/host_small_world.cpp)
+add_library(gavel_small_world STATIC unit/node/host/host_cluster.cpp unit/node/host/host_small_world.cpp)
 target_link_libraries(gavel_small_world PUBLIC gavel_host)
 gavel_use_catch(gavel_small_world)
 
@@ -64,11 +64,20 @@ function(gavel_add_test name)
                        PROPERTIES LABELS ${test_LABEL} TIMEOUT 120 ${test_PROPERTIES})
 endfunction()
 
-# gavel_add_tests_by_layer(<label> [<library>...]): the files <layer>_*.cpp here become one program for each layer,
+# gavel_find_tests(<result> <prefix>...) lists the files <prefix>_*.cpp in this folder and below it. They are sorted by
+# file name, so that moving one does not change which files compile together.
+function(gavel_find_tests result)
+  list(TRANSFORM ARGN APPEND "_*.cpp" OUTPUT_VARIABLE patterns)
+  file(GLOB_RECURSE found CONFIGURE_DEPENDS ${patterns})
+  list(SORT found COMPARE FILE_BASENAME)
+  set(${result} ${found} PARENT_SCOPE)
+endfunction()
+
+# gavel_add_tests_by_layer(<label> [<library>...]): the files <layer>_*.cpp below become one program for each layer,
 # <label>_<layer>, with that layer's library and the given ones.
 function(gavel_add_tests_by_layer label)
   foreach(layer IN ITEMS base wire order store database bus keys group services host outbox client sniffer payment web)
-    file(GLOB sources CONFIGURE_DEPENDS ${layer}_*.cpp)
+    gavel_find_tests(sources ${layer})
     list(FILTER sources EXCLUDE REGEX "/host_(cluster|small_world)\\.cpp$")
     if(sources AND TARGET gavel_${layer})
       # Tests of real sockets and disks have deadlines, and would meet in them: one at a time.

@@ -4,9 +4,9 @@
 
 #include "common/base/features.hpp"
 #include "common/base/plain_text.hpp"
+#include "common/sale/legacy/released_words.hpp"
 #include "common/sale/lot_number.hpp"
 #include "common/sale/mistakes.hpp"
-#include "common/sale/released_words.hpp"
 #include "common/text/photo_rules.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"

@@ -4,7 +4,7 @@
 #include <array>
 #include <utility>
 
-#include "common/text/released_words.hpp"
+#include "common/text/legacy/released_words.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 

@@ -7,7 +7,7 @@
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "common/wire/services/auction_chain.hpp"
-#include "node/auction/released_words.hpp"
+#include "node/auction/legacy/released_words.hpp"
 #include "node/services/mistakes.hpp"
 #include "node/services/records.hpp"
 

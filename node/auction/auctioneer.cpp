@@ -5,7 +5,7 @@
 
 #include "common/text/room_rules.hpp"
 #include "common/text/wording.hpp"
-#include "node/auction/released_words.hpp"
+#include "node/auction/legacy/released_words.hpp"
 
 namespace gavel {
 namespace {

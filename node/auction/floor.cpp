@@ -9,7 +9,7 @@
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "node/auction/auctioneer.hpp"
-#include "node/auction/released_words.hpp"
+#include "node/auction/legacy/released_words.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel {

@@ -2,10 +2,10 @@
 
 #include "common/base/print.hpp"
 #include "common/order/applier.hpp"
+#include "node/accounts/customers.hpp"
 #include "node/host/database_machine.hpp"
 #include "node/ledger/ledger_service.hpp"
 #include "node/people/people_service.hpp"
-#include "node/shop/customers.hpp"
 #include "node/shop/products.hpp"
 
 namespace gavel::host {

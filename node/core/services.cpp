@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "node/access/likeness.hpp"
+#include "node/accounts/customers.hpp"
 #include "node/auction/floor.hpp"
 #include "node/host/database_machine.hpp"
 #include "node/ledger/ledger_service.hpp"
@@ -14,7 +15,6 @@
 #include "node/sale/invoice_jobs.hpp"
 #include "node/sale/mail_jobs.hpp"
 #include "node/sale/sale_service.hpp"
-#include "node/shop/customers.hpp"
 #include "node/shop/jobs.hpp"
 #include "node/shop/products.hpp"
 

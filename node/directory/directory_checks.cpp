@@ -5,7 +5,7 @@
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "node/directory/directory_staff.hpp"
-#include "node/directory/released_words.hpp"
+#include "node/directory/legacy/released_words.hpp"
 
 namespace gavel {
 namespace {

@@ -10,7 +10,7 @@
 #include "common/text/wording.hpp"
 #include "node/directory/directory_checks.hpp"
 #include "node/directory/directory_staff.hpp"
-#include "node/directory/released_words.hpp"
+#include "node/directory/legacy/released_words.hpp"
 #include "node/services/file_setting.hpp"
 #include "node/services/mistakes.hpp"
 

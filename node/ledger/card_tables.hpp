@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "common/wire/ledger/cards.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::cards {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "common/wire/party.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::ledger {
 

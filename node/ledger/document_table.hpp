@@ -9,7 +9,7 @@
 
 #include "common/wire/ledger/messages.hpp"
 #include "node/ledger/party_table.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::ledger {
 

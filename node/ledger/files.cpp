@@ -7,7 +7,7 @@
 #include "common/ledger/totals.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/person_ref.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::ledger {
 

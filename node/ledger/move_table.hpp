@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "common/wire/ledger/consigned.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::ledger {
 

@@ -7,7 +7,7 @@
 
 #include "common/wire/ledger/records.hpp"
 #include "node/services/service.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::ledger {
 

@@ -7,7 +7,7 @@
 #include "common/ledger/books.hpp"
 #include "common/wire/ledger/office.hpp"
 #include "node/ledger/store.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::ledger {
 

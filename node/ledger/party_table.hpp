@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "common/ledger/parties.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::ledger {
 

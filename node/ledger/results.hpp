@@ -11,7 +11,7 @@
 #include "common/sale/parties.hpp"
 #include "common/wire/ledger/messages.hpp"
 #include "node/ledger/confirmed_names.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::ledger {
 

@@ -3,7 +3,7 @@
 
 #include <utility>
 
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::ledger {
 

@@ -8,7 +8,7 @@
 #include "common/sale/lot_number.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
-#include "node/likes/released_words.hpp"
+#include "node/likes/legacy/released_words.hpp"
 #include "node/services/mistakes.hpp"
 #include "node/services/records.hpp"
 

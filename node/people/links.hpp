@@ -13,7 +13,7 @@
 #include "node/people/mail_queue.hpp"
 #include "node/people/part.hpp"
 #include "node/people/records.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::people {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "common/wire/people/mail.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::mail {
 

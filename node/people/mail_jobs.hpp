@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "common/wire/people/mail.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::mail {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::mail {
 

@@ -10,7 +10,7 @@
 
 #include "common/wire/people/messages.hpp"
 #include "node/people/part.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::people {
 

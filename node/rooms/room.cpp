@@ -6,7 +6,7 @@
 #include "common/text/room_rules.hpp"
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
-#include "node/rooms/released_words.hpp"
+#include "node/rooms/legacy/released_words.hpp"
 #include "node/services/mistakes.hpp"
 
 namespace gavel {

@@ -7,8 +7,8 @@
 
 #include "common/sale/charges.hpp"
 #include "common/text/wording.hpp"
+#include "node/sale/legacy/released_words.hpp"
 #include "node/sale/parties.hpp"
-#include "node/sale/released_words.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {

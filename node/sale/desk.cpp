@@ -5,8 +5,8 @@
 
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
+#include "node/sale/legacy/released_words.hpp"
 #include "node/sale/parties.hpp"
-#include "node/sale/released_words.hpp"
 #include "node/sale/sale_service.hpp"
 
 namespace gavel::sale {

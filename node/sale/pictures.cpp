@@ -6,7 +6,7 @@
 
 #include "common/sale/proof.hpp"
 #include "common/text/wording.hpp"
-#include "node/sale/released_words.hpp"
+#include "node/sale/legacy/released_words.hpp"
 
 namespace gavel::sale {
 namespace {

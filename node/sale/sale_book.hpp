@@ -15,8 +15,8 @@
 #include <vector>
 
 #include "common/sale/lot_number.hpp"
-#include "node/sale/billing.hpp"
 #include "node/sale/galleries.hpp"
+#include "node/sale/legacy/billing.hpp"
 #include "node/sale/lot.hpp"
 #include "node/sale/moves.hpp"
 #include "node/sale/notice_board.hpp"

@@ -5,7 +5,7 @@
 #include <variant>
 
 #include "common/text/wording.hpp"
-#include "node/sale/released_words.hpp"
+#include "node/sale/legacy/released_words.hpp"
 
 namespace gavel::sale {
 namespace {

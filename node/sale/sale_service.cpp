@@ -12,9 +12,9 @@
 #include "common/text/wording.hpp"
 #include "common/wire/sale/bid_codec.hpp"
 #include "node/auction/auctioneer.hpp"
+#include "node/sale/legacy/released_words.hpp"
 #include "node/sale/parties.hpp"
 #include "node/sale/privacy.hpp"
-#include "node/sale/released_words.hpp"
 #include "node/services/serving.hpp"
 
 namespace gavel::sale {

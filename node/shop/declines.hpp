@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::shop {
 

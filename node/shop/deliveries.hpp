@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "common/wire/shop/products.hpp"
-#include "node/shop/counters.hpp"
+#include "node/services/sql/counters.hpp"
 #include "node/shop/item_owners.hpp"
 #include "node/shop/purchase_book.hpp"
 #include "node/shop/text.hpp"

@@ -10,7 +10,7 @@
 #include "common/text/wording.hpp"
 #include "common/wire/family.hpp"
 #include "common/wire/ledger/messages.hpp"
-#include "node/shop/released_words.hpp"
+#include "node/shop/legacy/released_words.hpp"
 #include "node/shop/text.hpp"
 
 namespace gavel {

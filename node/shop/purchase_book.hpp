@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "common/wire/shop/purchase.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::shop {
 

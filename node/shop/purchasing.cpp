@@ -7,7 +7,7 @@
 #include "common/text/wording.hpp"
 #include "common/wire/payment.hpp"
 #include "common/wire/services/auction.hpp"
-#include "node/shop/released_words.hpp"
+#include "node/shop/legacy/released_words.hpp"
 
 namespace gavel::shop {
 namespace {

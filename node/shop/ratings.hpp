@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "common/wire/shop/customers.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 #include "node/shop/text.hpp"
 
 namespace gavel::shop {

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "common/wire/shop/products.hpp"
-#include "node/shop/counters.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/counters.hpp"
+#include "node/services/sql/table.hpp"
 #include "node/shop/word_index.hpp"
 
 namespace gavel::shop {

@@ -7,7 +7,7 @@
 #include "common/text/text.hpp"
 #include "common/text/wording.hpp"
 #include "common/wire/shop/purchase.hpp"
-#include "node/shop/released_words.hpp"
+#include "node/shop/legacy/released_words.hpp"
 
 namespace gavel::shop {
 namespace {

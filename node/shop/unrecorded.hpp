@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::shop {
 

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "common/wire/shop/products.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::shop {
 

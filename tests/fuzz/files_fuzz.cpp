@@ -8,7 +8,7 @@
 #include "common/base/digest.hpp"
 #include "common/store/frame_builder.hpp"
 #include "common/store/recovery.hpp"
-#include "tests/unit/store_directory.hpp"
+#include "tests/unit/common/store/store_directory.hpp"
 #include "tools/sniffer/capture/recording.hpp"
 
 namespace gavel {

@@ -24,6 +24,7 @@ SALE_MESSAGES, SHEET = "common/wire/sale", "client/sheet"  # what is said to a s
 OFFICE = "client/office"  # import plans, books and documents, as functions over plain data
 PHOTO = "client/photo"  # scales photographs with libvips, and stores the copies
 SALE_RULES, SALE = "common/sale", "node/sale"  # what a sale is, for all who show or verify one; and the service
+ACCOUNTS = "node/accounts"  # accounts, logins, second factors, watchlists and the staff log
 ACCESS = "node/access"  # who may send which message, and under which name
 OUTBOX = "node/outbox"  # jobs with an effect outside their group
 SURVIVOR = "node/survivor"  # what a stopped node held: for clients, as a node would read it
@@ -44,7 +45,7 @@ SMALL_SERVICES = [DIRECTORY, AUCTION, ROOMS, LIKES]
 
 NODE = [OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, ORDER, STORE, HOSTING, SERVICES, SALE_RULES, SALE,
         SHOP, ACCESS, HOST, GATEWAY, WHOLE, TEXT, PEOPLE_MESSAGES, PEOPLE, LEDGER_MESSAGES, LEDGER, ACCOUNTING, UNICODE, TOTP,
-        *SMALL_SERVICES]
+        ACCOUNTS, *SMALL_SERVICES]
 EVERYTHING = NODE + [DOCUMENTS, PDF, MAIL, ARGS, BUS, KEYS, DATABASE, GROUP, SURVIVOR, MAIN, CORE, PRINT, REMOTE, SHEET, OFFICE, PHOTO, CLI, WEB, TOOLS]
 
 # Directory: what it may include, itself apart. The longest name that fits a file is the file's.
@@ -71,7 +72,8 @@ MAY_INCLUDE = {
     LIKES: [BASE, WIRE, MESSAGES, TEXT, SERVICES, SALE_RULES],
     # A job runs only on the leader, and puts what it gets from ICU into a command.
     OUTBOX: [BASE, WIRE, MESSAGES, PEOPLE_MESSAGES, LEDGER_MESSAGES, SERVICES, DIRECTORY, UNICODE, TEXT],
-    SHOP: [DIRECTORY, OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, TEXT, SERVICES, PEOPLE_MESSAGES, LEDGER_MESSAGES, TOTP],
+    SHOP: [DIRECTORY, OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, TEXT, SERVICES, PEOPLE_MESSAGES, LEDGER_MESSAGES],
+    ACCOUNTS: [DIRECTORY, OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, TEXT, SERVICES, PEOPLE_MESSAGES, LEDGER_MESSAGES, TOTP, SHOP],
     SALE_RULES: [BASE, WIRE, SALE_MESSAGES, PEOPLE_MESSAGES, TEXT],
     SALE: [OUTBOX, BASE, WIRE, SALE_MESSAGES, TEXT, SERVICES, ROOMS, AUCTION, SALE_RULES, SHOP_MESSAGES, PEOPLE_MESSAGES,
            LEDGER_MESSAGES, ACCOUNTING, DIRECTORY],
@@ -106,9 +108,9 @@ MAY_INCLUDE = {
     TOTP: [BASE],
     ACCOUNTING: [BASE, WIRE, SALE_MESSAGES, SHOP_MESSAGES, LEDGER_MESSAGES, SALE_RULES, TEXT],
     PEOPLE: [OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, PEOPLE_MESSAGES, LEDGER_MESSAGES, SALE_RULES, TEXT,
-             SERVICES, SHOP, DIRECTORY],
+             SERVICES, DIRECTORY],
     LEDGER: [OUTBOX, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, PEOPLE_MESSAGES, LEDGER_MESSAGES, ACCOUNTING, SALE_RULES,
-             TEXT, SERVICES, SHOP, DIRECTORY],
+             TEXT, SERVICES, DIRECTORY],
     PDF: [BASE, WIRE, OFFICE],
     DOCUMENTS: [BASE, WIRE, MESSAGES, LEDGER_MESSAGES, ACCOUNTING, PRINT, REMOTE, OFFICE, FILE_CLIENT, PDF, BUS],
     MAIL: [ARGS, BASE, WIRE, MESSAGES, SHOP_MESSAGES, SALE_MESSAGES, PEOPLE_MESSAGES, LEDGER_MESSAGES, ACCOUNTING, SALE_RULES, TEXT,
@@ -124,7 +126,7 @@ MAY_INCLUDE = {
 
 # A function of (state, now, event): no socket, no clock, no thread, no randomness of their own.
 PURE = [OUTBOX, BASE, OFFICE, WIRE, MESSAGES, SHOP_MESSAGES, ORDER, HOSTING, SERVICES, SALE_RULES, SALE, SHOP, ACCESS, HOST, GATEWAY, WHOLE,
-        SALE_MESSAGES, SURVIVOR, CORE, TEXT, PEOPLE, PEOPLE_MESSAGES, LEDGER, LEDGER_MESSAGES, ACCOUNTING, *SMALL_SERVICES]
+        SALE_MESSAGES, SURVIVOR, CORE, TEXT, PEOPLE, PEOPLE_MESSAGES, LEDGER, LEDGER_MESSAGES, ACCOUNTING, ACCOUNTS, *SMALL_SERVICES]
 BANNED_IN_PURE = {
     "thread": (r"#\s*include\s*<(thread|mutex|shared_mutex|condition_variable|future|semaphore)>|\bsleep_(for|until)\b",
                "the program has the threads; a core has none"),

@@ -3,7 +3,7 @@ gavel_add_tests_by_layer(property rapidcheck)
 set_source_files_properties(wire_messages.cpp wire_service_messages.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 set_target_properties(property_services PROPERTIES UNITY_BUILD_BATCH_SIZE 3)
 # The group that they trouble.
-target_sources(property_order PRIVATE ${PROJECT_SOURCE_DIR}/tests/unit/order_pipe.cpp)
+target_sources(property_order PRIVATE ${PROJECT_SOURCE_DIR}/tests/unit/common/order/order_pipe.cpp)
 gavel_add_test(property_spread LABEL property SOURCES spread_test.cpp LIBRARIES gavel_directory)
 # Drawn recoveries of a lost quorum, on whole nodes with bugs that can be injected.
 gavel_add_test(property_recovery LABEL sim LIBRARIES gavel_small_world

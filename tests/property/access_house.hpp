@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "common/wire/services/catalogue.hpp"
-#include "tests/unit/host_cluster.hpp"
+#include "tests/unit/node/host/host_cluster.hpp"
 
 namespace gavel::access {
 

@@ -15,7 +15,7 @@
 #include "node/outbox/outbox.hpp"
 #include "node/shop/jobs.hpp"
 #include "node/shop/products.hpp"
-#include "tests/unit/store_directory.hpp"
+#include "tests/unit/common/store/store_directory.hpp"
 #include "tools/payment/cashier.hpp"
 
 namespace gavel::cards {

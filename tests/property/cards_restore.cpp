@@ -2,7 +2,7 @@
 #include <catch2/catch.hpp>
 
 #include "node/ledger/card_payments.hpp"
-#include "node/shop/table.hpp"
+#include "node/services/sql/table.hpp"
 
 namespace gavel::cards::restore {
 namespace {

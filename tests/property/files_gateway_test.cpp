@@ -6,9 +6,9 @@
 #include "node/files/task_runner.hpp"
 #include "node/gateway/file_requests.hpp"
 #include "tests/property/access_house.hpp"
-#include "tests/unit/files_folder.hpp"
-#include "tests/unit/photo_fixtures.hpp"
-#include "tests/unit/sale_driver.hpp"
+#include "tests/unit/client/photo/photo_fixtures.hpp"
+#include "tests/unit/node/files/files_folder.hpp"
+#include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::files {
 namespace {

@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "common/base/random.hpp"
-#include "tests/unit/order_pipe.hpp"
+#include "tests/unit/common/order/order_pipe.hpp"
 
 namespace gavel::order::group_test {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "common/order/log.hpp"
 #include "common/order/streams.hpp"
-#include "tests/unit/order_values.hpp"
+#include "tests/unit/common/order/order_values.hpp"
 
 namespace gavel::order::log_test {
 namespace {

@@ -1,6 +1,6 @@
 // The gateway's decision on parties, on whole nodes in virtual time.
 #include "tests/property/access_house.hpp"
-#include "tests/unit/sale_driver.hpp"
+#include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::access {
 

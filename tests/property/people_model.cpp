@@ -7,13 +7,13 @@
 
 #include "common/base/random.hpp"
 #include "common/wire/recovery.hpp"
+#include "node/accounts/customers.hpp"
 #include "node/directory/directory_state.hpp"
 #include "node/outbox/outbox.hpp"
 #include "node/people/jobs.hpp"
 #include "node/people/mistakes.hpp"
 #include "node/people/people_service.hpp"
-#include "node/shop/customers.hpp"
-#include "tests/unit/sale_driver.hpp"
+#include "tests/unit/node/sale/sale_driver.hpp"
 
 namespace gavel::people {
 namespace {

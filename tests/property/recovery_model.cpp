@@ -12,7 +12,7 @@
 #include "common/wire/recovery.hpp"
 #include "node/host/group_recovery.hpp"
 #include "node/services/mistakes.hpp"
-#include "tests/unit/host_cluster.hpp"
+#include "tests/unit/node/host/host_cluster.hpp"
 
 namespace gavel::host {
 namespace {

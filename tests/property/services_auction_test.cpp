@@ -2,7 +2,7 @@
 
 #include "common/wire/services/auction_chain.hpp"
 #include "tests/property/services_plays.hpp"
-#include "tests/unit/services_kinds.hpp"
+#include "tests/unit/node/services/services_kinds.hpp"
 
 namespace gavel::auction_test {
 namespace {

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "tests/unit/services_driver.hpp"
+#include "tests/unit/node/services/services_driver.hpp"
 
 namespace gavel {
 

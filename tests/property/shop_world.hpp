@@ -10,7 +10,7 @@
 
 #include "common/base/random.hpp"
 #include "tests/property/shop_paper.hpp"
-#include "tests/unit/shop_driver.hpp"
+#include "tests/unit/node/shop/shop_driver.hpp"
 
 namespace gavel::shop {
 

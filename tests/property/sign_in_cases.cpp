@@ -2,7 +2,7 @@
 #include "common/base/random.hpp"
 #include "node/access/password_rules.hpp"
 #include "node/access/recent_login.hpp"
-#include "node/shop/mistakes.hpp"
+#include "node/services/sql/mistakes.hpp"
 #include "tests/property/sign_in_site.hpp"
 
 namespace gavel::access {

@@ -8,7 +8,7 @@
 #include "node/people/jobs.hpp"
 #include "node/people/people_service.hpp"
 #include "tests/property/sign_in_site.hpp"
-#include "tests/unit/shop_driver.hpp"
+#include "tests/unit/node/shop/shop_driver.hpp"
 
 namespace gavel::access {
 namespace {

@@ -6,7 +6,7 @@
 #include "common/wire/people/links.hpp"
 #include "common/wire/people/mail.hpp"
 #include "node/people/people_service.hpp"
-#include "tests/unit/shop_driver.hpp"
+#include "tests/unit/node/shop/shop_driver.hpp"
 
 namespace gavel::shop {
 namespace {

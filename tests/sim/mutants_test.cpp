@@ -1,5 +1,5 @@
 // Every deliberate mistake of common/order/mistakes.hpp and node/services/mistakes.hpp is caught, and those of
-// node/shop/mistakes.hpp that touch purchases by a checker, within a
+// node/services/sql/mistakes.hpp that touch purchases by a checker, within a
 // bounded number of seeds, in the mode that is directed at it. README.md beside this file says which checker caught it,
 // and after how many seeds.
 #include <catch2/catch.hpp>
@@ -7,7 +7,7 @@
 #include "common/order/mistakes.hpp"
 #include "common/sale/mistakes.hpp"
 #include "node/services/mistakes.hpp"
-#include "node/shop/mistakes.hpp"
+#include "node/services/sql/mistakes.hpp"
 #include "tests/sim/mutant_modes.hpp"
 #include "tests/sim/run.hpp"
 

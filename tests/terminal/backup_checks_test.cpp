@@ -7,7 +7,7 @@
 #include "client/cli/backup/unpacked_group.hpp"
 #include "common/wire/recovery.hpp"
 #include "node/process/disk/backup_file.hpp"
-#include "tests/unit/store_directory.hpp"
+#include "tests/unit/common/store/store_directory.hpp"
 
 namespace gavel::cli {
 namespace {

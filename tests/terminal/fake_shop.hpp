@@ -14,7 +14,7 @@
 #include "common/wire/envelope.hpp"
 #include "common/wire/services/directory.hpp"
 #include "common/wire/shop/desk.hpp"
-#include "tests/unit/shop_driver.hpp"
+#include "tests/unit/node/shop/shop_driver.hpp"
 
 namespace gavel::shop {
 

@@ -17,7 +17,7 @@
 #include "client/remote/state_place.hpp"
 #include "common/keys/key_file.hpp"
 #include "tests/terminal/scripted_gateway.hpp"
-#include "tests/unit/store_directory.hpp"
+#include "tests/unit/common/store/store_directory.hpp"
 
 namespace gavel::cli::internal_failures {
 namespace {

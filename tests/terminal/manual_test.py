@@ -97,7 +97,7 @@ class Manual(unittest.TestCase):
         tests = "".join(path.read_text() for path in (ROOT / "tests/cluster").glob("*_test.py"))
         # Only an injected bug causes this finding, and the programs that the cluster tests run have none.
         codes.remove("document_unbalanced")
-        self.assertIn('"document_unbalanced"', (ROOT / "tests/unit/sale_corrections_test.cpp").read_text())
+        self.assertIn('"document_unbalanced"', (ROOT / "tests/unit/node/ledger/sale_corrections_test.cpp").read_text())
         self.assertEqual([code for code in codes if not re.search(rf'["\[]{code}\\?["\]]', tests)], [])
 
     def test_alarms_take_their_codes_from_the_list(self) -> None:

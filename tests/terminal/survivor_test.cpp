@@ -9,8 +9,8 @@
 #include "common/order/applier.hpp"
 #include "common/store/durable_store.hpp"
 #include "node/auction/floor.hpp"
-#include "tests/unit/services_directory.hpp"
-#include "tests/unit/store_directory.hpp"
+#include "tests/unit/common/store/store_directory.hpp"
+#include "tests/unit/node/directory/services_directory.hpp"
 
 namespace gavel::cli {
 namespace {

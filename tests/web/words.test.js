@@ -7,7 +7,7 @@ const pages = `${root}client/web/pages`;
 const read = file => String(readFileSync(file));
 const inHtml = html => [...html.replace(/\{\{\w+\}\}/g, '').matchAll(/(?:>|aria-label="|placeholder=")([^<>"]+)/g)];
 const inPages = readdirSync(pages).filter(page => !['house', 'languages'].includes(page)).flatMap(page => readdirSync(`${pages}/${page}`).filter(file => file !== 'preact.js').flatMap(file =>
-  file.endsWith('.html') ? inHtml(read(`${pages}/${page}/${file}`)) : [...read(`${pages}/${page}/${file}`).matchAll(/\bt\('([^']+)'/g)]));
+  file.endsWith('.html') ? inHtml(read(`${pages}/${page}/${file}`)) : [...read(`${pages}/${page}/${file}`).matchAll(/\bt\(\s*'([^']+)'/g)]));
 // The server names the details of a lot. The page has its own places for the maker and the condition.
 const lotFields = ['Category', 'Fair market value'];
 for (const label of lotFields) assert.ok(read(`${root}client/office/lot_fields.cpp`).includes(`"${label}"`), label);
@@ -47,7 +47,7 @@ for (const locale of ['ar-EG', 'fa-IR', 'bn-BD', 'mr-IN', 'he-IL', 'de-CH', 'fr-
 }
 
 // Where the pages know a refusal by the cluster's words.
-const sources = ['node/access/permissions.cpp', 'node/gateway/guard.cpp', 'node/sale/billing.cpp', 'node/sale/sale_service.cpp'].map(file => readFileSync(root + file)).join();
+const sources = ['node/access/permissions.cpp', 'node/gateway/guard.cpp', 'node/sale/legacy/billing.cpp', 'node/sale/sale_service.cpp'].map(file => readFileSync(root + file)).join();
 const known = [...['all/words.js', 'sale/bid.js'].map(file => readFileSync(`${pages}/${file}`)).join().matchAll(/error\.message(?:\?\.includes\(| === )'(?:needs )?([^']+)'/g)];
 assert.equal(known.length, 4);
 for (const [, words] of known) assert.ok(sources.includes(words), words);

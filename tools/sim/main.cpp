@@ -13,7 +13,7 @@
 #include "common/base/version.hpp"
 #include "common/order/mistakes.hpp"
 #include "node/services/mistakes.hpp"
-#include "node/shop/mistakes.hpp"
+#include "node/services/sql/mistakes.hpp"
 #include "tests/sim/scenario.hpp"
 #include "tools/sim/report.hpp"
 

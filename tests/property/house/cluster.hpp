@@ -13,7 +13,7 @@
 #include "node/directory/directory_state.hpp"
 #include "node/outbox/outbox.hpp"
 #include "tests/property/house/machines.hpp"
-#include "tests/unit/store_directory.hpp"
+#include "tests/unit/common/store/store_directory.hpp"
 #include "tools/payment/cashier.hpp"
 
 namespace gavel::house {

@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "common/sale/mistakes.hpp"
-#include "node/shop/mistakes.hpp"
+#include "node/services/sql/mistakes.hpp"
 #include "tests/property/house/run.hpp"
 
 namespace gavel::house {

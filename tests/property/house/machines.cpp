@@ -3,11 +3,11 @@
 #include <SQLiteCpp/Backup.h>
 
 #include "node/access/likeness.hpp"
+#include "node/accounts/customers.hpp"
 #include "node/ledger/ledger_service.hpp"
 #include "node/people/jobs.hpp"
 #include "node/people/people_service.hpp"
 #include "node/sale/invoice_jobs.hpp"
-#include "node/shop/customers.hpp"
 #include "node/shop/jobs.hpp"
 #include "node/shop/products.hpp"
 

@@ -8,11 +8,11 @@
 
 #include "common/base/check.hpp"
 #include "common/wire/codec.hpp"
+#include "node/accounts/customers.hpp"
 #include "node/core/services.hpp"
 #include "node/host/database_machine.hpp"
 #include "node/ledger/ledger_service.hpp"
 #include "node/people/people_service.hpp"
-#include "node/shop/customers.hpp"
 #include "node/shop/products.hpp"
 #include "tests/sim/checkers/violation.hpp"
 

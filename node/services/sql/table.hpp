@@ -1,0 +1,203 @@
+// Tables whose rows are aggregates with a field list: a column for each field, under its name, so that an operator
+// reads them with sqlite3. The first Row::kKeys fields are the key; there are no row ids. Each write keeps the sum of
+// the hashes of all rows, by which replicas are compared at any size; the sum is a row of the database too, so that it
+// is as old as they are, whatever becomes of a transaction.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <vector>
+
+#include "common/base/digest.hpp"
+#include "common/wire/codec.hpp"
+#include "node/services/sql/mistakes.hpp"
+#include "node/services/sql/statement.hpp"
+
+namespace gavel::shop {
+
+/// The sum that the database holds, and the present one while a command is applied.
+class RowSum {
+ public:
+  explicit RowSum(SQLite::Database& database);
+
+  /// Before and after each command that may write.
+  void load() {
+    if (!deferred_) now_ = before_ = stored();
+  }
+  void store() {
+    if (!deferred_) flush();
+  }
+  std::uint64_t stored() const { return deferred_ ? now_ : select_.value_or(std::uint64_t{0}); }
+
+  /// From now on, the sum stays in memory between commands, and only flush() writes it.
+  void defer_writes() {
+    load();
+    deferred_ = true;
+  }
+  void flush();
+
+  void add(std::uint64_t hash) { now_ += hash; }
+  void subtract(std::uint64_t hash) { now_ -= hash; }
+
+ private:
+  Statement select_;
+  Statement update_;
+  std::uint64_t before_ = 0;
+  std::uint64_t now_ = 0;
+  bool deferred_ = false;
+};
+
+/// Zero stands for "no digest yet".
+inline Digest digest_from(std::uint64_t sum) { return Digest{sum == 0 ? 1 : sum}; }
+
+/// "a, b, c" or "a = ?, b = ?" of the columns [from, to) of a row.
+std::string column_list(std::string_view names, std::size_t from, std::size_t to, std::string_view after,
+                        std::string_view between);
+
+template <wire::Fielded Row>
+inline constexpr std::size_t kColumns = std::tuple_size_v<decltype(std::declval<Row&>().fields())>;
+
+template <wire::Fielded Row>
+std::uint64_t hash_of(const Row& row) {
+  return digest_of(digest_of(Row::kTable), wire::encode(row)).value;
+}
+
+/// Rows by a condition of its own: the text after "SELECT … FROM table ", with an ORDER BY wherever order shows.
+template <wire::Fielded Row>
+class Selection {
+ public:
+  Selection(const SQLite::Database& database, const std::string& condition)
+      : statement_(database, "SELECT " + column_list(Row::kFieldNames, 0, kColumns<Row>, "", ", ") + " FROM " +
+                                 std::string(Row::kTable) + " " + condition) {}
+
+  template <class Visit, class... Values>
+  void each(Visit&& visit, const Values&... values) const {
+    statement_.each(
+        [&visit](const SQLite::Statement& from) {
+          Row row;
+          row.visit_fields([&from](auto&... field) {
+            int index = 0;
+            (read(from.getColumn(index++), field), ...);
+          });
+          visit(std::move(row));
+        },
+        values...);
+  }
+  template <class... Values>
+  std::vector<Row> all(const Values&... values) const {
+    std::vector<Row> rows;
+    each([&rows](Row row) { rows.push_back(std::move(row)); }, values...);
+    return rows;
+  }
+  template <class... Values>
+  std::optional<Row> first(const Values&... values) const {
+    std::optional<Row> found;
+    each(
+        [&found](Row row) {
+          if (!found) found = std::move(row);
+        },
+        values...);
+    return found;
+  }
+
+ private:
+  Statement statement_;
+};
+
+template <wire::Fielded Row>
+class Table {
+ public:
+  /// Makes the table if it is not there; `indexes`: more statements that may be said again.
+  Table(SQLite::Database& database, RowSum& sum, const std::string& indexes = {})
+      : sum_(sum),
+        find_(made(database, indexes), "WHERE " + key()),
+        all_(database, "ORDER BY " + column_list(Row::kFieldNames, 0, Row::kKeys, "", ", ")),
+        insert_(database, "INSERT INTO " + name() + " VALUES (" + places() + ")"),
+        insert_new_(database, "INSERT INTO " + name() + " VALUES (" + places() + ") ON CONFLICT DO NOTHING"),
+        update_(database, "UPDATE " + name() + " SET " +
+                              column_list(Row::kFieldNames, Row::kFixed, kColumns<Row>, " = ?", ", ") + " WHERE " +
+                              key()),
+        remove_(database, "DELETE FROM " + name() + " WHERE " + key()) {}
+
+  template <class... Key>
+  std::optional<Row> find(const Key&... key) const {
+    static_assert(sizeof...(Key) == Row::kKeys);
+    return find_.first(key...);
+  }
+  /// There is no row with its key yet.
+  void insert(const Row& row) {
+    insert_unsummed(row);
+    sum_.add(hash_of(row));
+  }
+  /// Does nothing if a row with its key exists.
+  void insert_if_new(const Row& row) {
+    row.visit_fields([this](const auto&... field) { insert_new_.run(field...); });
+    if (insert_new_.changed_rows() > 0) sum_.add(hash_of(row));
+  }
+  /// `before` is what stands there now, under the same key.
+  void update(const Row& before, const Row& now) {
+    update_unsummed(now);
+    if (broken(Mistake::forgets_the_sum)) return;
+    sum_.subtract(hash_of(before));
+    sum_.add(hash_of(now));
+  }
+  void remove(const Row& row) {
+    remove_by_key(row.fields(), std::make_index_sequence<Row::kKeys>());
+    sum_.subtract(hash_of(row));
+  }
+  /// These two are for deferred writes, whose caller has already updated the sum.
+  void insert_unsummed(const Row& row) const {
+    row.visit_fields([this](const auto&... field) { insert_.run(field...); });
+  }
+  void update_unsummed(const Row& row) const {
+    update_by_key(row.fields(), std::make_index_sequence<kColumns<Row> - Row::kFixed>(),
+                  std::make_index_sequence<Row::kKeys>());
+  }
+  /// What the rows themselves add to the sum.
+  std::uint64_t count() const {
+    std::uint64_t sum = 0;
+    all_.each([&sum](const Row& row) { sum += hash_of(row); });
+    return sum;
+  }
+
+ private:
+  static std::string name() { return std::string(Row::kTable); }
+  static std::string key() { return column_list(Row::kFieldNames, 0, Row::kKeys, " = ?", " AND "); }
+  static std::string places() {
+    std::string text = "?";
+    for (std::size_t i = 1; i < kColumns<Row>; ++i) text += ", ?";
+    return text;
+  }
+  static const SQLite::Database& made(SQLite::Database& database, const std::string& indexes) {
+    std::string text = "CREATE TABLE IF NOT EXISTS " + name() + " (";
+    Row{}.visit_fields([&text]<class... T>(const T&... /*field*/) {
+      std::size_t index = 0;
+      ((text += column_list(Row::kFieldNames, index, index + 1, " ", "") + column_type<T>() + " NOT NULL, ", ++index),
+       ...);
+    });
+    text += "PRIMARY KEY (" + column_list(Row::kFieldNames, 0, Row::kKeys, "", ", ") + ")) STRICT, WITHOUT ROWID; ";
+    database.exec(text + indexes);
+    return database;
+  }
+  template <class Fields, std::size_t... Changed, std::size_t... Key>
+  void update_by_key(const Fields& fields, std::index_sequence<Changed...> /*changed*/,
+                     std::index_sequence<Key...> /*keys*/) const {
+    update_.run(std::get<Row::kFixed + Changed>(fields)..., std::get<Key>(fields)...);
+  }
+  template <class Fields, std::size_t... I>
+  void remove_by_key(const Fields& fields, std::index_sequence<I...> /*keys*/) {
+    remove_.run(std::get<I>(fields)...);
+  }
+
+  RowSum& sum_;
+  Selection<Row> find_;
+  Selection<Row> all_;
+  Statement insert_;
+  Statement insert_new_;
+  Statement update_;
+  Statement remove_;
+};
+
+}  // namespace gavel::shop

@@ -1,0 +1,51 @@
+// What the client does when a gateway reports that it cannot serve a group.
+#include "common/wire/unavailable.hpp"
+#include "tests/unit/client/core/client_script.hpp"
+
+namespace gavel::client::unavailable_test {
+namespace {
+
+constexpr const char* kNoQuorum = "sale winter has no quorum: 2 of 4 replicas are up; start n3 or n4";
+
+void report_no_quorum(Script& script) {
+  wire::Answer answer;
+  answer.id = script.expect<wire::Call>().id;
+  answer.status = wire::AnswerStatus::busy;
+  answer.body = wire::kUnavailable;
+  answer.retry_after = 100ms;
+  answer.message = kNoQuorum;
+  script.say(answer);
+}
+
+}  // namespace
+
+TEST_CASE("client: a command to a group without a quorum fails with the gateway's cause, and not as busy") {
+  Script script({kA});
+  const CallId bid = script.client.command(script.now, kGroup, "bid", 50ms);
+  script.welcome();
+  report_no_quorum(script);
+  script.pass(60ms);
+  CHECK(script.outcome(bid).kind == OutcomeKind::no_answer);
+  CHECK(script.outcome(bid).message == kNoQuorum);
+}
+
+TEST_CASE("client: a gateway that sees no quorum is left for another, which may be on the majority's side") {
+  Script script({kA, kB});
+  const CallId read = script.client.query(script.now, kGroup, "price", 5s);
+  script.welcome();
+  // It stays for 600 ms first. Otherwise a lost quorum would send every client from gateway to gateway.
+  for (int report = 1; report <= 6; ++report) {
+    report_no_quorum(script);
+    script.pass(101ms);
+    REQUIRE(script.connects.size() == 1);
+  }
+  report_no_quorum(script);
+  script.welcome();
+  REQUIRE(script.connects.size() == 2);
+  CHECK(script.connects[0] != script.connects[1]);
+  script.pass(101ms);
+  script.answer(script.expect<wire::Call>(), wire::AnswerStatus::ok, "20");
+  CHECK(script.outcome(read).kind == OutcomeKind::ok);
+}
+
+}  // namespace gavel::client::unavailable_test

@@ -1,0 +1,347 @@
+// The mail queue in the people service, and how a sale's outbox fills it.
+#include "node/people/mail_queue.hpp"
+
+#include <catch2/catch.hpp>
+#include <set>
+
+#include "common/sale/proof.hpp"
+#include "common/wire/family.hpp"
+#include "node/outbox/outbox.hpp"
+#include "node/people/people_service.hpp"
+#include "node/sale/mail_jobs.hpp"
+#include "tests/unit/node/sale/sale_driver.hpp"
+
+namespace gavel::mail {
+namespace {
+
+/// A people service in which ann is person 1 and bob is person 2.
+struct PostOffice {
+  PostOffice() {
+    for (const char* name : {"ann", "bob"}) add_person(name);
+  }
+
+  SQLite::Database database{":memory:", SQLite::OPEN_READWRITE | SQLite::OPEN_CREATE};
+  people::PeopleService service{database};
+  WallTime now = WallTime{} + 1h;
+  Slot slot;
+  Level level = kLevel;
+  people::PersonId people_added = 0;
+
+  Bytes apply(const Bytes& command) {
+    Events events;
+    return service.apply({++slot, now, {}, {}, level}, command, events);
+  }
+  void change(wire::MessageRef<people::Command> command) {
+    REQUIRE(wire::claimed_kind(apply(wire::encode_as(command))) == people::Saved::kKind);
+  }
+  void add_person(const std::string& name, const std::string& domain = "example.org") {
+    change(people::PutPeople{{{.details = {.name = name, .email = name + "@" + domain}}}});
+    change(people::LinkAccount{++people_added, name});
+  }
+  template <class Wanted = MailDone>
+  Wanted tell(wire::MessageRef<Command> command) {
+    const wire::Decoded<Reply> reply(apply(wire::encode_as(command)));
+    REQUIRE(reply.get_if<Wanted>());
+    return *reply.get_if<Wanted>();
+  }
+  template <class Wanted>
+  Wanted ask(wire::MessageRef<Question> question) const {
+    const wire::Decoded<Answer> answer(service.query(wire::encode_as(question)));
+    REQUIRE(answer.get_if<Wanted>());
+    return *answer.get_if<Wanted>();
+  }
+  std::uint64_t queue(Kind kind, const std::string& lot, const std::string& key = {},
+                      const std::string& account = "ann") {
+    return tell(QueueMail{{{.key = key, .kind = kind, .account = account, .sale = "winter", .lot = lot}}}).jobs;
+  }
+  std::optional<Job> take_after(Duration wait) {
+    now = now + wait;
+    return tell<MailTaken>(TakeMail{40s}).job;
+  }
+  void report(const Job& job, Outcome outcome) { tell(ReportMail{job.id, job.attempts, outcome, "451 later"}); }
+  void refuse(const Job& job, bool certain) {
+    tell(ReportMailTrouble{job.id, job.attempts, certain, "550 5.4.5 used up"});
+  }
+  MailPause pause() const { return ask<MailPause>(AskMailPause{}); }
+  MailStatus status() const { return ask<MailStatus>(AskMailStatus{}); }
+};
+
+/// A sale whose leader's outbox delivers to a PostOffice.
+struct MailingSale : sale::Saleroom {
+  MailingSale() {
+    done(sale::MailQueued{});
+    lead_again();
+  }
+
+  PostOffice office;
+  std::vector<outbox::Outbox> outboxes;
+  std::uint64_t ticket = 0;
+  TimePoint clock;
+  std::size_t commands = 0;
+
+  void lead_again() {
+    outboxes.clear();
+    for (auto& source : sale::with_mail_sources(sale, {})) outboxes.emplace_back(std::move(source));
+  }
+  /// With `records` false, the leader fails before the sale has recorded what the queue accepted.
+  void run_outbox(bool records = true) {
+    const std::map<std::string, directory::Auction> auctions;
+    std::vector<payment::Call> payments;
+    outbox::Turn turn{clock += 1s, {level, now, auctions, {}}, ticket, payments};
+    outboxes.front().run(turn);
+    for (std::size_t next = 0; next < turn.proposals.size(); ++next, ++commands) {
+      const auto proposal = turn.proposals[next];
+      const bool to_sale = proposal.to == ServiceKind::sale;
+      if (to_sale && !records) return lead_again();
+      REQUIRE(proposal.body.size() < wire::kMaxRequestBytes);
+      Events pushed;
+      const Bytes reply =
+          to_sale ? sale.apply({++slot, now, {}, {}}, proposal.body, pushed) : office.apply(proposal.body);
+      outboxes.front().on_reply(turn, proposal.ticket, reply);
+    }
+  }
+  void drain() {
+    for (int turns = 0; turns < 100 && sale.book().notices().owes_mail(); ++turns) run_outbox();
+    REQUIRE_FALSE(sale.book().notices().owes_mail());
+  }
+};
+
+}  // namespace
+
+TEST_CASE("a burst of outbid notices becomes one message, and the next one keeps its distance") {
+  PostOffice office;
+  for (const char* lot : {"1", "2", "1"}) office.queue(Kind::outbid, lot);
+  CHECK_FALSE(office.take_after(kBurst - 1ms));
+  const Job job = office.take_after(1ms).value();
+  CHECK(job.lots == std::vector<LotId>{{"winter", "1", "ann"}, {"winter", "2", "ann"}});
+  office.report(job, Outcome::sent);
+  office.queue(Kind::outbid, "3");
+  CHECK_FALSE(office.take_after(kOutbidGap - 1ms));
+  CHECK(office.take_after(1ms));
+}
+
+TEST_CASE("a job that is not reported is taken again unchanged, and a later notice gets its own job") {
+  PostOffice office;
+  office.queue(Kind::won, "1");
+  const Job first = office.take_after(kBurst).value();
+  office.queue(Kind::won, "2");
+  office.report(office.take_after(kBurst).value(), Outcome::sent);
+  CHECK_FALSE(office.take_after(30s));
+  const Job again = office.take_after(10s).value();
+  CHECK(std::tie(again.id, again.queued, again.lots) == std::tie(first.id, first.queued, first.lots));
+  office.report(first, Outcome::rejected);  // The first adapter's report comes late.
+  CHECK(office.status().failed == 0);
+}
+
+TEST_CASE("temporary failures are retried less and less often, and become permanent after three days") {
+  PostOffice office;
+  office.queue(Kind::won, "1");
+  office.report(office.take_after(kBurst).value(), Outcome::deferred);
+  for (const Duration delay : {2s, 4s, 8s}) {
+    CHECK_FALSE(office.take_after(delay - 1ms));
+    office.report(office.take_after(1ms).value(), Outcome::deferred);
+  }
+  office.report(office.take_after(kRetryFor).value(), Outcome::deferred);
+  CHECK_FALSE(office.take_after(1h));
+  const auto failed = office.ask<MailJobs>(AskMailJobs{0, true}).jobs;
+  REQUIRE(failed.size() == 1);
+  CHECK(failed.front().reason == "451 later");
+  CHECK(office.tell(RetryMail{}).jobs == 1);
+  office.report(office.take_after({}).value(), Outcome::deferred);
+  CHECK(office.status().waiting == 1);
+  CHECK(office.status().failed == 0);
+  CHECK(office.service.digest() == office.service.count_digest());
+}
+
+TEST_CASE("a password reset does not wait behind invoices") {
+  PostOffice office;
+  for (const char* number : {"1", "2"})
+    office.tell(QueueMail{{{.kind = Kind::invoice, .person = 1, .document = number}}});
+  office.queue(Kind::reset, {});
+  CHECK(office.take_after({}).value().kind == Kind::reset);
+  CHECK(office.take_after({}).value().document == "1");
+  CHECK(office.take_after({}).value().document == "2");
+}
+
+TEST_CASE("an unsubscribe link turns off its kind until it expires, and a retry leaves earlier links valid") {
+  PostOffice office;
+  office.queue(Kind::outbid, "1");
+  const Job job = office.take_after(kBurst).value();
+  for (const char* token : {"first", "second"}) office.tell(AddUnsubscribeLink{job.id, sale::hash_of(token)});
+  CHECK(office.tell(Unsubscribe{"guess"}).verdict == Verdict::unknown);
+  CHECK(office.tell<MailPreferences>(Unsubscribe{"first"}).off == std::vector{Kind::outbid});
+  CHECK_FALSE(office.ask<MailRecipient>(AskMailRecipient{job.id}).recipient);
+  CHECK(office.queue(Kind::outbid, "2") == 0);
+  CHECK(office.queue(Kind::outbid, "2", {}, "bob") == 1);
+  CHECK(office.tell<MailPreferences>(Unsubscribe{"second", true}).on.empty());
+  CHECK(office.tell(SetMailPreferences{"ann", {}, {Kind::reset}}).verdict == Verdict::invalid);
+  CHECK(office.queue(Kind::reset, {}) == 1);
+  office.now = office.now + Choices::kLinkLifetime;
+  CHECK(office.tell(Unsubscribe{"first"}).verdict == Verdict::unknown);
+}
+
+TEST_CASE("an approval queues a message, and a deletion removes the person's rows from every mail table") {
+  PostOffice office;
+  office.change(people::ApprovePerson{{1}});
+  const Job job = office.take_after({}).value();
+  CHECK(job.kind == Kind::approved);
+  office.tell(AddUnsubscribeLink{job.id, sale::hash_of("token")});
+  office.tell<MailPreferences>(SetMailPreferences{"ann", {}, {Kind::closing}});
+  office.queue(Kind::won, "1", "key");
+  office.change(people::DeletePerson{{1}});
+  const wire::Decoded<people::Answer> listed(
+      office.service.query(wire::encode_as<people::Question>(people::AskListedPeople{{{1}}})));
+  office.change(people::DeletionChecked{1, listed.get_if<people::People>()->people.at(0).revision});
+  for (const std::string table : {"mail_jobs", "mail_keys", "mail_choices", "mail_unsubscribe_links"})
+    CHECK(office.database.execAndGet("SELECT count(*) FROM " + table).getInt() == 0);
+  CHECK(office.status().waiting == 0);
+  CHECK(office.service.digest() == office.service.count_digest());
+}
+
+TEST_CASE("a person gets no message about what happened before the record was made") {
+  PostOffice office;
+  CHECK(office
+            .tell(QueueMail{
+                {{.kind = Kind::won, .person = 1, .sale = "winter", .lot = "1", .time = office.now + -10min}}})
+            .jobs == 0);
+}
+
+TEST_CASE("a new leader repeats what the queue has accepted, and only later notices are sent") {
+  MailingSale room;
+  room.put_up(sale::lot_from("1", 100));
+  room.bid("1", "ann", 100);
+  room.bid("1", "bob", 110);
+  room.run_outbox(false);
+  room.office.report(room.office.take_after(kBurst).value(), Outcome::obsolete);
+  room.run_outbox(false);
+  CHECK(room.office.status().waiting == 0);
+  room.bid("1", "ann", 120);
+  room.bid("1", "bob", 130);
+  room.drain();
+  CHECK(room.office.status().waiting == 2);
+}
+
+TEST_CASE("notices that the board drops while the queue is unreachable are still queued, also after a snapshot") {
+  MailingSale room;
+  for (const char* lot : {"1", "2"}) room.put_up(sale::lot_from(lot, 100));
+  room.bid("1", "ann", 100);
+  room.done(sale::Intervene{"1", sale::Action::end, {}, "sold early"});
+  for (sale::Amount bid = 0; bid < static_cast<sale::Amount>(sale::NoticeBoard::kMost) + 100; ++bid)
+    room.apply(sale::Bid{"2", bid % 2 == 0 ? "bob" : "cleo", sale::euros(1'000 + 100 * bid)});
+  REQUIRE(room.sale.book().notices().gone() > 50);
+  CHECK(room.sale.book().notices().mail().dropped().size() == 3);
+  const Bytes snapshot = *room.sale.snapshot().joined();
+  REQUIRE(room.sale.restore(snapshot));
+  CHECK(*room.sale.snapshot().joined() == snapshot);
+  room.drain();
+  CHECK(room.commands < 10);
+  CHECK(room.office.take_after(kBurst).value().kind == Kind::outbid);
+  CHECK(room.office.take_after({}).value().kind == Kind::won);
+  CHECK(room.sale.book().notices().mail().dropped().empty());
+}
+
+TEST_CASE("a withdrawal reaches more bidders than one command holds, also after the sale is archived") {
+  MailingSale room;
+  room.put_up(sale::lot_from("1", 100));
+  const auto bidders = static_cast<sale::Amount>(kMaxBatch) + 20;
+  for (sale::Amount bidder = 0; bidder < bidders; ++bidder) {
+    const std::string name = "bidder" + std::to_string(bidder);
+    room.office.add_person(name);
+    room.done(sale::Register{name});
+    room.bid("1", name, 1'000 + 100 * bidder);
+  }
+  room.done(sale::Intervene{"1", sale::Action::withdraw, {}, "a forgery"});
+  room.done(sale::Archive{true});
+  room.drain();
+  CHECK(room.office.database.execAndGet("SELECT count(DISTINCT person) FROM mail_jobs WHERE kind = 6").getInt() ==
+        bidders);
+}
+
+TEST_CASE("trouble with the account pauses all mail, which resumes by itself") {
+  PostOffice office;
+  for (const char* name : {"ann", "bob"}) office.queue(Kind::won, "1", {}, name);
+  const Job first = office.take_after(kBurst).value();
+  office.refuse(first, true);
+  CHECK(office.pause().reason == "550 5.4.5 used up");
+  CHECK(office.status().next_due == office.now + kFirstRetry);
+  CHECK_FALSE(office.take_after(1s));
+
+  const Job second = office.take_after(1s).value();
+  CHECK(second.id != first.id);
+  CHECK_FALSE(office.take_after(1s));  // A second adapter waits for the result.
+  office.refuse(second, true);
+  CHECK_FALSE(office.take_after(kFirstRetry));
+  office.tell(RetryMail{});
+  office.report(office.take_after(0s).value(), Outcome::sent);
+  CHECK_FALSE(office.pause().paused);
+  office.report(office.take_after(0s).value(), Outcome::sent);
+  CHECK(office.status().sent == 2);
+  CHECK(office.service.digest() == office.service.count_digest());
+}
+
+TEST_CASE("pauses do not count towards a message's 72 hours, however many there are") {
+  PostOffice office;
+  office.queue(Kind::won, "1");
+  for (int i = 0; i < 210; ++i) {
+    office.refuse(office.take_after(kLongestRetry).value(), true);
+    office.refuse(office.take_after(100h).value(), true);
+    office.report(office.take_after(1h).value(), Outcome::deferred);
+  }
+  office.report(office.take_after(kRetryFor - 211 * kLongestRetry).value(), Outcome::deferred);
+  CHECK(office.status().failed == 0);
+  office.report(office.take_after(kLongestRetry).value(), Outcome::deferred);
+  CHECK(office.status().failed == 1);
+}
+
+TEST_CASE("a refused recipient pauses the sender only if another domain fails too") {
+  PostOffice office;
+  office.add_person("eve", "example.net");
+  const auto attempt = [&](const char* name) {
+    office.queue(Kind::approved, {}, {}, name);
+    return office.take_after(0s).value();
+  };
+  office.refuse(attempt("ann"), false);
+  office.refuse(attempt("bob"), false);
+  CHECK_FALSE(office.pause().paused);
+  office.refuse(attempt("eve"), false);
+  CHECK(office.pause().paused);
+
+  SECTION("a new message goes first and ends the pause, and the bad addresses do not begin another") {
+    office.now = office.now + kLongestDoubtfulPause;
+    const Job fresh = attempt("bob");
+    CHECK(fresh.attempts == 1);
+    office.report(fresh, Outcome::sent);
+    for (int i = 0; i < 6; ++i) office.refuse(office.take_after(kLongestRetry).value(), false);
+    CHECK_FALSE(office.pause().paused);
+    CHECK(office.status().waiting == 3);
+  }
+  SECTION("discarding the messages ends the pause") {
+    for (std::uint64_t job = 1; job <= 3; ++job) office.tell(DiscardMail{job});
+    CHECK_FALSE(office.pause().paused);
+    CHECK(attempt("bob").id == 4);
+  }
+}
+
+TEST_CASE("no other adapter gets a message while its lease is renewed") {
+  PostOffice office;
+  office.queue(Kind::won, "1");
+  const Job job = office.take_after(kBurst).value();
+  for (int i = 0; i < 20; ++i) {
+    CHECK_FALSE(office.take_after(30s));
+    office.tell(RenewMailLease{job.id, job.attempts, 40s});
+  }
+  CHECK(office.take_after(40s));
+  CHECK(office.tell(RenewMailLease{job.id, job.attempts, 40s}).jobs == 0);
+  office.refuse(job, true);
+  CHECK_FALSE(office.pause().paused);
+}
+
+TEST_CASE("before the upgrade, the queue refuses to pause as release 1.1.0 does") {
+  PostOffice office;
+  office.level = level_of(Feature::mail_pauses) - 1;
+  const Bytes unknown = office.apply("no command");
+  CHECK(office.apply(wire::encode_as<Command>(ReportMailTrouble{})) == unknown);
+  CHECK(office.apply(wire::encode_as<Command>(RenewMailLease{})) == unknown);
+}
+
+}  // namespace gavel::mail

@@ -1,0 +1,63 @@
+// Registering people for a sale, with paddles that staff choose.
+#include "tests/unit/node/sale/sale_driver.hpp"
+
+namespace gavel::sale {
+namespace {
+
+Register person_with(std::uint64_t person, Paddle paddle) {
+  return {.bidder = people::name_for(person), .person = person, .paddle = paddle};
+}
+
+TEST_CASE("chosen paddles leave gaps that later bidders fill, also after a snapshot") {
+  Saleroom room;
+  CHECK(room.done(person_with(1, 6)).paddle == 6);
+  CHECK(room.done(person_with(2, 900)).paddle == 900);
+  CHECK_THAT(room.refusal(person_with(3, 900)), Catch::Contains("is taken"));
+  CHECK_THAT(room.refusal(person_with(3, kMaxPaddle + 1)), Catch::Contains("between 1 and"));
+  const Bytes snapshot = *Rope(room.sale.snapshot()).joined();
+  REQUIRE(room.sale.restore(snapshot));
+  CHECK(*Rope(room.sale.snapshot()).joined() == snapshot);
+  CHECK(room.done(Register{"dora"}).paddle == 5);
+  CHECK(room.done(Register{"emil"}).paddle == 7);
+  CHECK(room.done(person_with(2, 0)).paddle == 900);
+  CHECK(room.question<SaleView>(AskSale{}).bidders == 8);
+}
+
+TEST_CASE("a paddle can be corrected until its bidder has bid") {
+  Saleroom room;
+  room.put_up(lot_from("1", 10));
+  room.done(person_with(1, 5));
+  room.done(person_with(1, 50));
+  CHECK(room.done(Register{"dora"}).paddle == 5);
+  CHECK(room.bid("1", "person:1", 10).verdict == Verdict::accepted);
+  CHECK(room.view("1").leader == 50);
+  CHECK_THAT(room.refusal(person_with(1, 51)), Catch::Contains("has already bid"));
+}
+
+TEST_CASE("an account takes over its person's paddle, and the person's name still finds it") {
+  Saleroom room;
+  room.put_up(lot_from("1", 10));
+  room.done(person_with(1, 101));
+  room.bid("1", "person:1", 10);
+  CHECK(room.done(Enrol{.bidder = "john", .vouched = true, .person = 1}).paddle == 101);
+  CHECK(room.lead("1") == Lead{"john", 10});
+  CHECK(room.answer<Mine>(AskMine{"john", 0, true}).paddle == 101);
+  CHECK(room.answer<Mine>(AskMine{"person:1"}).paddle == 101);
+  CHECK(room.done(Enrol{.bidder = "ann", .vouched = true, .person = 1}).paddle == 1);
+}
+
+TEST_CASE("the clerk cannot sell a lot to an unused paddle") {
+  Saleroom room;
+  room.done(person_with(1, 101));
+  room.done(PutLot{lot_from("1", 10), {}});
+  room.done(clerk(Call::next));
+  room.bid("1", "", 10);
+  CHECK_THAT(room.refusal(clerk(Call::hammer, "1", 0, 100)), Catch::Contains("not registered"));
+  room.done(clerk(Call::hammer, "1", 0, 101));
+  CHECK(room.answer<Obligations>(AskObligations{{1}}).what == "the invoice for paddle 101");
+  CHECK(room.answer<Obligations>(AskObligations{{2}, "selma"}).what == "the settlement of lot 1");
+  CHECK(room.answer<Obligations>(AskObligations{{2}, "ann"}).what.empty());
+}
+
+}  // namespace
+}  // namespace gavel::sale
