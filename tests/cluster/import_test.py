@@ -8,7 +8,7 @@ import sales_test
 from harness import ROOT
 from sales_test import NOT_FOUND, REJECTED, USAGE
 
-SAMPLES = ROOT / "tests" / "unit" / "catalogues"
+SAMPLES = ROOT / "tests" / "unit" / "client" / "office" / "catalogues"
 # For each file: the options that it needs, its lots, and the hammer price of the first lot after a maximum bid of 1,100.
 SALES = {
     "auctionflex.csv": ("", "1 2", 180),

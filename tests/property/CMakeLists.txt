@@ -17,14 +17,14 @@ endif()
 # The marketplace beside a plain model of it, with mistakes that can be switched on.
 gavel_add_test(property_shop LABEL property SOURCES shop_model.cpp shop_world.cpp LIBRARIES gavel_shop)
 # Card payments with the real payment simulator.
-gavel_add_test(property_cards LABEL property SOURCES cards_model.cpp cards_restore.cpp LIBRARIES gavel_payment gavel_ledger)
+gavel_add_test(property_cards LABEL property SOURCES cards_model.cpp cards_restore.cpp LIBRARIES gavel_payment gavel_ledger gavel_shop)
 # A sale beside its rules on paper, with mistakes that can be switched on.
 gavel_add_test(property_sale LABEL property SOURCES sale_model.cpp sale_play.cpp LIBRARIES gavel_sale_service)
 # Who may do what, on whole nodes with mistakes that can be switched on.
 gavel_add_test(property_access LABEL property LIBRARIES gavel_small_world
                SOURCES access_cases.cpp access_drafts.cpp access_model.cpp)
 # People, their accounts and a sale, connected by the real outbox jobs over a network that loses and repeats.
-gavel_add_test(property_people LABEL property SOURCES people_model.cpp LIBRARIES gavel_people gavel_sale_service gavel_directory)
+gavel_add_test(property_people LABEL property SOURCES people_model.cpp LIBRARIES gavel_people gavel_shop gavel_sale_service gavel_directory)
 # Passwords, links and second factors, with bugs that can be injected.
 gavel_add_test(property_sign_in LABEL property LIBRARIES gavel_small_world gavel_people gavel_totp gavel_totp_codes gavel_unicode sodium
                SOURCES sign_in_cases.cpp sign_in_safeguards.cpp sign_in_state.cpp)
